@@ -15,7 +15,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
 from bot.domain.people.people import Member
 from bot.facts.meetings import find_own_answer, read_meeting
-from bot.groups.cards.replies import REPLY
+from bot.groups.cards.replies import REPLY_COMMAND
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
@@ -78,7 +78,7 @@ POST = Task(
 )
 ANSWER = Task(
     LEAD,
-    (REPLY,),
+    (REPLY_COMMAND,),
     None,
     _has_replied,
     draft=lambda l10n: l10n.words("Thank you. We can send two trainers."),

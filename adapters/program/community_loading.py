@@ -11,7 +11,7 @@ from adapters.program.settings import Settings
 from bot.facts.client_secrets import plan_secret_warnings
 from bot.facts.minutes import schedule_minutes_indexing
 from bot.facts.prompts import replan_prompts
-from bot.groups.joining import represent_leads
+from bot.groups.joining import make_leads_representatives
 from bot.meetings.calendar import plan_calendar
 from bot.people import founding, identities
 from bot.people.code_mails import welcome_secretary
@@ -44,7 +44,7 @@ def set_up_community(tx: Transaction, settings: Settings, localizers: Localizers
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
     identities.rename_ids(tx, localizers)
     for group in tx.groups.all():  # earlier versions named leads without their organisations
-        represent_leads(tx, group)
+        make_leads_representatives(tx, group)
     for member in founding.name_secretaries(tx, settings.secretary_keys(), localizers):
         if member.mail and settings.mail_server:
             welcome_secretary(tx, member.id)

@@ -14,7 +14,7 @@ from adapters.slack.message_text import list_removed_files, read_written, write_
 from adapters.slack.payloads import Payload, name_conversation, name_origin, name_user
 from adapters.slack.typed_text import decode_text, find_first_mentioned, mark_mentions
 from bot.domain.people.people import Platform
-from bot.groups.commands.message_files import DETACH
+from bot.groups.commands.message_files import DETACH_FILES_COMMAND
 from bot.requests import Args, ConversationKey, Request, split_command
 
 EVERYTHING = Args.from_button("everything")
@@ -89,7 +89,7 @@ def read_file_removal(payload: Payload, ours: SlackConnection) -> Mention | None
     request = _build_report(payload, message, ours) if removed else None
     if request is None:
         return None
-    return Mention(replace(request, command=DETACH, args=Args.from_button(*removed)), "")
+    return Mention(replace(request, command=DETACH_FILES_COMMAND, args=Args.from_button(*removed)), "")
 
 
 def _read_deletion(payload: Payload, ours: SlackConnection) -> Mention | None:

@@ -99,7 +99,7 @@ def _build_call(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     call = tx.calls.get(number)
     if call is None:
         return None
-    return "", [calls.build_event(tx, call, visit.l10n, visit.url)]
+    return "", [calls.build_calendar_event(tx, call, visit.l10n, visit.url)]
 
 
 def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:

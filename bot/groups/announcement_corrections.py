@@ -1,4 +1,8 @@
-"""Tells the people who got an announcement by email that it was edited or withdrawn."""
+"""Notifies the people who got an announcement by email that it was edited or withdrawn.
+
+A sent email cannot be edited. After a change, Plenary therefore offers to send a correction to the members
+whose latest email about the announcement is out of date.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from bot.commands.context import Context
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import Update
 from bot.domain.keys import join_key
-from bot.groups.announcing import AnnouncementPosted, choose_deadline
+from bot.groups.announcing import AnnouncementPosted, choose_delivery_deadline
 from bot.groups.cards.updates import render_announcement, render_content
 from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.notifications.notification import Notification, RenderContext
@@ -20,12 +24,15 @@ from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.views import Card
 
-WITHDRAWN = 0
-"""In place of a version's number."""
+WITHDRAWN_VERSION = 0
+"""The version number in the correction of a withdrawn announcement."""
 
 
 class AnnouncementCorrected(Notification):
-    """Says what is so when it is sent, also if the announcement has changed again since it was planned."""
+    """Sends the announcement's current text, or says that it was withdrawn.
+
+    It shows the state at the time of sending, even if the announcement has changed again since it was queued.
+    """
 
     name = "announcement-corrected"
     topic = gettext_noop("Announcement")
@@ -35,7 +42,7 @@ class AnnouncementCorrected(Notification):
 
     update_id: int
     version: int
-    """the version for which it was planned"""
+    """The announcement's version when the correction was queued, or `WITHDRAWN_VERSION`."""
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
@@ -61,32 +68,43 @@ def _render_withdrawal(ctx: RenderContext, update: Update) -> Card:
 
 
 def _build_correction(update: Update) -> AnnouncementCorrected:
-    return AnnouncementCorrected(update.id, WITHDRAWN if update.withdrawn_at else update.version)
+    return AnnouncementCorrected(update.id, WITHDRAWN_VERSION if update.withdrawn_at else update.version)
 
 
-def list_misinformed(ctx: Context, update: Update) -> set[int]:
-    """The people whose latest email about an announcement is no longer true, and who can still be told."""
+def list_correction_recipients(ctx: Context, update: Update) -> set[int]:
+    """Returns the ids of the members who need a correction of the announcement.
+
+    Their latest email about it is out of date, and a message can still reach them. The sender is left out,
+    and so are members whose correction is already queued or sent.
+    """
     tx = ctx.tx
-    mail_times = tx.messages.map_last_email_times(
+    email_times = tx.messages.map_last_email_times(
         (AnnouncementPosted.name, AnnouncementCorrected.name), update.id
     )
-    outdated_times = {at for at in set(mail_times.values()) if _has_changed_since(tx, update, at)}
-    readers = {reader for reader, at in mail_times.items() if at in outdated_times}
-    untold = readers - _list_told(tx, update) - {ctx.member.id}
+    outdated_times = {at for at in set(email_times.values()) if _has_changed_since(tx, update, at)}
+    readers = {reader for reader, at in email_times.items() if at in outdated_times}
+    uncorrected = readers - _list_already_notified(tx, update) - {ctx.member.id}
     return list_reached_ids(
-        tx, AnnouncementCorrected, list_recipients(tx, untold), can_send_email=ctx.can_send_email
+        tx, AnnouncementCorrected, list_recipients(tx, uncorrected), can_send_email=ctx.can_send_email
     )
 
 
 def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
+    """Whether the announcement has been withdrawn since `at`, or had a different text at that time."""
     if update.withdrawn_at is not None:
         return update.withdrawn_at >= at
-    replaced = (wording.text for wording in tx.updates.list_earlier_texts(update.id) if wording.until >= at)
-    return next(replaced, update.text) != update.text
+    # The first version that lasted until `at` or later is the one that was current then.
+    earlier_texts = (
+        wording.text for wording in tx.updates.list_earlier_texts(update.id) if wording.until >= at
+    )
+    return next(earlier_texts, update.text) != update.text
 
 
-def _list_told(tx: Transaction, update: Update) -> set[int | None]:
-    """The readers of the current correction, and of earlier ones that wait and will say the same."""
+def _list_already_notified(tx: Transaction, update: Update) -> set[int | None]:
+    """Returns the recipients of the current correction, and of earlier ones that are still pending.
+
+    A pending correction counts, because it will show the current text when it is sent.
+    """
     current = _build_correction(update)
     return {
         planned.prompt.member_id
@@ -98,4 +116,4 @@ def _list_told(tx: Transaction, update: Update) -> set[int | None]:
 def send_correction(tx: Transaction, update: Update, readers: Collection[int], *, is_urgent: bool) -> None:
     correction = _build_correction(update)
     key = join_key(correction.name, update.id, correction.version)
-    correction.send(tx, readers, key=key, deadline=choose_deadline(tx.now, is_urgent=is_urgent))
+    correction.send(tx, readers, key=key, deadline=choose_delivery_deadline(tx.now, is_urgent=is_urgent))

@@ -1,4 +1,8 @@
-"""Delivers an announcement: in the channels of its audience, and privately to everybody outside them."""
+"""Delivers an announcement: in the channels of its audience, and privately to everybody outside them.
+
+An announcement is stored as a kind of `Update`. Its audience is one group's members, or the whole community
+if it belongs to the plenary group.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,7 @@ from bot.domain.keys import Key, join_key
 from bot.facts.channels import show_in_channels
 from bot.facts.prompts import NEWS_LIFETIME
 from bot.files.attaching import attach_offered_files
-from bot.groups.cards.replies import await_reply
+from bot.groups.cards.replies import accept_typed_reply
 from bot.groups.cards.updates import render_announcement
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.invited import render_invited_teaser
@@ -24,7 +28,7 @@ from bot.views import Card
 
 
 class AnnouncementPosted(Notification):
-    """Brings an announcement to the people of its audience who are in none of its channels."""
+    """Sends an announcement to the members of its audience who are in none of its channels."""
 
     name = "announced"
     timing = Timing.ALONE_IN_WORKING_HOURS
@@ -36,7 +40,7 @@ class AnnouncementPosted(Notification):
         update = expect(ctx.tx.updates.get(self.update_id))
         if update.withdrawn_at is not None:
             return None
-        return await_reply(render_announcement(ctx.tx, update, ctx.l10n, ctx.url), update)
+        return accept_typed_reply(render_announcement(ctx.tx, update, ctx.l10n, ctx.url), update)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_announcement(ctx.tx, expect(ctx.tx.updates.get(self.update_id)), ctx.l10n, ctx.url)
@@ -50,6 +54,7 @@ class AnnouncementPosted(Notification):
 
 
 def find_announcement_reach(ctx: Context, group: Group) -> Reach:
+    """Returns who would get an announcement to the group, by which route and when. It sends nothing."""
     return find_reach(
         ctx.tx,
         AnnouncementPosted,
@@ -62,21 +67,25 @@ def find_announcement_reach(ctx: Context, group: Group) -> Reach:
 
 
 def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool = False) -> Update:
-    """Posts it, unless the sender has just announced the same. An urgent one ignores quiet hours."""
+    """Posts an announcement and returns it. An urgent one ignores quiet hours.
+
+    If the sender has just announced the same text, it returns that announcement and posts no second one.
+    """
     tx = ctx.tx
     tx.groups.lock(group.id)
     for latest in tx.updates.list_by_author(ctx.member.id, 1):
         is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
         if is_same and ctx.can_be_duplicate(latest.via) and latest.posted_at > ctx.now - DUPLICATE_WINDOW:
             attach_offered_files(ctx, Key.UPDATE.of(latest.id))
-            if is_urgent:  # the messages that still wait are planned again
+            if is_urgent:  # queue the pending messages again, this time as urgent
                 tx.deliveries.delete_untried(AnnouncementPosted.name, latest.id)
                 _send_privately(tx, latest, is_urgent=True)
             return latest
-    # Each row needs an organisation, but a secretary may have none. Nothing shows or counts it.
-    home = ctx.member.organisation_id or tx.organisations.all_listed()[0].id
+    # Each row needs an organisation, but a secretary may have none. Any will do, because it is never shown or
+    # counted.
+    organisation_id = ctx.member.organisation_id or tx.organisations.all_listed()[0].id
     update = tx.updates.add(
-        group.id, ctx.member.id, home, text, None, is_announcement=True, via=ctx.token_name
+        group.id, ctx.member.id, organisation_id, text, None, is_announcement=True, via=ctx.token_name
     )
     key = Key.UPDATE.of(update.id)
     attach_offered_files(ctx, key)
@@ -89,10 +98,14 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
 def _send_privately(tx: Transaction, update: Update, *, is_urgent: bool) -> None:
     readers = list_group_member_ids(tx, update.group_id) - {update.member_id}
     key = join_key(Key.UPDATE.of(update.id), AnnouncementPosted.name)
-    deadline = choose_deadline(tx.now, is_urgent=is_urgent)
+    deadline = choose_delivery_deadline(tx.now, is_urgent=is_urgent)
     AnnouncementPosted(update.id).send(tx, readers, key=key, deadline=deadline)
 
 
-def choose_deadline(now: datetime, *, is_urgent: bool) -> datetime:
-    """A message waits for its reader's hours only if they begin before its deadline."""
+def choose_delivery_deadline(now: datetime, *, is_urgent: bool) -> datetime:
+    """Returns the deadline for the private messages about an announcement.
+
+    A message waits for its reader's working hours only if they begin before its deadline, so a deadline of
+    `now` sends it at once.
+    """
     return now if is_urgent else now + NEWS_LIFETIME

@@ -1,13 +1,17 @@
-"""Tells the hosts of a call that a member cannot come, or can come after all."""
+"""Notifies the hosts of a call that a member cannot come, or can come after all.
+
+A member can change their mind several times while the messages wait for a host's working hours. The host gets
+only the latest answer, and only if it differs from the last one that they received.
+"""
 
 from __future__ import annotations
 
 from bot.domain.groups.calls import Call
 from bot.domain.keys import join_key
 from bot.facts.people import describe_member
-from bot.groups.cards import call_names
-from bot.groups.cards.call_names import write_title
-from bot.groups.cards.calls import CallNotification, describe_call, omit_title
+from bot.groups.cards import call_titles
+from bot.groups.cards.call_titles import format_call_title
+from bot.groups.cards.calls import CallNotification, describe_call, drop_topic_if_in_title
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Redraw, Timing
 from bot.ports import Transaction
@@ -16,12 +20,16 @@ from bot.views import Card
 
 
 class CallAnswer(CallNotification):
-    """The base class of messages to the hosts about whether a member comes. Its deadline is the start."""
+    """The base class of messages to the hosts about whether a member attends.
+
+    Its deadline is the start of the call, so a different start shows that the call has been moved.
+    """
 
     timing = Timing.IN_WORKING_HOURS
     redraw = Redraw.BUTTONS_ONLY
 
     member_id: int
+    """The member who has answered."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -29,23 +37,30 @@ class CallAnswer(CallNotification):
         call = tx.calls.get(self.call_id)
         if call is None or call.starts_at != ctx.deadline or not call.is_ahead(tx.now):
             return None
-        if not self._is_news(ctx, call):
+        if not self._is_new_to_host(ctx, call):
             return None
         person = describe_member(tx, tx.people.member(self.member_id))
-        wording = call_names.DECLINED if isinstance(self, CallDeclined) else call_names.REJOINED
-        title = write_title(tx, call, wording, l10n, person=person)
-        return l10n.card(title, describe_call(omit_title(tx, call), l10n))
+        wording = call_titles.DECLINED_TITLE if isinstance(self, CallDeclined) else call_titles.REJOINED_TITLE
+        title = format_call_title(tx, call, wording, l10n, person=person)
+        return l10n.card(title, describe_call(drop_topic_if_in_title(tx, call), l10n))
 
-    def _is_news(self, ctx: RenderContext, call: Call) -> bool:
-        """Whether this is the member's last word, and differs from what the host has read."""
+    def _is_new_to_host(self, ctx: RenderContext, call: Call) -> bool:
+        """Whether this is the member's latest answer, and differs from the last one that the host got."""
+        # Has the member changed their mind since this message was queued?
         if isinstance(self, CallDeclined) != (self.member_id in ctx.tx.calls.list_absent(call)):
             return False
         messages = _list_messages(ctx.tx, call, self.member_id)
-        to_host = [one for one in messages if one.prompt.member_id == ctx.reader.id]
-        if any(one.prompt.key == ctx.key for one in to_host[:-1]):
+        to_host = [message for message in messages if message.prompt.member_id == ctx.reader.id]
+        # Does a later message supersede this one?
+        if any(message.prompt.key == ctx.key for message in to_host[:-1]):
             return False
-        read = [one.prompt for one in to_host if one.state is PromptState.SENT and one.prompt.key != ctx.key]
-        return self.name != (read[-1].kind if read else CallRejoined.name)
+        sent_prompts = [
+            message.prompt
+            for message in to_host
+            if message.state is PromptState.SENT and message.prompt.key != ctx.key
+        ]
+        # A host who has received nothing yet assumes that the member is coming.
+        return self.name != (sent_prompts[-1].kind if sent_prompts else CallRejoined.name)
 
 
 class CallDeclined(CallAnswer):
@@ -61,12 +76,13 @@ class CallRejoined(CallAnswer):
 
 
 def _list_messages(tx: Transaction, call: Call, member_id: int) -> list[PlannedPrompt]:
-    planned = tx.deliveries.list_about((CallDeclined.name, CallRejoined.name), call.id)
-    current = (one for one in planned if one.prompt.deadline == call.starts_at)
-    return [one for one in current if CallAnswer.from_prompt(one.prompt).member_id == member_id]
+    """Returns the queued and sent messages about a member's attendance, for the call's current start."""
+    messages = tx.deliveries.list_about((CallDeclined.name, CallRejoined.name), call.id)
+    current = (message for message in messages if message.prompt.deadline == call.starts_at)
+    return [message for message in current if CallAnswer.from_prompt(message.prompt).member_id == member_id]
 
 
-def write_next_key(tx: Transaction, call: Call, member_id: int) -> str:
-    """The key for the next message about a member."""
-    turn = len(_list_messages(tx, call, member_id))
-    return join_key(CallDeclined.name, call.id, call.starts_at, member_id, "turn", turn)
+def build_attendance_key(tx: Transaction, call: Call, member_id: int) -> str:
+    """Returns the outbox key for the next message about a member's attendance. Each answer gets its own."""
+    message_count = len(_list_messages(tx, call, member_id))
+    return join_key(CallDeclined.name, call.id, call.starts_at, member_id, "turn", message_count)

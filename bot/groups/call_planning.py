@@ -1,4 +1,8 @@
-"""Adds and changes calls, shows them in channels, and tells of them as time passes."""
+"""Handles the effects of adding or changing a call: log entries, timers and messages.
+
+A call is a group's own meeting, online or in person. Its timers lead to `advance_call`, which announces the
+start. A series is a recurring call, and has the id of its first call.
+"""
 
 from __future__ import annotations
 
@@ -7,8 +11,8 @@ from bot.domain.keys import Key, join_key, split_key
 from bot.facts.changes import CORRECTION_WINDOW
 from bot.facts.channels import show_in_channels
 from bot.facts.prompts import replan_prompts
-from bot.groups.calls import CallBegins, list_expected, list_listening
-from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged, list_call_facts
+from bot.groups.call_reminders import CallBegins, list_expected_attendees, list_reachable_at_start
+from bot.groups.cards.call_notifications import CallChanged, CallPlanned, CallSeriesChanged, build_call_facts
 from bot.groups.cards.calls import build_start_key
 from bot.notifications.audience import list_group_member_ids
 from bot.ports import Transaction
@@ -24,7 +28,7 @@ def record_call(tx: Transaction, call: Call, actor_id: int | None) -> None:
 
 
 def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
-    """Shows a new call in the group's channels, and tells its people."""
+    """Shows a new call in the group's channels, and notifies the group's members except the actor."""
     _release_cancellations(tx, call.group_id)
     key = Key.CALL.of(call.id)
     show_in_channels(tx, key, call.group_id)
@@ -33,18 +37,23 @@ def announce_call(tx: Transaction, call: Call, actor_id: int) -> None:
 
 
 def _release_cancellations(tx: Transaction, group_id: int) -> None:
-    """Ends their wait for corrections, so that they do not arrive after the news of a replacement."""
+    """Makes the pending messages about the group's recently cancelled calls due now.
+
+    They are normally delayed in case a correction follows, and would then arrive after the message about the
+    call that replaces them.
+    """
     for call in tx.calls.list_ending_after([group_id], tx.now):
         if call.cancelled_at and call.cancelled_at > tx.now - CORRECTION_WINDOW:
+            # Holding the messages until now ends their delay.
             tx.deliveries.reschedule_untried(CallChanged.name, call.id, tx.now)
-            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTION_WINDOW)  # its mails for calendars
+            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTION_WINDOW)  # its calendar emails
             series = tx.calls.get_series(call.series_id)
             if series and series.ended_at:
                 tx.deliveries.reschedule_untried(CallSeriesChanged.name, series.id, tx.now)
 
 
-def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:
-    """Changes a call without sending a message about it."""
+def store_call_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:
+    """Stores a change to a call and returns the result. It sends no private message about it."""
     if wanted == before:
         return before
     call = tx.calls.change(wanted)
@@ -56,27 +65,40 @@ def store_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | No
     return call
 
 
-def tell_of_change(tx: Transaction, before: Call, call: Call, actor_id: int | None) -> None:
-    unaware = list_unaware(tx, call.series_id or call.id)
-    readers = (one for one in list_group_member_ids(tx, call.group_id) - unaware if one != actor_id)
+def notify_call_changed(tx: Transaction, before: Call, call: Call, actor_id: int | None) -> None:
+    """Notifies the group's members of what differs between `before` and `call`.
+
+    It skips the actor, and the members who have not yet been sent the first message about the call.
+    """
+    unaware = list_not_yet_notified(tx, call.series_id or call.id)
+    readers = (
+        member_id for member_id in list_group_member_ids(tx, call.group_id) - unaware if member_id != actor_id
+    )
     starts_at = min(before.starts_at, call.starts_at)
-    CallChanged.send_change(tx, call.id, list_call_facts(before), list_call_facts(call), readers, starts_at)
+    CallChanged.send_change(tx, call.id, build_call_facts(before), build_call_facts(call), readers, starts_at)
 
 
-def list_unaware(tx: Transaction, call_id: int) -> set[int | None]:
-    """Who still awaits the first message about a call or series. It will show what is true then."""
-    news = tx.deliveries.list_about(CallPlanned.list_names(), call_id)
-    return {one.prompt.member_id for one in news if one.state is PromptState.NEW}
+def list_not_yet_notified(tx: Transaction, call_id: int) -> set[int | None]:
+    """Returns the ids of the members whose first message about a call or series is still pending.
+
+    They need no message about a change, because the first message will show the current details.
+    """
+    messages = tx.deliveries.list_about(CallPlanned.list_names(), call_id)
+    return {message.prompt.member_id for message in messages if message.state is PromptState.NEW}
 
 
 def _set_timers(tx: Transaction, call: Call) -> None:
+    """Sets the timers for the moment from which people can join the call, and for its end."""
     for step, at in (("live", call.starts_at - EARLY_JOIN_WINDOW), ("over", call.ends_at)):
         tx.timers.set(Key.CALL.of(call.id, call.revision, step), TimerKind.CALL_STEP, call.id, at)
 
 
 def advance_call(tx: Transaction, call: Call) -> None:
-    """Does what is due when people can join a call, when it begins, and when it is over."""
-    replan_prompts(tx)  # only the time has changed
+    """Does what is due when people can join a call, when it begins, and when it is over.
+
+    When people can join, it sets another timer for shortly before the start. That one announces the start.
+    """
+    replan_prompts(tx)  # no data has changed, only the time, so the planner must be asked
     if call.is_in_person:
         return
     if call.is_beginning(tx.now):
@@ -89,13 +111,19 @@ def advance_call(tx: Transaction, call: Call) -> None:
 def _announce_beginning(tx: Transaction, call: Call) -> None:
     key = build_start_key(call)
     show_in_channels(tx, key, call.group_id)
-    listening = list_listening(tx, call, list_expected(tx, call))
-    readers = (one.id for one in listening if one.snoozed_until is None or one.snoozed_until <= tx.now)
+    reachable = list_reachable_at_start(tx, call, list_expected_attendees(tx, call))
+    readers = (
+        member.id for member in reachable if member.snoozed_until is None or member.snoozed_until <= tx.now
+    )
     CallBegins(call.id).send(tx, readers, key=key, deadline=call.starts_at)
 
 
-def has_missed_start(tx: Transaction, key: str) -> bool:
-    """Whether a channel's message would say too late that a call begins."""
-    kind, number = split_key(key)
-    call = tx.calls.get(int(number)) if kind == Key.CALL_START else None
+def has_missed_call_start(tx: Transaction, key: str) -> bool:
+    """Whether the channel message with this key would announce the start of a call at the wrong time.
+
+    That is so if it is too late, or if the call was moved or cancelled. It is False for all other kinds of
+    message.
+    """
+    kind, call_id = split_key(key)
+    call = tx.calls.get(int(call_id)) if kind == Key.CALL_START else None
     return call is not None and not (key == build_start_key(call) and call.is_beginning(tx.now))

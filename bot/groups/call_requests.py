@@ -1,4 +1,9 @@
-"""What the commands about calls share: finding the call, its values, and the answer."""
+"""Helpers for the commands about calls: finding the call, reading its details and rendering the reply.
+
+Only the next few calls of a series are stored. A later call has the id `UNPLANNED_CALL_ID`, and is identified
+by its series and day. Commands can name such a call too; `store_upcoming_call` then stores the series up to
+that call.
+"""
 
 from __future__ import annotations
 
@@ -20,47 +25,49 @@ from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.votes.votes import VoteState
 from bot.facts.calls import list_call_group_ids
 from bot.facts.changes import find_differences
-from bot.groups.call_series import top_up
-from bot.groups.call_times import prepare_inputs
-from bot.groups.cards import call_names
+from bot.groups.call_series import top_up_series
+from bot.groups.call_times import prepare_call_inputs
+from bot.groups.cards import call_titles
 from bot.groups.cards import calls as cards
-from bot.groups.cards.call_names import write_title
-from bot.groups.cards.call_news import describe_changes, list_call_facts
-from bot.groups.cards.call_series import describe_pattern
-from bot.groups.later_calls import list_later_calls, read_call, write_call
+from bot.groups.cards.call_notifications import build_call_facts, describe_changes
+from bot.groups.cards.call_series import render_pattern
+from bot.groups.cards.call_titles import format_call_title
+from bot.groups.later_calls import find_call_by_reference, format_call_reference, list_later_calls
 from bot.requests import Args, Reply
 from bot.views import Actions, Button, Form
 
 _Subject = TypeVar("_Subject", Call, Series)
 
-MOST_OFFERED = 60
-"""Calls that are not planned yet fill a form's list up to this length."""
+MAX_CALL_OPTIONS = 60
+"""A form lists all stored calls, and adds later calls of series until it has this many options."""
 
 
-def describe_calls(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]:
-    """Calls as the options of a form."""
+def build_call_options(ctx: Context, calls: Iterable[Call]) -> list[tuple[str, str]]:
+    """Returns the calls as a form's options: pairs of value and label."""
     return [
-        (write_call(call), cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.l10n)) for call in calls
+        (format_call_reference(call), cards.name_call_with_time(ctx.tx, call, ctx.member.zone, ctx.l10n))
+        for call in calls
     ]
 
 
-def _list_run_ids(ctx: Context) -> list[int]:
+def _list_managed_group_ids(ctx: Context) -> list[int]:
+    """Returns the ids of the groups that the sender may run, as leads and secretaries may."""
     return [group.id for group in ctx.tx.groups.all() if ctx.may_run_group(group.id)]
 
 
-def list_changeable(ctx: Context) -> Sequence[Call]:
-    """The calls that the reader may change, the earliest first."""
-    group_ids = _list_run_ids(ctx)
-    planned = ctx.tx.calls.list_upcoming(group_ids)
-    later = list_later_calls(ctx.tx, group_ids)[: max(MOST_OFFERED - len(planned), 0)]
-    return sorted((*planned, *later), key=lambda call: call.starts_at)
+def list_changeable_calls(ctx: Context) -> Sequence[Call]:
+    """Returns the upcoming calls that the sender may change, the earliest first."""
+    group_ids = _list_managed_group_ids(ctx)
+    stored_calls = ctx.tx.calls.list_upcoming(group_ids)
+    later_calls = list_later_calls(ctx.tx, group_ids)[: max(MAX_CALL_OPTIONS - len(stored_calls), 0)]
+    return sorted((*stored_calls, *later_calls), key=lambda call: call.starts_at)
 
 
-CALL = Param(
+CALL_PARAM = Param(
     "call",
     Takes.NUMBER,
     "Call",
-    options=lambda ctx: describe_calls(ctx, list_changeable(ctx)),
+    options=lambda ctx: build_call_options(ctx, list_changeable_calls(ctx)),
     key=True,
     can_name_by_day=True,
     comes_from="call",
@@ -68,123 +75,161 @@ CALL = Param(
 
 
 def _find_call_of_day(ctx: Context) -> Call | None:
-    """Asks if the reader has several. Those who lead no group find a call of their own, and are refused."""
+    """Returns the upcoming call on the day that the `call` parameter names, or None.
+
+    If there are several, it raises a refusal with a button for each. For a sender who runs no group, it
+    searches the calls to which they are invited, so that the permission check can refuse them afterwards.
+    """
     days = find_days(ctx, ctx.text("call"))
-    group_ids = _list_run_ids(ctx) or list_call_group_ids(ctx.tx, ctx.member)
-    coming = (*ctx.tx.calls.list_upcoming(group_ids), *list_later_calls(ctx.tx, group_ids))
-    calls = [call for call in coming if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
+    group_ids = _list_managed_group_ids(ctx) or list_call_group_ids(ctx.tx, ctx.member)
+    upcoming_calls = (*ctx.tx.calls.list_upcoming(group_ids), *list_later_calls(ctx.tx, group_ids))
+    calls = [call for call in upcoming_calls if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
     if len(calls) < 2:
         return next(iter(calls), None)
     refusal = Refusal(
         "“{words}” matches more than one call.", words=ctx.text("call"), remedy="Which one do you mean?"
     )
-    for written, name in describe_calls(ctx, calls):
-        values = Args.from_names({**ctx.raw_values, "call": written})
-        refusal.offer(phrase("{name}", name=name), ctx.command.name, *values.to_button())
+    for reference, label in build_call_options(ctx, calls):
+        values = Args.from_names({**ctx.raw_values, "call": reference})
+        refusal.offer(phrase("{name}", name=label), ctx.command.name, *values.to_button())
     raise refusal
 
 
-def find_call(ctx: Context) -> Call:
-    """It may be a later call of a series, which has no number yet. A question's button means the same one."""
-    call = read_call(ctx.tx, ctx.pinned_values.get("call", ctx.text("call"))) or _find_call_of_day(ctx)
+def resolve_call(ctx: Context) -> Call:
+    """Returns the call that the `call` parameter names by its id or its day, or raises `Refusal`.
+
+    It may be a later call of a series that is not stored yet. The value is pinned in `ctx`, so that the
+    button of a confirmation question refers to the same call.
+    """
+    call = find_call_by_reference(
+        ctx.tx, ctx.pinned_values.get("call", ctx.text("call"))
+    ) or _find_call_of_day(ctx)
     if call is None:
         refusal = Refusal("Call {word} was not found.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
-        if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":  # a consensus call
+        # The sender may mean a consensus call, which is a kind of vote.
+        if vote and vote.state is VoteState.OPEN and ctx.command.name == "cancel call":
             refusal.offer(phrase("Cancel vote {number}", number=vote.id), "void", str(vote.id))
         raise refusal
-    ctx.pinned_values.setdefault("call", write_call(call))
+    ctx.pinned_values.setdefault("call", format_call_reference(call))
     return call
 
 
-def find_coming_call(ctx: Context) -> Call:
-    call = find_call(ctx)
+def resolve_upcoming_call(ctx: Context) -> Call:
+    """Returns the call that the request names. Refuses if it has ended or been cancelled."""
+    call = resolve_call(ctx)
     if not call.is_ahead(ctx.now):
         raise Refusal("This call has ended or been cancelled.").offer("See calls", "calls")
     return call
 
 
 def require_changeable_call(ctx: Context) -> None:
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=find_call(ctx).group_id))
-    find_coming_call(ctx)
+    """Refuses unless the sender may run the call's group, and the call is neither over nor cancelled."""
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=resolve_call(ctx).group_id))
+    resolve_upcoming_call(ctx)
 
 
-def lock_coming_call(ctx: Context) -> Call:
-    ctx.tx.groups.lock(find_call(ctx).group_id)
-    return plan_coming_call(ctx)
+def lock_upcoming_call(ctx: Context) -> Call:
+    """Locks the call's group, and then returns the call as `store_upcoming_call` does."""
+    ctx.tx.groups.lock(resolve_call(ctx).group_id)
+    return store_upcoming_call(ctx)
 
 
-def plan_coming_call(ctx: Context) -> Call:
-    """The call with a number. If it has none, its series is planned up to it."""
-    call = find_coming_call(ctx)
+def store_upcoming_call(ctx: Context) -> Call:
+    """Returns the call that the request names, as a stored call with an id.
+
+    If it is a later call of a series, all calls of the series up to that one are stored first.
+    """
+    call = resolve_upcoming_call(ctx)
     if call.id != UNPLANNED_CALL_ID:
         return call
     ctx.tx.groups.lock(call.group_id)
-    top_up(ctx.tx, call.series_id, until=call.starts_at)
-    return find_coming_call(ctx)
+    top_up_series(ctx.tx, call.series_id, until=call.starts_at)
+    return resolve_upcoming_call(ctx)
 
 
-class Details(NamedTuple):
-    """What a call or a series has besides its times."""
+class CallDetails(NamedTuple):
+    """The link, location and topic of a call or a series."""
 
     link: str = ""
     place: str = ""
     topic: str = ""
 
     @classmethod
-    def of(cls, subject: Call | Series) -> Details:
+    def of(cls, subject: Call | Series) -> CallDetails:
         return cls(subject.link, subject.place, subject.topic)
 
-    def fill_from(self, stored: Details) -> Details:
-        """These details, with the stored ones where they are empty."""
-        return Details(self.link or stored.link, self.place or stored.place, self.topic or stored.topic)
+    def fill_from(self, stored: CallDetails) -> CallDetails:
+        """Returns these details, with each empty one taken from `stored`."""
+        return CallDetails(self.link or stored.link, self.place or stored.place, self.topic or stored.topic)
 
     def apply_to(self, subject: _Subject) -> _Subject:
         return replace(subject, link=self.link, place=self.place, topic=self.topic)
 
 
-def read_details(ctx: Context, stored: Details) -> Details:
-    """A form can empty these values. A typed line keeps those that it does not name."""
-    given = {*ctx.raw_values, *ctx.request.args.fields}
+def read_call_details(ctx: Context, stored: CallDetails) -> CallDetails:
+    """Returns the request's validated link, location and topic, with defaults from `stored`.
+
+    A form can clear a value by sending an empty field. A typed command keeps the values that it does not
+    name.
+    """
+    given_names = {*ctx.raw_values, *ctx.request.args.fields}
     with blame_parameter("link"):
-        link = check_link(ctx.text("link") if "link" in given else stored.link)
+        link = check_link(ctx.text("link") if "link" in given_names else stored.link)
     with blame_parameter("place"):
-        place = check_place(ctx.text("place") if "place" in given else stored.place)
+        place = check_place(ctx.text("place") if "place" in given_names else stored.place)
     with blame_parameter("topic"):
-        topic = check_topic(ctx.text("topic") if "topic" in given else stored.topic)
-    if ctx.text("repeat"):  # “Course dates, every week”
-        return Details(link, place.rstrip(" ,;"), topic.rstrip(" ,;"))
-    return Details(link, place, topic)
+        topic = check_topic(ctx.text("topic") if "topic" in given_names else stored.topic)
+    if ctx.text("repeat"):  # drop the comma in “Course dates, every week”
+        return CallDetails(link, place.rstrip(" ,;"), topic.rstrip(" ,;"))
+    return CallDetails(link, place, topic)
 
 
 def build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Returns the form that edits a call. If the call is known, the form shows its name at the top."""
     if "call" not in ctx.values:
         return build_form(ctx, ctx.command, values)
-    call = find_call(ctx)
-    name = cards.name_dated_call(ctx.tx, call, ctx.member.zone, ctx.l10n)
-    params, shown = prepare_inputs(ctx, values, call)
-    return build_form(ctx, replace(ctx.command, params=tuple(params)), shown, (ctx.l10n.paragraph(name),))
-
-
-def show_planned(ctx: Context, call: Call, before: Call | None = None, *, is_changed: bool = False) -> Reply:
-    series = ctx.tx.calls.get_series(call.series_id)
-    was = (before or call).starts_at
-    outdated = find_differences(list_call_facts(before or call), list_call_facts(call))
-    buttons = (*cards.list_buttons(call, ctx.now, ctx.l10n)[:1], *list_changes(ctx, call))
-    wording = call_names.CHANGED if is_changed or (before and before != call) else call_names.PLANNED
-    return ctx.show(
-        write_title(ctx.tx, call, wording, ctx.l10n),
-        cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
-        ctx.muted("Previously scheduled for {was}.", was=was) if was != call.starts_at else None,
-        *describe_changes(outdated, call, ctx.l10n),
-        None if call.link or call.place else ctx.muted("This call does not have a link yet."),
-        Actions(buttons),
-        describe_pattern(series, ctx.l10n) if series else None,
-        *(list_series_changes(ctx, call) if series else ()),
+    call = resolve_call(ctx)
+    name = cards.name_call_with_time(ctx.tx, call, ctx.member.zone, ctx.l10n)
+    params, initial_values = prepare_call_inputs(ctx, values, call)
+    return build_form(
+        ctx, replace(ctx.command, params=tuple(params)), initial_values, (ctx.l10n.paragraph(name),)
     )
 
 
-def list_changes(ctx: Context, call: Call) -> list[Button]:
+def render_scheduled_call(
+    ctx: Context, call: Call, before: Call | None = None, *, is_changed: bool = False
+) -> Reply:
+    """Returns the reply after a call was scheduled or changed.
+
+    `before` is the call as it was before a change. `is_changed` makes the title say “changed” even if this
+    call is the same as before, for a change to its series.
+    """
+    series = ctx.tx.calls.get_series(call.series_id)
+    previous_start = (before or call).starts_at
+    old_facts = find_differences(build_call_facts(before or call), build_call_facts(call))
+    buttons = (*cards.list_call_buttons(call, ctx.now, ctx.l10n)[:1], *list_call_edit_buttons(ctx, call))
+    wording = (
+        call_titles.CHANGED_TITLE
+        if is_changed or (before and before != call)
+        else call_titles.SCHEDULED_TITLE
+    )
+    return ctx.show(
+        format_call_title(ctx.tx, call, wording, ctx.l10n),
+        cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n),
+        ctx.muted("Previously scheduled for {was}.", was=previous_start)
+        if previous_start != call.starts_at
+        else None,
+        *describe_changes(old_facts, call, ctx.l10n),
+        None if call.link or call.place else ctx.muted("This call does not have a link yet."),
+        Actions(buttons),
+        render_pattern(series, ctx.l10n) if series else None,
+        *(list_series_edit_buttons(ctx, call) if series else ()),
+    )
+
+
+def list_call_edit_buttons(ctx: Context, call: Call) -> list[Button]:
+    """Returns the buttons that edit or cancel a call, if the sender may run its group."""
     if not ctx.may_run_group(call.group_id):
         return []
     return [
@@ -193,8 +238,8 @@ def list_changes(ctx: Context, call: Call) -> list[Button]:
     ]
 
 
-def list_series_changes(ctx: Context, first: Call) -> list[Button]:
-    """The buttons for a call of a series and all later ones."""
+def list_series_edit_buttons(ctx: Context, first: Call) -> list[Button]:
+    """Returns the buttons that edit or cancel a series from `first` on, if the sender may run its group."""
     if not ctx.may_run_group(first.group_id):
         return []
     return [
@@ -203,7 +248,8 @@ def list_series_changes(ctx: Context, first: Call) -> list[Button]:
     ]
 
 
-def offer_call_for_everybody(ctx: Context) -> Button | None:
+def call_for_everybody_button(ctx: Context) -> Button | None:
+    """Returns the button that schedules a call for the whole community, or None if the sender may not."""
     plenary = ctx.tx.groups.plenary
     return (
         ctx.button("Schedule a call for everyone", "call", plenary.slug, form=True)

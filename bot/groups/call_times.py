@@ -1,4 +1,11 @@
-"""Reads when a call takes place and how it repeats, and prepares these inputs of a form."""
+"""Parses when a call takes place and how it repeats, and prepares these fields of its form.
+
+A `Rhythm` is a frequency, such as weekly. A `Repetition` is the parsed form of a text such as “every
+Tuesday”: the rhythms that it can mean, and perhaps a weekday.
+
+If the input is ambiguous, the `ask_…` functions raise a `Refusal` with a button for each meaning, which runs
+the command again with clear arguments. Otherwise they just return.
+"""
 
 from __future__ import annotations
 
@@ -40,22 +47,22 @@ from bot.domain.zones import find_abbreviated_zones, is_iana_zone
 from bot.groups.cards.call_series import label_rhythm
 from bot.requests import Args
 
-_HAS_HOUR = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
-"""An hour of the day, or hours from now. “15h” alone could be either."""
+_HOUR_PATTERN = re.compile(r"\d:\d\d|^\D+\d+ ?(?:h|min)")
+"""Matches a time of day (“15:00”) or a time from now (“in 2h”), but not “15h”, which could be either."""
 _DAY = timedelta(days=1)
-_LONGEST_TIME = 12
-"""In words."""
+_MAX_TIME_WORDS = 12
+"""The most words that are tried as the date and time in front of a topic."""
 
 
-def _list_rhythms(ctx: Context, first: date | None = None) -> list[tuple[str, str]]:
-    """The rhythms that can begin on a day, as the options of a form."""
+def _list_rhythm_options(ctx: Context, first: date | None = None) -> list[tuple[str, str]]:
+    """Returns the rhythms that can begin on the day `first`, as a form's options. None allows all."""
     fitting = (rhythm for rhythm in Rhythm if first is None or fit_rhythm(rhythm, first) is rhythm)
     return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
-DATE = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", is_new_time=True)
-LINK = Param("link", Takes.LINK, "Link to join", optional=True)
-PLACE = Param(
+DATE_PARAM = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", is_new_time=True)
+LINK_PARAM = Param("link", Takes.LINK, "Link to join", optional=True)
+PLACE_PARAM = Param(
     "place",
     Takes.LINE,
     "Location",
@@ -64,8 +71,8 @@ PLACE = Param(
     hint="Leave this blank if you are only meeting online.",
     is_topic_word=True,
 )
-TOPIC = Param("topic", Takes.LINE, "Topic", optional=True)
-LASTS = Param(
+TOPIC_PARAM = Param("topic", Takes.LINE, "Topic", optional=True)
+DURATION_PARAM = Param(
     "lasts",
     Takes.LINE,
     "Duration",
@@ -74,220 +81,264 @@ LASTS = Param(
     hint="For example, “4h” or “90 min”",
     typed_only=True,
 )
-REPEAT = Param("repeat", Takes.RHYTHM, "Repeat", optional=True, keyword="repeats", options=_list_rhythms)
+REPEAT_PARAM = Param(
+    "repeat", Takes.RHYTHM, "Repeat", optional=True, keyword="repeats", options=_list_rhythm_options
+)
 
 
 @dataclass(frozen=True, slots=True)
 class CallTime:
     starts_at: datetime
     length: timedelta | None
-    """None if the request gives none"""
+    """None if the request gives no duration."""
     zone: str
-    """whose clocks its repetitions follow"""
+    """The time zone in which repeated calls keep the same local hour."""
     rhythm: Rhythm | None = None
-    is_later: bool = False
-    """whether the named day does not fit the rhythm, so that it begins on a later one"""
+    """None if the request names no repetition."""
+    is_postponed: bool = False
+    """Whether the start was moved to a later day, because the named day does not fit the rhythm."""
 
 
 def read_call_time(ctx: Context, before: Call | None) -> CallTime:
-    """The time of a new call, or of one that was planned `before`."""
+    """Parses the request's `date`, `lasts` and `repeat` parameters.
+
+    `before` is the call that is being changed, or None for a new call.
+    """
     with blame_parameter("repeat"):
         repetition = _read_repetition(ctx)
     if repetition is None:
         return _read_time(ctx, before)
-    time = _read_time(ctx.with_values(date=_add_day(ctx, repetition, before)), before)
-    named = to_local(time.starts_at, time.zone)
-    day = repetition.find_first_day(named.date())
+    time = _read_time(ctx.with_values(date=_complete_date_text(ctx, repetition, before)), before)
+    local_start = to_local(time.starts_at, time.zone)
+    day = repetition.find_first_day(local_start.date())
     rhythm = fit_rhythm(repetition.rhythms[0], day)
-    if day == named.date():
+    if day == local_start.date():
         return replace(time, rhythm=rhythm)
-    starts_at = from_local(datetime.combine(day, named.time()), time.zone)
-    return replace(time, starts_at=starts_at, rhythm=rhythm, is_later=True)
+    starts_at = from_local(datetime.combine(day, local_start.time()), time.zone)
+    return replace(time, starts_at=starts_at, rhythm=rhythm, is_postponed=True)
 
 
 def _read_repetition(ctx: Context) -> Repetition | None:
-    words = ctx.text("repeat")
-    if words in ("", NO_REPETITION):
+    """Parses the `repeat` parameter; None for a single call. Refuses an unsupported or unclear value."""
+    text = ctx.text("repeat")
+    if text in ("", NO_REPETITION):
         return None
-    repetition = parse_repetition(words, ctx.l10n.vocabulary)
+    repetition = parse_repetition(text, ctx.l10n.vocabulary)
     if repetition.has_end:
         refusal = Refusal(
             "A recurring call cannot have an end date.",
             remedy="Leave out the end date. You can cancel the remaining calls later.",
         )
-        raise _offer_form(ctx, refusal)
+        raise _add_form_button(ctx, refusal)
     if not repetition.rhythms:
         refusal = Refusal(
             "“{words}” is not a supported frequency for calls.",
-            words=words,
+            words=text,
             remedy="Choose every week, every two or four weeks, or a day such as the first Monday of the "
             "month.",
         )
-        raise _offer_form(ctx, refusal)
+        raise _add_form_button(ctx, refusal)
     if not repetition.is_clear:
-        raise _offer_rhythms(ctx, Refusal("What do you mean by “{words}”?", words=words), repetition)
+        raise _add_rhythm_buttons(ctx, Refusal("What do you mean by “{words}”?", words=text), repetition)
     return repetition
 
 
-def _offer_form(ctx: Context, refusal: Refusal) -> Refusal:
-    return refusal.offer("Choose frequency", ctx.command.name, *_fill_form(ctx))
+def _add_form_button(ctx: Context, refusal: Refusal) -> Refusal:
+    """Adds a button that opens the command's form to the refusal, and returns the refusal."""
+    return refusal.offer("Choose frequency", ctx.command.name, *_build_form_args(ctx))
 
 
-def _fill_form(ctx: Context) -> tuple[str, ...]:
-    """The arguments of a button that opens the form with all that was typed."""
+def _build_form_args(ctx: Context) -> tuple[str, ...]:
+    """Returns the arguments of a button that opens the form, filled with everything that was typed."""
     return Args.from_names({**ctx.raw_values, OPEN_FORM_FIELD: "yes"}).to_button()
 
 
-def _offer_rhythms(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
+def _add_rhythm_buttons(ctx: Context, refusal: Refusal, repetition: Repetition) -> Refusal:
+    """Adds a button for each rhythm that the repetition can mean, and returns the refusal."""
     for rhythm in repetition.rhythms:
         day = replace(repetition, rhythms=(rhythm,)).find_first_day(ctx.now.date())
+        # The label gets a day only if the text names a week of the month, as in “the second Tuesday”.
         label = label_rhythm(rhythm, None if repetition.ordinal is None else day, ctx.l10n)
-        _offer_value(ctx, refusal, label, repetition.format_button_value(rhythm))
+        _add_repeat_button(ctx, refusal, label, repetition.format_button_value(rhythm))
     return refusal
 
 
-def _offer_value(ctx: Context, refusal: Refusal, label: str, repeat: str) -> None:
+def _add_repeat_button(ctx: Context, refusal: Refusal, label: str, repeat: str) -> None:
+    """Adds a button that runs the command again with this value for `repeat`."""
     values = Args.from_names({**ctx.raw_values, "repeat": repeat})
     refusal.offer(phrase("{name}", name=label), ctx.command.name, *values.to_button())
 
 
 def ask_about_topic(ctx: Context) -> None:
-    """Asks if a topic without quotation marks may say how the call repeats: “Weekly review”."""
+    """Asks whether the call repeats, if a topic without quotation marks suggests it: “Weekly review”."""
     args = ctx.request.args
     topic = ctx.text("topic")
-    is_quoted = any(token == topic and args.is_quoted(at) for at, token in enumerate(args.tokens))
+    is_quoted = any(token == topic and args.is_quoted(index) for index, token in enumerate(args.tokens))
     if args.line and not is_quoted and not ctx.text("repeat"):
         _ask_whether_repeated(ctx, topic)
 
 
 def _ask_whether_repeated(ctx: Context, topic: str) -> None:
     vocabulary = ctx.l10n.vocabulary
-    words = " ".join(topic[place.start : place.stop] for place in find_rhythm_spans(topic, vocabulary))
-    if words or vocabulary.mask_phrases("rhythm every", split_normalised(topic))[:1] == [None]:
+    rhythm_text = " ".join(topic[span.start : span.stop] for span in find_rhythm_spans(topic, vocabulary))
+    # The words of a matching phrase are replaced with None, so the second test is whether the topic begins
+    # with a word such as “every”.
+    if rhythm_text or vocabulary.mask_phrases("rhythm every", split_normalised(topic))[:1] == [None]:
         refusal = Refusal(
-            "Is this a recurring call? Its topic contains the words “{words}”.", words=words or topic
+            "Is this a recurring call? Its topic contains the words “{words}”.", words=rhythm_text or topic
         )
-        _offer_value(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
-        repetition = parse_repetition(words, vocabulary)
-        raise _offer_rhythms(ctx, refusal, repetition) if repetition.rhythms else _offer_form(ctx, refusal)
+        _add_repeat_button(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
+        repetition = parse_repetition(rhythm_text, vocabulary)
+        raise (
+            _add_rhythm_buttons(ctx, refusal, repetition)
+            if repetition.rhythms
+            else _add_form_button(ctx, refusal)
+        )
 
 
-def _add_day(ctx: Context, repetition: Repetition, before: Call | None) -> str:
-    """The words of the time. If they only name an hour, they get the rhythm's next day."""
-    words = ctx.text("date")
+def _complete_date_text(ctx: Context, repetition: Repetition, before: Call | None) -> str:
+    """Returns the text of the `date` parameter.
+
+    A bare time of day gets the repetition's next day in front.
+    """
+    date_text = ctx.text("date")
     zone = ctx.member.zone
 
     def find_times(day: date) -> tuple[str, ...]:
-        line = f"{day} {split_period(words).start}"
+        line = f"{day} {split_period(date_text).start}"
         return find_dates(line, ctx.now, zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
 
     day = repetition.find_first_day(to_local(before.starts_at if before else ctx.now, zone).date())
-    # Words with a day of their own cannot fit two days. These are a week ahead, where no hour is past.
-    for other in (day + 8 * _DAY, day + 9 * _DAY):
-        if not words or {time[:10] for time in find_times(other)} != {str(other)}:
-            return words
+    # Try the text after two different days. If it names a day itself, it cannot match both. The trial days
+    # are over a week ahead, so that no hour is in the past. `time[:10]` is the date of an ISO timestamp.
+    for trial_day in (day + 8 * _DAY, day + 9 * _DAY):
+        if not date_text or {time[:10] for time in find_times(trial_day)} != {str(trial_day)}:
+            return date_text
+    # If the hour has already passed on that day, take the next day that fits.
     if all(parse_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in find_times(day)):
         day = repetition.find_first_day(day + _DAY)
-    return f"{day} {words}"
+    return f"{day} {date_text}"
 
 
 def _read_time(ctx: Context, before: Call | None) -> CallTime:
+    """Parses the start, duration and time zone. A call whose date is empty or unchanged keeps its start."""
     zone = ctx.member.zone
     with blame_parameter("lasts"):
-        words = shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary)
-        lasts = parse_duration(words) if words else None
+        duration_text = shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary)
+        duration = parse_duration(duration_text) if duration_text else None
     if before and ctx.text("date") in ("", format_period(before.starts_at, before.ends_at, zone)):
-        return CallTime(before.starts_at, lasts, before.zone)
+        return CallTime(before.starts_at, duration, before.zone)
     with blame_parameter("date"):
         period = read_period(ctx, "date", before.starts_at if before else None, zone)
         if period.length == timedelta(0):
             raise Refusal("The start and end times of the call are the same.", remedy="Choose a later time.")
-        starts_at = _read_later_start(ctx, period.start, before) if before else _read_start(ctx, period.start)
-    usual = before.zone if before and before.starts_at == starts_at else zone
-    return CallTime(starts_at, period.length or lasts, _find_named_zone(period.start, zone) or usual)
+        starts_at = (
+            _read_changed_start(ctx, period.start, before) if before else _read_start(ctx, period.start)
+        )
+    default_zone = before.zone if before and before.starts_at == starts_at else zone
+    return CallTime(
+        starts_at, period.length or duration, _find_named_zone(period.start, zone) or default_zone
+    )
 
 
-def _find_named_zone(exact: str, own: str) -> str:
-    name = exact.rpartition(" ")[2]
-    return next(iter(find_abbreviated_zones(name, own)), name if is_iana_zone(name) else "")
+def _find_named_zone(date_text: str, sender_zone: str) -> str:
+    """Returns the time zone that the last word of a date names, or "" if it names none.
+
+    An ambiguous abbreviation means `sender_zone` if that fits.
+    """
+    name = date_text.rpartition(" ")[2]
+    return next(iter(find_abbreviated_zones(name, sender_zone)), name if is_iana_zone(name) else "")
 
 
-def _read_start(ctx: Context, words: str) -> datetime:
-    if not is_exact_time(words):
+def _read_start(ctx: Context, text: str) -> datetime:
+    """Returns the start of a new call. Refuses a text that is no date or has no hour."""
+    if not is_exact_time(text):
         if ctx.request.args.line:
             _ask_about_monthly_day(ctx)
-            _ask_about_last_words(ctx)
+            _ask_about_trailing_topic(ctx)
         remedy = (
             None if ctx.request.args.fields else phrase("If you include a topic, put it in quotation marks.")
         )
-        refusal = Refusal("“{words}” is not a valid date or time.", words=words, remedy=remedy)
-        raise refusal.offer("Schedule a call", "call", *_fill_form(ctx))
-    if not _HAS_HOUR.search(words):
+        refusal = Refusal("“{words}” is not a valid date or time.", words=text, remedy=remedy)
+        raise refusal.offer("Schedule a call", "call", *_build_form_args(ctx))
+    if not _HOUR_PATTERN.search(text):
         raise Refusal(
             "What time does the call start?", remedy="For example, Friday 15:00 (in your time zone)"
         )
-    return parse_instant(words, ctx.now, ctx.member.zone)
+    return parse_instant(text, ctx.now, ctx.member.zone)
 
 
-def _is_time(ctx: Context, words: str) -> bool:
-    start = split_period(words).start
-    meant = find_dates(start, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
-    return any(":" in one for one in meant)
+def _is_time(ctx: Context, text: str) -> bool:
+    """Whether the text can be read as a date that includes a time of day."""
+    start = split_period(text).start
+    readings = find_dates(start, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
+    return any(":" in reading for reading in readings)
 
 
 def _ask_about_monthly_day(ctx: Context) -> None:
     """Asks whether “the second Tuesday 10:00” is one call or a series."""
-    words = ctx.raw_values.get("date", "")
-    found = split_monthly_day(words, ctx.l10n.vocabulary)
-    if found is None:
+    date_text = ctx.raw_values.get("date", "")
+    parts = split_monthly_day(date_text, ctx.l10n.vocabulary)
+    if parts is None:
         return
-    repetition, hour = found
+    repetition, hour = parts
     day = repetition.find_first_day(to_local(ctx.now, ctx.member.zone).date() + _DAY)
     if _is_time(ctx, f"{day} {hour}"):
-        dated = replace(ctx, raw_values={**ctx.raw_values, "date": f"{day} {hour}"})
-        refusal = _offer_rhythms(dated, Refusal("What do you mean by “{words}”?", words=words), repetition)
-        _offer_value(
-            dated, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), NO_REPETITION
+        dated_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": f"{day} {hour}"})
+        refusal = _add_rhythm_buttons(
+            dated_ctx, Refusal("What do you mean by “{words}”?", words=date_text), repetition
+        )
+        _add_repeat_button(
+            dated_ctx, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), NO_REPETITION
         )
         raise refusal
 
 
-def _ask_about_last_words(ctx: Context) -> None:
+def _ask_about_trailing_topic(ctx: Context) -> None:
     """Asks whether the words after a time are the topic: “Thursday 12:00 Budget”."""
     words = [] if ctx.text("topic") else ctx.raw_values.get("date", "").split()
-    lengths = range(min(len(words) - 1, _LONGEST_TIME), 0, -1)
+    # Find the longest run of leading words that is a time, and leave at least one word for the topic.
+    lengths = range(min(len(words) - 1, _MAX_TIME_WORDS), 0, -1)
     length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
     if length is None:
         return
-    small = ctx.l10n.vocabulary.words("small")
-    while length > 1 and words[length - 1] in small:  # “19:30 in the back room”
+    filler_words = ctx.l10n.vocabulary.words("small")
+    # Move trailing filler words to the topic, such as “in the” in “19:30 in the back room”.
+    while length > 1 and words[length - 1] in filler_words:
         length -= 1
     topic = " ".join(words[length:])
-    split = replace(ctx, raw_values={**ctx.raw_values, "date": " ".join(words[:length]), "topic": topic})
+    split_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": " ".join(words[:length]), "topic": topic})
     if not ctx.text("repeat"):
-        _ask_whether_repeated(split, topic)
+        _ask_whether_repeated(split_ctx, topic)
     refusal = Refusal(
         "Is “{words}” the topic of the call?",
         words=topic,
         remedy="If you include a topic, put it in quotation marks.",
     )
-    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split.raw_values).to_button())
+    refusal.offer("Use as topic", ctx.command.name, *Args.from_names(split_ctx.raw_values).to_button())
     if ctx.optional_group() == ctx.tx.groups.plenary and not ctx.text("place"):
-        located = {**split.raw_values, "topic": "", "place": topic}
-        refusal.offer("Use as location", ctx.command.name, *Args.from_names(located).to_button())
-    raise refusal.offer("Schedule a call", "call", *_fill_form(split))
+        values_with_place = {**split_ctx.raw_values, "topic": "", "place": topic}
+        refusal.offer("Use as location", ctx.command.name, *Args.from_names(values_with_place).to_button())
+    raise refusal.offer("Schedule a call", "call", *_build_form_args(split_ctx))
 
 
-def _read_later_start(ctx: Context, words: str, before: Call) -> datetime:
-    """The start of a planned call. It may stay in the past, so that a running call can last longer."""
+def _read_changed_start(ctx: Context, text: str, before: Call) -> datetime:
+    """Returns the new start of an existing call.
+
+    An unchanged start may be in the past, so that a running call can be extended.
+    """
     zone = ctx.member.zone
-    if words == format_local_time(before.starts_at, zone):
+    if text == format_local_time(before.starts_at, zone):
         return before.starts_at
-    return parse_new_time(words, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
+    return parse_new_time(text, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
 
 
-def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
-    """Notes a call's time for the button of a question, so that a later press means the same."""
+def pin_call_time(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
+    """Pins the call's absolute time and its rhythm as the values that a confirmation button will send.
+
+    “Tomorrow” then still means the same day if the button is pressed later. The time is written in the
+    sender's zone, except that a future call keeps its own zone if it repeats or `has_zone` is set.
+    """
     if rhythm and ctx.text("repeat"):
         ctx.pinned_values["repeat"] = rhythm.value
     if (
@@ -300,37 +351,47 @@ def keep_exact(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zo
         ctx.pinned_values["date"] = format_period(call.starts_at, call.ends_at, ctx.member.zone)
 
 
-def prepare_inputs(
-    ctx: Context, values: Mapping[str, str], before: Call | None, *, has_once: bool = False
+def prepare_call_inputs(
+    ctx: Context, values: Mapping[str, str], before: Call | None, *, offers_once: bool = False
 ) -> tuple[list[Param], Mapping[str, str]]:
-    """The parameters and values of a call's form. Words that cannot be read stay as they were typed."""
-    shown = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
+    """Returns the parameters and the initial values of a call's form.
+
+    Typed values are converted to the form's format, and those that cannot be parsed stay as they were typed.
+    `before` is the call that is being changed, if any. `offers_once` adds “Once” to the frequencies, as the
+    default.
+    """
+    initial_values = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
     repetition = parse_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
     is_readable = bool(repetition.rhythms) and repetition.is_clear
     if is_readable and repetition.weekday is None:
-        shown["repeat"] = repetition.rhythms[0].value
+        initial_values["repeat"] = repetition.rhythms[0].value
+    # Even if the rhythm is unclear, a weekday that it names still sets the day of the first call.
     weekday_only = "" if repetition.weekday is None else repetition.format_button_value(Rhythm.WEEKLY)
-    given = {"date": values.get("date", ""), "lasts": values.get("lasts", "")}
-    typed = ctx.with_values(**given, repeat=values["repeat"] if is_readable else weekday_only)
-    first = None
+    time_values = {"date": values.get("date", ""), "lasts": values.get("lasts", "")}
+    typed_ctx = ctx.with_values(**time_values, repeat=values["repeat"] if is_readable else weekday_only)
+    first_day = None
     with suppress(Refusal):
-        if given["date"]:
-            time = read_call_time(replace(typed, raw_values=values), before)
+        if time_values["date"]:
+            time = read_call_time(replace(typed_ctx, raw_values=values), before)
             length = time.length or (before.length if before else DEFAULT_CALL_LENGTH)
-            shown["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
-            shown.pop("lasts", None)
-            first = to_local(time.starts_at, time.zone).date()
+            initial_values["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
+            initial_values.pop("lasts", None)
+            first_day = to_local(time.starts_at, time.zone).date()
             if time.rhythm and is_readable:
-                shown["repeat"] = time.rhythm.value
-    options = _list_rhythms(ctx, first)
-    if has_once:
+                initial_values["repeat"] = time.rhythm.value
+    options = _list_rhythm_options(ctx, first_day)
+    if offers_once:
         options.insert(0, (NO_REPETITION, ctx.l10n.words("Once")))
-        shown["repeat"] = shown.get("repeat") or NO_REPETITION
-    if (words := shown.get("repeat")) and words not in dict(options):
-        options.insert(0, (words, words))
-    needed = {
-        "date": replace(DATE, optional=False),
-        "repeat": replace(REPEAT, optional=False, options=lambda _: options),
+        initial_values["repeat"] = initial_values.get("repeat") or NO_REPETITION
+    # A frequency that is not among the options becomes an option itself, so that it is not lost.
+    if (repeat_text := initial_values.get("repeat")) and repeat_text not in dict(options):
+        options.insert(0, (repeat_text, repeat_text))
+    required_params = {
+        "date": replace(DATE_PARAM, optional=False),
+        "repeat": replace(REPEAT_PARAM, optional=False, options=lambda _: options),
     }
-    params = [needed[p.name] if p.name in needed and not p.typed_only else p for p in ctx.command.params]
-    return params, shown
+    params = [
+        required_params[param.name] if param.name in required_params and not param.typed_only else param
+        for param in ctx.command.params
+    ]
+    return params, initial_values

@@ -1,4 +1,9 @@
-"""A member's request to show a group in a channel. It is stored in the messages to those who can allow it."""
+"""A member's request to link a group to a channel, and the messages that ask for and confirm approval.
+
+A linked channel "follows" the group: it receives the group's updates, calls and votes. A request has no table
+of its own. It is stored in the outbox, in the messages to the people who can approve it, and it expires at
+their deadline.
+"""
 
 from __future__ import annotations
 
@@ -15,15 +20,16 @@ from bot.ports import Transaction
 from bot.ports.people import Conversation
 from bot.views import Card, Style
 
-OPEN_FOR = timedelta(weeks=2)
+CHANNEL_REQUEST_LIFETIME = timedelta(weeks=2)
 
 
 @dataclass(frozen=True, slots=True)
 class ChannelRequest:
     channel_id: int
     account_id: int
-    """who asks. Unlike a member's id, it survives a merge"""
+    """The account that asks. Unlike a member's id, it stays valid when two members are merged."""
     languages: tuple[str, ...]
+    """The languages in which the channel is to show the group's messages."""
     channel_name: str
 
     def dump(self) -> str:
@@ -53,7 +59,7 @@ class ChannelNotification(Notification):
     def _find_channel(self, tx: Transaction) -> Conversation | None:
         return tx.conversations.get_by_id(self.request.channel_id)
 
-    def _name_channel(self, channel: Conversation, l10n: Localizer) -> str:
+    def _describe_channel(self, channel: Conversation, l10n: Localizer) -> str:
         platform = channel.key.platform.value.capitalize()
         name = self.request.channel_name
         return f"{name} ({platform})" if name else l10n.words("a {platform} channel", platform=platform)
@@ -72,15 +78,19 @@ class ChannelRequested(ChannelNotification):
         asker = self.find_asker(tx, ctx.deadline)
         if channel is None or asker is None or channel.follows == group.id:
             return None
-        before = tx.groups.get(channel.follows) if channel.follows else None
+        current_group = tx.groups.get(channel.follows) if channel.follows else None
         return l10n.card(
-            l10n.words("Link {group} to {channel}?", group=group, channel=self._name_channel(channel, l10n)),
+            l10n.words(
+                "Link {group} to {channel}?", group=group, channel=self._describe_channel(channel, l10n)
+            ),
             l10n.text(
                 "{person} has asked to link the group to the channel. "
                 "Everyone in the channel would be able to read the group’s updates, calls and votes.",
                 person=asker.name,
             ),
-            l10n.text("{group} would no longer be linked to the channel.", group=before) if before else None,
+            l10n.text("{group} would no longer be linked to the channel.", group=current_group)
+            if current_group
+            else None,
             l10n.button("Link to channel", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
         )
 
@@ -91,8 +101,11 @@ class ChannelRequested(ChannelNotification):
         )
 
     def find_asker(self, tx: Transaction, deadline: datetime) -> Member | None:
-        """None if the request has expired, was allowed and taken back, or if its sender has left."""
-        if self._was_taken_back(tx, deadline):
+        """Returns the member who made the request, or None if the request is no longer open.
+
+        That is so if it has expired, if it was approved and the link then removed, or if the member has left.
+        """
+        if self._was_revoked(tx, deadline):
             return None
         try:
             account = tx.accounts.get_by_id(self.request.account_id)
@@ -102,9 +115,11 @@ class ChannelRequested(ChannelNotification):
         return asker if asker.is_in_community and tx.now < deadline else None
 
     def build_answer_key(self, deadline: datetime) -> str:
+        """Returns the outbox key of the `ChannelAllowed` message that answers this request."""
         return join_key(ChannelAllowed.name, self.group_id, self.request.channel_id, deadline)
 
-    def _was_taken_back(self, tx: Transaction, deadline: datetime) -> bool:
+    def _was_revoked(self, tx: Transaction, deadline: datetime) -> bool:
+        """Whether the request was approved, but the channel no longer follows the group."""
         answers = tx.deliveries.list_about(ChannelAllowed.list_names(), self.group_id)
         was_allowed = any(answer.prompt.key.startswith(self.build_answer_key(deadline)) for answer in answers)
         channel = self._find_channel(tx)
@@ -120,12 +135,15 @@ class ChannelAllowed(ChannelNotification):
         return self.render_card(ctx.tx, ctx.l10n)
 
     def render_card(self, tx: Transaction, l10n: Localizer) -> Card | None:
-        """None unless the channel shows the group. The lead who allows it gets this card too."""
+        """Returns the confirmation, or None if the channel does not follow the group.
+
+        The lead who approves the request gets this card too.
+        """
         group = tx.groups.get(self.group_id)
         channel = self._find_channel(tx)
         if channel is None or channel.follows != group.id:
             return None
-        name = self._name_channel(channel, l10n)
+        name = self._describe_channel(channel, l10n)
         return l10n.card(
             l10n.words("{group} is now linked to {channel}", group=group, channel=name),
             l10n.text("The channel will receive the group’s updates, calls and votes."),
@@ -134,17 +152,25 @@ class ChannelAllowed(ChannelNotification):
 
 
 def find_open_request(tx: Transaction, group_id: int, channel_id: int) -> Prompt | None:
+    """Returns an outbox row that holds an open request to link this group and channel, or None."""
     for planned in tx.deliveries.list_about(ChannelRequested.list_names(), group_id):
-        asked = ChannelRequested.from_prompt(planned.prompt)
-        if asked.request.channel_id == channel_id and asked.find_asker(tx, planned.prompt.deadline):
+        notification = ChannelRequested.from_prompt(planned.prompt)
+        if notification.request.channel_id == channel_id and notification.find_asker(
+            tx, planned.prompt.deadline
+        ):
             return planned.prompt
     return None
 
 
-def send_request(tx: Transaction, group_id: int, request: ChannelRequest, readers: list[int]) -> None:
-    """While a request for this channel is open, only new readers get a message."""
-    earlier = find_open_request(tx, group_id, request.channel_id)
-    deadline = earlier.deadline if earlier else tx.now + OPEN_FOR
+def send_channel_request(tx: Transaction, group_id: int, request: ChannelRequest, readers: list[int]) -> None:
+    """Asks the readers to approve the request.
+
+    If a request for this group and channel is still open, it is reused, so only new readers get a message.
+    """
+    open_prompt = find_open_request(tx, group_id, request.channel_id)
+    deadline = open_prompt.deadline if open_prompt else tx.now + CHANNEL_REQUEST_LIFETIME
     key = join_key(ChannelRequested.name, group_id, request.channel_id, deadline)
-    asked = ChannelRequested.from_prompt(earlier) if earlier else ChannelRequested(group_id, request)
-    asked.send(tx, readers, key=key, deadline=deadline)
+    notification = (
+        ChannelRequested.from_prompt(open_prompt) if open_prompt else ChannelRequested(group_id, request)
+    )
+    notification.send(tx, readers, key=key, deadline=deadline)

@@ -1,4 +1,9 @@
-"""Private messages about an update that is a chat message: somebody suggests it, or it was deleted."""
+"""Handles two events for updates that come from chat messages: a suggestion, and a deletion.
+
+A member can suggest another member's chat message as an update, and its author is then asked to post it. If
+an author deletes the chat message of a posted update, the update is withdrawn and its files are deleted a day
+later.
+"""
 
 from __future__ import annotations
 
@@ -20,29 +25,34 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card, Style
 
-SUGGESTED_FOR = timedelta(weeks=2)
-FILES_STAY = timedelta(days=1)
-"""After a chat message is deleted, because its author may undo that."""
+SUGGESTION_LIFETIME = timedelta(weeks=2)
+FILE_DELETION_DELAY = timedelta(days=1)
+"""How long an update's files are kept after its chat message is deleted, as the author may undo that."""
 
 
 def suggest_draft(tx: Transaction, draft: UpdateDraft, group: Group | None, asker: Member) -> None:
-    """Asks the author of a message to post it; without a group, they choose one."""
+    """Asks the author of a chat message to post it as an update. If `group` is None, they choose one."""
     key = join_key(UpdateSuggested.name, draft.id)
     suggestion = UpdateSuggested(draft.id, asker.id, group.id if group else None)
-    suggestion.send(tx, [draft.member_id], key=key, deadline=tx.now + SUGGESTED_FOR)
+    suggestion.send(tx, [draft.member_id], key=key, deadline=tx.now + SUGGESTION_LIFETIME)
 
 
 def plan_file_deletion(tx: Transaction, update_id: int) -> None:
+    """Sets the timer that deletes an update's files, if it has any."""
     if tx.files.list_attached(Key.UPDATE.of(update_id)):
         key = Key.UPDATE.of(update_id, "files", tx.now)
-        tx.timers.set(key, TimerKind.DELETED_UPDATE, update_id, tx.now + FILES_STAY)
+        tx.timers.set(key, TimerKind.DELETED_UPDATE, update_id, tx.now + FILE_DELETION_DELAY)
 
 
-def delete_files_of_deleted(tx: Transaction, update_id: int) -> None:
-    """Deletes nothing if the deletion was undone. If it was then repeated, a later timer follows."""
+def delete_withdrawn_update_files(tx: Transaction, update_id: int) -> None:
+    """Deletes the files of an update whose chat message was deleted, when the timer fires.
+
+    It deletes nothing if the author has undone the deletion. If they then deleted the message again, a later
+    timer follows.
+    """
     tx.updates.lock(update_id)
     update = tx.updates.get(update_id)
-    if update and update.withdrawn_at and update.withdrawn_at <= tx.now - FILES_STAY:
+    if update and update.withdrawn_at and update.withdrawn_at <= tx.now - FILE_DELETION_DELAY:
         tx.files.delete_attached(Key.UPDATE.of(update_id))
 
 
@@ -55,25 +65,27 @@ class UpdateSuggested(Notification):
 
     draft_id: int
     asker_id: int
+    """The member who made the suggestion."""
     group_id: int | None
+    """The suggested group, or None if the author is to choose."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         reader = ctx.reader
         l10n = ctx.l10n
         draft = tx.update_drafts.get(self.draft_id)
-        own = list_postable_groups(tx, reader)
-        if not (draft and draft.text and own):
+        own_groups = list_postable_groups(tx, reader)
+        if not (draft and draft.text and own_groups):
             return None
-        groups = [group for group in own if group.id == self.group_id] or own
+        groups = [group for group in own_groups if group.id == self.group_id] or own_groups
         person = tx.people.member(self.asker_id).name
         note = l10n.text("{person} suggests posting your message as an update.", Style.MUTED, person=person)
-        decline = l10n.button("Do not post", "drop-preview", str(draft.id))
-        is_copy = l10n.text(
+        decline_button = l10n.button("Do not post", "drop-preview", str(draft.id))
+        copy_note = l10n.text(
             "A copy will be posted. Editing the original message will not change the copy.", Style.MUTED
         )
         files = render_file_receipt(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
-        return render_preview(draft, groups, l10n, *files, note, is_copy, decline)
+        return render_preview(draft, groups, l10n, *files, note, copy_note, decline_button)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         tx = ctx.tx

@@ -1,4 +1,8 @@
-"""The decision under which a group or its mandate changes: a vote here, or a name from the minutes."""
+"""Reads the reference to the decision that authorises a change to a group or its mandate.
+
+The reference is free text. “Vote 12” names a vote in Plenary, which is checked. Any other text counts as the
+name of a decision in the minutes, and is accepted as it is.
+"""
 
 from __future__ import annotations
 
@@ -15,39 +19,47 @@ from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import Result, Vote
 from bot.votes.lookup import add_vote_button
 
-LONGEST = 3000
+MAX_LONG_TEXT_LENGTH = 3000
 """Maximum length of a report, a reason or a decision's name, in code points."""
-DECIDING = frozenset({GroupKind.PLENARY, GroupKind.ADVISORY})
-"""Bodies that can decide about any group. Each group can decide about itself."""
-DECISION = Param(
+DECIDING_GROUP_KINDS = frozenset({GroupKind.PLENARY, GroupKind.ADVISORY})
+"""The kinds of group whose votes can decide about any group. Each group can also decide about itself."""
+DECISION_PARAM = Param(
     "decision",
     Takes.LINE,
     "Decision reference",
     keyword="under",
     hint="The vote number, or the name of the decision in the minutes",
 )
-_VOTE = re.compile(r"(.+?)\s*#?(\d{1,9})")
+_VOTE_REFERENCE = re.compile(r"(.+?)\s*#?(\d{1,9})")
+"""Matches a text that ends in a number, such as “vote #12”. Its groups are the words and the number."""
 
 
 def read_long_text(ctx: Context, name: str) -> str:
+    """Returns the text of the parameter `name`. Refuses if it is too long."""
     too_long = phrase("The text is too long ({length} characters, and the limit is {limit}).")
     return check_length(
-        ctx.text(name), LONGEST, too_long, phrase("Shorten the text, and link to a document for the details.")
+        ctx.text(name),
+        MAX_LONG_TEXT_LENGTH,
+        too_long,
+        phrase("Shorten the text, and link to a document for the details."),
     )
 
 
 def read_decision(ctx: Context, group: Group) -> str:
-    """The name of the decision. If it is a vote here, it must have passed and apply to this group."""
-    words = read_long_text(ctx, "decision")
-    vote = find_named_vote(ctx, words)
+    """Returns the `decision` parameter. If it names a vote, that must have passed and apply to the group."""
+    reference = read_long_text(ctx, "decision")
+    vote = find_named_vote(ctx, reference)
     if vote is not None:
-        _refuse_undecided(ctx, group, vote)
-    return words
+        _require_valid_vote(ctx, group, vote)
+    return reference
 
 
-def find_named_vote(ctx: Context, words: str) -> Vote | None:
-    """The vote that the name of a decision refers to, if any. Refuses an unknown number."""
-    match = _VOTE.fullmatch(words)
+def find_named_vote(ctx: Context, reference: str) -> Vote | None:
+    """Returns the vote that a reference such as “vote 12” names, or None for any other text.
+
+    It refuses if no vote has that number.
+    """
+    match = _VOTE_REFERENCE.fullmatch(reference)
     if match is None or fold_text(match[1]) not in ctx.list_spellings("decision", "vote"):
         return None
     vote = ctx.tx.votes.get(int(match[2]))
@@ -56,13 +68,14 @@ def find_named_vote(ctx: Context, words: str) -> Vote | None:
     return vote
 
 
-def _refuse_undecided(ctx: Context, group: Group, vote: Vote) -> None:
-    body = ctx.tx.groups.get(vote.group_id)
-    if body.id != group.id and body.kind not in DECIDING:
+def _require_valid_vote(ctx: Context, group: Group, vote: Vote) -> None:
+    """Refuses unless the vote can decide about the group, has passed, is final and is no straw poll."""
+    voting_group = ctx.tx.groups.get(vote.group_id)
+    if voting_group.id != group.id and voting_group.kind not in DECIDING_GROUP_KINDS:
         refusal = Refusal(
             "Vote {number} was held in {body}, which cannot make decisions about {group}.",
             number=vote.id,
-            body=body,
+            body=voting_group,
             group=group,
             remedy=phrase(
                 "Only the group itself, the advisory group or {body} can make this decision.",

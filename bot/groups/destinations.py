@@ -1,4 +1,7 @@
-"""Finds the groups to which a member's text can go."""
+"""Finds and checks the groups to which a member's update can be posted.
+
+A destination is a group that the sender is in, or one that they can join in order to post.
+"""
 
 from __future__ import annotations
 
@@ -14,34 +17,39 @@ from bot.facts.groups import list_postable_groups
 from bot.groups import publishing
 from bot.groups.cards.report_messages import ReportReminder
 from bot.groups.joining import build_outsider_refusal
-from bot.groups.unposted import ANSWERED_WITHIN, list_awaiting_news
+from bot.groups.unposted import REQUEST_ANSWER_WINDOW, list_groups_asking_for_update
 from bot.phrases import gettext_noop
 from bot.reading.group_names import list_named_groups
 
 
-def list_postable(ctx: Context) -> list[Group]:
+def list_sender_groups(ctx: Context) -> list[Group]:
+    """Returns the groups in which the sender can post without joining first."""
     return list_postable_groups(ctx.tx, ctx.member)
 
 
 def must_join(ctx: Context, group: Group) -> bool:
-    """Whether the writer is not in a group, and can join it."""
+    """Whether the sender is not in the group, but can join it."""
     return can_be_joined(group) and group.id not in list_own_group_ids(ctx)
 
 
 def list_destinations(ctx: Context, group: Group | None) -> list[Group]:
-    """The group, or else those to choose from. It is refused if joining would not let the writer post."""
+    """Returns `group` alone, or the groups to choose from if it is None.
+
+    The choice is among the sender's groups, or among all that can be joined if they have none. It refuses if
+    there is nothing to choose, or if the sender could not post in `group` even after joining.
+    """
     if group is None:
-        groups = list_postable(ctx) or [*filter(can_be_joined, ctx.tx.groups.all())]
+        groups = list_sender_groups(ctx) or [*filter(can_be_joined, ctx.tx.groups.all())]
         if not groups:
             raise Refusal("There are no groups for you to join yet.").offer("See groups", "groups")
         return groups
     if not must_join(ctx, group):
-        require_group(ctx, group)
+        require_postable_group(ctx, group)
     return [group]
 
 
-def require_group(ctx: Context, group: Group) -> None:
-    """Refuses a group in which the reader cannot post."""
+def require_postable_group(ctx: Context, group: Group) -> None:
+    """Refuses unless the sender can post in the group without joining first."""
     if group.kind is GroupKind.PLENARY:
         raise Refusal("Updates must be posted in a group.").offer("See groups", "groups")
     if group.state in FINAL_GROUP_STATES:
@@ -53,45 +61,61 @@ def require_group(ctx: Context, group: Group) -> None:
 
 
 def list_addressed_groups(ctx: Context, text: str) -> list[Group]:
-    """The writer's groups that a text names, or else those that they could join.
+    """Returns the sender's groups that a text names, or else the named groups that they could join.
 
-    A single other group is only the text's topic if the writer has a group: “Procurement of tents is done”.
+    If the sender has a group and the text names just one other, that name is only the text's topic, and the
+    result is empty: “Procurement of tents is done”.
     """
-    own = list_postable(ctx)
-    named = list_named_groups(ctx, text)
-    others = [group for group in named if must_join(ctx, group)]
-    return [group for group in named if group in own] or (others if len(others) > 1 or not own else [])
+    own_groups = list_sender_groups(ctx)
+    named_groups = list_named_groups(ctx, text)
+    joinable_groups = [group for group in named_groups if must_join(ctx, group)]
+    return [group for group in named_groups if group in own_groups] or (
+        joinable_groups if len(joinable_groups) > 1 or not own_groups else []
+    )
 
 
 def find_channel_group(ctx: Context) -> Group | None:
-    followed = ctx.implied_group()
-    return followed if followed and followed.id != ctx.tx.groups.plenary.id else None
+    """Returns the group that the request's channel follows; None if there is none or it is the plenary."""
+    group = ctx.implied_group()
+    return group if group and group.id != ctx.tx.groups.plenary.id else None
 
 
 def find_usual_group(ctx: Context) -> Group | None:
-    """The channel's group, the reader's only group, or the one that they were asked about."""
-    if followed := find_channel_group(ctx):
-        return followed
-    own = list_postable(ctx)
-    candidates = own if len(own) == 1 else [group for group in _list_asked_groups(ctx) if group in own]
+    """Returns the default group for the sender's update, or None if it is not clear.
+
+    That is the channel's group, the sender's only group, or the one about which they were recently asked.
+    """
+    if channel_group := find_channel_group(ctx):
+        return channel_group
+    own_groups = list_sender_groups(ctx)
+    candidates = (
+        own_groups
+        if len(own_groups) == 1
+        else [group for group in _list_asked_groups(ctx) if group in own_groups]
+    )
     return candidates[0] if len(candidates) == 1 else None
 
 
 def _list_asked_groups(ctx: Context) -> Sequence[Group]:
-    """The groups whose request for news or for a report waits for the reader's answer."""
-    if awaiting := list_awaiting_news(ctx.tx, ctx.member):
-        return awaiting
+    """Returns the groups whose request for an update or a report the sender has not answered yet."""
+    if awaiting_groups := list_groups_asking_for_update(ctx.tx, ctx.member):
+        return awaiting_groups
     requests = ctx.tx.messages.list_sent_to(ctx.member.id, 1, [ReportReminder.name])
     groups = (
-        ctx.tx.groups.get(p.subject_id) for p, sent_at in requests if sent_at >= ctx.now - ANSWERED_WITHIN
+        ctx.tx.groups.get(prompt.subject_id)
+        for prompt, sent_at in requests
+        if sent_at >= ctx.now - REQUEST_ANSWER_WINDOW
     )
-    return [group for group in groups if publishing.find_awaiting_meeting(ctx, group)]
+    return [group for group in groups if publishing.find_meeting_awaiting_report(ctx, group)]
 
 
 def require_destination(ctx: Context) -> None:
-    """Refuses a named group in which the sender could not post, even after joining it. A token joins none."""
+    """Refuses if the request names a group in which the sender could not post, even after joining it.
+
+    A request with an API token never joins a group, so its sender must be in the group already.
+    """
     group = ctx.optional_group()
     if group and ctx.request.token:
-        require_group(ctx, group)
+        require_postable_group(ctx, group)
     elif group and ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
         list_destinations(ctx, group)

@@ -1,4 +1,8 @@
-"""A version has one file. If a message has several, its sender chooses one before anything is published."""
+"""Lets the sender choose one file when a message that publishes an output has several.
+
+An output is a group's published work, and each of its versions has at most one file. The question comes
+before anything is published. Its buttons run the same command again with the chosen file's id.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +18,14 @@ from bot.files.cards import describe_file_problem, format_file_name
 from bot.requests import Args, Reply
 from bot.views import Button, Spans, Style, Text, join_sentences
 
-CHOSEN_FILE = "chosen-file"
+CHOSEN_FILE_FIELD = "chosen-file"
+"""The name of the button argument that holds the chosen file's id."""
 
 
 def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
-    """The question with one button per file; None if there is nothing to choose."""
-    usable = _list_usable(ctx)
-    if len(usable) <= 1:
+    """Returns the question with one button per file, or None if there is nothing to choose."""
+    usable_files = _list_usable_files(ctx)
+    if len(usable_files) <= 1:
         return None
     if len(title) + len(link) > MAX_BUTTON_ARGUMENT_LENGTH:  # a button could not carry them
         raise Refusal(
@@ -33,18 +38,18 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
             "A published version can only have one file and cannot be withdrawn. "
             "The other files will not be saved."
         ),
-        *(_offer_file(ctx, file, title, link) for file in usable),
+        *(_publish_file_button(ctx, file, title, link) for file in usable_files),
     )
     return Reply(card, is_question=True)
 
 
-def _list_usable(ctx: Context) -> list[StoredFile]:
-    """The files that can become the version's file. After a choice, that is only the chosen one."""
-    usable = [file for file in list_offered_files(ctx) if file.is_kept_or_waiting]
-    choice = ctx.request.args.by_name.get(CHOSEN_FILE)
+def _list_usable_files(ctx: Context) -> list[StoredFile]:
+    """Returns the files that can become the version's file. After a choice, that is only the chosen one."""
+    usable_files = [file for file in list_offered_files(ctx) if file.is_kept_or_waiting]
+    choice = ctx.request.args.by_name.get(CHOSEN_FILE_FIELD)
     if choice is None:
-        return usable
-    chosen = [file for file in usable if file.id == read_number(choice)]
+        return usable_files
+    chosen = [file for file in usable_files if file.id == read_number(choice)]
     if not chosen:
         raise Refusal("This file is no longer available.", remedy="Send the file again.").offer(
             "Outputs", "outputs"
@@ -52,15 +57,19 @@ def _list_usable(ctx: Context) -> list[StoredFile]:
     return chosen
 
 
-def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button:
-    """If the message has no title, the output is named after the chosen file."""
+def _publish_file_button(ctx: Context, file: StoredFile, title: str, link: str) -> Button:
+    """Returns the button that publishes this file.
+
+    If the message has no title, the output is named after the file.
+    """
     written = ctx.request.written
     is_untitled = written is not None and ctx.text("title") not in written.line
     values = {
         "group": ctx.group().slug,
         "title": split_extension(file.name)[0] if is_untitled and file.name else title,
         "link": link,
-        CHOSEN_FILE: str(file.id),
+        CHOSEN_FILE_FIELD: str(file.id),
+        # All buttons of the question share this value, so that a second press does nothing more.
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
         **build_file_id_args(list_offered_ids(ctx)),
     }
@@ -68,18 +77,26 @@ def _offer_file(ctx: Context, file: StoredFile, title: str, link: str) -> Button
 
 
 def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]:
-    """Attaches the one usable file, and returns the note about the others. Without one, all stay links."""
-    offered = list_offered_files(ctx)
-    attached = _list_usable(ctx) or offered
-    attach_files(ctx.tx, str(subject), (file.id for file in attached), max_files=1)
-    others = [file for file in offered if file not in attached and not ctx.tx.files.list_subjects(file.id)]
-    for file in others:
+    """Attaches the one usable file to the version, and deletes the others unless they are attached elsewhere.
+
+    Returns a note about the deleted files, or an empty list. If no file is usable, all of them are attached,
+    and remain mere links.
+    """
+    offered_files = list_offered_files(ctx)
+    files_to_attach = _list_usable_files(ctx) or offered_files
+    attach_files(ctx.tx, str(subject), (file.id for file in files_to_attach), max_files=1)
+    surplus_files = [
+        file
+        for file in offered_files
+        if file not in files_to_attach and not ctx.tx.files.list_subjects(file.id)
+    ]
+    for file in surplus_files:
         ctx.tx.files.delete(file.id)
-    note = join_sentences(*(_say_not_kept(ctx, file) for file in others))
+    note = join_sentences(*(_describe_unsaved_file(ctx, file) for file in surplus_files))
     return [ctx.l10n.paragraph(*note, style=Style.MUTED)] if note else []
 
 
-def _say_not_kept(ctx: Context, file: StoredFile) -> Spans:
+def _describe_unsaved_file(ctx: Context, file: StoredFile) -> Spans:
     name = format_file_name(file, ctx.l10n)
     if file.problem:
         return describe_file_problem(name, file.problem, ctx.l10n)

@@ -1,4 +1,4 @@
-"""What the forms of groups share: a title with the group's name, and the choice of a group."""
+"""Helpers for forms that are about one group, and ask for that group only if it is not known yet."""
 
 from __future__ import annotations
 
@@ -14,19 +14,25 @@ from bot.domain.groups.groups import ENDED_STATES, Group, find_group
 from bot.views import Element, Form
 
 
-def list_run_groups(ctx: Context) -> list[tuple[str, str]]:
-    """The groups that the reader may run, as the options of a form."""
+def list_managed_group_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the groups that the sender may run, as a form's options: pairs of slug and name.
+
+    The plenary and groups that have ended are left out.
+    """
     groups = (
-        g for g in ctx.tx.groups.all() if g.kind is not GroupKind.PLENARY and g.state not in ENDED_STATES
+        candidate
+        for candidate in ctx.tx.groups.all()
+        if candidate.kind is not GroupKind.PLENARY and candidate.state not in ENDED_STATES
     )
     return [(group.slug, group.name_in(ctx.language)) for group in groups if ctx.may_run_group(group.id)]
 
 
-RUN_GROUP = replace(GROUP_PARAM, options=list_run_groups)
+MANAGED_GROUP_PARAM = replace(GROUP_PARAM, options=list_managed_group_options)
+"""The `group` parameter, offering only the groups that the sender may run."""
 
 
 def find_named_group(ctx: Context, values: Mapping[str, str]) -> Group | None:
-    """The group that the values of a form name, if that is clear."""
+    """Returns the group that a form's `group` value names, or None if that is not clear."""
     return find_group(values.get("group", "").split(), ctx.tx.groups.all()).group
 
 
@@ -40,11 +46,14 @@ def build_group_form(
     submit: str = "",
     intro: Iterable[Element] = (),
 ) -> Form:
-    """The running command's form with these parameters. It asks for the group only if that is unknown.
+    """Returns the current command's form with these parameters. It asks for the group if `group` is None.
 
-    `title` and `submit` are translated, and replace those of the command.
+    `title` and `submit` must be translated already, and replace those of the command.
     """
-    asked = tuple(replace(p, key=bool(group), optional=False) if p.name == "group" else p for p in params)
-    known = {**values, "group": group.slug} if group else values
-    form = build_form(ctx, replace(ctx.command, params=asked), known, tuple(intro))
+    form_params = tuple(
+        replace(param, key=bool(group), optional=False) if param.name == "group" else param
+        for param in params
+    )
+    initial_values = {**values, "group": group.slug} if group else values
+    form = build_form(ctx, replace(ctx.command, params=form_params), initial_values, tuple(intro))
     return replace(form, title=title or form.title, submit=submit or form.submit)

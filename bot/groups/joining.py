@@ -1,4 +1,8 @@
-"""Puts people into groups: at once, or when they are confirmed for an organisation."""
+"""Adds members to groups and removes them, and handles the consequences for the group.
+
+A member takes part in a group on behalf of an organisation, so they must first be confirmed as belonging to
+one. Until then, their request to join is stored as a "wish" (`tx.join_wishes`).
+"""
 
 from __future__ import annotations
 
@@ -9,22 +13,32 @@ from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
 from bot.groups.cards.joining import GroupJoined
 from bot.groups.lifecycle import activate_if_ready, plan_next_step
-from bot.groups.unrepresented import start_unrepresented_terms
+from bot.groups.unrepresented import start_grace_periods
 from bot.ports import Transaction
 
 
 def join_group(
-    tx: Transaction, group: Group, member_id: int, organisation_id: int, role: Role, by: int | None = None
+    tx: Transaction,
+    group: Group,
+    member_id: int,
+    organisation_id: int,
+    role: Role,
+    actor_id: int | None = None,
 ) -> None:
+    """Gives a member a role in a group, and activates the group if it has enough organisations.
+
+    `actor_id` is the member who makes the change, by default the one who joins.
+    """
+    # Founders may vote at once, without the waiting period for newcomers.
     is_founder = tx.now - group.founded_at <= tx.community.founding_period
     tx.memberships.join(group.id, member_id, organisation_id, role, founder=is_founder)
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
-    tx.log.append("joined", Key.GROUP.of(group.id), details, by or member_id)
+    tx.log.append("joined", Key.GROUP.of(group.id), details, actor_id or member_id)
     activate_if_ready(tx, group)
 
 
-def grant_wishes(tx: Transaction, member: Member) -> bool:
-    """Puts a confirmed member into the groups that they asked for. Returns whether there were any."""
+def grant_join_wishes(tx: Transaction, member: Member) -> bool:
+    """Adds a confirmed member to the groups that they asked to join. Returns whether there were any."""
     if member.organisation_id is None:
         return False
     wishes = tx.join_wishes.of_member(member.id)
@@ -37,7 +51,7 @@ def grant_wishes(tx: Transaction, member: Member) -> bool:
 
 
 def require_confirmed(person: Member) -> int:
-    """The id of the person's organisation. Refuses somebody who is not confirmed."""
+    """Returns the id of the person's organisation. Refuses if they are not confirmed for one."""
     if person.organisation_id is None:
         raise Refusal(
             "{person} has not yet been confirmed as a member of an organisation.",
@@ -47,7 +61,7 @@ def require_confirmed(person: Member) -> int:
     return person.organisation_id
 
 
-def represent_leads(tx: Transaction, group: Group) -> None:
+def make_leads_representatives(tx: Transaction, group: Group) -> None:
     """Makes a lead the representative of their organisation if it has none in the group."""
     if group.kind not in JOINABLE_KINDS or group.state in ENDED_STATES:
         return
@@ -57,21 +71,28 @@ def represent_leads(tx: Transaction, group: Group) -> None:
 
 
 def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membership, ...]:
-    """Ends all roles of a member. Returns their membership if nobody represents their organisation now."""
+    """Ends all of a member's roles in the group, and returns the result of `settle_group`."""
     tx.memberships.leave(group.id, member_id)
     return settle_group(tx, group)
 
 
 def settle_group(tx: Transaction, group: Group) -> tuple[Membership, ...]:
-    """Follows up a change of roles. Returns the last representatives of organisations that have none now."""
-    represent_leads(tx, group)
-    lapsed = start_unrepresented_terms(tx, group)
+    """Handles the consequences of a change of roles in the group.
+
+    Returns the last representative's membership for each organisation that has just lost its last one. Such
+    an organisation gets a grace period before it leaves the group.
+    """
+    make_leads_representatives(tx, group)
+    last_memberships = start_grace_periods(tx, group)
     plan_next_step(tx, tx.groups.get(group.id))
-    return lapsed
+    return last_memberships
 
 
 def build_outsider_refusal(sentence: str, group: Group) -> Refusal:
-    """Tells somebody that they are not in a group, and offers the way in if there is one."""
+    """Returns the refusal for a member who is not in the group, with a *Join* button if it can be joined.
+
+    `sentence` is the untranslated reason, and may contain the placeholder `{group}`.
+    """
     if not can_be_joined(group):
         return Refusal(sentence, group=group).offer("See groups", "groups")
     return Refusal(sentence, group=group, remedy="Join the group first.").offer("Join", "join", group.slug)

@@ -1,4 +1,7 @@
-"""Reads and checks the names and the purpose that people give a group."""
+"""Reads and validates a group's name and purpose, in each of the community's languages.
+
+`Names` holds one text in several languages, as (language, text) pairs. It is used for the purpose too.
+"""
 
 from __future__ import annotations
 
@@ -16,24 +19,27 @@ from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Line
 
-LONGEST_NAME = 60
-LONGEST_SLUG = 40
-LONGEST_PURPOSE = 200
+MAX_GROUP_NAME_LENGTH = 60
+MAX_SLUG_LENGTH = 40
+MAX_PURPOSE_LENGTH = 200
 """In code points."""
-MOST_WORDS = 8
+MAX_GROUP_NAME_WORDS = 8
 """Longer names would not be found when they are typed."""
 _LABELS = {"name": gettext_noop("Name ({language})"), "purpose": gettext_noop("Purpose ({language})")}
 
 
-def list_fields(ctx: Context, name: str) -> dict[str, str]:
-    """The input of a form for each language of a text: “name”, “name-fr”."""
+def list_language_fields(ctx: Context, name: str) -> dict[str, str]:
+    """Returns the form's field name for each language, such as `{"en": "name", "fr": "name-fr"}`.
+
+    `name` is "name" or "purpose".
+    """
     first, *others = ctx.tx.community.languages
     return {first: name, **{code: f"{name}-{code}" for code in others}}
 
 
-def build_translations(ctx: Context, name: str, values: Mapping[str, str]) -> tuple[Line, ...]:
-    """The inputs for the name or the purpose in all languages but the first."""
-    _, *others = list_fields(ctx, name).items()
+def build_translation_inputs(ctx: Context, name: str, values: Mapping[str, str]) -> tuple[Line, ...]:
+    """Returns the form's inputs for the name or the purpose, in all languages but the first."""
+    _, *others = list_language_fields(ctx, name).items()
     return tuple(
         Line(
             field,
@@ -46,31 +52,44 @@ def build_translations(ctx: Context, name: str, values: Mapping[str, str]) -> tu
 
 
 def read_translated(ctx: Context, name: str, values: Mapping[str, str]) -> Names:
-    """A text in each language that was given, in the community's order."""
-    fields = list_fields(ctx, name)
+    """Returns the name or the purpose in each language that was filled in, in the community's order."""
+    fields = list_language_fields(ctx, name)
     texts = ((code, " ".join(values.get(field, "").split())) for code, field in fields.items())
     return tuple((code, text) for code, text in texts if text)
 
 
-def find_namesake(tx: Transaction, name: str) -> Group | None:
-    """The group that has this name or alias, in any language. People type names with or without blanks."""
-    squeezed = _squeeze(name)
-    return next((g for g in tx.groups.all() if squeezed in map(_squeeze, g.entry.list_names())), None)
+def find_group_with_name(tx: Transaction, name: str) -> Group | None:
+    """Returns the group that has this name or alias in any language, or None.
+
+    Spaces are ignored, because people type names with or without them.
+    """
+    normalised_name = _normalise_name(name)
+    return next(
+        (
+            group
+            for group in tx.groups.all()
+            if normalised_name in map(_normalise_name, group.entry.list_names())
+        ),
+        None,
+    )
 
 
-def _squeeze(name: str) -> str:
+def _normalise_name(name: str) -> str:
     return fold_text(name).replace(" ", "")
 
 
 @blame_parameter("name")
-def check_names(tx: Transaction, names: Names, own: Group | None = None) -> Names:
-    """Refuses a name that cannot be typed or belongs to another group. `own` may keep those that it has."""
+def check_names(tx: Transaction, names: Names, renamed_group: Group | None = None) -> Names:
+    """Returns the names. Refuses a name that cannot be typed, is too long or belongs to another group.
+
+    `renamed_group` is the group that is being renamed, if any. The names that it already has are not checked.
+    """
     if not names:
         raise Refusal("Enter a name for the group.")
-    for _, name in (pair for pair in names if own is None or pair not in own.names):
+    for _, name in (pair for pair in names if renamed_group is None or pair not in renamed_group.names):
         _check_name(name)
-        other = find_namesake(tx, name)
-        if other and other != own:
+        other = find_group_with_name(tx, name)
+        if other and other != renamed_group:
             raise Refusal(
                 "The name “{name}” is already used by another group ({group}).",
                 name=name,
@@ -84,13 +103,13 @@ def _check_name(name: str) -> None:
     if not fold_text(name) or not name.isprintable():
         raise Refusal(
             "The name “{name}” cannot be used because people would not be able to type it.",
-            name=name[:LONGEST_NAME],
+            name=name[:MAX_GROUP_NAME_LENGTH],
         )
-    if len(name) > LONGEST_NAME or len(name.split()) > MOST_WORDS:
+    if len(name) > MAX_GROUP_NAME_LENGTH or len(name.split()) > MAX_GROUP_NAME_WORDS:
         raise Refusal(
             "A name can have up to {words} words and {limit} characters.",
-            words=MOST_WORDS,
-            limit=LONGEST_NAME,
+            words=MAX_GROUP_NAME_WORDS,
+            limit=MAX_GROUP_NAME_LENGTH,
         )
 
 
@@ -99,15 +118,15 @@ def check_purpose(purpose: Names) -> Names:
     for _, text in purpose:
         check_length(
             text,
-            LONGEST_PURPOSE,
+            MAX_PURPOSE_LENGTH,
             phrase("The text is too long ({length} characters, and the limit is {limit})."),
         )
     return purpose
 
 
 def make_slug(tx: Transaction, names: Names) -> str:
-    """A unique short name made from the letters of the name, with a number if necessary."""
-    letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:LONGEST_SLUG].strip("-0123456789")
+    """Returns a unique slug made from the name in the first language, with a number added if necessary."""
+    letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:MAX_SLUG_LENGTH].strip("-0123456789")
     stem = letters or "group"
     slugs = chain([stem], (f"{stem}-{number}" for number in count(2)))
-    return next(slug for slug in slugs if find_namesake(tx, slug) is None)
+    return next(slug for slug in slugs if find_group_with_name(tx, slug) is None)

@@ -1,4 +1,4 @@
-"""Whom a lead can ask for news, and whom Plenary proposes."""
+"""Works out which members of a group a lead can ask for an update, and whom Plenary suggests asking."""
 
 from __future__ import annotations
 
@@ -10,38 +10,39 @@ from bot.domain.groups.reports import MIN_UPDATE_REQUEST_INTERVAL, SILENCE_THRES
 from bot.facts.groups import list_lead_ids, list_member_ids
 from bot.ports import Transaction
 
-REQUEST_KIND = "news-asked"
-"""The name of the messages with which a lead asks for news."""
+UPDATE_REQUEST_KIND = "news-asked"
+"""The name of the notification with which a lead requests an update."""
 
 
 @dataclass(frozen=True, slots=True)
-class Audience:
-    """The people of a group without the one who asks, by their ids."""
+class UpdateRequestAudience:
+    """The ids of the members whom an update request concerns. The member who asks is never included."""
 
     askable: frozenset[int]
-    """were not asked this week"""
+    """The members who have not been asked within the last week."""
     silent: frozenset[int]
-    """have not written for four weeks. Leads do not count, because they write the report"""
-    asks_again: datetime | None
-    """when the first of those who were asked this week can be asked again"""
+    """The members who have not posted for four weeks. Leads are left out, because they write the report."""
+    next_askable_at: datetime | None
+    """When the first of the recently asked members can be asked again. None if there are none."""
 
     @property
     def proposed(self) -> frozenset[int]:
+        """The members whom Plenary suggests asking."""
         return self.askable & self.silent
 
 
-def find_audience(tx: Transaction, group: Group, asker_id: int) -> Audience:
+def find_request_audience(tx: Transaction, group: Group, asker_id: int) -> UpdateRequestAudience:
     people = frozenset(list_member_ids(tx, group.id) - {asker_id})
-    requests = tx.deliveries.list_about((REQUEST_KIND,), group.id)
-    ends = {
-        one.prompt.member_id: (one.planned_at or one.prompt.due_at) + MIN_UPDATE_REQUEST_INTERVAL
-        for one in requests
+    requests = tx.deliveries.list_about((UPDATE_REQUEST_KIND,), group.id)
+    cooldown_ends = {
+        request.prompt.member_id: (request.planned_at or request.prompt.due_at) + MIN_UPDATE_REQUEST_INTERVAL
+        for request in requests
     }
-    asked = {member_id: at for member_id, at in ends.items() if at > tx.now}
-    return Audience(
-        people.difference(asked),
+    running_cooldowns = {member_id: at for member_id, at in cooldown_ends.items() if at > tx.now}
+    return UpdateRequestAudience(
+        people.difference(running_cooldowns),
         people
         - tx.updates.list_author_ids(group.id, tx.now - SILENCE_THRESHOLD)
         - list_lead_ids(tx, group.id),
-        min((at for member_id, at in asked.items() if member_id in people), default=None),
+        min((at for member_id, at in running_cooldowns.items() if member_id in people), default=None),
     )

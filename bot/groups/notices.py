@@ -8,8 +8,8 @@ from typing import Self
 from bot.domain.people.delegations import organisation_unit, read_unit_id
 from bot.notifications.notification import Notification
 
-TOLD_WITHIN = timedelta(days=2)
-"""News about a group may be delayed this long, to avoid the night."""
+MAX_NOTICE_DELAY = timedelta(days=2)
+"""How long a notification about a group may be delayed, so that it does not arrive at night."""
 
 
 class GroupNotice(Notification):
@@ -19,7 +19,10 @@ class GroupNotice(Notification):
 
 
 class GroupOrganisationNotice(GroupNotice):
-    """A message about one organisation in a group. The organisation is stored as a unit, such as "o12"."""
+    """A message about one organisation in a group.
+
+    The outbox stores the organisation as a unit key, such as "o12" for organisation 12.
+    """
 
     organisation_id: int
 

@@ -1,4 +1,8 @@
-"""A version of an output has one file, which can be added once, until endorsement is asked for."""
+"""Checks whether a file can be added to a published version of an output, and offers the button for it.
+
+An output is a group's published work. Each version has at most one file, which can be added later, but only
+until a vote to endorse that version is requested.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from bot.views import Button
 from bot.votes.missing_file import find_upload_obstacle, offer_subject_file
 
 
-def require_room_for_file(ctx: Context, output: Output, version: int) -> None:
+def require_can_add_file(ctx: Context, output: Output, version: int) -> None:
     """Refuses unless the sender may add a file to this version now."""
     ctx.authorise(Action.RUN_GROUP, Target(group_id=output.group_id))
     group = ctx.tx.groups.lock(output.group_id)  # two leads may add one at the same time
@@ -25,12 +29,17 @@ def require_room_for_file(ctx: Context, output: Output, version: int) -> None:
 
 
 def offer_version_file(tx: Transaction, actor: Actor, output: Output, l10n: Localizer) -> tuple[Button, ...]:
-    """*Add a file* for the latest version, if the reader can. The caller checks that storage is on."""
+    """Returns the *Add a file* button for the latest version, or nothing if `actor` cannot add one.
+
+    The caller checks that file storage is switched on.
+    """
     return offer_subject_file(tx, actor, EndorsementSubject.of_output(output), l10n)
 
 
-def offer_replacement(ctx: Context, files: Iterable[StoredFile]) -> Iterator[Button]:
-    """*Add a file* for each version that is still without one, because one of these files was not kept."""
+def offer_replacement_file(ctx: Context, files: Iterable[StoredFile]) -> Iterator[Button]:
+    """Yields an *Add a file* button for each version that has no file because one of `files` was
+    not stored.
+    """
     keys = {key for file in files if file.problem for key in ctx.tx.files.list_subjects(file.id)}
     for subject in (EndorsementSubject.parse(key) for key in sorted(keys) if split_key(key)[0] == Key.OUTPUT):
         yield from offer_subject_file(ctx.tx, ctx.actor, subject, ctx.l10n)

@@ -1,4 +1,9 @@
-"""Keeps a text that is to become an update, and asks its writer about the next step."""
+"""Stores a member's text as a draft, and shows the preview from which they can post it as an update.
+
+The preview proposes a group, or lets the member choose one. There are two special cases. If the member is not
+yet confirmed for an organisation, the draft is kept until they are. If the text answers an update request
+(“Any news?”), further messages extend the draft.
+"""
 
 from __future__ import annotations
 
@@ -14,64 +19,86 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.groups.cards import updates as cards
-from bot.groups.cards.second_accounts import explain_next_step
+from bot.groups.cards.second_accounts import explain_second_account
 from bot.groups.destinations import (
     find_usual_group,
     list_addressed_groups,
     list_destinations,
-    list_postable,
+    list_sender_groups,
     must_join,
 )
-from bot.groups.unposted import OTHER_USES, ask_again_tomorrow, continue_answer, list_awaiting_news
+from bot.groups.unposted import (
+    OTHER_USES_FIELD,
+    continue_answer,
+    list_groups_asking_for_update,
+    plan_unposted_reminder,
+)
 from bot.reading.group_names import list_named_groups
 from bot.requests import Args, Reply
 from bot.views import Asks, Button, Card, Style, Text, TextAnswer
 
 
 def choose_group(ctx: Context, text: str) -> Group | None:
-    """The group to propose for a text; None if its writer has to choose."""
-    named = next(iter(list_addressed_groups(ctx, text)), None)
-    return ctx.optional_group() or named or find_usual_group(ctx)
+    """Returns the group to propose for a text, or None if the sender has to choose."""
+    named_group = next(iter(list_addressed_groups(ctx, text)), None)
+    return ctx.optional_group() or named_group or find_usual_group(ctx)
 
 
 def preview_text(ctx: Context, content: UpdateContent) -> Reply:
-    """Keeps a text and proposes to post it, or says what its writer must do first."""
+    """Stores a text as a draft and returns its preview, or a reply that says what the sender must
+    do first.
+    """
     group = choose_group(ctx, content.text)
     if group:
         check_objective(content.objective, find_objectives(ctx.tx, group, ctx.now).keys())
     if not ctx.is_allowed(Action.TAKE_PART):
-        return _await_confirmation(ctx, _keep_draft(ctx, content))
-    list_destinations(ctx, group)  # it may refuse, and a button is only tried up to its first change
-    if asked := [one for one in list_awaiting_news(ctx.tx, ctx.member) if group in (None, one)]:
-        return _preview_answer(ctx, content, group, cards.offer_no_news(asked, ctx.l10n))
-    draft = _keep_draft(ctx, content)
+        return _render_awaiting_confirmation(ctx, _save_draft(ctx, content))
+    # Called only for its refusal. That must come before the draft is stored, because the dry run of a button
+    # stops at the first write.
+    list_destinations(ctx, group)
+    if awaiting_groups := [
+        candidate
+        for candidate in list_groups_asking_for_update(ctx.tx, ctx.member)
+        if group in (None, candidate)
+    ]:
+        return _preview_answer(ctx, content, group, cards.no_update_button(awaiting_groups, ctx.l10n))
+    draft = _save_draft(ctx, content)
     return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, content.text))
 
 
-def _keep_draft(ctx: Context, content: UpdateContent) -> UpdateDraft:
+def _save_draft(ctx: Context, content: UpdateContent) -> UpdateDraft:
     checked = replace(content, text=check_text(content.text))
     return ctx.tx.update_drafts.add(ctx.member.id, checked, ctx.request.origin or None)
 
 
-def _preview_answer(ctx: Context, content: UpdateContent, group: Group | None, no_news: Button) -> Reply:
-    """The answer to “Any news?”. Further statements continue it, and its writer is asked again tomorrow."""
-    goes_on = not (ctx.request.args.fields or ctx.request.args.pressed or content.text.endswith("?"))
-    continued = continue_answer(ctx.tx, ctx.member, content) if goes_on else None
-    draft = continued or _keep_draft(ctx, content)
-    other_uses = "" if continued else ctx.request.args.by_name.get(OTHER_USES, "")
-    ask_again_tomorrow(ctx.tx, draft, other_uses)
-    shortened = _offer_without_name(ctx, group, draft.text)
-    card = _render_draft(ctx, draft, group, (*shortened, no_news))
-    more = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
-    card = replace(card, asks=Asks(cards.offer_dropping(draft), more))
+def _preview_answer(
+    ctx: Context, content: UpdateContent, group: Group | None, no_news_button: Button
+) -> Reply:
+    """Returns the preview of an answer to an update request, and plans a reminder for tomorrow.
+
+    A typed statement is appended to the sender's earlier unposted answer, if there is one. A question, a form
+    or a button starts a new draft.
+    """
+    may_continue = not (ctx.request.args.fields or ctx.request.args.pressed or content.text.endswith("?"))
+    extended_draft = continue_answer(ctx.tx, ctx.member, content) if may_continue else None
+    draft = extended_draft or _save_draft(ctx, content)
+    other_uses = "" if extended_draft else ctx.request.args.by_name.get(OTHER_USES_FIELD, "")
+    plan_unposted_reminder(ctx.tx, draft, other_uses)
+    without_name_buttons = _offer_without_name(ctx, group, draft.text)
+    card = _render_draft(ctx, draft, group, (*without_name_buttons, no_news_button))
+    text_answer = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
+    card = replace(card, asks=Asks(cards.discard_draft_button(draft), text_answer))
     return Reply(card, is_question=True, file_ids=draft.content.file_ids)
 
 
-def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
-    """`offer_waiting_text` proposes the text once its writer is confirmed."""
+def _render_awaiting_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
+    """Returns the reply that says the draft can be posted once the sender's membership is confirmed.
+
+    `offer_waiting_text` proposes the draft at that point.
+    """
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email)
+    step = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email)
     text, button = step or (
         l10n.paragraph(*l10n.phrase(reason)),
         choose_organisation_button(ctx.tx, ctx.member, l10n),
@@ -89,8 +116,11 @@ def _await_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     return Reply(card, is_question=True)
 
 
-def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Button, ...]:
-    """The button that posts only the rest of a text. It names the words that it leaves out."""
+def offer_shortened_post(ctx: Context, opening: str, rest: str, group: str) -> tuple[Button, ...]:
+    """Returns the button that posts `rest`, which is the text without its `opening` words.
+
+    `group` is a slug or "". The result is empty if `rest` is empty or too long for a button.
+    """
     if not 0 < len(rest) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
     args = Args.from_names(
@@ -100,65 +130,82 @@ def offer_without(ctx: Context, opening: str, rest: str, group: str) -> tuple[Bu
 
 
 def _offer_without_name(ctx: Context, group: Group | None, text: str) -> tuple[Button, ...]:
-    """The other reading of `update` and a group's name: the name only says where the text goes."""
+    """Returns the button that posts the text without the group's name at its start, if it has one.
+
+    In `update training starts on Monday`, “training” may be part of the text, or only say where it goes.
+    """
     if group is None or ctx.command.name != "update" or "group" in ctx.values:
         return ()
-    length = find_group(text.split(maxsplit=MAX_GROUP_NAME_WORDS), [group]).word_count
-    *words, rest = text.split(maxsplit=length)
+    # The number of words at the start of the text that name the group.
+    word_count = find_group(text.split(maxsplit=MAX_GROUP_NAME_WORDS), [group]).word_count
+    *words, rest = text.split(maxsplit=word_count)
     name = " ".join(words)
     if list_named_groups(ctx, name) != [group]:
         return ()
-    return offer_without(ctx, name, rest.lstrip(",–—- "), group.slug)
+    return offer_shortened_post(ctx, name, rest.lstrip(",–—- "), group.slug)
 
 
-def show_draft(ctx: Context, draft: UpdateDraft, group: Group | None, *more: Button) -> Reply:
-    """Proposes to post a text to a group. Without one, the writer chooses."""
-    return Reply(_render_draft(ctx, draft, group, more), is_question=True, file_ids=draft.content.file_ids)
+def show_draft(ctx: Context, draft: UpdateDraft, group: Group | None, *extra_buttons: Button) -> Reply:
+    """Returns the preview of a draft for a group. If `group` is None, the sender chooses one."""
+    return Reply(
+        _render_draft(ctx, draft, group, extra_buttons), is_question=True, file_ids=draft.content.file_ids
+    )
 
 
-def _render_draft(ctx: Context, draft: UpdateDraft, group: Group | None, more: Iterable[Button]) -> Card:
+def _render_draft(
+    ctx: Context, draft: UpdateDraft, group: Group | None, extra_buttons: Iterable[Button]
+) -> Card:
     groups = list_destinations(ctx, group)
+    # The request has an author if the text was taken from an existing chat message.
     is_copy = ctx.request.author is not None
-    has_others = any(own not in groups for own in list_postable(ctx))
+    has_other_groups = any(own_group not in groups for own_group in list_sender_groups(ctx))
     return cards.render_preview(
         draft,
         groups,
         ctx.l10n,
-        _count_readers(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
-        _name_next_group(ctx, draft, group),
+        _render_reader_count(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
+        _render_next_group_note(ctx, draft, group),
         ctx.muted("A copy will be posted. Editing the original message will not change the copy.")
         if is_copy
         else None,
-        *more,
-        ctx.button("Choose another group", "post-update", str(draft.id)) if has_others else None,
+        *extra_buttons,
+        ctx.button("Choose another group", "post-update", str(draft.id)) if has_other_groups else None,
         is_joining=must_join(ctx, groups[0]),
     )
 
 
-def _count_readers(ctx: Context, group: Group) -> Text | None:
-    people = ctx.tx.memberships.count_people([group.id]).get(group.id, 0)
-    others = people if must_join(ctx, group) else people - 1
-    if not others:
+def _render_reader_count(ctx: Context, group: Group) -> Text | None:
+    """Returns the note on how many other people will see the question, or None if nobody will."""
+    member_count = ctx.tx.memberships.count_people([group.id]).get(group.id, 0)
+    reader_count = member_count if must_join(ctx, group) else member_count - 1
+    if not reader_count:
         return None
     return ctx.l10n.count_text(
         "{count} person will see your question, and you will receive their replies.",
         "{count} people will see your question, and you will receive their replies.",
-        others,
+        reader_count,
         Style.MUTED,
     )
 
 
-def _name_next_group(ctx: Context, draft: UpdateDraft, group: Group | None) -> Text | None:
-    further = list_further_groups(ctx, draft.text, group)
+def _render_next_group_note(ctx: Context, draft: UpdateDraft, group: Group | None) -> Text | None:
+    further_groups = list_further_groups(ctx, draft.text, group)
     return (
-        ctx.muted("Afterwards, you can also post this update to {group}.", group=further[0])
-        if further
+        ctx.muted("Afterwards, you can also post this update to {group}.", group=further_groups[0])
+        if further_groups
         else None
     )
 
 
 def list_further_groups(ctx: Context, text: str, group: Group | None) -> list[Group]:
-    """The other groups that a text is for, if it names this one too."""
-    own = list_postable(ctx)
-    named = list_named_groups(ctx, text)
-    return [other for other in named if other != group and other in own] if group in named else []
+    """Returns the sender's other groups that the text names.
+
+    It is empty unless the text names `group` too.
+    """
+    own_groups = list_sender_groups(ctx)
+    named_groups = list_named_groups(ctx, text)
+    return (
+        [other for other in named_groups if other != group and other in own_groups]
+        if group in named_groups
+        else []
+    )

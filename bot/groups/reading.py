@@ -1,4 +1,9 @@
-"""Reads words for Plenary as a reply to an update, or as a schedule for a group's news."""
+"""Parser rules that recognise typed text as a reply to an update, or as a schedule of update requests.
+
+The parser calls these functions. Each `read_…` function returns an `Intent`, the command that the text may
+mean, or None if its rule does not apply. The sender must confirm an intent unless it `is_certain`.
+`ctx.last_question` holds the ways in which text can answer Plenary's last message, or the one that is quoted.
+"""
 
 from __future__ import annotations
 
@@ -16,24 +21,27 @@ from bot.domain.spelling import read_number
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.questions import Question
 from bot.groups.announcing import AnnouncementPosted
-from bot.groups.cards.replies import REPLY, UpdateReplied
-from bot.groups.cards.update_lists import PAGE
+from bot.groups.cards.replies import REPLY_COMMAND, UpdateReplied
+from bot.groups.cards.update_lists import UPDATES_PER_PAGE
 from bot.groups.cards.updates import shorten_update
-from bot.groups.unposted import ATTENDING, OTHER_USES
+from bot.groups.unposted import ATTENDANCE_COMMANDS, OTHER_USES_FIELD
 from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.views import Button
 from bot.votes.remarks import find_discussed_subject
 
-_FIRST_WORDS = 24
-"""Characters of an update on a button."""
-ANSWERED_WITHIN = timedelta(days=3)
-"""For this long after an announcement has arrived, its reader's next words are proposed as a reply."""
+_LABEL_EXCERPT_LENGTH = 24
+"""How many characters of an update a button's label quotes."""
+ANNOUNCEMENT_REPLY_WINDOW = timedelta(days=3)
+"""For this long after an announcement has arrived, its reader's next text is proposed as a reply."""
 
 
 def read_schedule_line(line: Line) -> Intent | None:
-    """“ask for news every Friday 10:00” leaves out the group, whose place the rhythm would take."""
+    """Recognises a schedule that names no group, such as “ask for news every Friday 10:00”.
+
+    The ordinary parsing fails on it, because it takes the rhythm for the group's name.
+    """
     attempt = line.attempt
     if attempt is None or attempt.fits or attempt.command.name != "ask for news":
         return None
@@ -42,49 +50,61 @@ def read_schedule_line(line: Line) -> Intent | None:
     return Intent(attempt.command.name, Args.from_names({"text": attempt.args.source}), is_certain=True)
 
 
-def read_under_update(typed: str, ctx: Context) -> Intent | None:
-    """A reply, if somebody mentions Plenary in the thread of an update and writes no command."""
-    kind, number = split_key(find_discussed_subject(ctx))
-    return Intent(REPLY, Args.from_button(number, typed), is_certain=True) if kind == Key.UPDATE else None
+def read_reply_in_thread(text: str, ctx: Context) -> Intent | None:
+    """Reads the text as a reply if it mentions Plenary in an update's thread and is no command."""
+    kind, update_id = split_key(find_discussed_subject(ctx))
+    return (
+        Intent(REPLY_COMMAND, Args.from_button(update_id, text), is_certain=True)
+        if kind == Key.UPDATE
+        else None
+    )
 
 
-def read_under_notice(typed: str, ctx: Context) -> Intent | None:
-    """Proposes any words that quote the private message about a reply: “Thanks” is then not for Plenary."""
-    asked = ctx.last_question.text if ctx.request.answers and not ctx.request.is_addressed else None
+def read_reply_to_notice(text: str, ctx: Context) -> Intent | None:
+    """Proposes the text as a reply if it quotes a private message such as “Ana replied to your update”.
+
+    This applies to any text, because even “Thanks” is then meant for that person and not for Plenary.
+    """
+    # `answers` identifies the quoted message. `is_addressed` means that the text follows `/wg` or a mention.
+    text_answer = ctx.last_question.text if ctx.request.answers and not ctx.request.is_addressed else None
     if (
-        asked is None
-        or asked.command != REPLY
+        text_answer is None
+        or text_answer.command != REPLY_COMMAND
         or not ctx.tx.messages.find_by_reference(ctx.request.answers, ctx.member.id)
     ):
         return None
-    return Intent(REPLY, Args.from_names({**dict(asked.args), asked.field: typed}))
+    return Intent(REPLY_COMMAND, Args.from_names({**dict(text_answer.args), text_answer.field: text}))
 
 
 def limit_awaited_reply(question: Question, ctx: Context) -> Question:
-    """An announcement awaits no reply if it is old or withdrawn, or if the words follow `/wg`."""
-    if question.text is None or question.text.command != REPLY:
+    """Returns the question, changed if need be so that text no longer counts as a reply to an announcement.
+
+    That is the case if the announcement is old or withdrawn, or if the text follows `/wg` or a mention.
+    """
+    if question.text is None or question.text.command != REPLY_COMMAND:
         return question
     latest = ctx.tx.messages.list_sent_to(ctx.member.id, 1, (AnnouncementPosted.name, UpdateReplied.name))
+    # `latest` has at most one pair of a prompt and the time when it was sent.
     if not latest or latest[0][0].kind != AnnouncementPosted.name:
         return question
     ((prompt, sent_at),) = latest
     is_withdrawn = expect(ctx.tx.updates.get(prompt.subject_id)).withdrawn_at is not None
-    is_over = is_withdrawn or ctx.now - sent_at > ANSWERED_WITHIN
+    is_over = is_withdrawn or ctx.now - sent_at > ANNOUNCEMENT_REPLY_WINDOW
     return replace(question, text=None) if is_over or ctx.request.is_addressed else question
 
 
 def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
-    """Adds buttons that send a proposed update as a reply to one in the message that it follows."""
+    """Adds *Reply to …* buttons to a proposed update, one for each update that the text may answer."""
     if intent.command != "preview-update" or not ctx.is_allowed(Action.SEE):
         return intent
     text = convert_to_markdown(ctx, intent.args.by_name.get("text", ""))
     if not 0 < len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return intent
-    updates = _list_answerable(ctx)
+    updates = _list_answerable_updates(ctx)
     buttons = (
         Button(
-            _name_reply(ctx, update, updates),
-            REPLY,
+            _format_reply_label(ctx, update, updates),
+            REPLY_COMMAND,
             Args.from_names({"update": str(update.id), "text": text}).to_button(),
         )
         for update in updates
@@ -93,24 +113,35 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
 
 
 def note_other_uses(intent: Intent) -> Intent:
-    """Tells the preview of an update that its words may also sign their writer up, or excuse them."""
-    uses = ATTENDING.intersection(button.command for button in intent.alternatives)
-    if intent.command != "preview-update" or not (uses and intent.args.named):
+    """Passes the attendance commands that the text may also mean to the preview of an update.
+
+    If the sender then chooses one of them, such as signing up, they are not reminded to post the text.
+    """
+    commands = ATTENDANCE_COMMANDS.intersection(button.command for button in intent.alternatives)
+    if intent.command != "preview-update" or not (commands and intent.args.named):
         return intent
-    return replace(intent, args=Args.from_names({**intent.args.named, OTHER_USES: ",".join(sorted(uses))}))
-
-
-def _list_answerable(ctx: Context) -> list[Update]:
-    """Other people's updates in the message that the words reply to, or in the latest one."""
-    numbers = (
-        button.args[0] for button in ctx.last_question.buttons if button.command == REPLY and button.args
+    return replace(
+        intent, args=Args.from_names({**intent.args.named, OTHER_USES_FIELD: ",".join(sorted(commands))})
     )
-    updates = filter(None, (ctx.tx.updates.get(read_number(number)) for number in numbers))
-    return [one for one in updates if one.member_id != ctx.member.id and one.withdrawn_at is None][:PAGE]
 
 
-def _name_reply(ctx: Context, update: Update, updates: list[Update]) -> str:
-    """An update is called by its author, or by its first words if they have written several."""
-    if sum(one.member_id == update.member_id for one in updates) > 1:
-        return ctx.l10n.words("Reply to “{words}”", words=shorten_update(update, _FIRST_WORDS, ctx.l10n))
+def _list_answerable_updates(ctx: Context) -> list[Update]:
+    """Returns other members' updates in the message that the text quotes, or else in the latest message."""
+    update_ids = (
+        button.args[0]
+        for button in ctx.last_question.buttons
+        if button.command == REPLY_COMMAND and button.args
+    )
+    updates = filter(None, (ctx.tx.updates.get(read_number(update_id)) for update_id in update_ids))
+    return [
+        update for update in updates if update.member_id != ctx.member.id and update.withdrawn_at is None
+    ][:UPDATES_PER_PAGE]
+
+
+def _format_reply_label(ctx: Context, update: Update, updates: list[Update]) -> str:
+    """Returns the label of a reply button: the author's name, or the first words if they wrote several."""
+    if sum(other.member_id == update.member_id for other in updates) > 1:
+        return ctx.l10n.words(
+            "Reply to “{words}”", words=shorten_update(update, _LABEL_EXCERPT_LENGTH, ctx.l10n)
+        )
     return ctx.l10n.words("Reply to {person}", person=ctx.tx.people.member(update.member_id).name)

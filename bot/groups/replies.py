@@ -1,4 +1,8 @@
-"""Steps that store a reply to an update, show it in the update's threads, and tell people of it."""
+"""Stores a reply to an update, shows it in the update's threads, and notifies the people concerned.
+
+A reply is stored as a `Remark`, like a comment on a vote. Its `place` is the chat message in which it was
+written, if that is in one of the update's threads.
+"""
 
 from __future__ import annotations
 
@@ -16,55 +20,68 @@ from bot.groups.cards.replies import UpdateReplied
 from bot.ports import Transaction
 from bot.votes import remarks
 
-TOGETHER = timedelta(minutes=10)
-"""How long the message about a reply waits for further ones."""
+REPLY_MERGE_WINDOW = timedelta(minutes=10)
+"""How long the notification about a reply is delayed, so that further replies can share it."""
 
 
-def find_who_may_reply(ctx: Context) -> Target:
-    """Every member may, also from outside the group."""
+def build_reply_target(ctx: Context) -> Target:
+    """Returns the target for the permission check of a reply.
+
+    It lists the sender as a voter, because every member may reply, even from outside the group.
+    """
     return Target(voters=frozenset({ctx.member.id}))
 
 
 def add_reply(ctx: Context, update: Update, text: str) -> Remark:
-    """Stores a reply, unless the writer has just sent the same. An edited message changes its reply."""
+    """Stores a reply and returns it. If the sender has just sent the same, it returns that one.
+
+    If the request is the edit of a chat message, it changes the reply that was made from that message.
+    """
     tx = ctx.tx
-    tx.groups.lock(update.group_id)  # replies at the same moment must find each other's message
+    tx.groups.lock(update.group_id)  # simultaneous replies must see each other's notification
     place = remarks.find_place_under(ctx, Key.UPDATE.of(update.id))
-    if place and (existing := tx.remarks.find_by_message(place)):
-        return remarks.reword_remark(tx, existing, text)
-    earlier = tx.remarks.of_update(update.id)
-    if place is None and (repeated := remarks.find_repeated_remark(ctx, earlier, RemarkKind.COMMENT, text)):
-        return repeated
+    if place and (existing_reply := tx.remarks.find_by_message(place)):
+        return remarks.reword_remark(tx, existing_reply, text)
+    earlier_replies = tx.remarks.of_update(update.id)
+    if place is None and (
+        duplicate := remarks.find_repeated_remark(ctx, earlier_replies, RemarkKind.COMMENT, text)
+    ):
+        return duplicate
     reply = expect(tx.remarks.add_reply(update.id, ctx.member.id, ctx.member.organisation_id, text, place))
-    _show_note(tx, update)
+    _show_sharing_note(tx, update)
     remarks.publish_remark(tx, reply, "replied")
-    _tell_of_reply(tx, update, reply, earlier)
+    _notify_of_reply(tx, update, reply, earlier_replies)
     return reply
 
 
-def _show_note(tx: Transaction, update: Update) -> None:
-    """Says in each thread of an update that replies are shared, unless that is said already."""
+def _show_sharing_note(tx: Transaction, update: Update) -> None:
+    """Posts the note that replies are shared in each of the update's threads that does not have it yet."""
     key = Key.THREAD.of(update.id)
-    noted = tx.slots.conversations_showing(key)
+    conversations_with_note = tx.slots.conversations_showing(key)
     for conversation in tx.slots.conversations_showing(Key.UPDATE.of(update.id)):
-        if conversation not in noted:
+        if conversation not in conversations_with_note:
             tx.slots.show(key, conversation)
 
 
-def _tell_of_reply(tx: Transaction, update: Update, reply: Remark, earlier: Sequence[Remark]) -> None:
-    """Plans a message for each reader. If one is waiting for them already, the reply joins it."""
-    planned = tx.deliveries.list_about(UpdateReplied.list_names(), update.id)
-    waiting = {p.prompt.member_id for p in planned if p.prompt.due_at > tx.now}
-    readers = _list_readers(tx, update, earlier) - waiting - {reply.member_id}
-    due_at = tx.now + TOGETHER
-    replied = UpdateReplied(update.id, reply.id)
-    keys = {reader: join_key(replied.name, reply.id, reader) for reader in sorted(readers)}
-    tx.deliveries.plan([replied.to_prompt(key, reader, due_at, due_at) for reader, key in keys.items()])
+def _notify_of_reply(
+    tx: Transaction, update: Update, reply: Remark, earlier_replies: Sequence[Remark]
+) -> None:
+    """Queues a notification for each reader who has none pending. A pending one will include this reply."""
+    messages = tx.deliveries.list_about(UpdateReplied.list_names(), update.id)
+    pending_ids = {message.prompt.member_id for message in messages if message.prompt.due_at > tx.now}
+    readers = _list_readers(tx, update, earlier_replies) - pending_ids - {reply.member_id}
+    due_at = tx.now + REPLY_MERGE_WINDOW
+    notification = UpdateReplied(update.id, reply.id)
+    keys = {reader: join_key(notification.name, reply.id, reader) for reader in sorted(readers)}
+    tx.deliveries.plan([notification.to_prompt(key, reader, due_at, due_at) for reader, key in keys.items()])
 
 
 def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:
-    """The authors, and people who have replied outside a thread. Slack and Teams tell those in a thread."""
+    """Returns the ids of the update's authors, and of the members who have replied only outside threads.
+
+    Slack and Teams themselves notify the people who have written in a thread.
+    """
     repliers = {reply.member_id for reply in replies if reply.is_visible}
-    in_threads = {reply.member_id for reply in replies if reply.place}
-    members = map(tx.people.member, {*cards.list_author_ids(tx, update), *(repliers - in_threads)})
+    thread_repliers = {reply.member_id for reply in replies if reply.place}
+    members = map(tx.people.member, {*cards.list_author_ids(tx, update), *(repliers - thread_repliers)})
     return {member.id for member in members if member.is_in_community}

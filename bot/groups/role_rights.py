@@ -1,4 +1,8 @@
-"""Who may change which role in a group (RULES §7)."""
+"""Decides who may assign or end which role in a group (RULES §7).
+
+A right is a pair of an `Action` and its `Target`, as `is_allowed` takes them. `Role.REPRESENTATIVE` is the
+role of an ordinary member of the group, and is labelled “Member”.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from bot.domain.policy import Action, Actor, Target, can_be_allowed, is_allowed
 from bot.facts.usage import uses_focal_points
 from bot.ports import Transaction
 
-_ACTIONS = {
+_REQUIRED_ACTIONS = {
     Role.LEAD: Action.ADMINISTER,
     Role.COLEAD: Action.ADMINISTER,
     Role.FOCAL_POINT: Action.NAME_FOCAL_POINT,
@@ -17,42 +21,66 @@ _ACTIONS = {
     Role.OBSERVER: Action.RUN_GROUP,
     Role.GUEST: Action.RUN_GROUP,
 }
-CHOICES = (Role.REPRESENTATIVE, Role.LEAD, Role.COLEAD, Role.FOCAL_POINT, Role.OBSERVER, Role.GUEST, None)
-"""What can be chosen for a person. None takes them out of the group."""
+"""The action that a member must be allowed in order to assign or end each role."""
+ROLE_CHOICES = (
+    Role.REPRESENTATIVE,
+    Role.LEAD,
+    Role.COLEAD,
+    Role.FOCAL_POINT,
+    Role.OBSERVER,
+    Role.GUEST,
+    None,
+)
+"""The roles that can be chosen for a person. None removes them from the group."""
 
 
-def find_right(tx: Transaction, group: Group, role: Role) -> tuple[Action, Target]:
-    """What somebody must be allowed to give or end a role. The advisory group's chair names focal points."""
-    advisory = (other.id for other in tx.groups.all() if other.kind is GroupKind.ADVISORY)
-    body = next(advisory, group.id) if role is Role.FOCAL_POINT else group.id
-    return _ACTIONS[role], Target(group_id=body)
+def find_required_right(tx: Transaction, group: Group, role: Role) -> tuple[Action, Target]:
+    """Returns the right that is needed to assign or end a role in the group.
+
+    The advisory group's chair appoints focal points, so for that role the target is the advisory group, if
+    there is one.
+    """
+    advisory_ids = (other.id for other in tx.groups.all() if other.kind is GroupKind.ADVISORY)
+    target_group_id = next(advisory_ids, group.id) if role is Role.FOCAL_POINT else group.id
+    return _REQUIRED_ACTIONS[role], Target(group_id=target_group_id)
 
 
-def may_choose_somewhere(actor: Actor, role: Role | None) -> bool:
-    """Whether `actor` may choose this in some group. “Member” and None are also the ways to end a role."""
-    return role is None or role is Role.REPRESENTATIVE or can_be_allowed(actor, _ACTIONS[role])
+def may_choose_role_somewhere(actor: Actor, role: Role | None) -> bool:
+    """Whether `actor` may choose this role in at least one group.
+
+    “Member” and None are always allowed, because they are also the ways to end a role.
+    """
+    return role is None or role is Role.REPRESENTATIVE or can_be_allowed(actor, _REQUIRED_ACTIONS[role])
 
 
-def list_rights(tx: Transaction, group: Group, before: Roles, after: Roles) -> list[tuple[Action, Target]]:
-    """The rights that a change needs. The right to give a role includes making its holder a member."""
+def list_required_rights(
+    tx: Transaction, group: Group, before: Roles, after: Roles
+) -> list[tuple[Action, Target]]:
+    """Returns the rights that are needed to change a person's roles from `before` to `after`.
+
+    The right to assign a role includes making its holder a member of the group.
+    """
     changed = before ^ after
     if after and len(changed) > 1:
         changed -= {Role.REPRESENTATIVE}
-    return [find_right(tx, group, role) for role in ROLES_BY_RANK if role in changed]
+    return [find_required_right(tx, group, role) for role in ROLES_BY_RANK if role in changed]
 
 
-def list_choices(tx: Transaction, actor: Actor, group: Group, held: Roles) -> list[Role | None]:
-    """What `actor` may choose in a list for somebody with these roles, including the role that it shows."""
-    unused: set[Role | None] = set()
-    if not (uses_focal_points(tx) or Role.FOCAL_POINT in held):
-        unused.add(Role.FOCAL_POINT)
-    if not held:
-        unused |= {None} if can_be_joined(group) else {None, Role.REPRESENTATIVE}
+def list_role_choices(tx: Transaction, actor: Actor, group: Group, current_roles: Roles) -> list[Role | None]:
+    """Returns the roles that `actor` may choose for a person, including that person's current main role."""
+    excluded: set[Role | None] = set()
+    if not (uses_focal_points(tx) or Role.FOCAL_POINT in current_roles):
+        excluded.add(Role.FOCAL_POINT)
+    if not current_roles:
+        excluded |= {None} if can_be_joined(group) else {None, Role.REPRESENTATIVE}
     return [
         role
-        for role in CHOICES
-        if role not in unused
+        for role in ROLE_CHOICES
+        if role not in excluded
         if all(
-            is_allowed(actor, *right) for right in list_rights(tx, group, held, replace_main_role(held, role))
+            is_allowed(actor, *right)
+            for right in list_required_rights(
+                tx, group, current_roles, replace_main_role(current_roles, role)
+            )
         )
     ]

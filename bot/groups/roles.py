@@ -1,4 +1,7 @@
-"""Changes the roles of people in a group, with everything that follows from that."""
+"""Changes the roles of people in a group, logs the changes and notifies the people concerned.
+
+The caller checks that the actor may make the changes.
+"""
 
 from __future__ import annotations
 
@@ -16,62 +19,78 @@ from bot.groups.joining import join_group, require_confirmed, settle_group
 from bot.ports import Transaction
 
 
-def plan_role(tx: Transaction, group: Group, person: Member, role: Role | None) -> RoleChange:
-    """The change that gives somebody a role. None takes them out of the group."""
-    held = frozenset(list_held_roles(tx, group.id, person.id))
-    return RoleChange(person, held, add_role(held, role))
+def plan_role_change(tx: Transaction, group: Group, person: Member, role: Role | None) -> RoleChange:
+    """Returns the change that gives a person a role, without applying it.
+
+    None removes them from the group.
+    """
+    current_roles = frozenset(list_held_roles(tx, group.id, person.id))
+    return RoleChange(person, current_roles, add_role(current_roles, role))
 
 
 def change_roles(
-    tx: Transaction, group: Group, changes: Sequence[RoleChange], by: int
+    tx: Transaction, group: Group, changes: Sequence[RoleChange], actor_id: int
 ) -> tuple[Membership, ...]:
-    """Makes the changes together, and tells the people concerned.
+    """Applies the changes together, and notifies the people concerned.
 
-    Returns the last representative of each organisation that has none afterwards.
+    Returns the last representative's membership for each organisation that has none afterwards.
     """
     for change in changes:
-        _end_roles(tx, group, change, by)
-        _give_roles(tx, group, change, by)
-        if change.person.id != by and OFFICE_ROLES.isdisjoint(change.added):
+        _end_roles(tx, group, change, actor_id)
+        _give_roles(tx, group, change, actor_id)
+        # A new lead or focal point gets the hand-over message from `_give_roles` instead.
+        if change.person.id != actor_id and OFFICE_ROLES.isdisjoint(change.added):
             role = find_main_role(change.after)
             key = join_key("role", group.id, role or NO_ROLE, tx.now)
             GroupRoleChanged(group.id, role).send(tx, [change.person.id], key=key)
-    if all(
-        change.is_plain_join for change in changes
-    ):  # many join at once, and settling reads the whole group
+    # Skip `settle_group`, which reads the whole group, because many people may join at the same time.
+    if all(change.is_plain_join for change in changes):
         return ()
-    lapsed = settle_group(tx, group)
-    _tell_delegates(tx, group, lapsed, by)
-    return lapsed
+    last_memberships = settle_group(tx, group)
+    _notify_delegates(tx, group, last_memberships, actor_id)
+    return last_memberships
 
 
-def _end_roles(tx: Transaction, group: Group, change: RoleChange, by: int) -> None:
+def _end_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int) -> None:
     member_id = change.person.id
     tx.memberships.leave(group.id, member_id, change.ended)
     if not change.after:
-        tx.log.append("left", Key.GROUP.of(group.id), {"member": member_id}, by)
+        tx.log.append("left", Key.GROUP.of(group.id), {"member": member_id}, actor_id)
         return
     for role in sorted(change.ended):
-        tx.log.append("role-ended", Key.GROUP.of(group.id), {"member": member_id, "role": role.value}, by)
+        tx.log.append(
+            "role-ended", Key.GROUP.of(group.id), {"member": member_id, "role": role.value}, actor_id
+        )
 
 
-def _give_roles(tx: Transaction, group: Group, change: RoleChange, by: int) -> None:
+def _give_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int) -> None:
     person = change.person
     for role in (role for role in ROLES_BY_RANK if role in change.added):
-        home = require_confirmed(person)
+        organisation_id = require_confirmed(person)
         if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:
-            continue  # its members are named or elected
-        if role is Role.REPRESENTATIVE or (role is Role.OBSERVER and person.id == by):
-            join_group(tx, tx.groups.get(group.id), person.id, home, role, by)
+            continue  # the members of such a group are appointed or elected
+        if role is Role.REPRESENTATIVE or (role is Role.OBSERVER and person.id == actor_id):
+            join_group(tx, tx.groups.get(group.id), person.id, organisation_id, role, actor_id)
             continue
-        given = tx.memberships.join(group.id, person.id, home, role)
-        tx.log.append("role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, by)
+        membership = tx.memberships.join(group.id, person.id, organisation_id, role)
+        tx.log.append(
+            "role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, actor_id
+        )
         if role in OFFICE_ROLES:
-            GroupHandedOver(group.id).send(tx, [person.id], key=join_key("handover", "membership", given.id))
+            GroupHandedOver(group.id).send(
+                tx, [person.id], key=join_key("handover", "membership", membership.id)
+            )
 
 
-def _tell_delegates(tx: Transaction, group: Group, lapsed: Iterable[Membership], by: int) -> None:
-    for last in lapsed:
-        delegates = {held.member_id for held in tx.delegations.of_organisation(last.organisation_id)}
-        key = join_key("unrepresented", last.id)
-        OrganisationUnrepresented(group.id, last.organisation_id).send(tx, delegates - {by}, key=key)
+def _notify_delegates(
+    tx: Transaction, group: Group, last_memberships: Iterable[Membership], actor_id: int
+) -> None:
+    """Warns the delegates of each organisation that has just lost its last representative in the group."""
+    for membership in last_memberships:
+        delegates = {
+            delegation.member_id for delegation in tx.delegations.of_organisation(membership.organisation_id)
+        }
+        key = join_key("unrepresented", membership.id)
+        OrganisationUnrepresented(group.id, membership.organisation_id).send(
+            tx, delegates - {actor_id}, key=key
+        )

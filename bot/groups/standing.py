@@ -1,4 +1,9 @@
-"""Standing and meetings: organisations are warned before a meeting, and may become inactive after it."""
+"""Warns organisations that take too little part in a group, and makes them inactive after a meeting.
+
+An organisation's standing in a group is active, at risk or inactive, and an inactive one has no vote there.
+The standing is calculated from an `Engagement`, the organisation's history of activity in that group. Each
+meeting has two timers: one before it for the warnings, and one at its end for the changes.
+"""
 
 from __future__ import annotations
 
@@ -18,13 +23,13 @@ from bot.domain.meetings.meetings import Meeting
 from bot.facts.groups import list_lead_ids, list_representative_ids
 from bot.facts.standing import find_group_engagements, find_standing, list_groups_with_standing
 from bot.groups.cards.standing import StandingAtRisk, StandingLost
-from bot.groups.notices import TOLD_WITHIN
+from bot.groups.notices import MAX_NOTICE_DELAY
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
 def plan_standing(tx: Transaction, meeting: Meeting) -> None:
-    """Sets the timers for warnings before a meeting and for changes after it. Harmless if called again."""
+    """Sets the timers for the warnings before a meeting and for the changes after it. It is idempotent."""
     occurrence = join_key("standing", meeting.id, f"{meeting.starts_at:%Y-%m-%dT%H:%M}")
     warn_at = meeting.starts_at - tx.community.standing.warning
     tx.timers.set(join_key(occurrence, "warn"), TimerKind.STANDING_WARN, meeting.id, warn_at)
@@ -32,7 +37,10 @@ def plan_standing(tx: Transaction, meeting: Meeting) -> None:
 
 
 def warn_organisations(tx: Transaction, meeting_id: int) -> None:
-    """Warns organisations that would become inactive after the meeting, unless the meeting has moved."""
+    """Warns the organisations that would become inactive after the meeting.
+
+    It does nothing if the meeting was cancelled, or was moved so that the warning is not due.
+    """
     meeting = tx.meetings.get(meeting_id)
     rule = tx.community.standing
     if meeting is None or meeting.dropped_at:
@@ -40,9 +48,9 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
     if not meeting.starts_at - rule.warning <= tx.now < meeting.starts_at:
         return
     for group, engagement in _list_engagements(tx):
-        at_risk = find_standing(tx, engagement) is Standing.AT_RISK
+        is_at_risk = find_standing(tx, engagement) is Standing.AT_RISK
         if (
-            at_risk
+            is_at_risk
             and find_lapse_time(engagement, rule) <= meeting.ends_at
             and not is_warned(engagement, meeting)
         ):
@@ -55,14 +63,19 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
 
 
 def settle_standings(tx: Transaction, meeting_id: int) -> None:
-    """Makes organisations inactive that were warned and did nothing, but never during another meeting."""
+    """Makes the organisations inactive that were warned and have done nothing since.
+
+    If another meeting is under way, this is postponed until that one ends.
+    """
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at or tx.now < meeting.ends_at:
         return
-    other = tx.meetings.current_or_next()
-    if other and other.starts_at <= tx.now:
-        key = join_key("standing", meeting_id, "settle", other.id, f"{other.ends_at:%Y-%m-%dT%H:%M}")
-        tx.timers.set(key, TimerKind.STANDING_SETTLE, meeting_id, other.ends_at)
+    next_meeting = tx.meetings.current_or_next()
+    if next_meeting and next_meeting.starts_at <= tx.now:
+        key = join_key(
+            "standing", meeting_id, "settle", next_meeting.id, f"{next_meeting.ends_at:%Y-%m-%dT%H:%M}"
+        )
+        tx.timers.set(key, TimerKind.STANDING_SETTLE, meeting_id, next_meeting.ends_at)
         return
     for group, engagement in _list_engagements(tx):
         if becomes_inactive(engagement, tx.community.standing, meeting, tx.now):
@@ -71,12 +84,12 @@ def settle_standings(tx: Transaction, meeting_id: int) -> None:
             key = join_key("standing-inactive", group.id, step.organisation_id, meeting.id)
             leads = list_lead_ids(tx, group.id)
             readers = leads | list_representative_ids(tx, group.id, step.organisation_id)
-            until = tx.now + TOLD_WITHIN
-            StandingLost(group.id, step.organisation_id).send(tx, readers, key=key, deadline=until)
+            deadline = tx.now + MAX_NOTICE_DELAY
+            StandingLost(group.id, step.organisation_id).send(tx, readers, key=key, deadline=deadline)
 
 
 def _list_engagements(tx: Transaction) -> Iterator[tuple[Group, Engagement]]:
-    """The engagements of organisations that have a vote to lose."""
+    """Yields each group with the engagement of each of its organisations that has a vote to lose."""
     for group in list_groups_with_standing(tx):
         for engagement in find_group_engagements(tx, group.id).values():
             if tx.community.has_group_vote(tx.organisations.get(engagement.organisation_id)):

@@ -1,4 +1,11 @@
-"""Asks once more about a text that is not posted: after “Any news?”, or once its writer is confirmed."""
+"""Reminds a member of a draft update that they have written but not posted.
+
+There are two cases. If the draft answers an update request (“Any news?”), its writer is reminded the next
+day. If they wrote it before they were confirmed for an organisation, they are reminded once they are.
+
+An answer may also say whether its writer attends a meeting or call. Those commands are then offered next to
+the preview as the text's "other uses", and running one of them cancels the reminder.
+"""
 
 from __future__ import annotations
 
@@ -17,33 +24,33 @@ from bot.facts.reports import has_not_posted_since, list_groups_awaiting_update
 from bot.facts.update_buttons import write_update_button
 from bot.files.cards import render_file_receipt
 from bot.groups.cards import updates as cards
-from bot.groups.cards.news_requests import NewsReminder, NewsRequested
-from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.groups.cards.news_requests import UpdateReminder, UpdateRequested
+from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style
 
-ANSWERED_WITHIN = timedelta(weeks=2)
-"""For this long, an update without a group answers the latest request for news."""
-NEXT_DAY = timedelta(days=1)
-_JUST_NOW = timedelta(minutes=10)
-_CONFIRMED = "confirmed"
+REQUEST_ANSWER_WINDOW = timedelta(weeks=2)
+"""For this long after an update request, an update that names no group counts as the answer to it."""
+UNPOSTED_REMINDER_DELAY = timedelta(days=1)
+_RECENT_LINK_WINDOW = timedelta(minutes=10)
+_CONFIRMED_MARKER = "confirmed"
 """How `UpdateUnposted.has_awaited_confirmation` is stored."""
-ATTENDING = frozenset({"attend", "miss call", "away"})
-"""Commands that say whether somebody comes. Words that have led to one of them are no news."""
-OTHER_USES = "other-uses"
-"""The argument of a preview that lists those of them that are offered next to it, separated by commas."""
+ATTENDANCE_COMMANDS = frozenset({"attend", "miss call", "away"})
+"""The commands that say whether a member attends. A text that has led to one of them is not an update."""
+OTHER_USES_FIELD = "other-uses"
+"""The name of the preview's argument that lists the attendance commands on offer, separated by commas."""
 
 
-def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
-    """The groups for which the latest request for news still waits for a member's answer."""
-    kinds = (NewsReminder.name, NewsRequested.name, ScheduledNewsRequest.name)
+def list_groups_asking_for_update(tx: Transaction, member: Member) -> Sequence[Group]:
+    """Returns the groups for which the member has not yet answered their latest update request."""
+    kinds = (UpdateReminder.name, UpdateRequested.name, ScheduledUpdateRequest.name)
     prompt, sent_at = next(iter(tx.messages.list_sent_to(member.id, 1, kinds)), (None, tx.now))
-    if prompt is None or sent_at < tx.now - ANSWERED_WITHIN:
+    if prompt is None or sent_at < tx.now - REQUEST_ANSWER_WINDOW:
         return ()
-    if prompt.kind == NewsReminder.name:
+    if prompt.kind == UpdateReminder.name:
         meeting = find_meeting_at(tx, prompt.deadline)
         return list_groups_awaiting_update(tx, member, meeting) if meeting else ()
     group = tx.groups.get(prompt.subject_id)
@@ -51,47 +58,54 @@ def list_awaiting_news(tx: Transaction, member: Member) -> Sequence[Group]:
 
 
 def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> UpdateDraft | None:
-    """A new draft with a member's unposted answer of the last day and this text; None if there is none.
+    """Appends a text to the member's unposted answer of the last day, and returns that as a new draft.
 
-    The earlier draft stays, because its button must post what its message shows.
+    Returns None if there is no such answer, if the text already contains it, or if the result would be too
+    long. The earlier draft stays, because its button must post what its message shows.
     """
-    earlier = tx.update_drafts.find_latest(member.id)
-    if earlier is None or not earlier.text or earlier.text in content.text:
+    earlier_draft = tx.update_drafts.find_latest(member.id)
+    if earlier_draft is None or not earlier_draft.text or earlier_draft.text in content.text:
         return None
-    reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier.id)
-    whole = f"{earlier.text}\n\n{content.text}"
-    if len(whole) > MAX_TEXT_LENGTH or not any(one.prompt.due_at > tx.now for one in reminders):
+    reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier_draft.id)
+    combined_text = f"{earlier_draft.text}\n\n{content.text}"
+    # Only an answer of the last day has a reminder that is not due yet.
+    if len(combined_text) > MAX_TEXT_LENGTH or not any(
+        reminder.prompt.due_at > tx.now for reminder in reminders
+    ):
         return None
-    objective = content.objective or earlier.content.objective
-    file_ids = (*earlier.content.file_ids, *content.file_ids)
-    return tx.update_drafts.add(member.id, UpdateContent(whole, objective, file_ids), None)
+    objective = content.objective or earlier_draft.content.objective
+    file_ids = (*earlier_draft.content.file_ids, *content.file_ids)
+    return tx.update_drafts.add(member.id, UpdateContent(combined_text, objective, file_ids), None)
 
 
-def ask_again_tomorrow(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:
-    commands = tuple(sorted(ATTENDING.intersection(other_uses.split(","))))
-    _plan_question(tx, UpdateUnposted(draft.id, other_uses=commands), draft.member_id, tx.now + NEXT_DAY)
+def plan_unposted_reminder(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:
+    """Queues tomorrow's reminder to post the draft. `other_uses` is the value of `OTHER_USES_FIELD`."""
+    commands = tuple(sorted(ATTENDANCE_COMMANDS.intersection(other_uses.split(","))))
+    _queue_reminder(
+        tx, UpdateUnposted(draft.id, other_uses=commands), draft.member_id, tx.now + UNPOSTED_REMINDER_DELAY
+    )
 
 
-def settle_unposted(tx: Transaction, member: Member, command: str) -> None:
-    """Cancels tomorrow's question about a text if its writer has run a command that was offered for it."""
-    draft = tx.update_drafts.find_latest(member.id) if command in ATTENDING else None
+def cancel_unposted_reminder(tx: Transaction, member: Member, command: str) -> None:
+    """Cancels the reminder of the member's latest draft if `command` was offered as another use of it."""
+    draft = tx.update_drafts.find_latest(member.id) if command in ATTENDANCE_COMMANDS else None
     if draft is None:
         return
     reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), draft.id)
-    if any(command in UpdateUnposted.from_prompt(one.prompt).other_uses for one in reminders):
+    if any(command in UpdateUnposted.from_prompt(reminder.prompt).other_uses for reminder in reminders):
         tx.deliveries.delete_untried(UpdateUnposted.name, draft.id)
 
 
 def offer_waiting_text(tx: Transaction, member: Member) -> None:
-    """Proposes the text that somebody has written before they were confirmed."""
+    """Asks a newly confirmed member whether to post the draft that they wrote before their confirmation."""
     draft = tx.update_drafts.find_latest(member.id)
     if draft and draft.text and member.organisation_id is not None:
-        _plan_question(tx, UpdateUnposted(draft.id, has_awaited_confirmation=True), draft.member_id, tx.now)
+        _queue_reminder(tx, UpdateUnposted(draft.id, has_awaited_confirmation=True), draft.member_id, tx.now)
 
 
-def _plan_question(tx: Transaction, question: UpdateUnposted, writer_id: int, due_at: datetime) -> None:
-    key = join_key(question.name, question.draft_id)
-    tx.deliveries.plan([question.to_prompt(key, writer_id, due_at, due_at + ANSWERED_WITHIN)])
+def _queue_reminder(tx: Transaction, reminder: UpdateUnposted, writer_id: int, due_at: datetime) -> None:
+    key = join_key(reminder.name, reminder.draft_id)
+    tx.deliveries.plan([reminder.to_prompt(key, writer_id, due_at, due_at + REQUEST_ANSWER_WINDOW)])
 
 
 class UpdateUnposted(Notification):
@@ -103,30 +117,32 @@ class UpdateUnposted(Notification):
 
     draft_id: int
     has_awaited_confirmation: bool = False
-    """whether the text has waited until its writer was confirmed"""
+    """Whether the draft was kept until its writer was confirmed."""
     other_uses: tuple[str, ...] = ()
-    """the commands of `ATTENDING` that were offered for the text"""
+    """The attendance commands that were offered for the text."""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The proposal again, unless the reader has answered, dropped the text or written another."""
+        """Returns the preview again, unless the reader has answered, dropped the text or written another."""
         tx = ctx.tx
         reader = ctx.reader
         l10n = ctx.l10n
         draft = tx.update_drafts.find_latest(reader.id)
         if not (draft and draft.id == self.draft_id and draft.text and reader.organisation_id):
             return None
-        own = list_postable_groups(tx, reader)
+        own_groups = list_postable_groups(tx, reader)
         if self.has_awaited_confirmation:
-            groups: Sequence[Group] = own or [*filter(can_be_joined, tx.groups.all())]
-            decline = l10n.button("Do not post", "drop-preview", str(draft.id))
+            groups: Sequence[Group] = own_groups or [*filter(can_be_joined, tx.groups.all())]
+            decline_button = l10n.button("Do not post", "drop-preview", str(draft.id))
         else:
-            groups = list_awaiting_news(tx, reader) if tx.now < ctx.deadline else ()
-            decline = cards.offer_no_news(groups, l10n)
+            groups = list_groups_asking_for_update(tx, reader) if tx.now < ctx.deadline else ()
+            decline_button = cards.no_update_button(groups, l10n)
         note = l10n.text("This update has not been posted yet.", Style.MUTED)
         if not groups:
             return None
         files = render_file_receipt(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
-        return cards.render_preview(draft, groups, l10n, *files, note, decline, is_joining=not own)
+        return cards.render_preview(
+            draft, groups, l10n, *files, note, decline_button, is_joining=not own_groups
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
@@ -136,16 +152,21 @@ class UpdateUnposted(Notification):
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
-        """The writer, if they have just linked their accounts and are waiting for their text."""
+        """Returns the writer if they have just linked their accounts.
+
+        They are waiting for their text, so they get the message even outside their working hours.
+        """
         draft = tx.update_drafts.get(subject_id)
-        links = tx.log.list_since(tx.now - _JUST_NOW, "accounts-linked")
+        links = tx.log.list_since(tx.now - _RECENT_LINK_WINDOW, "accounts-linked")
         return [draft.member_id] if draft and any(link.actor_id == draft.member_id for link in links) else ()
 
     def dump(self) -> tuple[int, str]:
-        return self.draft_id, _CONFIRMED if self.has_awaited_confirmation else ",".join(self.other_uses)
+        return self.draft_id, _CONFIRMED_MARKER if self.has_awaited_confirmation else ",".join(
+            self.other_uses
+        )
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
-        if data == _CONFIRMED:
+        if data == _CONFIRMED_MARKER:
             return cls(subject_id, has_awaited_confirmation=True)
         return cls(subject_id, other_uses=tuple(data.split(",")) if data else ())

@@ -1,4 +1,7 @@
-"""An organisation leaves a group if nobody has represented it there for four weeks."""
+"""Removes an organisation from a group once it has had no representative there for four weeks.
+
+This grace period begins when its last representative leaves, and a timer marks its end.
+"""
 
 from __future__ import annotations
 
@@ -13,28 +16,51 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
-def start_unrepresented_terms(tx: Transaction, group: Group) -> tuple[Membership, ...]:
-    """Sets a timer for organisations whose last representative has just left, and returns them."""
-    lapsed = tuple(m for m in list_last_representatives(tx, group) if m.until == tx.now)
-    for last in lapsed:
+def start_grace_periods(tx: Transaction, group: Group) -> tuple[Membership, ...]:
+    """Starts the grace period of each organisation whose last representative has just left.
+
+    Returns the memberships of those representatives.
+    """
+    last_memberships = tuple(
+        candidate for candidate in list_last_representatives(tx, group) if candidate.until == tx.now
+    )
+    for membership in last_memberships:
         tx.timers.set(
-            join_key("unrepresented", group.id, last.organisation_id, tx.now),
+            join_key("unrepresented", group.id, membership.organisation_id, tx.now),
             TimerKind.UNREPRESENTED,
             group.id,
             tx.now + UNREPRESENTED_GRACE_PERIOD,
         )
-    return lapsed
+    return last_memberships
 
 
 def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
-    """Removes organisations that had no representative until `at`, and tells them and the leads."""
-    since = at - UNREPRESENTED_GRACE_PERIOD
-    memberships = [*tx.memberships.of_group(group_id), *tx.memberships.list_ended(group_id, since)]
-    leads = {m.member_id for m in memberships if m.role in LEAD_ROLES and m.until is None}
-    for last in (m for m in find_last_representatives(memberships, since) if m.until == since):
-        delegates = {d.member_id for d in tx.delegations.of_organisation(last.organisation_id)}
-        key = join_key("left-group", last.id)
-        OrganisationUnrepresented(group_id, last.organisation_id).send(tx, leads | delegates, key=key)
+    """Logs the departure of the organisations whose grace period ends at `at` without a new representative.
+
+    It also notifies their delegates and the group's leads.
+    """
+    grace_start = at - UNREPRESENTED_GRACE_PERIOD
+    memberships = [*tx.memberships.of_group(group_id), *tx.memberships.list_ended(group_id, grace_start)]
+    leads = {
+        membership.member_id
+        for membership in memberships
+        if membership.role in LEAD_ROLES and membership.until is None
+    }
+    for last_membership in (
+        membership
+        for membership in find_last_representatives(memberships, grace_start)
+        if membership.until == grace_start
+    ):
+        delegates = {
+            delegation.member_id
+            for delegation in tx.delegations.of_organisation(last_membership.organisation_id)
+        }
+        key = join_key("left-group", last_membership.id)
+        OrganisationUnrepresented(group_id, last_membership.organisation_id).send(
+            tx, leads | delegates, key=key
+        )
         tx.log.append(
-            "organisation-left-group", Key.GROUP.of(group_id), {"organisation": last.organisation_id}
+            "organisation-left-group",
+            Key.GROUP.of(group_id),
+            {"organisation": last_membership.organisation_id},
         )

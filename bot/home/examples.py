@@ -14,7 +14,7 @@ from bot.commands.preconditions import predict_refusal
 from bot.domain.community import GroupKind
 from bot.domain.groups.groups import can_be_joined
 from bot.facts.agenda import can_edit_agenda
-from bot.groups.destinations import list_postable
+from bot.groups.destinations import list_sender_groups
 from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable, write_line
 from bot.requests import Args
 
@@ -25,7 +25,7 @@ _FIRST_NUMBER = re.compile(r"\D+ (\d+)(?!\S)")
 
 def can_post(ctx: Context) -> bool:
     """Somebody without a group is asked to join one."""
-    return bool(list_postable(ctx)) or any(map(can_be_joined, ctx.tx.groups.all()))
+    return bool(list_sender_groups(ctx)) or any(map(can_be_joined, ctx.tx.groups.all()))
 
 
 def _can_add_item(ctx: Context) -> bool:

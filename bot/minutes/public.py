@@ -12,7 +12,7 @@ from dataclasses import replace
 from bot.domain.groups.reports import reduce_to_words
 from bot.domain.groups.updates import Update
 from bot.domain.meetings.minutes import Edition, MinutesPart
-from bot.groups.report_drafts import list_copied, read_sent
+from bot.groups.report_drafts import list_copied_updates, read_sent_report
 from bot.minutes.content import Content
 from bot.minutes.earlier_versions import drop_from_correction
 from bot.minutes.replaced_parts import WITH_REPORTS, drop_reports
@@ -66,7 +66,7 @@ def _names_guest(element: Element) -> bool:
 def _is_public(tx: Transaction, report: Update) -> bool:
     """Whether a report repeats no update. A report without a state was posted as an update."""
     is_sent = report.is_report and report.state is not None and report.withdrawn_at is None
-    return is_sent and not list_copied(tx, report.group_id, read_sent(tx, report))
+    return is_sent and not list_copied_updates(tx, report.group_id, read_sent_report(tx, report))
 
 
 def _list_wordings(texts: Texts, reports: Iterable[Update], l10n: Localizer) -> Iterator[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.people.organisations import Claim
 from bot.domain.people.people import Member
 from bot.facts.people import find_claim
-from bot.groups.joining import grant_wishes
+from bot.groups.joining import grant_join_wishes
 from bot.groups.unposted import offer_waiting_text
 from bot.ports import Transaction
 
@@ -15,7 +15,7 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
     member = tx.people.member(member_id)
     if member.organisation_id is not None and (claim := find_claim(tx, member)):
         end_claim(tx, claim)
-    grant_wishes(tx, member)
+    grant_join_wishes(tx, member)
     offer_waiting_text(tx, member)
     return member
 

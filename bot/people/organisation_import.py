@@ -21,7 +21,7 @@ from bot.facts.agenda import fill_upcoming_agendas
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids
-from bot.groups.joining import join_group, represent_leads
+from bot.groups.joining import join_group, make_leads_representatives
 from bot.groups.lifecycle import plan_next_step
 from bot.groups.names import make_slug
 from bot.people.cards.claims import ClaimConfirmed
@@ -115,7 +115,7 @@ def load_plan(tx: Transaction, plan: ImportPlan, by: int | None) -> None:
             _give_role(tx, groups[name], member, role, by)
     joined = {groups[name].id for entry in members for name, _ in entry.places}
     for group in (group for group in tx.groups.all() if group.id in joined):
-        represent_leads(tx, group)
+        make_leads_representatives(tx, group)
         plan_next_step(tx, group)
 
 

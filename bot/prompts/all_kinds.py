@@ -18,13 +18,13 @@ from bot.files.notices import FileNotStored, FileRemoved
 from bot.groups.announcement_corrections import AnnouncementCorrected
 from bot.groups.announcing import AnnouncementPosted
 from bot.groups.apologies import CallDeclined, CallRejoined
-from bot.groups.calls import CallBegins, CallFollowUp, CallReminder
-from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
+from bot.groups.call_reminders import CallBegins, CallFollowUp, CallReminder
+from bot.groups.cards.call_notifications import CallChanged, CallPlanned, CallSeriesChanged
 from bot.groups.cards.joining import GroupJoined
-from bot.groups.cards.lifecycle import COME_TO, GroupRestProposed
+from bot.groups.cards.lifecycle import NOTICE_BY_STATE, GroupDormancyProposed
 from bot.groups.cards.mandates import MandateAdopted
-from bot.groups.cards.news_requests import NewsReminder, NewsRequested
-from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.groups.cards.news_requests import UpdateReminder, UpdateRequested
+from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.cards.replies import (
     RemarkCut,
     RemarkFileNotShared,
@@ -136,7 +136,7 @@ REMINDER_KINDS: tuple[type[Reminder], ...] = (
     MeetingStartReminder,
     MinutesPublished,
     MissingItemsReminder,
-    NewsReminder,
+    UpdateReminder,
     QuorumReminder,
     ReportReminder,
     ScheduledBriefing,
@@ -202,7 +202,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     FinalResultsNotice,
     GroupHandedOver,
     GroupJoined,
-    GroupRestProposed,
+    GroupDormancyProposed,
     GroupRoleChanged,
     InvitationMail,
     LateBriefing,
@@ -217,7 +217,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     MinutesCorrected,
     MinutesStepDue,
     NewerVersionPublished,
-    NewsRequested,
+    UpdateRequested,
     NomineeAnswered,
     ObjectionRaised,
     ObjectionStands,
@@ -240,7 +240,7 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     ResultChallenged,
     ResultToCertify,
     SamePersonSuspected,
-    ScheduledNewsRequest,
+    ScheduledUpdateRequest,
     SeatOffered,
     SeatTermEnded,
     SecondAccountWaiting,
@@ -279,6 +279,6 @@ MESSAGE_KINDS: tuple[type[Notification], ...] = (
     WelcomeMail,
     WorkspaceAdmitted,
     WorkspaceWaiting,
-    *COME_TO.values(),
+    *NOTICE_BY_STATE.values(),
 )
 """These are sent when something happens, usually with `Notification.send`."""

@@ -16,8 +16,8 @@ from bot.elections.cards.notices import CandidateNominated, SeatOffered
 from bot.facts.meetings import have_reminders_begun, list_delegates
 from bot.facts.page_parts import render_or_default
 from bot.facts.to_do import find_open_duties
-from bot.groups.cards.news_requests import NewsRequested
-from bot.groups.cards.news_schedules import ScheduledNewsRequest
+from bot.groups.cards.news_requests import UpdateRequested
+from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.groups.cards.report_messages import ReportReminder
 from bot.groups.unposted import UpdateUnposted
 from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
@@ -57,7 +57,7 @@ ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.O
 QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
 NOTING_DELIVERY = frozenset(kind.name for kind in KINDS.values() if kind.overrides("note_delivery"))
 _ASKING_SOME = frozenset(kind.name for kind in KINDS.values() if kind.overrides("asks_reader"))
-_FOR_NEWS = frozenset({NewsRequested.name, ScheduledNewsRequest.name, UpdateUnposted.name})
+_FOR_NEWS = frozenset({UpdateRequested.name, ScheduledUpdateRequest.name, UpdateUnposted.name})
 
 LOOKED_AT = 50
 """How many of a member's latest messages are searched for open questions."""

@@ -13,7 +13,7 @@ from bot.facts.news import (
     find_week_start,
     list_updates_of_week,
 )
-from bot.groups.cards.update_lists import ROOM
+from bot.groups.cards.update_lists import MAX_LIST_WEIGHT
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, Position, Redraw, Timing
@@ -70,7 +70,7 @@ class WeeklyGroupNews(Reminder):
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
         busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
         week = collect_weekly_digest(tx, self.group_id, ctx.deadline)
-        return render_week(tx, week, reader, ctx.l10n, ctx.url, ROOM // min(len(busy), MOST_PARTS))
+        return render_week(tx, week, reader, ctx.l10n, ctx.url, MAX_LIST_WEIGHT // min(len(busy), MOST_PARTS))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("This content is no longer available."))

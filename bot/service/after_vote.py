@@ -10,7 +10,7 @@ from bot.domain.votes.votes import Vote
 from bot.elections.recounts import strike_withdrawn
 from bot.elections.results import apply_election_result, handle_no_result, store_secret_winners
 from bot.facts.routine import replan_routine_steps
-from bot.groups.lifecycle import close_if_over
+from bot.groups.lifecycle import end_group_if_ready
 from bot.minutes.versions import ask_next_step
 from bot.ports import Transaction
 from bot.ports.votes import Seals
@@ -18,7 +18,7 @@ from bot.ports.votes import Seals
 
 def _on_vote_ended(tx: Transaction, vote: Vote) -> None:
     """Ends the group if it was only waiting for this vote, and plans the routine steps of meetings again."""
-    close_if_over(tx, vote.group_id)
+    end_group_if_ready(tx, vote.group_id)
     replan_routine_steps(tx)
 
 

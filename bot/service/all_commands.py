@@ -13,7 +13,6 @@ from bot.groups.commands import (
     call_series,
     calls,
     channels,
-    chosen_messages,
     groups,
     joining,
     lifecycle,
@@ -26,6 +25,7 @@ from bot.groups.commands import (
     news_schedules,
     outputs,
     overview,
+    post_as_update,
     proposals,
     remark_changes,
     replies,
@@ -164,8 +164,8 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         call_series, update_previews, news_schedules, announcing, announcement_corrections,
         channel_people,
         persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
-        chosen_messages, undeletion, message_files,
+        post_as_update, undeletion, message_files,
         routine,
         agenda_form, item_form,
     )  # fmt: skip
-    return Registry((*(module.router for module in modules), groups.for_people), localizers)
+    return Registry((*(module.router for module in modules), groups.people_router), localizers)

@@ -30,7 +30,7 @@ from bot.facts.addresses import find_calendar_address
 from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
 from bot.facts.votes import find_shown_figures
-from bot.groups.commands.call_attendance import MOST_LISTED
+from bot.groups.commands.call_attendance import MAX_CALLS_IN_CHAT
 from bot.minutes.readers import is_for_members
 from bot.ports import Transaction
 from bot.requests import Args, Request
@@ -274,7 +274,7 @@ def _read_call(auditor: _Auditor, number: int) -> Places:
     yield "page", _describe_time(_find(f"<({_MINUTE})", page), cancelled=page.startswith("Cancelled"))
     yield from _read_invitations(auditor, call)
     coming = auditor.read(lambda tx: tx.calls.list_upcoming([call.group_id]))
-    if call in coming[:MOST_LISTED]:
+    if call in coming[:MAX_CALLS_IN_CHAT]:
         card = auditor.ask_chat("calls", auditor.read(lambda tx: tx.groups.get(call.group_id).slug))
         first = {"hour": _find(r"\A.*(\d\d:\d\d)", card)}
         shown = [first, *map(_describe_time, re.findall(f"^{_MINUTE}", card, re.MULTILINE))]

@@ -11,7 +11,7 @@ import pytest
 from bot.commands.access import find_actor
 from bot.domain.files import UNPOSTED_FILE_LIFETIME, FileState
 from bot.domain.people.people import IdentityKey, Platform
-from bot.groups.removals import remove_again
+from bot.groups.removals import reapply_removals
 from bot.home.file_rights import may_read_file
 from bot.people.erasure import erase_expired
 from bot.ports import Transaction
@@ -161,7 +161,7 @@ def test_a_removal_is_repeated_in_a_restored_database(club: FileClub, line: str)
     backup.close()
     assert club.count_stored_bytes() > 0
 
-    club.do(lambda tx: remove_again(tx, removed, WORDS))
+    club.do(lambda tx: reapply_removals(tx, removed, WORDS))
 
     assert club.count_stored_bytes() == 0
 

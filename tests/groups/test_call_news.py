@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
-from bot.groups.cards.call_news import CallSeriesChanged
+from bot.groups.cards.call_notifications import CallSeriesChanged
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards, render_prompt
 from tests.rigs.mail_office import MailOffice

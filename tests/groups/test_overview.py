@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("training")
 def test_a_lead_is_listed_once_and_people_without_room_are_counted(
     timely: Timely, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(overview, "MOST_PEOPLE", 1)
+    monkeypatch.setattr(overview, "MAX_SHOWN_PEOPLE", 1)
 
     card = timely.chats("eva", "show training everything")
 

@@ -12,7 +12,7 @@ from adapters.slack.spans import Place
 from adapters.teams.render import render_view, summarise_view
 from adapters.teams.spans import Reader
 from bot.domain.groups.groups import Role
-from bot.groups.cards.update_lists import PAGE
+from bot.groups.cards.update_lists import UPDATES_PER_PAGE
 from bot.requests import IN_PLACE_FIELD, Args
 from bot.views import Button, Card
 from tests.rigs.office import WORDS
@@ -116,7 +116,7 @@ def test_a_list_shows_whole_updates_newest_first_each_with_reply(room: Room, com
 @pytest.mark.parametrize("text", [STORY, ITEMS, FIGURES, "仓库管理培训。" * 400], ids=len)
 def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) -> None:
     room.office.now += DAY
-    for number in range(PAGE + 1):
+    for number in range(UPDATES_PER_PAGE + 1):
         room.says("ana", f"update training: Step {number}.\n\n{text}")
 
     for command in LISTS:
@@ -147,14 +147,14 @@ def test_older_updates_lead_through_all_of_a_group_once(room: Room) -> None:
 
 
 def test_updates_are_read_page_by_page(room: Room) -> None:
-    for number in range(1, PAGE + 3):
+    for number in range(1, UPDATES_PER_PAGE + 3):
         room.says("ana", f"update training Step {number} of many.")
     room.says("bob", "update procurement: Elsewhere.")
 
     first = room.says("bob", "updates training")
     older = room.says("bob", "updates training before 3")
 
-    assert f"Step {PAGE + 2} of" in first
+    assert f"Step {UPDATES_PER_PAGE + 2} of" in first
     assert "Step 3 of" in first
     assert "Step 2 of" not in first
     assert "Elsewhere" not in first

@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.updates import ReportContent, ReportState
-from bot.groups.report_drafts import list_saved
+from bot.groups.report_drafts import list_saved_reports
 from bot.requests import Reply, split_command
 from tests.groups.steps import guess, open_form, save_form
 from tests.rigs.office import as_card, as_form, find_group, read_untouched
@@ -27,7 +27,10 @@ def send(room: Room, name: str, **fields: str) -> Reply:
 
 
 def list_stored(room: Room) -> list[ReportContent]:
-    return [saved.content for saved in room.office.do(lambda tx: list_saved(tx, find_group(tx), room.first))]
+    return [
+        saved.content
+        for saved in room.office.do(lambda tx: list_saved_reports(tx, find_group(tx), room.first))
+    ]
 
 
 def list_texts(room: Room) -> list[str]:

@@ -33,7 +33,7 @@ from bot.facts.client_secrets import ClientSecret, plan_secret_warnings
 from bot.facts.decisions import find_outcome_time
 from bot.groups.apologies import CallDeclined
 from bot.groups.call_series import begin_series
-from bot.groups.cards.news_requests import NewsRequested
+from bot.groups.cards.news_requests import UpdateRequested
 from bot.groups.channel_requests import ChannelRequest
 from bot.minutes.versions import draft_minutes
 from bot.ports import Transaction
@@ -323,7 +323,7 @@ class World:
 
     def leave_unposted(self) -> int:
         """Ana was asked for news, and has written a text without posting it."""
-        request = NewsRequested(self.step_down(), sentence_digest="")
+        request = UpdateRequested(self.step_down(), sentence_digest="")
         request.send(self.tx, [self.ana.id], key="asked", deadline=self.meeting.starts_at)
         self.tx._sql.execute(deliveries.update().values(sent_to=self.ana.id, sent_at=self.tx.now))
         return self.tx.update_drafts.add(self.ana.id, UpdateContent("We met."), None).id

@@ -11,7 +11,7 @@ from bot.domain.community import GroupEntry, GroupKind
 from bot.domain.groups.groups import GroupState, GroupStep, Role
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Result, VoteState
-from bot.groups.lifecycle import close_if_over
+from bot.groups.lifecycle import end_group_if_ready
 from bot.ports import Transaction
 from bot.votes import opening
 from tests.rigs.waiting import PATIENCE
@@ -128,7 +128,7 @@ def test_of_two_votes_that_end_together_the_second_closes_their_group(postgres: 
     def first(tx: Transaction) -> None:
         tx.votes.set_state(votes[0], VoteState.VOID, Result.VOID)
         both_have.wait()
-        close_if_over(tx, training)
+        end_group_if_ready(tx, training)
         first_has.set()
         assert may_go.wait(PATIENCE)
 
@@ -136,7 +136,7 @@ def test_of_two_votes_that_end_together_the_second_closes_their_group(postgres: 
         tx.votes.set_state(votes[1], VoteState.VOID, Result.VOID)
         both_have.wait()
         assert first_has.wait(PATIENCE)
-        close_if_over(tx, training)
+        end_group_if_ready(tx, training)
 
     watcher = release_when_blocked(postgres, may_go)
     assert asyncio.run(together(postgres, first, second, watcher)) == [None, None, None]

@@ -10,7 +10,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.high_water import Removal
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.groups.removals import remove_again
+from bot.groups.removals import reapply_removals
 from bot.requests import Reply
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -117,7 +117,7 @@ def test_deleting_removes_its_words_also_from_an_old_message(club: ChatClub, nam
 def test_a_poll_that_was_deleted_after_a_backup_is_deleted_again(club: ChatClub) -> None:
     removed = frozenset({Removal("poll", 1, is_hidden=False)})
 
-    club.do(lambda tx: remove_again(tx, removed, WORDS))
+    club.do(lambda tx: reapply_removals(tx, removed, WORDS))
 
     assert club.do(lambda tx: tx.removals.list_all()) == removed
 

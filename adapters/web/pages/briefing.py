@@ -18,7 +18,7 @@ from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
-from bot.groups.cards.reports import name_author, write_day
+from bot.groups.cards.reports import format_posting_day, name_author
 from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
 from bot.meetings.cards.briefing_message import render_room_ends
 from bot.phrases import Localizer
@@ -130,7 +130,7 @@ def _describe_update(tx: Transaction, update: Update, characters: int, l10n: Loc
     text = whole.cut(characters=characters)
     return {
         "number": update.id,
-        "day": write_day(tx, update, l10n),
+        "day": format_posting_day(tx, update, l10n),
         "author": name_author(tx, update, l10n),
         "text": text,
         "is_cut": text != whole,

@@ -21,7 +21,7 @@ from bot.domain.instants import to_local
 from bot.facts.usage import uses_outputs
 from bot.facts.votes import list_open_votes
 from bot.groups.cards import news_schedules
-from bot.groups.cards.news_requests import offer_asking
+from bot.groups.cards.news_requests import request_updates_button
 from bot.ports import Transaction
 
 
@@ -57,8 +57,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
         "report": describe_progress(tx, group, visit),
-        "news_schedule": news_schedules.render_for_group(tx, group, expect(visit.member), visit.l10n),
-        "ask": offer_asking(group, visit.l10n),
+        "news_schedule": news_schedules.render_group_schedule(tx, group, expect(visit.member), visit.l10n),
+        "ask": request_updates_button(group, visit.l10n),
         "has_outputs": can_have_outputs(group) and uses_outputs(tx),
         "starts": DECIDE in doors,
         "asks": ASK in doors,

@@ -18,7 +18,7 @@ from bot.domain.groups.outputs import Output
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.usage import uses_outputs
 from bot.groups.cards import lifecycle
-from bot.groups.cards.mandates import choose_text
+from bot.groups.cards.mandates import choose_translation
 from bot.groups.output_files import offer_version_file
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -48,14 +48,14 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         objectives = objectives[1:]  # the first is shown as the purpose
     subject = EndorsementSubject.of_mandate(group, mandate.version) if mandate else None
     page: Content = describe_group(tx, group, visit) | {
-        "objectives": [plain(choose_text(objective.texts, l10n)) for objective in objectives],
+        "objectives": [plain(choose_translation(objective.texts, l10n)) for objective in objectives],
         "mandate": _measure_mandate(tx, mandate, l10n) if mandate else (),
         "about": [endorsements.render_endorsement(tx, subject, l10n, HERE)] if subject else [],
     }
     if not visit.sees:
         return page
     return page | {
-        "about": [*page["about"], *lifecycle.render_gaps(tx, group, l10n)],
+        "about": [*page["about"], *lifecycle.render_group_warnings(tx, group, l10n)],
         "publishes": page["runs"] and can_have_outputs(group) and uses_outputs(tx),
         "edits": visit.runs and group.state not in ENDED_STATES,
         "outputs": _list_outputs(tx, group, visit, runs=page["runs"]),

@@ -22,10 +22,10 @@ from bot.domain.spelling import fold_text, read_number
 from bot.facts.groups import list_last_representatives
 from bot.facts.organisations import has_organisations
 from bot.facts.people import describe_member, name_organisation
-from bot.groups.cards.overview import render_lapses
-from bot.groups.cards.role_changes import label_choice, label_choices
-from bot.groups.commands.roles import MOST_OFFERED, SAVE_ROLES, name_row
-from bot.groups.role_rights import list_choices
+from bot.groups.cards.overview import render_unrepresented_warnings
+from bot.groups.cards.role_changes import label_role_option, list_role_options
+from bot.groups.commands.roles import MAX_PERSON_OPTIONS, SAVE_ROLES_COMMAND, person_field_name
+from bot.groups.role_rights import list_role_choices
 from bot.ports import Transaction
 from bot.votes.opening import list_group_units
 
@@ -46,14 +46,14 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     start = read_number(visit.query.get("after", ""))
     found = _find_people(tx, roles, words)
     shown = found[start : start + PER_PAGE]
-    stored = {name_row(person.id): find_main_role(roles[person.id]) or NO_ROLE for person in shown}
+    stored = {person_field_name(person.id): find_main_role(roles[person.id]) or NO_ROLE for person in shown}
     chosen = {**stored, **_read_unsaved(visit, stored)}
     list_options = cache(partial(_list_options, tx, group, visit.find_asker(tx), visit))
     rows = [
         {
             "name": person.name,
-            "field": name_row(person.id),
-            "chosen": chosen[name_row(person.id)],
+            "field": person_field_name(person.id),
+            "chosen": chosen[person_field_name(person.id)],
             "options": list_options(roles[person.id]),
             **_describe_person(tx, person, roles[person.id], visit),
         }
@@ -68,7 +68,9 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "words": words,
         "is_long": len(roles) > PER_PAGE,
         "next": urlencode({"q": words, "after": start + PER_PAGE}) if found[start + PER_PAGE :] else "",
-        "lapses": render_lapses(tx, list_last_representatives(tx, group)[:MOST_VOTERS], visit.l10n),
+        "lapses": render_unrepresented_warnings(
+            tx, list_last_representatives(tx, group)[:MOST_VOTERS], visit.l10n
+        ),
         **_describe_voters(tx, group, visit),
     }
 
@@ -86,7 +88,7 @@ def _find_people(tx: Transaction, roles: Mapping[int, Roles], words: str) -> Seq
 def _read_unsaved(visit: Visit, stored: Mapping[str, str]) -> dict[str, str]:
     """The reader's own choices in a list that was refused."""
     command, fields = visit.answer.unsent if visit.answer else ("", {})
-    if command != SAVE_ROLES or SEEN_DIGESTS_FIELD not in fields:
+    if command != SAVE_ROLES_COMMAND or SEEN_DIGESTS_FIELD not in fields:
         return {}
     return {name: fields[name] for name in compare_with_seen(fields, stored).touched}
 
@@ -95,23 +97,23 @@ def _list_options(
     tx: Transaction, group: Group, reader: MemberActor, visit: Visit, held: Roles
 ) -> list[tuple[str, str]]:
     """Empty if the reader can change nothing for somebody with these roles."""
-    choices = [] if group.state in ENDED_STATES else list_choices(tx, reader, group, held)
-    return label_choices(choices, visit.l10n) if set(choices) - {find_main_role(held)} else []
+    choices = [] if group.state in ENDED_STATES else list_role_choices(tx, reader, group, held)
+    return list_role_options(choices, visit.l10n) if set(choices) - {find_main_role(held)} else []
 
 
 def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit) -> Content:
     l10n = visit.l10n
     main = find_main_role(held)
-    others = (label_choice(role, l10n) for role in sorted(held & OFFICE_ROLES) if role is not main)
+    others = (label_role_option(role, l10n) for role in sorted(held & OFFICE_ROLES) if role is not main)
     vote = l10n.words("non-voting") if held & NON_VOTING_ROLES else ""
     facts = (*others, name_organisation(tx, person.organisation_id), vote)
-    return {"role": label_choice(main, l10n), "about": " · ".join(filter(None, facts))}
+    return {"role": label_role_option(main, l10n), "about": " · ".join(filter(None, facts))}
 
 
 def _list_others(tx: Transaction, inside: Container[int]) -> list[tuple[str, str]] | None:
     """The people who can be added; None if they are too many for a list."""
     others = [person for person in tx.people.list_all_confirmed() if person.id not in inside]
-    if len(others) > MOST_OFFERED:
+    if len(others) > MAX_PERSON_OPTIONS:
         return None
     others.sort(key=lambda person: fold_text(person.name))
     return [(f"#{person.id}", describe_member(tx, person)) for person in others]

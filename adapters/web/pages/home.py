@@ -31,9 +31,9 @@ from bot.facts.page_parts import render_or_default
 from bot.facts.people import find_claim
 from bot.facts.reports import DECISIVE_RESULTS
 from bot.facts.votes import is_challenged, list_group_polls
-from bot.groups.cards import call_names
-from bot.groups.cards.call_names import write_title
-from bot.groups.cards.joining import render_waiting
+from bot.groups.cards import call_titles
+from bot.groups.cards.call_titles import format_call_title
+from bot.groups.cards.joining import render_pending_claim
 from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -85,7 +85,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     heading = l10n.count_words("{count} thing to do", "{count} things to do", number)
     asker, most_results = visit.find_asker(tx), 1 if number else MOST_RESULTS
     claim = None if visit.sees else find_claim(tx, member)
-    awaited = render_waiting(tx, claim, l10n) if claim else None
+    awaited = render_pending_claim(tx, claim, l10n) if claim else None
     own = tx.memberships.list_group_ids(member.id) if visit.sees else set()
     open_groups = (
         g for g in tx.groups.all() if g.state not in FINAL_GROUP_STATES and g.kind is not GroupKind.PLENARY
@@ -152,7 +152,7 @@ def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> li
     return [
         {
             "path": f"/calls/{call.id}",
-            "title": write_title(tx, call, call_names.ON_HOME, l10n),
+            "title": format_call_title(tx, call, call_titles.HOME_PAGE_TITLE, l10n),
             "call_place": call.place,
             "starts_at": call.starts_at,
         }

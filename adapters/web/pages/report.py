@@ -28,8 +28,8 @@ from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import find_report_deadline, list_coming_meetings
 from bot.files.attaching import count_files
 from bot.groups.cards import reports as cards
-from bot.groups.cards.news_requests import count_silent, offer_asking
-from bot.groups.news_requests import find_audience
+from bot.groups.cards.news_requests import describe_silent_count, request_updates_button
+from bot.groups.news_requests import find_request_audience
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args
@@ -107,7 +107,7 @@ def _name_progress(report: Update | None, l10n: Localizer) -> str:
     if report is None:
         return l10n.words("In progress")
     if report.state:
-        return cards.name_state(report.state, l10n)
+        return cards.name_report_state(report.state, l10n)
     return l10n.words("Sent") if report.text else l10n.words("Nothing to report")
 
 
@@ -124,12 +124,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         return page
     facts = reports.collect_group_activity(tx, group, meeting)
     previous = progress["previous"]
-    audience = find_audience(tx, group, expect(visit.member).id)
+    audience = find_request_audience(tx, group, expect(visit.member).id)
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
     updates = reports.list_attachable_updates(tx, group, meeting)
     tx.preload_people(updates)
     return page | {
-        "since": cards.name_period(tx, facts, l10n),
+        "since": cards.name_start_month(tx, facts, l10n),
         "facts": list(cards.describe_facts(tx, facts, l10n, HERE)),
         "readers": l10n.say(
             "Members will read this report in the briefing. The status, the summary, your request and your "
@@ -137,18 +137,18 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         ),
         "has_draft": draft is not None,
         "updates": {str(update.id): _describe_update(tx, update, draft, l10n) for update in updates},
-        "silent": count_silent(len(audience.silent), l10n),
-        "ask": offer_asking(group, l10n) if audience.askable else None,
-        "asks_again": audience.asks_again,
+        "silent": describe_silent_count(len(audience.silent), l10n),
+        "ask": request_updates_button(group, l10n) if audience.askable else None,
+        "asks_again": audience.next_askable_at,
         "excerpt": l10n.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
-        "nothing": cards.offer_nothing(group, l10n),
+        "nothing": cards.nothing_to_report_button(group, l10n),
     }
 
 
 def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None, l10n: Localizer) -> Content:
     return {
         "excerpt": l10n.prose(update.markdown).excerpt(IN_ROW),
-        "day": cards.write_day(tx, update, l10n),
+        "day": cards.format_posting_day(tx, update, l10n),
         "author": cards.name_author(tx, update, l10n),
         "is_new": draft is not None and update.posted_at > draft.at,
     }

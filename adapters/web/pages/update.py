@@ -41,7 +41,7 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     group = tx.groups.get(update.group_id)
     actor = visit.find_asker(tx)
-    everything = cards.render_everything(tx, update, visit.l10n, HERE)
+    everything = cards.render_full_content(tx, update, visit.l10n, HERE)
     start = read_number(visit.query.get("from", ""))
     content = _take_fitting(everything[start:])
     end = start + len(content)

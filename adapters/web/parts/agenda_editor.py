@@ -21,7 +21,7 @@ from bot.facts.agenda import build_timetable, can_edit_background, can_repeat, f
 from bot.facts.meetings import is_next_meeting
 from bot.facts.routine import is_step_automatic
 from bot.facts.votes import read_vote
-from bot.groups.cards.reports import name_state
+from bot.groups.cards.reports import name_report_state
 from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -162,7 +162,7 @@ def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Vi
     group = tx.groups.get(group_id)
     report = tx.updates.find_report(group_id, meeting.id)
     if report:
-        label = name_state(report.state, l10n) if report.state else l10n.words("Submitted")
+        label = name_report_state(report.state, l10n) if report.state else l10n.words("Submitted")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
         return State(
             label, _TONES.get(report.state or "", ""), link=l10n.words("Read report"), address=address

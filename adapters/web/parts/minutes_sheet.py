@@ -13,7 +13,7 @@ from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesState, MinutesVersion
 from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_verification_codes
-from bot.groups.cards.reports import name_state
+from bot.groups.cards.reports import name_report_state
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced
@@ -143,7 +143,7 @@ def _choose_language(visit: Audience) -> str:
 
 def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Section]:
     tones = {
-        name_state(one, l10n.minutes): "good" if one is ReportState.ON_TRACK else "soon"
+        name_report_state(one, l10n.minutes): "good" if one is ReportState.ON_TRACK else "soon"
         for one in ReportState
     }
     section = Section()

@@ -52,7 +52,7 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, names
     posts: list[Content] = []
     room = ROOM
     for update in updates:
-        content = cards.render_listed(tx, update, visit.l10n, HERE)
+        content = cards.render_list_entry(tx, update, visit.l10n, HERE)
         standing = [reply for reply in replies[update.id] if reply.is_visible and update.withdrawn_at is None]
         below = [
             describe_reply(tx, update, r, visit, actor, is_listed=True) for r in standing[-LATEST_REPLIES:]

@@ -1,4 +1,4 @@
-"""The messages that tell a channel about its group: that it is new, and that it is not private."""
+"""Renders the channel messages that introduce a new group, or warn that a group is not private."""
 
 from __future__ import annotations
 
@@ -11,29 +11,33 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Style, join_sentences
 
 
-def render_announcement(tx: Transaction, group: Group, l10n: Localizer) -> Card:
-    """What the group is for, who leads it, and how many have joined. Its button joins it."""
+def render_new_group(tx: Transaction, group: Group, l10n: Localizer) -> Card:
+    """Renders a new group's purpose, lead and number of members, with a button to join it.
+
+    If the group cannot be joined, the card shows only its name and state.
+    """
     if not can_be_joined(group):
         return l10n.card(name_with_state(group, l10n), l10n.button("View group", "show", group.slug))
     purpose = group.purpose_in(l10n.language)
-    ending = "." if purpose[-1:].isalnum() else ""
+    full_stop = "." if purpose[-1:].isalnum() else ""
     lead = find_lead(tx, group)
-    about = join_sentences(
-        (purpose + ending,) if purpose else (),
+    description = join_sentences(
+        (purpose + full_stop,) if purpose else (),
         l10n.say("{person} leads this group.", person=build_mention(tx, lead.id)) if lead else (),
     )
-    joined = len(list_member_ids(tx, group.id))
+    member_count = len(list_member_ids(tx, group.id))
     return l10n.card(
         l10n.words("{group} is a new working group", group=group),
-        l10n.paragraph(*about) if about else None,
+        l10n.paragraph(*description) if description else None,
         Actions((l10n.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
-        l10n.count_text("{count} person has joined", "{count} people have joined", joined, Style.MUTED)
-        if joined
+        l10n.count_text("{count} person has joined", "{count} people have joined", member_count, Style.MUTED)
+        if member_count
         else l10n.text("No members yet", Style.MUTED),
     )
 
 
-def render_not_private(group: Group, l10n: Localizer) -> Card:
+def render_privacy_warning(group: Group, l10n: Localizer) -> Card:
+    """Warns a private channel that all members can read its group's updates and votes."""
     return l10n.card(
         l10n.words("This channel is private, but {group} is not a private group", group=group),
         l10n.text(

@@ -1,4 +1,4 @@
-"""Who comes to a group's calls. Everybody in the group is expected unless they have said otherwise."""
+"""Describes who is expected at a call: everybody in the group who has not said that they cannot come."""
 
 from __future__ import annotations
 
@@ -13,36 +13,41 @@ from bot.ports import Transaction
 from bot.views import Element, Style
 
 
-def count_expected(tx: Transaction, call: Call, l10n: Localizer) -> str:
-    people = list_group_member_ids(tx, call.group_id)
-    expected = len(people - tx.calls.list_absent(call))
+def describe_expected_count(tx: Transaction, call: Call, l10n: Localizer) -> str:
+    """Returns a sentence such as “5 of 8 people are expected at the Training call”."""
+    member_ids = list_group_member_ids(tx, call.group_id)
+    expected_count = len(member_ids - tx.calls.list_absent(call))
     if is_for_everybody(tx, call.group_id):
         return l10n.count_words(
             "{count} of {all} people is expected at “{name}”",
             "{count} of {all} people are expected at “{name}”",
-            expected,
-            all=len(people),
+            expected_count,
+            all=len(member_ids),
             name=name_call(tx, call, l10n),
         )
     return l10n.count_words(
         "{count} of {all} people is expected at the {group} call",
         "{count} of {all} people are expected at the {group} call",
-        expected,
-        all=len(people),
+        expected_count,
+        all=len(member_ids),
         group=tx.groups.get(call.group_id),
     )
 
 
-def render_expected(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bool) -> Element:
-    """Apologies go to those who run the group, so only they see the names."""
+def render_expected_people(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bool) -> Element:
+    """Lists the names of the people who are expected, and of those who cannot attend.
+
+    `is_host` is whether the reader runs the group. Apologies go to those who run it, so only they see the
+    names.
+    """
     if not is_host:
         return l10n.text("Only the leads and the secretariat can see who cannot attend.", Style.MUTED)
-    people = list_group_member_ids(tx, call.group_id)
-    absent = people & tx.calls.list_absent(call)
+    member_ids = list_group_member_ids(tx, call.group_id)
+    absent_ids = member_ids & tx.calls.list_absent(call)
     return l10n.fields(
         (
-            (l10n.words("Expected to attend"), (_join_names(tx, people - absent),)),
-            (l10n.words("Cannot attend"), (_join_names(tx, absent),)),
+            (l10n.words("Expected to attend"), (_join_names(tx, member_ids - absent_ids),)),
+            (l10n.words("Cannot attend"), (_join_names(tx, absent_ids),)),
         )
     )
 

@@ -1,4 +1,10 @@
-"""A group's call in its channels and in private messages."""
+"""Renders a call, its buttons and its calendar event, for channels and for private messages.
+
+A call is an appointment of a group or of all members, with a link or a location. It is live from shortly
+before its start until its end, which is when people can join it.
+
+Where a function takes `reader: Member | None`, None means that the card is for a channel.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +21,8 @@ from bot.domain.people.people import Member
 from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.facts.groups import list_lead_ids
-from bot.groups.cards import call_names
-from bot.groups.cards.call_names import write_title
+from bot.groups.cards import call_titles
+from bot.groups.cards.call_titles import format_call_title
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.overtaken import mark_outdated
@@ -39,51 +45,56 @@ from bot.views import (
 
 
 def name_call(tx: Transaction, call: Call, l10n: Localizer) -> str:
-    return write_title(tx, call, call_names.NAME, l10n)
+    """Returns a name such as “Training call”, or the topic of a call for all members."""
+    return format_call_title(tx, call, call_titles.PLAIN_TITLE, l10n)
 
 
-def name_dated_call(tx: Transaction, call: Call, zone: str, l10n: Localizer) -> str:
+def name_call_with_time(tx: Transaction, call: Call, zone: str, l10n: Localizer) -> str:
     return f"{name_call(tx, call, l10n)}, {l10n.day_and_hour(call.starts_at, zone)}"
 
 
 def _list_zones(tx: Transaction, group_id: int, reader: Member | None) -> set[str]:
-    """The zone of one reader, or those of a group's people for its channels."""
+    """Returns the reader's time zone or, for a channel, the time zones of all the group's people."""
     readers = [reader] if reader else tx.people.list_by_ids(list_group_member_ids(tx, group_id))
     return {member.zone for member in readers}
 
 
-def announce_start(
+def format_start_title(
     tx: Transaction, call: Call, reader: Member | None, sent_at: datetime, l10n: Localizer
 ) -> str:
-    """A title that says when the next call begins, for one reader or for a channel."""
+    """Returns a title that says when the call starts or has started, as seen from `sent_at`.
+
+    It uses the readers' time zone if they all share one, and otherwise the call's.
+    """
     zones = _list_zones(tx, call.group_id, reader)
     zone = min(zones) if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
     hour = l10n.hour(start, zone)
     if call.starts_at <= sent_at:
-        return write_title(tx, call, call_names.BEGAN, l10n, hour=hour)
+        return format_call_title(tx, call, call_titles.STARTED_TITLE, l10n, hour=hour)
     if call.starts_at - EARLY_JOIN_WINDOW <= sent_at:
-        return write_title(tx, call, call_names.BEGINS, l10n, hour=hour)
+        return format_call_title(tx, call, call_titles.STARTS_TITLE, l10n, hour=hour)
     day = l10n.weekday(start.date())
-    return write_title(tx, call, call_names.NEXT, l10n, day=day, hour=hour)
+    return format_call_title(tx, call, call_titles.NEXT_CALL_TITLE, l10n, day=day, hour=hour)
 
 
 def describe_call(call: Call, l10n: Localizer) -> Text:
-    """Its time, topic, length and place."""
+    """Returns one line with the call's start time, topic, duration and location."""
     time = l10n.say("{at}", at=call.starts_at)
-    return l10n.paragraph(*join_facts(time, describe_topic(call, l10n).spans))
+    return l10n.paragraph(*join_facts(time, describe_call_without_time(call, l10n).spans))
 
 
-def omit_title(tx: Transaction, call: Call) -> Call:
-    """The call as it is described below its name. The name of a call for all members is its topic."""
+def drop_topic_if_in_title(tx: Transaction, call: Call) -> Call:
+    """Returns the call without its topic if it is for all members, because its title is then the topic."""
     return replace(call, topic="") if is_for_everybody(tx, call.group_id) else call
 
 
-def list_topic_and_place(call: Call) -> tuple[Spans, Spans]:
+def format_topic_and_place(call: Call) -> tuple[Spans, Spans]:
+    """Returns the topic in bold, and the location. Each is empty if the call has none."""
     return (Strong(call.topic),) if call.topic else (), (call.place,) if call.place else ()
 
 
-def name_length(length: timedelta, l10n: Localizer) -> Spans:
+def format_duration(length: timedelta, l10n: Localizer) -> Spans:
     hours, minutes = divmod(length // timedelta(minutes=1), 60)
     return join_sentences(
         l10n.count("{count} hour", "{count} hours", hours) if hours else (),
@@ -91,24 +102,28 @@ def name_length(length: timedelta, l10n: Localizer) -> Spans:
     )
 
 
-def describe_topic(call: Call, l10n: Localizer) -> Text:
-    """Its topic, length and place."""
-    topic, place = list_topic_and_place(call)
-    return l10n.paragraph(*join_facts(topic, name_length(call.length, l10n), place))
+def describe_call_without_time(call: Call, l10n: Localizer) -> Text:
+    """Returns one line with the call's topic, duration and location."""
+    topic, place = format_topic_and_place(call)
+    return l10n.paragraph(*join_facts(topic, format_duration(call.length, l10n), place))
 
 
-def _name_link(call: Call) -> Spans:
+def _format_link(call: Call) -> Spans:
+    """Returns the link for joining, labelled with its host name. Empty if the call has no link."""
     return (Link(urlsplit(call.link).netloc, call.link),) if call.link else ()
 
 
-def describe_with_link(call: Call, l10n: Localizer) -> Text:
-    return l10n.paragraph(*join_facts(describe_call(call, l10n).spans, _name_link(call)))
+def describe_call_with_link(call: Call, l10n: Localizer) -> Text:
+    return l10n.paragraph(*join_facts(describe_call(call, l10n).spans, _format_link(call)))
 
 
-def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) -> list[Text]:
-    """Its hours in the `zone` that was typed, and when it begins for the reader."""
+def describe_proposed_call(call: Call, zone: str, reader: Member, l10n: Localizer) -> list[Text]:
+    """Describes a call that the reader is about to schedule, with its hours in the `zone` that they typed.
+
+    If the reader is in another time zone, a second line says when the call starts there.
+    """
     start = to_local(call.starts_at, zone)
-    own = to_local(call.starts_at, reader.zone)
+    reader_start = to_local(call.starts_at, reader.zone)
     hours = l10n.say(
         "{day}, {start} to {end} ({place} time)",
         day=l10n.weekday(start.date()),
@@ -116,38 +131,43 @@ def describe_proposed(call: Call, zone: str, reader: Member, l10n: Localizer) ->
         end=f"{to_local(call.ends_at, zone):%H:%M}",
         place=l10n.place(zone),
     )
-    time = l10n.paragraph(*join_facts(hours, *list_topic_and_place(call), _name_link(call)))
-    day = "" if own.date() == start.date() else f"{l10n.weekday(own.date())}, "
-    for_reader = l10n.text(
-        "The call starts at {hour} in your time zone.", Style.MUTED, hour=f"{day}{own:%H:%M}"
+    summary = l10n.paragraph(*join_facts(hours, *format_topic_and_place(call), _format_link(call)))
+    day_prefix = "" if reader_start.date() == start.date() else f"{l10n.weekday(reader_start.date())}, "
+    reader_time_note = l10n.text(
+        "The call starts at {hour} in your time zone.", Style.MUTED, hour=f"{day_prefix}{reader_start:%H:%M}"
     )
-    return [time] if zone == reader.zone else [time, for_reader]
+    return [summary] if zone == reader.zone else [summary, reader_time_note]
 
 
-def render_channels(tx: Transaction, call: Call, l10n: Localizer) -> Text | None:
-    """Says how many channels would show a call."""
+def render_channel_count(tx: Transaction, call: Call, l10n: Localizer) -> Text | None:
+    """Says in how many channels the call will appear. None if no channel follows its group."""
     count = len(tx.conversations.list_followers(call.group_id))
-    shown = l10n.count_text(
+    note = l10n.count_text(
         "The call will appear in {count} channel.",
         "The call will appear in {count} channels.",
         count,
         Style.MUTED,
     )
-    return shown if count else None
+    return note if count else None
 
 
-def offer_joining(call: Call | Series, l10n: Localizer, style: Style = Style.PRIMARY) -> Button | None:
+def join_call_button(call: Call | Series, l10n: Localizer, style: Style = Style.PRIMARY) -> Button | None:
+    """Returns the button that opens the call's link, or None if it has no link."""
     return link_button(l10n.words("Join the call"), call.link, style) if call.link else None
 
 
-def offer_excuse(call: Call, l10n: Localizer, *, is_absent: bool = False) -> Button:
+def absence_button(call: Call, l10n: Localizer, *, is_absent: bool = False) -> Button:
+    """Returns the button “I can’t come”, or its opposite for a member who has already pressed it."""
     if is_absent:
         return l10n.button("I can come after all", "rejoin call", str(call.id))
     return l10n.button("I can’t come", "miss call", str(call.id))
 
 
-def offer_reminders(tx: Transaction, group_id: int, reader: Member, l10n: Localizer) -> Button | None:
-    """The button that stops the reminders of a group's calls, or brings them back."""
+def toggle_reminders_button(tx: Transaction, group_id: int, reader: Member, l10n: Localizer) -> Button | None:
+    """Returns the button that turns the reminders of a group's calls off, or on again.
+
+    Returns None if the reader has asked for fewer messages, or is not invited to these calls.
+    """
     if reader.wants_fewer or group_id not in list_call_group_ids(tx, reader):
         return None
     slug = tx.groups.get(group_id).slug
@@ -156,90 +176,130 @@ def offer_reminders(tx: Transaction, group_id: int, reader: Member, l10n: Locali
     return l10n.button("Turn off call reminders", "call-reminders-off", slug)
 
 
-def put_in_place(button: Button) -> Button:
-    """Lets the answer to a call's button replace its private message."""
+def with_reply_in_place(button: Button) -> Button:
+    """Returns a copy of a call's button whose reply replaces the private message that has the button.
+
+    The button's first argument must be the call's id.
+    """
     return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE_FIELD: "yes"}).to_button())
 
 
-def list_buttons(call: Call, now: datetime, l10n: Localizer, excuse: Button | None = None) -> list[Button]:
+def list_call_buttons(
+    call: Call, now: datetime, l10n: Localizer, absence: Button | None = None
+) -> list[Button]:
+    """Returns the buttons of a call's card, or none if the call is over or cancelled.
+
+    `absence` is the button from `choose_absence_button`. It is shown only until the call is live.
+    """
     if not call.is_ahead(now):
         return []
     if call.is_live(now):
-        buttons = [offer_joining(call, l10n), l10n.button("I am here", "in call", str(call.id))]
+        buttons = [join_call_button(call, l10n), l10n.button("I am here", "in call", str(call.id))]
     else:
-        buttons = [add_to_calendar_button(call, now, l10n), excuse, offer_joining(call, l10n, Style.NORMAL)]
+        buttons = [
+            add_to_calendar_button(call, now, l10n),
+            absence,
+            join_call_button(call, l10n, Style.NORMAL),
+        ]
     return [button for button in buttons if button]
 
 
-def list_hosts(tx: Transaction, call: Call, member_id: int) -> set[int]:
-    """Who hears that a member cannot come: the other leads or, without a lead, the call's planner."""
+def list_host_ids(tx: Transaction, call: Call, member_id: int) -> set[int]:
+    """Returns who is notified when a member cannot come.
+
+    These are the group's leads or, if it has none, the person who scheduled the call, but never that member.
+    """
     return (list_lead_ids(tx, call.group_id) or {call.member_id}) - {member_id}
 
 
-def choose_excuse(tx: Transaction, call: Call, reader: Member | None, l10n: Localizer) -> Button | None:
-    """The button that tells the leads, for one reader or for a channel."""
+def choose_absence_button(
+    tx: Transaction, call: Call, reader: Member | None, l10n: Localizer
+) -> Button | None:
+    """Returns the button with which the reader tells the leads whether they are coming.
+
+    Returns None if the reader is not invited, or if there is nobody to notify.
+    """
     if reader is None:
-        return offer_excuse(call, l10n)
+        return absence_button(call, l10n)
     is_expected = call.group_id in list_call_group_ids(tx, reader)
-    if not (is_expected and list_hosts(tx, call, reader.id)):
+    if not (is_expected and list_host_ids(tx, call, reader.id)):
         return None
-    return offer_excuse(call, l10n, is_absent=reader.id in tx.calls.list_absent(call))
+    return absence_button(call, l10n, is_absent=reader.id in tx.calls.list_absent(call))
 
 
 def render_call(
-    tx: Transaction, call: Call, l10n: Localizer, *more: Text | None, reader: Member | None = None
+    tx: Transaction, call: Call, l10n: Localizer, *extra_lines: Text | None, reader: Member | None = None
 ) -> Card:
-    lines = [describe_call(omit_title(tx, call), l10n), *more]
+    """Renders a call as it is now: upcoming, live, ended or cancelled."""
+    lines = [describe_call(drop_topic_if_in_title(tx, call), l10n), *extra_lines]
     if call.cancelled_at:
-        return l10n.card(write_title(tx, call, call_names.CANCELLED, l10n), *lines)
+        return l10n.card(format_call_title(tx, call, call_titles.CANCELLED_TITLE, l10n), *lines)
     if call.ends_at <= tx.now:
-        return l10n.card(write_title(tx, call, call_names.OVER, l10n), *lines)
+        return l10n.card(format_call_title(tx, call, call_titles.ENDED_TITLE, l10n), *lines)
     title = name_call(tx, call, l10n)
     if call.is_live(tx.now):
-        title = write_title(tx, call, call_names.NOW, l10n)
-    buttons = list_buttons(call, tx.now, l10n, choose_excuse(tx, call, reader, l10n))
+        title = format_call_title(tx, call, call_titles.LIVE_TITLE, l10n)
+    buttons = list_call_buttons(call, tx.now, l10n, choose_absence_button(tx, call, reader, l10n))
     return l10n.card(title, *lines, *buttons)
 
 
 def build_start_key(call: Call) -> str:
-    """The key of a channel's message that a call begins. A moved call gets another one."""
+    """Returns the key of the channel message that announces the call's start.
+
+    The key contains the start time, so a rescheduled call gets a new message.
+    """
     return Key.CALL_START.of(call.id, int(call.starts_at.timestamp()))
 
 
-def render_start(
+def render_call_start(
     tx: Transaction, call: Call, reader: Member | None, sent_at: datetime, l10n: Localizer
 ) -> Card:
-    """A call that begins or is under way, for one reader or for a channel. Later it adds its fate."""
-    title = announce_start(tx, call, reader, sent_at, l10n)
-    about = " · ".join(filter(None, (omit_title(tx, call).topic, call.place)))
-    topic = l10n.paragraph(about) if about else None
+    """Renders the message that a call is starting or under way.
+
+    Once the call is no longer live, the card has no buttons, and says that it has ended, or was cancelled or
+    rescheduled.
+    """
+    title = format_start_title(tx, call, reader, sent_at, l10n)
+    topic_and_place = " · ".join(filter(None, (drop_topic_if_in_title(tx, call).topic, call.place)))
+    details = l10n.paragraph(topic_and_place) if topic_and_place else None
     if not call.is_live(tx.now):
-        return mark_outdated(l10n.card(title, topic), say_fate(call, tx.now, l10n, has_moved=True))
-    is_there = reader is not None and tx.calls.is_present(call.id, reader.id)
-    here = l10n.button("I am here", "in call", str(call.id))
-    offered = [offer_joining(call, l10n)]
+        return mark_outdated(
+            l10n.card(title, details), describe_call_outcome(call, tx.now, l10n, has_moved=True)
+        )
+    is_present = reader is not None and tx.calls.is_present(call.id, reader.id)
+    check_in_button = l10n.button("I am here", "in call", str(call.id))
+    candidates = [join_call_button(call, l10n)]
     if reader is None:
-        offered.append(here)
-    elif not is_there:
-        offered += [put_in_place(here), offer_reminders(tx, call.group_id, reader, l10n)]
-    buttons = tuple(button for button in offered if button)
+        candidates.append(check_in_button)
+    elif not is_present:
+        candidates += [
+            with_reply_in_place(check_in_button),
+            toggle_reminders_button(tx, call.group_id, reader, l10n),
+        ]
+    buttons = tuple(button for button in candidates if button)
     return l10n.card(
         title,
-        topic,
+        details,
         Actions(buttons),
-        l10n.text("You have been marked as present.", Style.MUTED) if is_there else None,
+        l10n.text("You have been marked as present.", Style.MUTED) if is_present else None,
     )
 
 
-def render_start_notice(tx: Transaction, call: Call, key: str, l10n: Localizer) -> Card:
-    """What the channel's message with this key says now."""
+def render_start_in_channel(tx: Transaction, call: Call, key: str, l10n: Localizer) -> Card:
+    """Renders the channel message with this `key`, which announced the call's start.
+
+    If the call has been rescheduled since, the card says only that.
+    """
     if key != build_start_key(call):
-        return l10n.card(write_title(tx, call, call_names.MOVED, l10n))
-    return render_start(tx, call, None, call.starts_at - START_NOTICE_WINDOW, l10n)
+        return l10n.card(format_call_title(tx, call, call_titles.RESCHEDULED_TITLE, l10n))
+    return render_call_start(tx, call, None, call.starts_at - START_NOTICE_WINDOW, l10n)
 
 
-def say_fate(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:
-    """What has become of the call of an old reminder. Empty if the reminder is still right."""
+def describe_call_outcome(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:
+    """Says that the call of an old reminder has ended, or was cancelled or rescheduled.
+
+    The result is empty if the reminder is still correct.
+    """
     if call.cancelled_at:
         return l10n.say("This call has been cancelled.")
     if call.ends_at <= now:
@@ -247,13 +307,13 @@ def say_fate(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> 
     return l10n.say("This call has been rescheduled.") if has_moved else ()
 
 
-def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:
+def build_calendar_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:
     name = name_call(tx, call, l10n)
     return Event(
         call.uid,
         call.revision,
         call.changed_at,
-        l10n.words(": ").join(filter(None, (name, omit_title(tx, call).topic))),
+        l10n.words(": ").join(filter(None, (name, drop_topic_if_in_title(tx, call).topic))),
         call.starts_at,
         call.ends_at,
         call.place or call.link,
@@ -263,24 +323,26 @@ def build_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event
     )
 
 
-def list_events(ctx: RenderContext, call_id: int) -> list[Event]:
+def list_call_events(ctx: RenderContext, call_id: int) -> list[Event]:
+    """Returns a list with the call's calendar event, or an empty one if there is no such call."""
     call = ctx.tx.calls.get(call_id)
-    return [build_event(ctx.tx, call, ctx.l10n, ctx.url)] if call else []
+    return [build_calendar_event(ctx.tx, call, ctx.l10n, ctx.url)] if call else []
 
 
-def render_outcome(ctx: RenderContext, call_id: int) -> Card | None:
-    """What an old message about a call says."""
+def render_expired_call(ctx: RenderContext, call_id: int) -> Card | None:
+    """Renders the call's current state for an expired message. None if there is no such call."""
     call = ctx.tx.calls.get(call_id)
     return render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader) if call else None
 
 
 def name_call_topic(ctx: RenderContext, call_id: int) -> str:
+    """Returns the `name_topic` of a notification about a call, which is the call's name."""
     call = ctx.tx.calls.get(call_id)
     return name_call(ctx.tx, call, ctx.l10n) if call else ctx.l10n.words("Notification")
 
 
-def explain_message(ctx: RenderContext, call_id: int) -> Text:
-    """Why the reader gets a message about a call."""
+def explain_call_message(ctx: RenderContext, call_id: int) -> Text:
+    """Explains why the reader gets a message about a call."""
     call = ctx.tx.calls.get(call_id)
     if call and is_for_everybody(ctx.tx, call.group_id):
         return ctx.l10n.text("You are receiving this because the call is for all members.")
@@ -289,7 +351,7 @@ def explain_message(ctx: RenderContext, call_id: int) -> Text:
 
 
 def list_group_ids(tx: Transaction, call_id: int) -> list[int]:
-    """The call's group; empty if there is no such call."""
+    """Returns a list with the id of the call's group, or an empty one if there is no such call."""
     call = tx.calls.get(call_id)
     return [call.group_id] if call else []
 
@@ -303,4 +365,4 @@ class CallNotification(Notification):
         return name_call_topic(ctx, self.call_id)
 
     def explain(self, ctx: RenderContext) -> Text:
-        return explain_message(ctx, self.call_id)
+        return explain_call_message(ctx, self.call_id)

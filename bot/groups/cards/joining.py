@@ -1,4 +1,8 @@
-"""The groups that somebody can join, the welcome to one, and the wait for a confirmation."""
+"""Renders the steps of joining a group: the list of groups, the pending request and the welcome.
+
+A newcomer first makes a `Claim` that they work for an organisation. Until it is confirmed, their requests to
+join groups are only stored, in `tx.join_wishes`.
+"""
 
 from __future__ import annotations
 
@@ -19,20 +23,20 @@ from bot.facts.people import build_mention, list_confirmers
 from bot.facts.update_buttons import write_update_button
 from bot.groups.cards.overview import render_purpose
 from bot.groups.cards.role_changes import render_own_role
-from bot.groups.cards.updates import render_latest_line
+from bot.groups.cards.updates import render_latest_excerpt
 from bot.groups.notices import GroupNotice
 from bot.notifications.notification import RenderContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Link, Spans, Strong, Style, join_sentences
 
-MOST_GROUPS = 5
+MAX_DESCRIBED_GROUPS = 5
 """How many groups a message describes. The others are in a menu."""
-LONGEST_PURPOSE = 140
+MAX_PURPOSE_EXCERPT_LENGTH = 140
 
 
 def find_purpose(tx: Transaction, group: Group, l10n: Localizer) -> str:
-    """What a group is for. Without a purpose of its own, the first objective of its mandate says it."""
+    """Returns a group's purpose, or else the first objective or the purpose of its mandate, or else ""."""
     if group.entry.purpose:
         return group.purpose_in(l10n.language)
     mandate = tx.mandates.get_current(group.id)
@@ -42,69 +46,88 @@ def find_purpose(tx: Transaction, group: Group, l10n: Localizer) -> str:
     return choose_name(texts, l10n.language)
 
 
-def list_open_groups(tx: Transaction, own: Collection[int]) -> list[Group]:
-    """The groups that can be joined, and those of their kind that the reader is in."""
-    return [g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE_KINDS and g.id in own)]
+def list_open_groups(tx: Transaction, own_group_ids: Collection[int]) -> list[Group]:
+    """Returns the groups that can be joined, and the reader's own groups of a joinable kind."""
+    return [
+        g for g in tx.groups.all() if can_be_joined(g) or (g.kind in JOINABLE_KINDS and g.id in own_group_ids)
+    ]
 
 
-def build_group_button(group: Group, own: Collection[int], l10n: Localizer) -> Button:
-    if group.id in own or not can_be_joined(group):
+def join_or_view_button(group: Group, own_group_ids: Collection[int], l10n: Localizer) -> Button:
+    """Returns *Join* if the reader can join the group, and otherwise *View*."""
+    if group.id in own_group_ids or not can_be_joined(group):
         return l10n.button("View {group}", "show", group.slug, group=group)
     return l10n.button("Join {group}", "join", group.slug, group=group)
 
 
-def render_choice(
-    tx: Transaction, groups: Sequence[Group], own: Collection[int], l10n: Localizer
+def render_group_choice(
+    tx: Transaction, groups: Sequence[Group], own_group_ids: Collection[int], l10n: Localizer
 ) -> Iterator[Element]:
-    """Each group with its purpose and its button. Of many, those with the latest news come first."""
-    if len(groups) > MOST_GROUPS:
-        posted = {g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, skip_empty=True)}
-        groups = sorted(groups, key=lambda group: posted.get(group.id, BEGINNING_OF_TIME), reverse=True)
-    for group in groups[:MOST_GROUPS]:
-        purpose = l10n.prose(escape_plain_text(find_purpose(tx, group, l10n))).excerpt(LONGEST_PURPOSE)
-        about = l10n.words("you are a member") if group.id in own else purpose
-        yield l10n.paragraph(Strong(group.title_in(l10n.language)), *((" · ", about) if about else ()))
-        yield Actions((build_group_button(group, own, l10n),))
-    if others := tuple(build_group_button(group, own, l10n) for group in groups[MOST_GROUPS:]):
-        yield Actions(others, l10n.words("More groups"))
+    """Renders each group with its purpose and its button.
+
+    If there are too many to describe, those with the latest updates come first, and the rest go into a menu.
+    """
+    if len(groups) > MAX_DESCRIBED_GROUPS:
+        last_update_times = {
+            g.id: u.posted_at for g in groups for u in tx.updates.list_latest(g.id, 1, skip_empty=True)
+        }
+        groups = sorted(
+            groups, key=lambda group: last_update_times.get(group.id, BEGINNING_OF_TIME), reverse=True
+        )
+    for group in groups[:MAX_DESCRIBED_GROUPS]:
+        purpose = l10n.prose(escape_plain_text(find_purpose(tx, group, l10n))).excerpt(
+            MAX_PURPOSE_EXCERPT_LENGTH
+        )
+        description = l10n.words("you are a member") if group.id in own_group_ids else purpose
+        yield l10n.paragraph(
+            Strong(group.title_in(l10n.language)), *((" · ", description) if description else ())
+        )
+        yield Actions((join_or_view_button(group, own_group_ids, l10n),))
+    if other_buttons := tuple(
+        join_or_view_button(group, own_group_ids, l10n) for group in groups[MAX_DESCRIBED_GROUPS:]
+    ):
+        yield Actions(other_buttons, l10n.words("More groups"))
 
 
 def render_welcome(
-    tx: Transaction, group: Group, member: Member, l10n: Localizer, *, has_news: bool = True
+    tx: Transaction, group: Group, member: Member, l10n: Localizer, *, shows_activity: bool = True
 ) -> Card:
-    """Who leads a group, what comes next, where its channel is, and one thing to do."""
+    """Welcomes a new member with the group's lead, next call, channel and latest update, and their role.
+
+    Without `shows_activity`, it leaves out the call and the update.
+    """
     lead = find_lead(tx, group)
-    call = tx.calls.get_next(group.id) if has_news else None
-    latest = render_latest_line(tx, group, l10n) if has_news else []
+    call = tx.calls.get_next(group.id) if shows_activity else None
+    latest_update = render_latest_excerpt(tx, group, l10n) if shows_activity else []
     link = find_channel_link(tx, group.id, member.id)
     channel = Link(l10n.words("the group’s channel"), link)
-    outlook = join_sentences(
+    introduction = join_sentences(
         l10n.say("{person} leads this group.", person=build_mention(tx, lead.id))
         if lead and lead.id != member.id
         else (),
         l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
         l10n.say("Updates appear in {channel}.", channel=channel) if link else (),
     )
-    show = l10n.button("View group", "show", group.slug)
+    view_button = l10n.button("View group", "show", group.slug)
     return l10n.card(
         l10n.words("Welcome to {group}", group=group),
-        l10n.paragraph(*outlook) if outlook else None,
-        *(latest or render_purpose(group, l10n)),
-        Actions((show, write_update_button(tx, member, group, l10n))),
+        l10n.paragraph(*introduction) if introduction else None,
+        *(latest_update or render_purpose(group, l10n)),
+        Actions((view_button, write_update_button(tx, member, group, l10n))),
         l10n.paragraph(*_describe_role(tx, group, member, l10n), style=Style.MUTED),
     )
 
 
 def _describe_role(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> Spans:
-    """For whom a member is in a group, and from when that organisation can vote there."""
-    held = (m for m in tx.memberships.of_member(member.id) if m.group_id == group.id)
-    own = next((m for m in held if m.role is Role.REPRESENTATIVE), None)
-    if own is None:
+    """Says which organisation a member represents in a group, and from when it can vote there."""
+    memberships = (m for m in tx.memberships.of_member(member.id) if m.group_id == group.id)
+    representation = next((m for m in memberships if m.role is Role.REPRESENTATIVE), None)
+    if representation is None:
         name = tx.organisations.get(expect(member.organisation_id)).name
         return l10n.say("You represent {organisation} as an observer and cannot vote.", organisation=name)
-    unit = tx.organisations.of_unit(own.organisation_id)
-    wait = tx.community.founding_period
-    organisation = unit[own.organisation_id]
+    unit_organisations = tx.organisations.of_unit(representation.organisation_id)
+    waiting_period = tx.community.founding_period
+    organisation = unit_organisations[representation.organisation_id]
     if group.kind is not GroupKind.WORKING:
         return l10n.say("You represent {organisation}.", organisation=organisation.name)
     if not tx.community.has_group_vote(organisation):
@@ -114,16 +137,20 @@ def _describe_role(tx: Transaction, group: Group, member: Member, l10n: Localize
             "You represent {organisation}. No one has been appointed to vote on its behalf yet.",
             organisation=organisation.name,
         )
-    related = (m for other in unit for m in tx.memberships.list_representatives(group.id, other))
-    begins = min(m.since if m.founder else m.since + wait for m in related)
-    if begins <= tx.now:
+    # A parent organisation and those below it vote as one unit, so the earliest of all their representatives
+    # counts. Founders have no waiting period.
+    representatives = (
+        m for other in unit_organisations for m in tx.memberships.list_representatives(group.id, other)
+    )
+    can_vote_from = min(m.since if m.founder else m.since + waiting_period for m in representatives)
+    if can_vote_from <= tx.now:
         return l10n.say(
             "You represent {organisation}, which can vote in this group.", organisation=organisation.name
         )
     return l10n.say(
         "You represent {organisation}, which can vote in this group from {at}.",
         organisation=organisation.name,
-        at=begins,
+        at=can_vote_from,
     )
 
 
@@ -134,7 +161,7 @@ def _lacks_voter(tx: Transaction, group: Group, organisation: Organisation) -> b
 
 
 class GroupJoined(GroupNotice):
-    """Answers a wish to join a group, once the member is confirmed."""
+    """Answers a stored request to join a group, once the member has been confirmed."""
 
     name = "joined"
 
@@ -144,7 +171,7 @@ class GroupJoined(GroupNotice):
         group = tx.groups.get(self.group_id)
         if list_held_roles(tx, group.id, ctx.reader.id):
             return render_welcome(
-                tx, group, ctx.reader, l10n, has_news=not _has_gone_on(tx, group, ctx.due_at)
+                tx, group, ctx.reader, l10n, shows_activity=not _has_activity_since(tx, group, ctx.due_at)
             )
         if can_be_joined(group):
             return None
@@ -159,41 +186,50 @@ class GroupJoined(GroupNotice):
         return render_own_role(ctx, self.group_id)
 
 
-def _has_gone_on(tx: Transaction, group: Group, since: datetime) -> bool:
-    """Whether a group has had an update or a call. A welcome that showed each would be edited for ever."""
+def _has_activity_since(tx: Transaction, group: Group, since: datetime) -> bool:
+    """Whether the group has had an update or a call since that time.
+
+    The welcome then stops showing them, because it would otherwise be edited for ever.
+    """
     latest = tx.updates.list_latest(group.id, 1, skip_empty=True)
     return any(update.posted_at > since for update in latest) or bool(tx.calls.list_held(group.id, since))
 
 
-def name_wished_groups(tx: Transaction, member_id: int, l10n: Localizer) -> str:
-    """The groups that somebody will join once they are confirmed."""
+def name_requested_groups(tx: Transaction, member_id: int, l10n: Localizer) -> str:
+    """Returns the names of the groups that a member will join once they are confirmed, separated by
+    commas.
+    """
     return ", ".join(tx.groups.get(g).name_in(l10n.language) for g in tx.join_wishes.of_member(member_id))
 
 
-def render_waiting(
-    tx: Transaction, claim: Claim, l10n: Localizer, *more: Button, is_admitted: bool = True
+def render_pending_claim(
+    tx: Transaction, claim: Claim, l10n: Localizer, *extra_buttons: Button, is_admitted: bool = True
 ) -> Card:
-    """What somebody waits for whose organisation is not confirmed, and who was asked."""
+    """Tells a newcomer that their claim is pending, and who has been asked to confirm it.
+
+    `is_admitted` is False if their Slack workspace or Teams tenant is not connected yet. The card then leaves
+    out the buttons for the list of groups and for the secretariat.
+    """
     organisation = tx.organisations.get(claim.organisation_id)
-    wished = name_wished_groups(tx, claim.member_id, l10n)
-    names = {"group": wished, "organisation": organisation.name}
-    if organisation.unlisted and wished:
+    group_names = name_requested_groups(tx, claim.member_id, l10n)
+    names = {"group": group_names, "organisation": organisation.name}
+    if organisation.unlisted and group_names:
         title = l10n.words(
             "You will join {group} once {organisation} has been added to the community", **names
         )
     elif organisation.unlisted:
         title = l10n.words("{organisation} has not been added yet", **names)
-    elif wished:
+    elif group_names:
         title = l10n.words("You will join {group} once {organisation} has confirmed you", **names)
     else:
         title = l10n.words("Awaiting confirmation that you work for {organisation}", **names)
-    asked = [
+    confirmers = [
         confirmer
         for confirmer in list_confirmers(tx, organisation.id)
         if "secretary" not in confirmer.community_roles
     ]
-    delegate = next((confirmer for confirmer in asked if tx.accounts.of_member(confirmer.id)), None)
-    change = l10n.button("Change organisation", "organisation", style=Style.MUTED)
+    delegate = next((confirmer for confirmer in confirmers if tx.accounts.of_member(confirmer.id)), None)
+    change_button = l10n.button("Change organisation", "organisation", style=Style.MUTED)
     return l10n.card(
         title,
         l10n.text(
@@ -203,20 +239,20 @@ def render_waiting(
         )
         if delegate
         else l10n.text("Your request was sent to the secretariat on {at}.", at=claim.made_at),
-        l10n.button("See groups", "groups") if is_admitted and not wished else None,
+        l10n.button("See groups", "groups") if is_admitted and not group_names else None,
         l10n.button("Contact the secretariat", "contact", form=True) if is_admitted else None,
-        None if organisation.is_person else change,
-        *more,
+        None if organisation.is_person else change_button,
+        *extra_buttons,
     )
 
 
 def build_newcomer_buttons(l10n: Localizer) -> tuple[Button, Button]:
-    """The two ways to be confirmed."""
+    """Returns the buttons for the two ways to be confirmed: naming an organisation, or entering a code."""
     return (
         l10n.button("My organisation", "organisation", style=Style.PRIMARY),
-        l10n.button("I have a code", "link", ENTER, form=True),
+        l10n.button("I have a code", "link", ENTER_CODE_ARGUMENT, form=True),
     )
 
 
-ENTER = "enter"
-"""With this word instead of a code, `link` asks for one."""
+ENTER_CODE_ARGUMENT = "enter"
+"""With this argument in place of a code, the command `link` asks for the code."""

@@ -1,4 +1,8 @@
-"""A group's state: what it means, what needs attention, and the steps that led to it."""
+"""Renders a group's state, its warnings and its history, and notifies people of a new state.
+
+A group goes through states such as proposed, active, dormant and closed. A step is one stored change of
+state. `GroupLife` calculates what is due for a group, such as the review or renewal of its mandate.
+"""
 
 from __future__ import annotations
 
@@ -18,30 +22,33 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text, join_facts
 
-MOST_STEPS = 8
-"""Maximum number of steps to show, the latest ones."""
-WAITING = frozenset({GroupState.PROPOSED, GroupState.DORMANT})
-"""In these states, the meaning of the state already says what is missing."""
+MAX_HISTORY_STEPS = 8
+"""How many of the latest steps the history shows."""
+WARNING_STATES = frozenset({GroupState.PROPOSED, GroupState.DORMANT})
+"""The states whose explanation is shown as a warning, because it already says what is missing."""
 
 
-def render_gaps(tx: Transaction, group: Group, l10n: Localizer) -> list[Text]:
-    """What needs attention, the most urgent first, without names of people."""
+def render_group_warnings(tx: Transaction, group: Group, l10n: Localizer) -> list[Text]:
+    """Returns warnings such as a vacant role or an expired mandate, the most urgent first.
+
+    They contain no names of people.
+    """
     if group.state in ENDED_STATES:
         return []
-    return [l10n.paragraph(*gap, style=Style.NOTICE) for gap in _list_gaps(tx, group, l10n)]
+    return [l10n.paragraph(*warning, style=Style.NOTICE) for warning in _list_warnings(tx, group, l10n)]
 
 
-def _list_gaps(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Spans]:
-    if group.state in WAITING:
-        yield l10n.say(_MEANS[group.state])
+def _list_warnings(tx: Transaction, group: Group, l10n: Localizer) -> Iterator[Spans]:
+    if group.state in WARNING_STATES:
+        yield l10n.say(_STATE_EXPLANATIONS[group.state])
     if group.state is GroupState.PROPOSED:
         return
-    yield from _list_mandate_gaps(tx, read_mandate_lifecycle(tx, group), l10n)
+    yield from _list_mandate_warnings(tx, read_mandate_lifecycle(tx, group), l10n)
     for role in list_vacant_roles(tx, group):
         yield l10n.say("This group has no {role}.", role=l10n.name("role", role.value))
 
 
-def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Iterator[Spans]:
+def _list_mandate_warnings(tx: Transaction, life: GroupLife, l10n: Localizer) -> Iterator[Spans]:
     if life.mandate is None:
         return
     charter = life.mandate.charter
@@ -53,21 +60,23 @@ def _list_mandate_gaps(tx: Transaction, life: GroupLife, l10n: Localizer) -> Ite
             )
     elif life.needs_renewal(tx.now):
         yield l10n.say("The group’s mandate ends on {day} and is due for renewal.", day=charter.end)
-    if since := life.review_due_since(tx.now):
-        yield l10n.say("The mandate was due for review on {at}.", at=since)
-    if late := len(classify_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
-        yield l10n.count("{count} deliverable is overdue.", "{count} deliverables are overdue.", late)
-    units = tx.memberships.count_organisations(life.group.id)
-    if units < charter.minimum_units:
+    if review_due_at := life.review_due_since(tx.now):
+        yield l10n.say("The mandate was due for review on {at}.", at=review_due_at)
+    if overdue_count := len(classify_deliverables(life.mandate, tx.now, tx.community.zone).overdue):
+        yield l10n.count(
+            "{count} deliverable is overdue.", "{count} deliverables are overdue.", overdue_count
+        )
+    organisation_count = tx.memberships.count_organisations(life.group.id)
+    if organisation_count < charter.minimum_units:
         yield l10n.count(
             "{count} organisation is represented, but the mandate requires at least {least}.",
             "{count} organisations are represented, but the mandate requires at least {least}.",
-            units,
+            organisation_count,
             least=charter.minimum_units,
         )
 
 
-_MEANS = {
+_STATE_EXPLANATIONS = {
     GroupState.PROPOSED: gettext_noop(
         "This group has been proposed. You can join once the secretariat has approved it."
     ),
@@ -88,33 +97,33 @@ def render_decision(at: datetime, decision: str, l10n: Localizer) -> Text:
 
 
 def render_ending(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    """How and why a group has ended or is ending; empty for other groups."""
-    decided = next((step for step in tx.groups.list_steps(group.id) if step.state in ENDED_STATES), None)
-    if group.state not in ENDED_STATES or decided is None:
+    """Renders how and why a group has ended or is ending. Empty for any other group."""
+    ending_step = next((step for step in tx.groups.list_steps(group.id) if step.state in ENDED_STATES), None)
+    if group.state not in ENDED_STATES or ending_step is None:
         return []
     body: list[Element] = [l10n.paragraph(*_explain_state(tx, group, l10n), style=Style.NOTICE)]
-    if decided.decision:
-        body.append(render_decision(decided.at, decided.decision, l10n))
-    if decided.report:
-        body += [l10n.text("Final report", Style.HEADING), l10n.paragraph(decided.report)]
-    if decided.reason:
-        body.append(l10n.text("Reason for not having a final report: {reason}", reason=decided.reason))
+    if ending_step.decision:
+        body.append(render_decision(ending_step.at, ending_step.decision, l10n))
+    if ending_step.report:
+        body += [l10n.text("Final report", Style.HEADING), l10n.paragraph(ending_step.report)]
+    if ending_step.reason:
+        body.append(l10n.text("Reason for not having a final report: {reason}", reason=ending_step.reason))
     return body
 
 
 def _explain_state(tx: Transaction, group: Group, l10n: Localizer) -> Spans:
     if group.state not in WINDING_UP_STATES:
-        return l10n.say(_MEANS[group.state])
-    waiting = ", ".join(str(vote.id) for vote in tx.votes.list_live_in_group(group.id))
+        return l10n.say(_STATE_EXPLANATIONS[group.state])
+    open_vote_numbers = ", ".join(str(vote.id) for vote in tx.votes.list_live_in_group(group.id))
     return l10n.say(
         "This group is closing, so nothing new can be added. "
         "Its open votes will still end as planned: {numbers}.",
-        numbers=waiting,
+        numbers=open_vote_numbers,
     )
 
 
-def render_state(tx: Transaction, group: Group, l10n: Localizer) -> Card:
-    """What an old message about a group's state says."""
+def render_current_state(tx: Transaction, group: Group, l10n: Localizer) -> Card:
+    """Renders the group's current state, for an expired message about an earlier one."""
     return l10n.card(
         name_with_state(group, l10n),
         l10n.paragraph(*_explain_state(tx, group, l10n)),
@@ -127,17 +136,20 @@ def name_with_state(group: Group, l10n: Localizer) -> str:
 
 
 def render_last_step(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    body: list[Element] = [] if group.state in WAITING else [l10n.paragraph(*_explain_state(tx, group, l10n))]
+    """Explains the group's state, with the decision and review outcome of its last step, and any warnings."""
+    body: list[Element] = (
+        [] if group.state in WARNING_STATES else [l10n.paragraph(*_explain_state(tx, group, l10n))]
+    )
     step = next(reversed(tx.groups.list_steps(group.id)), None)
     if step and step.decision:
         body.append(render_decision(step.at, step.decision, l10n))
     if step and step.report:
         body.append(l10n.text("Outcome of the review: {outcome}", outcome=step.report))
-    return [*body, *render_gaps(tx, group, l10n)]
+    return [*body, *render_group_warnings(tx, group, l10n)]
 
 
-def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    steps = tx.groups.list_steps(group.id)[-MOST_STEPS:]
+def render_history(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
+    steps = tx.groups.list_steps(group.id)[-MAX_HISTORY_STEPS:]
     if not steps:
         return []
     lines = (
@@ -152,7 +164,7 @@ def render_steps(tx: Transaction, group: Group, l10n: Localizer) -> list[Element
     return [l10n.text("Group history", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
 
 
-class GroupRestProposed(GroupNotice):
+class GroupDormancyProposed(GroupNotice):
     """Asks the focal point and the secretariat whether an idle or leaderless group should become dormant."""
 
     name = "group-rest"
@@ -163,17 +175,17 @@ class GroupRestProposed(GroupNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        proposed = read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now)
-        if proposed is None:
+        reason_and_time = read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now)
+        if reason_and_time is None:
             return None
-        why = (
+        explanation = (
             l10n.text("There have been no updates, votes or meetings for six months.")
-            if proposed[0] is DormancyReason.IDLE
+            if reason_and_time[0] is DormancyReason.IDLE
             else l10n.text("The group has had no lead for four weeks.")
         )
         return l10n.card(
             l10n.words("Is {group} still active?", group=group),
-            why,
+            explanation,
             l10n.text(
                 "Make this group dormant? Nothing can be added to a dormant group until someone "
                 "reactivates it by posting an update."
@@ -183,11 +195,11 @@ class GroupRestProposed(GroupNotice):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
+        return render_current_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
 
 
 class GroupStateNotice(GroupNotice):
-    """Tells of a group's new state. Each state has a subclass."""
+    """The base class of messages that a group has entered a state. Each state has a subclass."""
 
     timing = Timing.IN_WORKING_HOURS
     state: ClassVar[GroupState]
@@ -205,7 +217,7 @@ class GroupStateNotice(GroupNotice):
         return l10n.card(name_with_state(group, l10n), *body, *buttons)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
+        return render_current_state(ctx.tx, ctx.tx.groups.get(self.group_id), ctx.l10n)
 
 
 class GroupProposed(GroupStateNotice):
@@ -279,7 +291,7 @@ class GroupClosed(GroupStateNotice):
     state = GroupState.CLOSED
 
 
-COME_TO: Mapping[GroupState, type[GroupStateNotice]] = {
+NOTICE_BY_STATE: Mapping[GroupState, type[GroupStateNotice]] = {
     kind.state: kind
     for kind in (
         GroupProposed,
@@ -294,4 +306,4 @@ COME_TO: Mapping[GroupState, type[GroupStateNotice]] = {
         GroupClosed,
     )
 }
-"""The notice for each new state."""
+"""The notice to send when a group enters a state."""

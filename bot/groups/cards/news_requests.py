@@ -1,4 +1,9 @@
-"""“Any news?”: asks the members of a group for an update before a meeting."""
+"""The private messages that ask a group's members for an update.
+
+`UpdateReminder` is sent automatically before a meeting, and `UpdateRequested` when a lead asks. Text that the
+reader types in reply becomes the preview of an update. Members are called silent if there has been no update
+from them, or from their organisation, in the period concerned.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from bot.facts.groups import find_lead
 from bot.facts.meetings import build_deadline, find_coming_meeting, find_meeting_at, read_meeting
 from bot.facts.people import build_mention
 from bot.facts.update_buttons import write_update_button
-from bot.groups.news_requests import REQUEST_KIND
+from bot.groups.news_requests import UPDATE_REQUEST_KIND
 from bot.groups.notices import GroupNotice
 from bot.groups.reminders import find_report_due_time
 from bot.notifications.audience import Recipient, list_recipients
@@ -31,8 +36,8 @@ from bot.requests import Args
 from bot.views import Asks, Button, Card, Prose, Spans, Text, TextAnswer, join_sentences
 
 
-class NewsReminder(Reminder):
-    """Asks a member for news before a meeting, in one message for all their groups."""
+class UpdateReminder(Reminder):
+    """Asks a member for an update before a meeting, in one message for all their groups."""
 
     name = "any-news"
     topic = gettext_noop("Update request")
@@ -53,81 +58,93 @@ class NewsReminder(Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
-        """Everybody whose organisation has not written in one of their groups. Late requests are left out."""
+        """Returns the representatives whose organisation has not posted in one of their groups.
+
+        Returns nobody once the rule's last send time is too long ago.
+        """
         tx = ctx.tx
         if tx.now > list_send_times(ctx.rule, ctx.deadline)[-1].at + MAX_ADVANCE:
             return ()
         meeting = read_meeting(tx, ctx.deadline.subject_id)
-        silent = {
-            held.member_id
+        silent_ids = {
+            membership.member_id
             for group in reports.list_groups_collecting_updates(tx, meeting)
-            for held in reports.list_silent_representatives(
+            for membership in reports.list_silent_representatives(
                 tx, group, reports.find_period_start(tx, group, meeting)
             )
         }
-        return list_recipients(tx, silent)
+        return list_recipients(tx, silent_ids)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         meeting = find_meeting_at(tx, ctx.deadline)
         groups = reports.list_groups_awaiting_update(tx, ctx.reader, meeting) if meeting else []
-        return _ask_for_news(tx, groups, ctx.reader, ctx.l10n) if groups else None
+        return _render_update_request(tx, groups, ctx.reader, ctx.l10n) if groups else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
         groups = reports.list_groups_awaiting_update_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
-        return mark_request_over(ctx, _ask_for_news(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None)
+        return render_expired_request(
+            ctx, _render_update_request(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None
+        )
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
         return find_report_due_time(tx, deadline)
 
 
-class NewsRequested(GroupNotice):
-    """Asks the members whom a lead has chosen for news."""
+class UpdateRequested(GroupNotice):
+    """Asks for an update from the members whom a lead has chosen."""
 
-    name = REQUEST_KIND
-    topic = NewsReminder.topic
+    name = UPDATE_REQUEST_KIND
+    topic = UpdateReminder.topic
     timing = Timing.IN_WORKING_HOURS
     audience = Audience(if_away=IfAway.HOLD)
 
     sentence_digest: str
-    """the digest of the lead's sentence, which can be erased; empty without a sentence"""
+    """The digest of the lead's own sentence, or "" if they added none.
+
+    The sentence itself is in `tx.record`, where it can be erased.
+    """
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         group = tx.groups.get(self.group_id)
         if tx.now >= ctx.deadline or not reports.has_not_posted_since(tx, group, ctx.reader, ctx.due_at):
             return None
-        return self._ask(ctx)
+        return self._render_request(ctx)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return mark_request_over(ctx, self._ask(ctx))
+        return render_expired_request(ctx, self._render_request(ctx))
 
-    def _ask(self, ctx: RenderContext) -> Card | None:
+    def _render_request(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
         sentence = (ctx.l10n.prose(quote.text) for quote in quotes)
-        return _ask_for_news(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, *sentence)
+        return _render_update_request(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, *sentence)
 
 
-def count_silent(silent: int, l10n: Localizer) -> Text:
-    if not silent:
+def describe_silent_count(count: int, l10n: Localizer) -> Text:
+    """Says how many people have not posted an update for four weeks."""
+    if not count:
         return l10n.text("Everyone has posted an update in the last four weeks.")
     return l10n.count_text(
         "{count} person has not posted an update for four weeks.",
         "{count} people have not posted an update for four weeks.",
-        silent,
+        count,
     )
 
 
-def offer_asking(group: Group, l10n: Localizer) -> Button:
-    """Opens the form in which a lead chooses people and adds a sentence."""
+def request_updates_button(group: Group, l10n: Localizer) -> Button:
+    """Returns the button for the form in which a lead chooses whom to ask, and adds a sentence."""
     args = Args.from_names({"group": group.slug, OPEN_FORM_FIELD: "yes"})
     return l10n.button("Choose who to ask", "ask for news", *args.to_button(), form=True)
 
 
-def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
-    """Adds who has answered, or that nobody needs to. `request` is None if its reader has left."""
+def render_expired_request(ctx: RenderContext, request: Card | None) -> Card:
+    """Returns the expired form of an update request, which says who has answered or that nobody needs to.
+
+    `request` is the original card, or None if its reader has left.
+    """
     card = request or ctx.l10n.card(ctx.l10n.words("Update request"))
     return mark_outdated(
         card, _explain_end(ctx).spans, write_update_button(ctx.tx, ctx.reader, None, ctx.l10n)
@@ -135,12 +152,19 @@ def mark_request_over(ctx: RenderContext, request: Card | None) -> Card:
 
 
 def _explain_end(ctx: RenderContext) -> Text:
+    """Says why a request is over. It names the reader's own update in preference to a colleague's."""
     tx = ctx.tx
     l10n = ctx.l10n
     group_ids = tx.memberships.list_group_ids(ctx.reader.id)
-    posted = tx.updates.of_organisation(ctx.reader.organisation_id or 0, ctx.due_at)
-    ours = [update for update in posted if update.group_id in group_ids and update.posted_at <= ctx.deadline]
-    answer = next((update for update in ours if update.member_id == ctx.reader.id), ours[0] if ours else None)
+    organisation_updates = tx.updates.of_organisation(ctx.reader.organisation_id or 0, ctx.due_at)
+    answers = [
+        update
+        for update in organisation_updates
+        if update.group_id in group_ids and update.posted_at <= ctx.deadline
+    ]
+    answer = next(
+        (update for update in answers if update.member_id == ctx.reader.id), answers[0] if answers else None
+    )
     if answer is None and tx.now < ctx.deadline:
         return l10n.text("You no longer need to reply.")
     if answer is None:
@@ -153,29 +177,34 @@ def _explain_end(ctx: RenderContext) -> Text:
     return l10n.text("{person} posted an update in {group} on {day}.", person=person, group=group, day=day)
 
 
-def ask_for_two_lines(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
+def describe_how_to_answer(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
+    """Says that a short update is enough. Members who read it in a chat are told that they can just reply."""
     if reads_in_chat(tx, member):
         return l10n.say("Just reply here. A couple of lines is enough.")
     return l10n.say("A couple of lines is enough.")
 
 
-def _ask_for_news(
-    tx: Transaction, groups: Sequence[Group], member: Member, l10n: Localizer, *sentence: Prose
+def _render_update_request(
+    tx: Transaction, groups: Sequence[Group], member: Member, l10n: Localizer, *lead_sentences: Prose
 ) -> Card | None:
+    """Renders the request for these groups, or returns None if the member has no organisation."""
     if member.organisation_id is None:
         return None
     organisation = tx.organisations.get(member.organisation_id).name
-    names = ", ".join(group.name_in(l10n.language) for group in groups)
-    slug, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
+    group_names = ", ".join(group.name_in(l10n.language) for group in groups)
+    # The buttons name a group, and the text names its lead, only if there is exactly one group.
+    group_args, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
     writer = build_mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
-    who = l10n.say("{person} is writing the group’s report.", person=writer) if writer else ()
-    no_news = l10n.button("Nothing to report", "no-news", *slug)
+    writer_note = l10n.say("{person} is writing the group’s report.", person=writer) if writer else ()
+    nothing_button = l10n.button("Nothing to report", "no-news", *group_args)
     card = l10n.card(
-        l10n.words("Any updates from {organisation} for {group}?", organisation=organisation, group=names),
-        *sentence,
-        l10n.paragraph(*join_sentences(who, ask_for_two_lines(tx, member, l10n))),
-        l10n.button("Write an update", "update", *slug),
-        no_news,
+        l10n.words(
+            "Any updates from {organisation} for {group}?", organisation=organisation, group=group_names
+        ),
+        *lead_sentences,
+        l10n.paragraph(*join_sentences(writer_note, describe_how_to_answer(tx, member, l10n))),
+        l10n.button("Write an update", "update", *group_args),
+        nothing_button,
     )
-    answer = TextAnswer("preview-update", "text", tuple(("group", name) for name in slug))
+    answer = TextAnswer("preview-update", "text", tuple(("group", name) for name in group_args))
     return replace(card, asks=Asks(text=answer))

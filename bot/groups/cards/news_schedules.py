@@ -1,4 +1,8 @@
-"""A regular request for news: the message to a member, and its line on the group's card."""
+"""Renders a group's recurring update request: the message to a member, and the schedule itself.
+
+A lead sets a `NewsSchedule`, such as every Monday at 9:00, with an optional question. Each member can mute
+the requests for themselves.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +19,8 @@ from bot.domain.rhythms import Rhythm
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.addresses import reads_in_chat
 from bot.facts.reports import has_not_posted_since
-from bot.groups.cards.call_series import name_days
-from bot.groups.cards.news_requests import mark_request_over
+from bot.groups.cards.call_series import describe_days
+from bot.groups.cards.news_requests import render_expired_request
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience, IfAway, Timing
 from bot.phrases import Localizer, gettext_noop
@@ -25,8 +29,8 @@ from bot.requests import Args
 from bot.views import Actions, Asks, Button, Card, Element, Spans, Style, Text, TextAnswer, join_sentences
 
 
-class ScheduledNewsRequest(Notification):
-    """Asks a group's people for news on the days of its schedule, unless there is a fresh post."""
+class ScheduledUpdateRequest(Notification):
+    """Asks a group's people for an update on the days of its schedule, unless they have just posted one."""
 
     name = "news-scheduled"
     topic = gettext_noop("Update request")
@@ -46,15 +50,17 @@ class ScheduledNewsRequest(Notification):
             return None
         if not has_not_posted_since(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
             return None
-        return _ask(ctx, schedule)
+        return _render_request(ctx, schedule)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        """A question that its lead has replaced or stopped is withdrawn, so the usual one takes its place."""
+        """Shows the default question if the lead has withdrawn theirs by replacing or stopping the
+        schedule.
+        """
         schedule = ctx.tx.news_schedules.get(self.group_id)
         if schedule and schedule.set_at <= ctx.sent_at:
-            return mark_request_over(ctx, _ask(ctx, schedule))
+            return render_expired_request(ctx, _render_request(ctx, schedule))
         title = ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(self.group_id))
-        return mark_request_over(ctx, ctx.l10n.card(title))
+        return render_expired_request(ctx, ctx.l10n.card(title))
 
     def explain(self, ctx: RenderContext) -> Text:
         group = ctx.tx.groups.get(self.group_id)
@@ -63,16 +69,18 @@ class ScheduledNewsRequest(Notification):
         )
 
 
-def _ask(ctx: RenderContext, schedule: NewsSchedule) -> Card:
+def _render_request(ctx: RenderContext, schedule: NewsSchedule) -> Card:
     tx = ctx.tx
     l10n = ctx.l10n
     group = tx.groups.get(schedule.group_id)
     title, question = l10n.prose(schedule.question).split_title()
-    how = l10n.say("Just reply here.") if reads_in_chat(tx, ctx.reader) else ()
+    reply_hint = l10n.say("Just reply here.") if reads_in_chat(tx, ctx.reader) else ()
     card = l10n.card(
         title or l10n.words("Any updates for {group}?", group=group),
         question,
-        l10n.paragraph(*join_sentences(_say_who_asks(tx, schedule, l10n), how), style=Style.MUTED),
+        l10n.paragraph(
+            *join_sentences(_describe_requester(tx, schedule, l10n), reply_hint), style=Style.MUTED
+        ),
         l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
         l10n.button("Nothing to report", "no-news", group.slug),
         l10n.button("Stop asking me", "mute-news", group.slug),
@@ -80,10 +88,13 @@ def _ask(ctx: RenderContext, schedule: NewsSchedule) -> Card:
     return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
 
 
-def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:
-    """The schedule goes on without the name of somebody who has left the group or the office."""
+def _describe_requester(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:
+    """Says who asks for updates, and how often.
+
+    The schedule continues if the person who set it leaves the group or their office, but without their name.
+    """
     group = tx.groups.get(schedule.group_id)
-    days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
+    days = describe_days(schedule.rhythm, schedule.begins.date(), l10n)
     person = tx.people.member(schedule.member_id)
     may_ask = is_allowed(MemberActor(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
@@ -92,44 +103,51 @@ def _say_who_asks(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> S
 
 
 def render_schedule(schedule: NewsSchedule, l10n: Localizer) -> list[Element]:
-    days = name_days(schedule.rhythm, schedule.begins.date(), l10n)
-    when = l10n.text(
+    days = describe_days(schedule.rhythm, schedule.begins.date(), l10n)
+    times = l10n.text(
         "Update requests are sent {days}, at {hour} in each member’s time zone.",
         days=days,
         hour=f"{schedule.begins:%H:%M}",
     )
     if not schedule.question:
-        return [when]
-    return [when, l10n.text("Question:", Style.MUTED), l10n.prose(schedule.question)]
+        return [times]
+    return [times, l10n.text("Question:", Style.MUTED), l10n.prose(schedule.question)]
 
 
-def offer_changes(group: Group, l10n: Localizer) -> tuple[Button, ...]:
+def manage_schedule_buttons(group: Group, l10n: Localizer) -> tuple[Button, ...]:
+    """Returns the buttons with which a lead changes or stops the schedule, or sees who has answered."""
     return (
-        l10n.button("Change", "ask for news", *_open_schedule(group), form=True),
+        l10n.button("Change", "ask for news", *_build_form_args(group), form=True),
         l10n.button("Stop requests", "end-news", group.slug),
         l10n.button("See who answered", "news-answers", group.slug),
     )
 
 
-def offer_schedule(group: Group, l10n: Localizer, typed: Mapping[str, str] | None = None) -> Button:
-    """Its form begins with the `typed` values, as far as a button can hold them."""
-    kept = {name: value for name, value in (typed or {}).items() if len(value) <= MAX_BUTTON_ARGUMENT_LENGTH}
-    return l10n.button("Set a schedule", "ask for news", *_open_schedule(group, **kept), form=True)
+def set_schedule_button(group: Group, l10n: Localizer, typed: Mapping[str, str] | None = None) -> Button:
+    """Returns the button that opens the form for a schedule.
+
+    The form is prefilled with the `typed` values, except those that are too long for a button.
+    """
+    short_values = {
+        name: value for name, value in (typed or {}).items() if len(value) <= MAX_BUTTON_ARGUMENT_LENGTH
+    }
+    return l10n.button("Set a schedule", "ask for news", *_build_form_args(group, **short_values), form=True)
 
 
-def _open_schedule(group: Group, **typed: str) -> tuple[str, ...]:
+def _build_form_args(group: Group, **typed: str) -> tuple[str, ...]:
+    """Returns the button arguments that open the schedule's form. The frequency is weekly by default."""
     values = {"group": group.slug, "repeat": Rhythm.WEEKLY.value, **typed, OPEN_FORM_FIELD: "yes"}
     return Args.from_names(values).to_button()
 
 
-def render_for_group(tx: Transaction, group: Group, reader: Member, l10n: Localizer) -> list[Element]:
-    """The schedule with the reader's buttons; nothing if the group has none."""
+def render_group_schedule(tx: Transaction, group: Group, reader: Member, l10n: Localizer) -> list[Element]:
+    """Renders the schedule with the reader's buttons. Empty if the group has none, or is not active."""
     schedule = tx.news_schedules.get(group.id)
     if schedule is None or group.state not in ACTIVE_STATES:
         return []
     buttons: list[Button] = []
     if is_allowed(MemberActor(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
-        buttons += offer_changes(group, l10n)
+        buttons += manage_schedule_buttons(group, l10n)
     if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
         buttons.append(l10n.button("Resume update requests", "unmute-news", group.slug))
     elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):

@@ -1,4 +1,8 @@
-"""A group at a glance: its mandate, people, links and outputs."""
+"""Renders the sections of a group's overview: its mandate, people, links and outputs.
+
+An output is a document that the group has published. The people in charge of a group are its leads, co-leads
+and focal point.
+"""
 
 from __future__ import annotations
 
@@ -12,22 +16,22 @@ from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.groups import list_last_representatives
 from bot.facts.organisations import has_organisations
 from bot.facts.people import name_organisation
-from bot.groups.cards.lifecycle import render_gaps
-from bot.groups.cards.mandates import build_progress_chart, choose_text, render_objective
+from bot.groups.cards.lifecycle import render_group_warnings
+from bot.groups.cards.mandates import build_progress_chart, choose_translation, render_objective
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Link, Style, Table, Text
 from bot.votes.cards import endorsements
 
-MOST_GOALS = 2
-"""How many objectives a phone shows."""
+MAX_SUMMARY_GOALS = 2
+"""How many lines of purpose and objectives the summary shows, so that it fits a phone."""
 
 
-MOST_PEOPLE, MOST_OUTPUTS = 40, 3
-"""Maximum numbers to show with a group."""
+MAX_SHOWN_PEOPLE, MAX_SHOWN_OUTPUTS = 40, 3
+"""How many people and outputs the overview shows."""
 
 
-def name_kind(group: Group, l10n: Localizer) -> str:
+def name_group_kind(group: Group, l10n: Localizer) -> str:
     return l10n.name("group kind", group.kind.value)
 
 
@@ -36,103 +40,133 @@ def render_purpose(group: Group, l10n: Localizer) -> list[Text]:
     return [l10n.paragraph(purpose)] if purpose else []
 
 
-def render_mandate(tx: Transaction, group: Group, l10n: Localizer, url: str) -> list[Element]:
-    kind = (l10n.words("Type"), name_kind(group, l10n))
+def render_group_details(tx: Transaction, group: Group, l10n: Localizer, url: str) -> list[Element]:
+    """Renders a group's purpose, key facts and warnings, followed by its mandate if it has one."""
+    kind = (l10n.words("Type"), name_group_kind(group, l10n))
     body: list[Element] = [
         *render_purpose(group, l10n),
         l10n.fields((kind, *_list_facts(group, tx.memberships.of_group(group.id), l10n))),
-        *render_gaps(tx, group, l10n),
+        *render_group_warnings(tx, group, l10n),
     ]
-    in_force = tx.mandates.get_current(group.id)
-    if in_force is None:
+    mandate = tx.mandates.get_current(group.id)
+    if mandate is None:
         return body
-    charter = in_force.charter
-    body.append(l10n.paragraph(*choose_text(charter.purpose, l10n)))
+    charter = mandate.charter
+    body.append(l10n.paragraph(*choose_translation(charter.purpose, l10n)))
     body += [render_objective(objective, l10n) for objective in charter.objectives]
-    progress = classify_deliverables(in_force, tx.now, tx.community.zone)
+    progress = classify_deliverables(mandate, tx.now, tx.community.zone)
     if progress.total:
         body.append(build_progress_chart(progress, l10n))
     body.append(l10n.text("The mandate ends on {end}.", Style.MUTED, end=charter.end))
     return [
         *body,
-        endorsements.render_endorsement(
-            tx, EndorsementSubject.of_mandate(group, in_force.version), l10n, url
-        ),
+        endorsements.render_endorsement(tx, EndorsementSubject.of_mandate(group, mandate.version), l10n, url),
     ]
 
 
 def _list_facts(group: Group, memberships: Iterable[Membership], l10n: Localizer) -> list[tuple[str, str]]:
+    """Returns (label, value) pairs for the group's status and its number of organisations."""
     state = (l10n.words("Status"), l10n.name("group state", group.state))
     size = (l10n.words("Organisations"), str(len(find_represented_organisations(memberships))))
     return [state] if group.kind is GroupKind.PLENARY else [state, size]  # nobody joins the plenary
 
 
 def render_outputs(tx: Transaction, group: Group, l10n: Localizer, url: str) -> list[Element]:
-    """The newest outputs; the command “outputs” shows all."""
+    """Renders the newest outputs. The command `outputs` shows all of them."""
     outputs = tx.outputs.list_latest(group.id)
     body: list[Element] = [l10n.text("Outputs", Style.HEADING)] if outputs else []
-    for output in outputs[:MOST_OUTPUTS]:
+    for output in outputs[:MAX_SHOWN_OUTPUTS]:
         body += endorsements.render_output(tx, output, l10n, url)
     return body
 
 
-def render_summary(tx: Transaction, group: Group, l10n: Localizer, *, names: bool) -> list[Element]:
-    """The purpose and first objectives of a group, its size, and with `names` who is in charge."""
-    memberships, in_force = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
-    charge = ", ".join(_describe_officer(tx, held, l10n) for held in memberships if held.role in OFFICE_ROLES)
-    charter = in_force.charter if in_force else None
-    goals = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
-    aims = [*render_purpose(group, l10n), *(l10n.paragraph(*choose_text(t, l10n)) for t in goals)]
+def render_group_summary(
+    tx: Transaction, group: Group, l10n: Localizer, *, shows_names: bool
+) -> list[Element]:
+    """Renders a group's purpose, first objectives, status and size.
+
+    With `shows_names`, it adds the people in charge, and the organisations that have lost their last
+    representative.
+    """
+    memberships, mandate = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
+    officers = ", ".join(
+        _describe_officer(tx, membership, l10n)
+        for membership in memberships
+        if membership.role in OFFICE_ROLES
+    )
+    charter = mandate.charter if mandate else None
+    goal_texts = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
+    goal_lines = [
+        *render_purpose(group, l10n),
+        *(l10n.paragraph(*choose_translation(t, l10n)) for t in goal_texts),
+    ]
     return [
-        *aims[:MOST_GOALS],
+        *goal_lines[:MAX_SUMMARY_GOALS],
         l10n.fields(_list_facts(group, memberships, l10n)),
-        *([l10n.paragraph(charge)] if charge and names else []),
-        *(render_lapses(tx, list_last_representatives(tx, group), l10n) if names else ()),
+        *([l10n.paragraph(officers)] if officers and shows_names else []),
+        *(
+            render_unrepresented_warnings(tx, list_last_representatives(tx, group), l10n)
+            if shows_names
+            else ()
+        ),
     ]
 
 
-def _describe_officer(tx: Transaction, held: Membership, l10n: Localizer) -> str:
-    name = tx.people.member(held.member_id).name
-    employer = name_organisation(tx, held.organisation_id)
-    role = l10n.name("role", held.role.value)
+def _describe_officer(tx: Transaction, membership: Membership, l10n: Localizer) -> str:
+    name = tx.people.member(membership.member_id).name
+    employer = name_organisation(tx, membership.organisation_id)
+    role = l10n.name("role", membership.role.value)
     return f"{name} ({employer}): {role}" if employer else f"{name}: {role}"
 
 
 def render_people(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    """One row per person, with all their roles. Those in charge come first."""
-    people: dict[int, list[Membership]] = {}
-    for held in sorted(tx.memberships.of_group(group.id), key=lambda held: held.role not in OFFICE_ROLES):
-        people.setdefault(held.member_id, []).append(held)
-    body: list[Element] = [_build_table(tx, list(people.values())[:MOST_PEOPLE], l10n)] if people else []
-    body += l10n.count_more(len(people) - MOST_PEOPLE)
-    return [*body, *render_lapses(tx, list_last_representatives(tx, group), l10n)]
+    """Renders a table with one row per person and all their roles. The people in charge come first."""
+    memberships_by_member: dict[int, list[Membership]] = {}
+    for membership in sorted(
+        tx.memberships.of_group(group.id), key=lambda membership: membership.role not in OFFICE_ROLES
+    ):
+        memberships_by_member.setdefault(membership.member_id, []).append(membership)
+    body: list[Element] = (
+        [_build_table(tx, list(memberships_by_member.values())[:MAX_SHOWN_PEOPLE], l10n)]
+        if memberships_by_member
+        else []
+    )
+    body += l10n.count_more(len(memberships_by_member) - MAX_SHOWN_PEOPLE)
+    return [*body, *render_unrepresented_warnings(tx, list_last_representatives(tx, group), l10n)]
 
 
-def render_lapses(tx: Transaction, last: Iterable[Membership], l10n: Localizer) -> list[Text]:
+def render_unrepresented_warnings(
+    tx: Transaction, last_memberships: Iterable[Membership], l10n: Localizer
+) -> list[Text]:
+    """Warns of each organisation that will be removed from a group because nobody represents it.
+
+    `last_memberships` are the ended memberships of these organisations' last representatives.
+    """
     return [
         l10n.text(
             "Nobody represents {organisation} in {group}, so the organisation will be removed "
             "from the group on {at}.",
             Style.NOTICE,
-            organisation=tx.organisations.get(lapse.organisation_id).name,
-            group=tx.groups.get(lapse.group_id),
-            at=lapse.unrepresented_until,
+            organisation=tx.organisations.get(membership.organisation_id).name,
+            group=tx.groups.get(membership.group_id),
+            at=membership.unrepresented_until,
         )
-        for lapse in last
-        if lapse.unrepresented_until is not None
+        for membership in last_memberships
+        if membership.unrepresented_until is not None
     ]
 
 
 def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], l10n: Localizer) -> Table:
-    employers = (l10n.words("Organisation"),) if has_organisations(tx) else ()
-    header = (l10n.words("Person"), *employers, l10n.words("Role"))
+    """Builds the table of people. Each item of `people` holds all the memberships of one person."""
+    organisation_header = (l10n.words("Organisation"),) if has_organisations(tx) else ()
+    header = (l10n.words("Person"), *organisation_header, l10n.words("Role"))
     rows = tuple(
         (
-            tx.people.member(roles[0].member_id).name,
-            *([name_organisation(tx, roles[0].organisation_id)] if employers else ()),
-            ", ".join(l10n.name("role", held.role.value) for held in roles),
+            tx.people.member(memberships[0].member_id).name,
+            *([name_organisation(tx, memberships[0].organisation_id)] if organisation_header else ()),
+            ", ".join(l10n.name("role", membership.role.value) for membership in memberships),
         )
-        for roles in people
+        for memberships in people
     )
     return l10n.table(header, rows)
 

@@ -1,4 +1,8 @@
-"""Replies to an update or a report: in lists, in its threads, and in private messages."""
+"""Renders the replies to an update or a report, and the private messages about them.
+
+A reply is stored as a `Remark`, like a comment on a vote or the reason for a ballot. Members reply with a
+form, or in the chat thread under the update's message, from where Plenary shares the reply with all members.
+"""
 
 from __future__ import annotations
 
@@ -38,35 +42,34 @@ from bot.votes.cards.remarks import (
     render_unavailable_reply,
 )
 
-REPLY = "reply update"
-"""The command. `reply` alone answers a message to the secretariat."""
-FIRST_WORDS = 60
-"""Characters of an update that remind people which one is meant."""
-MOST_TOLD = 5
-"""Replies in one private message."""
+REPLY_COMMAND = "reply update"
+"""The name of the command that replies to an update. `reply` alone answers a message to the secretariat."""
+QUOTE_LENGTH = 60
+"""How many characters of an update are quoted, to remind people which one is meant."""
+MAX_REPLIES_PER_MESSAGE = 5
 
 
-def offer_reply(update: Update, l10n: Localizer) -> Button:
-    return l10n.button("Reply", REPLY, str(update.id), form=True)
+def reply_button(update: Update, l10n: Localizer) -> Button:
+    return l10n.button("Reply", REPLY_COMMAND, str(update.id), form=True)
 
 
-def await_reply(card: Card, update: Update) -> Card:
-    """The private message after which typed words are proposed as a reply to the update."""
-    return replace(card, asks=Asks(text=TextAnswer(REPLY, "text", (("update", str(update.id)),))))
+def accept_typed_reply(card: Card, update: Update) -> Card:
+    """Returns the private message's card, set up so that text typed after it is proposed as a reply."""
+    return replace(card, asks=Asks(text=TextAnswer(REPLY_COMMAND, "text", (("update", str(update.id)),))))
 
 
-def offer_replies(update: Update, count: int, l10n: Localizer) -> Button:
-    """“2 replies”, which shows them."""
+def show_replies_button(update: Update, count: int, l10n: Localizer) -> Button:
+    """Returns a button such as “2 replies”, which shows the replies."""
     return Button(l10n.count_words("{count} reply", "{count} replies", count), "replies", (str(update.id),))
 
 
 def render_replies(
     tx: Transaction, update: Update, replies: Sequence[Remark], l10n: Localizer, actor: Actor | None = None
 ) -> list[tuple[Element, ...]]:
-    """Each reply with its author and time. An `actor` gets their buttons."""
+    """Returns the elements of each reply: its author, time and text, and any buttons for `actor`."""
     return [
         (
-            l10n.paragraph(*join_facts(_say_author(tx, reply), describe_remark_time(reply, l10n))),
+            l10n.paragraph(*join_facts(_format_author(tx, reply), describe_remark_time(reply, l10n))),
             render_remark_text(reply, l10n),
             *(render_remark_buttons(reply, l10n, actor, update.group_id) if actor else ()),
         )
@@ -74,14 +77,17 @@ def render_replies(
     ]
 
 
-def _say_author(tx: Transaction, reply: Remark) -> Spans:
+def _format_author(tx: Transaction, reply: Remark) -> Spans:
     name = Strong(tx.people.member(reply.member_id).name)
     organisation = name_organisation(tx, reply.organisation_id)
     return join_facts((name,), (organisation,) if organisation else ())
 
 
-def name_subject(tx: Transaction, update: Update, l10n: Localizer) -> Text:
-    """Which update is meant. It quotes nothing, so it may be in an answer that Plenary cannot edit later."""
+def render_about_line(tx: Transaction, update: Update, l10n: Localizer) -> Text:
+    """Returns a line such as “About Pia Novak’s update in Training”.
+
+    It quotes nothing, so it is safe in a message that Plenary cannot edit later.
+    """
     group = tx.groups.get(update.group_id)
     if update.is_report:
         return l10n.text("About {group}’s report", Style.MUTED, group=group)
@@ -97,14 +103,17 @@ def name_subject(tx: Transaction, update: Update, l10n: Localizer) -> Text:
 
 
 def quote_update(tx: Transaction, update: Update, l10n: Localizer) -> Text:
-    """How an update begins. A report may have no text, and a withdrawn update is not quoted."""
+    """Quotes the beginning of an update.
+
+    It only names an update that has no text (as a report may), is withdrawn, or announces a published output.
+    """
     is_quoted = not (update.withdrawn_at or update.is_publication)
-    words = l10n.prose(update.markdown).excerpt(FIRST_WORDS) if is_quoted else ""
-    return l10n.paragraph(words, style=Style.MUTED) if words else name_subject(tx, update, l10n)
+    excerpt = l10n.prose(update.markdown).excerpt(QUOTE_LENGTH) if is_quoted else ""
+    return l10n.paragraph(excerpt, style=Style.MUTED) if excerpt else render_about_line(tx, update, l10n)
 
 
 def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Localizer) -> Card:
-    """A reply, comment or reason in its author's private conversation."""
+    """Renders a reply, a comment on a vote or a ballot's reason, for its author's private conversation."""
     update = tx.updates.get(remark.update_id) if remark.update_id else None
     if update and update.withdrawn_at:
         return render_unavailable_reply(l10n)
@@ -115,22 +124,23 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
         )
     rows = render_remark_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
     buttons = (button for row in rows for button in row.buttons)
-    read = l10n.button("Read replies", "replies", str(update.id))
-    return l10n.card(card.title, name_subject(tx, update, l10n), *card.body, *buttons, read)
+    read_button = l10n.button("Read replies", "replies", str(update.id))
+    return l10n.card(card.title, render_about_line(tx, update, l10n), *card.body, *buttons, read_button)
 
 
-def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, value: str = "") -> Form:
+def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, initial_text: str = "") -> Form:
     hint = l10n.words("All members will see your reply and your name.")
     limit = MAX_REMARK_LENGTH[RemarkKind.COMMENT]
-    field = Paragraph("text", l10n.words("Your reply"), value, hint, limit=limit, shaped=True)
+    field = Paragraph("text", l10n.words("Your reply"), initial_text, hint, limit=limit, shaped=True)
     args = (("update", str(update.id)),)
-    intro = tuple(dict.fromkeys((name_subject(tx, update, l10n), quote_update(tx, update, l10n))))
+    # `dict.fromkeys` drops the second line if there is nothing to quote, because both are then equal.
+    intro = tuple(dict.fromkeys((render_about_line(tx, update, l10n), quote_update(tx, update, l10n))))
     submit = l10n.words("Post reply")
-    return Form(l10n.words("Reply"), REPLY, (field,), submit, l10n.language, args, intro)
+    return Form(l10n.words("Reply"), REPLY_COMMAND, (field,), submit, l10n.language, args, intro)
 
 
 def render_thread_note(update: Update, l10n: Localizer) -> Card:
-    """What Plenary says once in each thread of an update."""
+    """Renders the note that Plenary posts once in each thread of an update: whether replies are shared."""
     if update.withdrawn_at is not None:
         return l10n.card(
             l10n.words("This thread is closed"),
@@ -155,60 +165,62 @@ class UpdateReplied(Notification):
     first_reply_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The replies of others, from the first one until the message became due."""
+        """Shows other people's replies, from `first_reply_id` until the time when the message became due."""
         tx = ctx.tx
         reader = ctx.reader
         l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
         if update is None or update.withdrawn_at is not None:
             return None
-        gathered = (
+        new_replies = (
             r for r in tx.remarks.of_update(update.id) if r.id >= self.first_reply_id and r.at <= ctx.due_at
         )
-        replies = [reply for reply in gathered if reply.is_visible and reply.member_id != reader.id]
+        replies = [reply for reply in new_replies if reply.is_visible and reply.member_id != reader.id]
         if not replies:
             return None
-        writers = {reply.member_id for reply in replies}
+        author_ids = {reply.member_id for reply in replies}
         body: list[Element] = [quote_update(tx, update, l10n)]
-        for reply in replies[:MOST_TOLD]:
-            if len(writers) > 1:
-                body.append(l10n.paragraph(*_say_author(tx, reply)))
+        for reply in replies[:MAX_REPLIES_PER_MESSAGE]:
+            if len(author_ids) > 1:
+                body.append(l10n.paragraph(*_format_author(tx, reply)))
             body.append(render_remark_text(reply, l10n))
         card = l10n.card(
-            _say_who_replied(tx, update, replies, reader, l10n),
+            _format_replied_title(tx, update, replies, reader, l10n),
             *body,
-            *l10n.count_more(len(replies) - MOST_TOLD),
-            offer_reply(update, l10n),
-            l10n.button("Read replies", "replies", str(update.id)) if len(replies) > MOST_TOLD else None,
+            *l10n.count_more(len(replies) - MAX_REPLIES_PER_MESSAGE),
+            reply_button(update, l10n),
+            l10n.button("Read replies", "replies", str(update.id))
+            if len(replies) > MAX_REPLIES_PER_MESSAGE
+            else None,
         )
-        return await_reply(card, update)
+        return accept_typed_reply(card, update)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_unavailable_reply(ctx.l10n)
 
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:
-    """The person who posted it. For a report or an output, all leads of the group count as authors too."""
-    is_of_group = update.is_report or update.is_publication
-    return {update.member_id, *(list_lead_ids(tx, update.group_id) if is_of_group else ())}
+    """Returns the person who posted the update and, for a report or an output, all leads of the group."""
+    is_by_group = update.is_report or update.is_publication
+    return {update.member_id, *(list_lead_ids(tx, update.group_id) if is_by_group else ())}
 
 
-def _say_who_replied(
+def _format_replied_title(
     tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, l10n: Localizer
 ) -> str:
     count = len({reply.member_id for reply in replies})
-    who = l10n.join_some([tx.people.member(replies[0].member_id).name], count)
+    names = l10n.join_some([tx.people.member(replies[0].member_id).name], count)
     if update.is_publication or reader.id not in list_author_ids(tx, update):
         group = tx.groups.get(update.group_id)
         return l10n.count_words(
-            "{person} replied in {group}", "{person} replied in {group}", count, person=who, group=group
+            "{person} replied in {group}", "{person} replied in {group}", count, person=names, group=group
         )
     if update.is_report:
         return l10n.count_words(
-            "{person} replied to your report", "{person} replied to your report", count, person=who
+            "{person} replied to your report", "{person} replied to your report", count, person=names
         )
     return l10n.count_words(
-        "{person} replied to your update", "{person} replied to your update", count, person=who
+        "{person} replied to your update", "{person} replied to your update", count, person=names
     )
 
 
@@ -222,7 +234,7 @@ class ReplyHidden(Notification):
     reply_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """It does not repeat the hidden words. *Edit* shows them to their author."""
+        """The card does not repeat the hidden text. *Edit* shows it to its author."""
         tx = ctx.tx
         l10n = ctx.l10n
         reply = tx.remarks.get(self.reply_id)
@@ -231,14 +243,14 @@ class ReplyHidden(Notification):
         update = expect(tx.updates.get(self.update_id))
         return l10n.card(
             l10n.words("Your reply was hidden"),
-            name_subject(tx, update, l10n),
+            render_about_line(tx, update, l10n),
             l10n.text("Reason: {reason}", reason=reply.hidden),
             None if update.withdrawn_at else l10n.button("Edit", "reword", str(reply.id), form=True),
         )
 
 
 class ReplyNotShared(Notification):
-    """Tells somebody who is not confirmed that their reply in a thread is not passed on."""
+    """Tells an unconfirmed person that their reply in a thread is not shared outside it."""
 
     name = "reply-unconfirmed"
     topic = gettext_noop("Your reply is only visible in the thread where you posted it")
@@ -248,12 +260,12 @@ class ReplyNotShared(Notification):
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        why = l10n.text(
+        explanation = l10n.text(
             "Only replies from confirmed members are shared, and you have not been confirmed yet."
         )
         return l10n.card(
             l10n.words("Your reply is only visible in the thread where you posted it"),
-            None if ctx.reader.is_in_community else why,
+            None if ctx.reader.is_in_community else explanation,
             l10n.button("My to-do list", "home"),
         )
 
@@ -265,7 +277,7 @@ class RemarkCut(Notification):
     redraw = Redraw.BUTTONS_ONLY
 
     limit: int
-    """in characters. It is stored in place of a subject's id"""
+    """The limit in characters. As the first field, it is stored in place of a subject's id."""
 
     def render(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(

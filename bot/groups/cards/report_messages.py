@@ -1,4 +1,9 @@
-"""Messages about a group's report: it is due, it is sent, it asks for help, or it repeats a hidden update."""
+"""The private messages about a group's report: it is due, asks for help, or repeats a hidden update.
+
+A group sends one report for each meeting, which is stored as an `Update`. It is due some time before the
+meeting, but late reports are accepted until the meeting starts. The reminder's `ctx.deadline` is therefore
+the start of the meeting, and `find_report_deadline` returns the earlier due date.
+"""
 
 from __future__ import annotations
 
@@ -24,9 +29,14 @@ from bot.facts.meetings import (
     is_for_next_meeting,
     list_coming_meetings,
 )
-from bot.groups.cards.news_requests import offer_asking
-from bot.groups.cards.reports import count_work, name_period, offer_nothing, render_report_notice
-from bot.groups.news_requests import find_audience
+from bot.groups.cards.news_requests import request_updates_button
+from bot.groups.cards.reports import (
+    describe_activity_counts,
+    name_start_month,
+    nothing_to_report_button,
+    render_report_card,
+)
+from bot.groups.news_requests import find_request_audience
 from bot.groups.reminders import GroupLeadReminder, find_report_due_time
 from bot.groups.report_drafts import has_copying_draft, list_copying_reports
 from bot.notifications.audience import Recipient
@@ -68,20 +78,26 @@ class ReportReminder(GroupLeadReminder):
         l10n = ctx.l10n
         meeting = find_meeting_at(tx, ctx.deadline)
         group = tx.groups.get(self.group_id)
-        held = list_acting_roles(tx, group, ctx.reader)
-        if meeting is None or not held or group not in reports.list_groups_without_report(tx, meeting):
+        reader_roles = list_acting_roles(tx, group, ctx.reader)
+        if (
+            meeting is None
+            or not reader_roles
+            or group not in reports.list_groups_without_report(tx, meeting)
+        ):
             return None
-        nothing = offer_nothing(group, l10n)
-        can_ask = bool(find_audience(tx, group, ctx.reader.id).askable)
+        nothing_button = nothing_to_report_button(group, l10n)
+        can_ask = bool(find_request_audience(tx, group, ctx.reader.id).askable)
         card = l10n.card(
-            _name_deadline(ctx, group, meeting),
-            _describe_draft(tx, group, meeting, ctx.sent_at, l10n),
+            _format_due_title(ctx, group, meeting),
+            _describe_report_progress(tx, group, meeting, ctx.sent_at, l10n),
             *endorsements.render_endorsed_mandates(tx, [group], l10n, ctx.url),
-            *self._explain_escalation(ctx, held),
-            _note_lateness(ctx, meeting),
+            *self._explain_escalation(ctx, reader_roles),
+            _render_late_note(ctx, meeting),
             l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True),
-            replace(offer_asking(group, l10n), label=l10n.words("Request updates")) if can_ask else None,
-            nothing,
+            replace(request_updates_button(group, l10n), label=l10n.words("Request updates"))
+            if can_ask
+            else None,
+            nothing_button,
         )
         answer = TextAnswer("preview-report", "text", (("group", group.slug),))
         return replace(card, asks=Asks(text=answer))
@@ -90,18 +106,19 @@ class ReportReminder(GroupLeadReminder):
         """Shows the report in place of the request, or says why it is no longer needed."""
         tx = ctx.tx
         l10n = ctx.l10n
-        meeting = _find_asked_meeting(ctx)
+        meeting = _find_reminder_meeting(ctx)
         report = tx.updates.find_report(self.group_id, meeting.id) if meeting else None
         if report:
-            return render_report_notice(tx, report, l10n, ctx.url)
+            return render_report_card(tx, report, l10n, ctx.url)
         group = tx.groups.get(self.group_id)
-        changed = l10n.say(
+        not_needed_note = l10n.say(
             "You no longer need to send this report, because the meeting or the group has changed."
         )
         if meeting is None:
-            return mark_outdated(l10n.card(self.name_topic(ctx)), changed)
+            return mark_outdated(l10n.card(self.name_topic(ctx)), not_needed_note)
         card = l10n.card(
-            _name_deadline(ctx, group, meeting), _describe_draft(tx, group, meeting, ctx.sent_at, l10n)
+            _format_due_title(ctx, group, meeting),
+            _describe_report_progress(tx, group, meeting, ctx.sent_at, l10n),
         )
         if meeting.dropped_at:
             return mark_outdated(
@@ -112,14 +129,14 @@ class ReportReminder(GroupLeadReminder):
         if list_acting_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(
             tx, meeting
         ):
-            moved = l10n.say(
+            rescheduled_note = l10n.say(
                 "{meeting} has been rescheduled and now starts on {at}.",
                 meeting=meeting,
                 at=meeting.starts_at,
             )
-            finish = l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
-            return mark_outdated(card, moved, finish)
-        return mark_outdated(card, changed)
+            finish_button = l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
+            return mark_outdated(card, rescheduled_note, finish_button)
+        return mark_outdated(card, not_needed_note)
 
     def name_topic(self, ctx: RenderContext) -> str:
         return ctx.l10n.words("{group}’s report", group=ctx.tx.groups.get(self.group_id))
@@ -134,19 +151,27 @@ class ReportReminder(GroupLeadReminder):
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
         return find_report_due_time(tx, deadline)
 
-    def _explain_escalation(self, ctx: RenderContext, held: frozenset[str]) -> tuple[Text, ...]:
-        """Explains why somebody is asked who does not lead the group."""
-        if Role.LEAD in held:
+    def _explain_escalation(self, ctx: RenderContext, reader_roles: frozenset[str]) -> tuple[Text, ...]:
+        """Explains why a reader who is not the lead is asked, if earlier reminders to others went
+        unanswered.
+        """
+        if Role.LEAD in reader_roles:
             return ()
-        asked = ctx.tx.messages.map_times_for_deadline((self.name,), self.group_id, ctx.deadline)
-        others = (len(sent) for reader, sent in asked.items() if reader != ctx.reader.id)
-        if max(others, default=0) < MAX_UNANSWERED_REMINDERS:
+        send_times_by_member = ctx.tx.messages.map_times_for_deadline(
+            (self.name,), self.group_id, ctx.deadline
+        )
+        reminder_counts = (
+            len(send_times)
+            for member_id, send_times in send_times_by_member.items()
+            if member_id != ctx.reader.id
+        )
+        if max(reminder_counts, default=0) < MAX_UNANSWERED_REMINDERS:
             return ()
         return (ctx.l10n.text("You are being asked because nobody else has responded yet.", Style.NOTICE),)
 
 
-def _name_deadline(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
-    """Says when a group's report is due, or that it was already late when the message was sent."""
+def _format_due_title(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
+    """Returns a title that says when the report is due, or that it was late when the message was sent."""
     l10n = ctx.l10n
     due = find_report_deadline(ctx.tx, meeting)
     day = l10n.weekday(to_local(due, ctx.reader.zone).date())
@@ -155,7 +180,8 @@ def _name_deadline(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
     return l10n.words("{group}’s report is due on {day}", group=group, day=day)
 
 
-def _note_lateness(ctx: RenderContext, meeting: Meeting) -> Text | None:
+def _render_late_note(ctx: RenderContext, meeting: Meeting) -> Text | None:
+    """Says that the report's due date has passed since the message was sent. Otherwise returns None."""
     if not ctx.sent_at <= find_report_deadline(ctx.tx, meeting) < ctx.tx.now:
         return None
     return ctx.l10n.text(
@@ -163,12 +189,14 @@ def _note_lateness(ctx: RenderContext, meeting: Meeting) -> Text | None:
     )
 
 
-def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card:
-    """When a meeting's reports are due, with a button for each group of the reader that still owes one."""
+def render_report_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card:
+    """Says when a meeting's reports are due, with a button for each of the member's groups that owes one."""
     due = find_report_deadline(tx, meeting)
     day = l10n.weekday(to_local(due, member.zone).date())
-    own = tx.memberships.list_group_ids(member.id)
-    owing = [group for group in reports.list_groups_without_report(tx, meeting) if group.id in own]
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    groups_without_report = [
+        group for group in reports.list_groups_without_report(tx, meeting) if group.id in own_group_ids
+    ]
     if due < tx.now:
         title = l10n.words("Reports were due on {day}", day=day)
     else:
@@ -176,27 +204,31 @@ def render_deadline(tx: Transaction, meeting: Meeting, member: Member, l10n: Loc
     return l10n.card(
         title,
         l10n.text("Deadline: {at}. Late reports are accepted until the meeting begins.", at=due),
-        *(l10n.button("Report from {group}", "report", group.slug, group=group) for group in owing),
+        *(
+            l10n.button("Report from {group}", "report", group.slug, group=group)
+            for group in groups_without_report
+        ),
         l10n.button("Reports", "digest", str(meeting.id)),
     )
 
 
-def _describe_draft(
+def _describe_report_progress(
     tx: Transaction, group: Group, meeting: Meeting, sent_at: datetime, l10n: Localizer
 ) -> Text:
+    """Says what there is to build the report from: a saved draft, the group's activity, or nothing yet."""
     if tx.report_drafts.get(group.id, meeting.id):
         return l10n.text("Your draft has not been sent yet.")
     facts = reports.collect_group_activity(tx, group, meeting)
-    month = name_period(tx, facts, l10n)
-    news = reports.list_attachable_updates(tx, group, meeting)
-    if not news and month == l10n.month(to_local(sent_at, tx.community.zone)):
+    month = name_start_month(tx, facts, l10n)
+    updates = reports.list_attachable_updates(tx, group, meeting)
+    if not updates and month == l10n.month(to_local(sent_at, tx.community.zone)):
         return l10n.text("There are no updates for this report yet. The report only needs a couple of lines.")
-    if not news:
+    if not updates:
         return l10n.text(
             "Nobody has posted an update since {month}. Your report only needs to be a couple of lines.",
             month=month,
         )
-    figures = join_facts(*count_work(len(news), facts, l10n))
+    figures = join_facts(*describe_activity_counts(len(updates), facts, l10n))
     return l10n.text(
         "Activity since {month}: {figures}. You only need to say how the group is doing.",
         month=month,
@@ -204,24 +236,33 @@ def _describe_draft(
     )
 
 
-def offer_as_report(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_post: bool) -> Card:
-    """Shows what a lead has answered to the request for the report."""
-    number = str(draft.id)
+def render_report_preview(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_post: bool) -> Card:
+    """Previews the text that a lead has typed in reply to the reminder, and offers to use it as the
+    report.
+    """
+    draft_id = str(draft.id)
     card = l10n.card(
         l10n.words("Use this text for {group}’s report?", group=group),
         l10n.prose(draft.text),
-        l10n.button("Finish report", "report-from", group.slug, number, style=Style.PRIMARY, form=True),
-        l10n.button("Post as update", "post-update", number, group.slug) if can_post else None,
+        l10n.button("Finish report", "report-from", group.slug, draft_id, style=Style.PRIMARY, form=True),
+        l10n.button("Post as update", "post-update", draft_id, group.slug) if can_post else None,
     )
-    return replace(card, asks=Asks(no=Button("", "drop-preview", (number,))), is_step=True)
+    return replace(card, asks=Asks(no=Button("", "drop-preview", (draft_id,))), is_step=True)
 
 
-def _find_asked_meeting(ctx: RenderContext) -> Meeting | None:
-    """The meeting that a request was for, even if it has moved or is cancelled."""
+def _find_reminder_meeting(ctx: RenderContext) -> Meeting | None:
+    """Returns the meeting that a reminder was sent for, even if it has been moved or cancelled since.
+
+    The reminder stores only the meeting's start. If several meetings match, one that is not cancelled wins.
+    """
     moves = ctx.tx.meetings.list_moves_since(ctx.due_at - MAX_ADVANCE)
-    moved = {move.meeting_id for move in moves if move.was == ctx.deadline}
-    found = (one for one in ctx.tx.meetings.all() if one.starts_at == ctx.deadline or one.id in moved)
-    return min(found, key=lambda one: one.dropped_at is not None, default=None)
+    moved_ids = {move.meeting_id for move in moves if move.was == ctx.deadline}
+    candidates = (
+        meeting
+        for meeting in ctx.tx.meetings.all()
+        if meeting.starts_at == ctx.deadline or meeting.id in moved_ids
+    )
+    return min(candidates, key=lambda meeting: meeting.dropped_at is not None, default=None)
 
 
 class TroubleReported(Notification):
@@ -240,7 +281,7 @@ class TroubleReported(Notification):
     def render_expired(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
         return (
-            render_report_notice(ctx.tx, report, ctx.l10n, ctx.url)
+            render_report_card(ctx.tx, report, ctx.l10n, ctx.url)
             if report and report.withdrawn_at is None
             else None
         )
@@ -259,23 +300,28 @@ class UpdateCopied(Notification):
     update_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The card does not repeat the words itself."""
+        """The card does not repeat the update's text itself."""
         tx = ctx.tx
         l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
         if update is None or update.withdrawn_at is None:
             return None
-        sent = list_copying_reports(tx, update)
-        coming = find_coming_meeting(tx)
-        past = [report for report in sent if coming is None or report.meeting_id != coming.id]
-        can_change = len(past) < len(sent) or has_copying_draft(tx, update)
-        if not (can_change or past):
+        copying_reports = list_copying_reports(tx, update)
+        next_meeting = find_coming_meeting(tx)
+        past_reports = [
+            report
+            for report in copying_reports
+            if next_meeting is None or report.meeting_id != next_meeting.id
+        ]
+        # Only a draft, or the report for the next meeting, can still be edited.
+        is_editable = len(past_reports) < len(copying_reports) or has_copying_draft(tx, update)
+        if not (is_editable or past_reports):
             return None
         group = tx.groups.get(update.group_id)
         title = l10n.words(
             "{group}’s report contains text from update {number}", group=group, number=update.id
         )
-        why = (
+        explanation = (
             l10n.text(
                 "That update has been hidden, but its text still appears in the report or the draft report."
             )
@@ -284,15 +330,20 @@ class UpdateCopied(Notification):
                 "The update has been withdrawn, but its text still appears in the report or the draft report."
             )
         )
-        if can_change:
-            change = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
-            may_change = list_acting_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES
-            return l10n.card(title, why, change if may_change else None)
-        too_late = l10n.text(
+        if is_editable:
+            edit_button = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
+            may_edit = list_acting_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES
+            return l10n.card(title, explanation, edit_button if may_edit else None)
+        too_late_note = l10n.text(
             "The meeting has started, so the report can only be withdrawn, not edited. "
             "Its text is not shown to the public."
         )
-        return l10n.card(title, why, too_late, l10n.button("Read more", "read-update", str(past[0].id)))
+        return l10n.card(
+            title,
+            explanation,
+            too_late_note,
+            l10n.button("Read more", "read-update", str(past_reports[0].id)),
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n

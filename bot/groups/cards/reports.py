@@ -1,4 +1,10 @@
-"""A group's report, with the updates and the facts that Plenary adds to it."""
+"""Renders a group's report for a meeting, with the updates and facts that Plenary adds to it.
+
+A report is stored as an `Update`. The lead writes a summary (labelled “In short”), a state such as “On
+track”, a request to the meeting, and links. If all of these are empty, it means “Nothing to report”. Plenary
+attaches the group's updates since the previous meeting, and adds the facts: the calls, outputs, decisions and
+so on of that period.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +26,7 @@ from bot.facts.reports import (
     list_attached_updates,
 )
 from bot.files.cards import render_files
-from bot.groups.cards.replies import offer_reply
+from bot.groups.cards.replies import reply_button
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Element, Link, Spans, Strong, Style, Text, join_facts
@@ -28,32 +34,34 @@ from bot.votes.cards.questions import name_question
 from bot.votes.cards.results import describe_outcome
 from bot.votes.cards.version_files import find_reading_url
 
-LINES = 4
-"""Lines of “In short” that a channel shows, so that the message fits a phone."""
-CHARACTERS = 240
+MAX_CHANNEL_LINES = 4
+"""How many lines of the summary a channel shows, so that the message fits a phone."""
+MAX_CHANNEL_CHARACTERS = 240
 """The same limit in characters."""
-EXCERPT = 600
-"""Characters of a report that a question shows."""
-_STATES = {
+PREVIEW_LENGTH = 600
+"""How many characters of the summary are shown when Plenary asks for a confirmation."""
+_STATE_LABELS = {
     ReportState.ON_TRACK: gettext_noop("On track"),
     ReportState.NEEDS_HELP: gettext_noop("Needs help"),
     ReportState.STALLED: gettext_noop("Stalled"),
 }
 
 
-def name_state(state: ReportState, l10n: Localizer) -> str:
-    return l10n.words(_STATES[state])
+def name_report_state(state: ReportState, l10n: Localizer) -> str:
+    return l10n.words(_STATE_LABELS[state])
 
 
 def name_report(tx: Transaction, report: Update, l10n: Localizer) -> str:
+    """Returns a title such as “Training’s report: on track”. A withdrawn report shows no state."""
     group = tx.groups.get(report.group_id)
     if report.state is None or report.withdrawn_at is not None:
         return l10n.words("{group}’s report", group=group)
-    state = name_state(report.state, l10n).lower()
+    state = name_report_state(report.state, l10n).lower()
     return l10n.words("{group}’s report: {state}", group=group, state=state)
 
 
-def render_text(markdown: str, l10n: Localizer) -> Element:
+def render_text_or_nothing(markdown: str, l10n: Localizer) -> Element:
+    """Renders the Markdown, or “Nothing to report.” if it is empty."""
     return l10n.prose(markdown) if markdown else l10n.text("Nothing to report.")
 
 
@@ -61,81 +69,92 @@ def render_update_files(tx: Transaction, update: Update, l10n: Localizer, url: s
     return render_files(tx.files.list_attached(Key.UPDATE.of(update.id)), l10n, url)
 
 
-def render_report_notice(tx: Transaction, report: Update, l10n: Localizer, url: str) -> Card:
-    """A report that is not withdrawn, as its channels show it."""
+def render_report_card(tx: Transaction, report: Update, l10n: Localizer, url: str) -> Card:
+    """Renders a report as channels show it, with a shortened summary. The report must not be withdrawn."""
     title = name_report(tx, report, l10n)
-    reply = offer_reply(report, l10n)
+    reply = reply_button(report, l10n)
     files = render_update_files(tx, report, l10n, url)
     if report.is_nothing_to_report:
-        return l10n.card(title, render_text("", l10n), *files, *render_entered(report, l10n), reply)
+        return l10n.card(
+            title, render_text_or_nothing("", l10n), *files, *render_secretariat_note(report, l10n), reply
+        )
     return l10n.card(
         title,
-        l10n.prose(report.markdown).cut(lines=LINES, characters=CHARACTERS) if report.text else None,
+        l10n.prose(report.markdown).cut(lines=MAX_CHANNEL_LINES, characters=MAX_CHANNEL_CHARACTERS)
+        if report.text
+        else None,
         *render_figures(tx, report, l10n),
-        *render_request(report, l10n),
+        *render_request_to_meeting(report, l10n),
         *files,
-        *render_entered(report, l10n),
+        *render_secretariat_note(report, l10n),
         l10n.button("Read more", "read-update", str(report.id)),
         reply,
     )
 
 
 def render_report_summary(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Element]:
-    """What a list shows of a report below its name: all that the lead wrote, and the figures."""
+    """Renders a report for a list, below its name: everything that the lead wrote, and the figures."""
     files = render_update_files(tx, report, l10n, url)
     return [*render_text_and_links(report, l10n), *files, *render_figures(tx, report, l10n)]
 
 
 def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Element]:
-    """What *Read all* shows of a report below its name and its author."""
+    """Renders the full report below its name and author, including its facts and attached updates."""
     meeting = find_reported_meeting(tx, report)
-    attached = list_attached_updates(tx, report)
-    heading = l10n.count_text("{count} update", "{count} updates", len(attached), Style.HEADING)
+    attached_updates = list_attached_updates(tx, report)
+    heading = l10n.count_text("{count} update", "{count} updates", len(attached_updates), Style.HEADING)
     return [
         *render_text_and_links(report, l10n),
         *render_update_files(tx, report, l10n, url),
         *(render_facts(tx, tx.groups.get(report.group_id), meeting, l10n, url) if meeting else ()),
-        *([heading] if attached else []),
-        *render_attached(tx, attached, l10n, url),
+        *([heading] if attached_updates else []),
+        *render_attached_updates(tx, attached_updates, l10n, url),
     ]
 
 
-def render_attached(
+def render_attached_updates(
     tx: Transaction, updates: Sequence[Update], l10n: Localizer, url: str
 ) -> Iterator[Element]:
+    # With many updates, this loads all people at once, to save one query per author.
     tx.preload_people(updates)
     for update in updates:
-        yield l10n.paragraph(Strong(write_day(tx, update, l10n)), " · ", name_author(tx, update, l10n))
+        yield l10n.paragraph(
+            Strong(format_posting_day(tx, update, l10n)), " · ", name_author(tx, update, l10n)
+        )
         yield l10n.prose(update.markdown)
         yield from render_update_files(tx, update, l10n, url)
 
 
-def write_day(tx: Transaction, update: Update, l10n: Localizer) -> str:
+def format_posting_day(tx: Transaction, update: Update, l10n: Localizer) -> str:
+    """Returns the day on which the update was posted, in the community's time zone."""
     return l10n.day(to_local(update.posted_at, tx.community.zone).date())
 
 
 def name_author(tx: Transaction, update: Update, l10n: Localizer) -> str:
-    """“Pia Novak, Fraser Aid”, or the name alone."""
+    """Returns the author and their organisation, such as “Pia Novak, Fraser Aid”, or the name alone."""
     name = name_in_document(tx.people.member(update.member_id), l10n)
     names = (add_via(name, update.via, l10n), name_organisation(tx, update.organisation_id))
     return ", ".join(filter(None, names))
 
 
 def render_figures(tx: Transaction, report: Update, l10n: Localizer) -> list[Text]:
-    """“12 updates · 3 calls · 1 output · 1 decision”. Without “In short”, this is the report's news."""
+    """Renders a line such as “12 updates · 3 calls · 1 output · 1 decision”.
+
+    In a report without a summary, this line is the main content, so it is not muted.
+    """
     meeting = find_reported_meeting(tx, report)
     if meeting is None or report.is_nothing_to_report:
         return []
     facts = collect_group_activity(tx, tx.groups.get(report.group_id), meeting)
-    figures = join_facts(*count_work(len(list_attached_updates(tx, report)), facts, l10n))
+    figures = join_facts(*describe_activity_counts(len(list_attached_updates(tx, report)), facts, l10n))
     style = Style.MUTED if report.text else Style.NORMAL
     return [l10n.paragraph(*figures, style=style)] if figures else []
 
 
-def count_work(updates: int, facts: GroupActivity, l10n: Localizer) -> Iterator[Spans]:
-    """How many updates, calls, outputs and decisions a group has, if it has any."""
-    if updates:
-        yield l10n.count("{count} update", "{count} updates", updates)
+def describe_activity_counts(update_count: int, facts: GroupActivity, l10n: Localizer) -> Iterator[Spans]:
+    """Yields the numbers of updates, calls, outputs and decisions as texts, leaving out those that are 0."""
+    if update_count:
+        yield l10n.count("{count} update", "{count} updates", update_count)
     if facts.calls:
         yield l10n.count("{count} call", "{count} calls", facts.calls)
     if facts.outputs:
@@ -145,33 +164,36 @@ def count_work(updates: int, facts: GroupActivity, l10n: Localizer) -> Iterator[
 
 
 def render_text_and_links(update: Update, l10n: Localizer) -> list[Element]:
-    """The text of an update. A report may have no text, and also has its request and its links."""
-    text = [render_text(update.markdown, l10n)] if update.text or update.is_nothing_to_report else []
+    """Renders an update's text. A report may have no text, and also has its request and its links."""
+    text = (
+        [render_text_or_nothing(update.markdown, l10n)] if update.text or update.is_nothing_to_report else []
+    )
     links = (l10n.paragraph(Link(link, link)) for link in update.links)
-    return [*text, *render_request(update, l10n), *links, *render_entered(update, l10n)]
+    return [*text, *render_request_to_meeting(update, l10n), *links, *render_secretariat_note(update, l10n)]
 
 
-def render_content(content: ReportContent, l10n: Localizer) -> list[Element]:
-    """A report in a question, with only the beginning of a long text."""
-    state = [l10n.paragraph(Strong(name_state(content.state, l10n)))] if content.state else []
-    text = [l10n.prose(content.text).cut(characters=EXCERPT)] if content.text else []
-    nothing = [render_text("", l10n)] if content.is_nothing_to_report else []
+def render_report_content(content: ReportContent, l10n: Localizer) -> list[Element]:
+    """Renders a report's content for a confirmation, with only the beginning of a long summary."""
+    state = [l10n.paragraph(Strong(name_report_state(content.state, l10n)))] if content.state else []
+    text = [l10n.prose(content.text).cut(characters=PREVIEW_LENGTH)] if content.text else []
+    nothing = [render_text_or_nothing("", l10n)] if content.is_nothing_to_report else []
     links = (l10n.paragraph(Link(link, link)) for link in content.links)
-    return [*state, *text, *nothing, *render_request(content, l10n), *links]
+    return [*state, *text, *nothing, *render_request_to_meeting(content, l10n), *links]
 
 
-def render_saved(tx: Transaction, saved: SavedReport, l10n: Localizer) -> list[Element]:
+def render_saved_report(tx: Transaction, saved: SavedReport, l10n: Localizer) -> list[Element]:
+    """Renders a saved draft or a sent report, below a line that says who saved or sent it, and when."""
     person = tx.people.member(saved.member_id).name
     if saved.is_draft:
         source = l10n.text("{person} saved this draft on {at}:", Style.MUTED, person=person, at=saved.at)
     else:
         source = l10n.text("{person} sent this report on {at}:", Style.MUTED, person=person, at=saved.at)
-    return [source, *render_content(saved.content, l10n)]
+    return [source, *render_report_content(saved.content, l10n)]
 
 
-def render_copy_warning(copied: Sequence[Update], l10n: Localizer) -> list[Text]:
-    """Says that the text of a report repeats these updates, if there are any."""
-    if any(update.withdrawn_at for update in copied):
+def render_copy_warning(copied_updates: Sequence[Update], l10n: Localizer) -> list[Text]:
+    """Warns that a report's summary repeats text from these updates. Empty if there are none."""
+    if any(update.withdrawn_at for update in copied_updates):
         return [
             l10n.text(
                 "The summary contains text from a hidden or withdrawn update. Remove that text.",
@@ -183,15 +205,16 @@ def render_copy_warning(copied: Sequence[Update], l10n: Localizer) -> list[Text]
         "You can delete the copied text.",
         Style.NOTICE,
     )
-    return [warning] if copied else []
+    return [warning] if copied_updates else []
 
 
-def render_request(report: Update | ReportContent, l10n: Localizer) -> list[Text]:
+def render_request_to_meeting(report: Update | ReportContent, l10n: Localizer) -> list[Text]:
     label = Strong(l10n.words("Request to the meeting:"))
     return [l10n.paragraph(label, f" {report.request}")] if report.request else []
 
 
-def render_entered(report: Update, l10n: Localizer) -> list[Text]:
+def render_secretariat_note(report: Update, l10n: Localizer) -> list[Text]:
+    """Notes that the secretariat entered the report for the group. Empty for any other report."""
     is_entered = report.kind is UpdateKind.ENTERED
     return (
         [l10n.text("The secretariat entered this report on behalf of the group.", Style.MUTED)]
@@ -201,22 +224,25 @@ def render_entered(report: Update, l10n: Localizer) -> list[Text]:
 
 
 def render_facts(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
+    """Renders the group's activity in the period before the meeting as a list. Empty if there was none."""
     facts = collect_group_activity(tx, group, meeting)
     lines = [l10n.paragraph("• ", *line) for line in describe_facts(tx, facts, l10n, url)]
-    heading = l10n.text("Activity since {month}", Style.HEADING, month=name_period(tx, facts, l10n))
+    heading = l10n.text("Activity since {month}", Style.HEADING, month=name_start_month(tx, facts, l10n))
     return [heading, *lines] if lines else []
 
 
-def name_period(tx: Transaction, facts: GroupActivity, l10n: Localizer) -> str:
-    """The month since which the facts are collected."""
+def name_start_month(tx: Transaction, facts: GroupActivity, l10n: Localizer) -> str:
+    """Returns the month in which the period of these facts begins."""
     return l10n.month(to_local(facts.since, tx.community.zone))
 
 
 def describe_facts(tx: Transaction, facts: GroupActivity, l10n: Localizer, url: str) -> Iterator[Spans]:
-    """One line for each thing that a group has done, or is late with."""
+    """Yields one line for each thing that the group has done, and for each overdue deliverable."""
     for output in facts.outputs:
-        address = find_reading_url(tx, EndorsementSubject.of_output(output), url)
-        yield l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
+        reading_url = find_reading_url(tx, EndorsementSubject.of_output(output), url)
+        yield l10n.say(
+            "Published: {title}", title=Link(output.title, reading_url) if reading_url else output.title
+        )
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")
         yield (*l10n.say("Decided: {question}", question=question), " · ", *describe_outcome(tx, vote, l10n))
@@ -233,11 +259,13 @@ def describe_facts(tx: Transaction, facts: GroupActivity, l10n: Localizer, url: 
         )
     if facts.calls:
         yield l10n.count("{count} call", "{count} calls", facts.calls)
-    for late in facts.late:
+    for deliverable in facts.late:
         yield l10n.say(
-            "Overdue since {day}: {title}", day=late.due, title=choose_name(late.titles, l10n.language)
+            "Overdue since {day}: {title}",
+            day=deliverable.due,
+            title=choose_name(deliverable.titles, l10n.language),
         )
 
 
-def offer_nothing(group: Group, l10n: Localizer) -> Button:
+def nothing_to_report_button(group: Group, l10n: Localizer) -> Button:
     return l10n.button("Nothing to report", "report", group.slug, "nothing to report")

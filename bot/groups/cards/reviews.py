@@ -1,4 +1,4 @@
-"""Asks the leads to review or renew their group's mandate."""
+"""The reminders that ask a group's leads to review or renew its mandate."""
 
 from __future__ import annotations
 
@@ -18,15 +18,17 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Card, Strong, Style, Text
 
-REVIEWED_WITHIN = timedelta(weeks=8)
-"""Time for a review after its due date."""
+REVIEW_PERIOD = timedelta(weeks=8)
+"""How long the leads have for a review once it is due."""
 
 
 class GroupMandateReminder(GroupLeadReminder):
-    """Asks a group's leads to review or renew its mandate."""
+    """The base class of the reminders to review or renew a mandate."""
 
-    def render_words(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
-        """The request without its buttons."""
+    def render_without_buttons(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
+        """Renders the reminder's title and text without buttons, for both the current and the
+        expired card.
+        """
         raise NotImplementedError
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -36,13 +38,13 @@ class GroupMandateReminder(GroupLeadReminder):
         if mandate is None:
             return None
         is_active = group.state in ACTIVE_STATES
-        fate = (
+        outcome = (
             l10n.say("No action is needed on the mandate now.")
             if is_active
             else l10n.say("The group is no longer active.")
         )
-        show = l10n.button("View mandate", "mandate", group.slug)
-        return mark_outdated(self.render_words(ctx, group, mandate), fate, show)
+        view_button = l10n.button("View mandate", "mandate", group.slug)
+        return mark_outdated(self.render_without_buttons(ctx, group, mandate), outcome, view_button)
 
     def explain(self, ctx: RenderContext) -> Text:
         return ctx.l10n.text(
@@ -59,12 +61,12 @@ class MandateReviewReminder(GroupMandateReminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        in_force = tx.mandates.map_current()
+        mandates_by_group = tx.mandates.map_current()
         for group in list_active_groups(tx):
-            mandate = in_force.get(group.id)
+            mandate = mandates_by_group.get(group.id)
             if mandate and group.state is not GroupState.UNDER_REVIEW:
                 due = find_review_date(mandate.since, tx.groups.list_steps(group.id), mandate.charter.review)
-                yield Deadline(group.id, due, due + REVIEWED_WITHIN, unchanged_since=due)
+                yield Deadline(group.id, due, due + REVIEW_PERIOD, unchanged_since=due)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -73,13 +75,14 @@ class MandateReviewReminder(GroupMandateReminder):
         life = read_group_lifecycle(tx, group)
         if life.mandate is None or life.review_due_since(tx.now) is None:
             return None
-        start = l10n.button("Start review", "review", group.slug, style=Style.PRIMARY)
-        show = l10n.button("View mandate", "mandate", group.slug)
+        start_button = l10n.button("Start review", "review", group.slug, style=Style.PRIMARY)
+        view_button = l10n.button("View mandate", "mandate", group.slug)
+        # Leads, co-leads and secretaries may start the review, but a focal point may not.
         may_review = bool(list_acting_roles(tx, group, ctx.reader) - {Role.FOCAL_POINT})
-        words = self.render_words(ctx, group, life.mandate)
-        return l10n.card(words.title, *words.body, start if may_review else None, show)
+        card = self.render_without_buttons(ctx, group, life.mandate)
+        return l10n.card(card.title, *card.body, start_button if may_review else None, view_button)
 
-    def render_words(self, ctx: RenderContext, group: Group, _mandate: Mandate) -> Card:
+    def render_without_buttons(self, ctx: RenderContext, group: Group, _mandate: Mandate) -> Card:
         return ctx.l10n.card(
             ctx.l10n.words("Mandate review due: {group}", group=group),
             ctx.l10n.text(
@@ -96,12 +99,12 @@ class MandateRenewalReminder(GroupMandateReminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        in_force = tx.mandates.map_current()
+        mandates_by_group = tx.mandates.map_current()
         for group in list_active_groups(tx):
-            mandate = in_force.get(group.id)
-            over_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
-            if over_at > tx.now:
-                yield Deadline(group.id, BEGINNING_OF_TIME, over_at)
+            mandate = mandates_by_group.get(group.id)
+            ends_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
+            if ends_at > tx.now:
+                yield Deadline(group.id, BEGINNING_OF_TIME, ends_at)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -110,10 +113,10 @@ class MandateRenewalReminder(GroupMandateReminder):
         life = read_group_lifecycle(tx, group)
         if life.mandate is None or group.state not in ACTIVE_STATES or not life.needs_renewal(tx.now):
             return None
-        words = self.render_words(ctx, group, life.mandate)
-        return l10n.card(words.title, *words.body, *_offer_renewals(tx, group, ctx.reader, l10n))
+        card = self.render_without_buttons(ctx, group, life.mandate)
+        return l10n.card(card.title, *card.body, *_list_renewal_buttons(tx, group, ctx.reader, l10n))
 
-    def render_words(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
+    def render_without_buttons(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
         l10n = ctx.l10n
         day = Strong(l10n.day(mandate.charter.end))
         headline = (
@@ -121,19 +124,19 @@ class MandateRenewalReminder(GroupMandateReminder):
             if find_mandate_end(mandate.charter, ctx.tx.community.zone) <= ctx.sent_at
             else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
         )
-        meaning = l10n.text(
+        consequence = l10n.text(
             "Unless the mandate is renewed, extended or marked as completed, the group is placed under "
             "review when the mandate ends and becomes dormant 90 days later."
         )
-        return l10n.card(l10n.words("Mandate due for renewal: {group}", group=group), headline, meaning)
+        return l10n.card(l10n.words("Mandate due for renewal: {group}", group=group), headline, consequence)
 
 
-def _offer_renewals(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
-    held = list_acting_roles(tx, group, member)
+def _list_renewal_buttons(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
+    roles = list_acting_roles(tx, group, member)
     buttons = [l10n.button("View mandate", "mandate", group.slug)]
-    if held - {Role.FOCAL_POINT}:
+    if roles - {Role.FOCAL_POINT}:
         buttons.insert(0, l10n.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
-    if "secretary" in held and can_make_move(GroupMove.COMPLETE, group.state):
+    if "secretary" in roles and can_make_move(GroupMove.COMPLETE, group.state):
         buttons += [
             l10n.button("Extend mandate", "group", group.slug, "extend"),
             l10n.button("Mark group as completed", "group", group.slug, "complete"),

@@ -1,4 +1,9 @@
-"""Words for changes of roles: the choices, what a change means for the vote, and the message about it."""
+"""Renders changes of roles in a group: the choices, the effect on voting, and the notification.
+
+A member can have several roles in a group, of which the highest in rank is their main role. An ordinary
+member has the role of representative, because they represent their organisation. A role of None means that
+the person is not in the group.
+"""
 
 from __future__ import annotations
 
@@ -16,40 +21,44 @@ from bot.phrases import Localizer, PlaceholderValue
 from bot.ports import Transaction
 from bot.views import Card, Element, Strong, Style, Text
 
-MEMBER = "member"
-"""What lists of roles call a representative."""
-MOST_HOLDERS = 10
+MEMBER_ROLE_NAME = "member"
+"""The name under which lists of roles show a representative."""
+MAX_SHOWN_HOLDERS = 10
 
 
 def name_role(role: Role | None, l10n: Localizer) -> str:
-    return l10n.name("role", MEMBER if role is Role.REPRESENTATIVE else role or NO_ROLE)
+    return l10n.name("role", MEMBER_ROLE_NAME if role is Role.REPRESENTATIVE else role or NO_ROLE)
 
 
-def label_choice(role: Role | None, l10n: Localizer) -> str:
+def label_role_option(role: Role | None, l10n: Localizer) -> str:
+    """Returns the label of the option that assigns this role or, for None, removes the person."""
     return name_role(role, l10n).capitalize() if role else l10n.words("Remove from group")
 
 
-def label_choices(roles: Iterable[Role | None], l10n: Localizer) -> list[tuple[str, str]]:
-    return [(role.value if role else NO_ROLE, label_choice(role, l10n)) for role in roles]
+def list_role_options(roles: Iterable[Role | None], l10n: Localizer) -> list[tuple[str, str]]:
+    """Returns a (value, label) pair for each role, as the options of a form."""
+    return [(role.value if role else NO_ROLE, label_role_option(role, l10n)) for role in roles]
 
 
 def _join_roles(roles: Roles, l10n: Localizer) -> str:
     return ", ".join(name_role(role, l10n) for role in ROLES_BY_RANK if role in roles)
 
 
-def render_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
-    """Who has another role than that of a member."""
-    officers = sorted(tx.memberships.list_officers(group.id), key=lambda held: ROLES_BY_RANK.index(held.role))
+def render_role_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
+    """Lists the people who have a role other than representative, highest rank first."""
+    officers = sorted(
+        tx.memberships.list_officers(group.id), key=lambda membership: ROLES_BY_RANK.index(membership.role)
+    )
     holders = list(collect_roles(officers).items())
     lines = [
         l10n.paragraph(Strong(tx.people.member(member_id).name), f" · {_join_roles(roles, l10n)}")
-        for member_id, roles in holders[:MOST_HOLDERS]
+        for member_id, roles in holders[:MAX_SHOWN_HOLDERS]
     ]
-    return [*lines, *l10n.count_more(len(holders) - MOST_HOLDERS)]
+    return [*lines, *l10n.count_more(len(holders) - MAX_SHOWN_HOLDERS)]
 
 
-def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
-    """What a question says before somebody loses an office or their vote."""
+def render_loss_warnings(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
+    """Yields the warnings to show before a change takes away somebody's office or their vote."""
     if change.ends_office:
         yield l10n.text(
             "This person will lose their role as {role}.", role=_join_roles(change.ended & OFFICE_ROLES, l10n)
@@ -58,7 +67,8 @@ def render_losses(change: RoleChange, l10n: Localizer) -> Iterator[Text]:
         yield l10n.text("Observers and guests cannot vote in their group.")
 
 
-def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Localizer) -> Text:
+def render_role_change(group: Group, change: RoleChange, reader_id: int, l10n: Localizer) -> Text:
+    """Says which role the person has after the change, or that they are no longer in the group."""
     names: dict[str, PlaceholderValue] = {
         "person": Strong(change.person.name),
         "group": Strong(group.name_in(l10n.language)),
@@ -72,33 +82,39 @@ def render_change(group: Group, change: RoleChange, reader_id: int, l10n: Locali
     return l10n.text("{person} now has the {role} role in {group}.", Style.NORMAL, **names)
 
 
-def render_votes(tx: Transaction, group: Group, changes: Sequence[RoleChange], l10n: Localizer) -> list[Text]:
-    """What the changes mean for the group's votes. They have been made."""
-    concerned = [change for change in changes if change.concerns_vote]
-    if not concerned:
+def render_voting_effects(
+    tx: Transaction, group: Group, changes: Sequence[RoleChange], l10n: Localizer
+) -> list[Text]:
+    """Explains how the changes affect voting in the group. They must have been stored already."""
+    relevant_changes = [change for change in changes if change.concerns_vote]
+    if not relevant_changes:
         return []
     if group.kind not in JOINABLE_KINDS:
         return [l10n.text("Roles do not affect who can vote in {group}.", group=group)]
-    lines = [line for change in concerned for line in _explain_vote(tx, group, change, l10n)]
+    lines = [line for change in relevant_changes for line in _explain_vote(tx, group, change, l10n)]
+    # `dict.fromkeys` drops repeated lines, such as those for two people of one organisation.
     return [*dict.fromkeys(lines), *_explain_open_votes(tx, group, l10n)]
 
 
 def _explain_vote(tx: Transaction, group: Group, change: RoleChange, l10n: Localizer) -> Iterator[Text]:
-    name, home = change.person.name, change.person.organisation_id
+    """Yields lines that say whether the person, or their organisation, can vote after the change."""
+    name, organisation_id = change.person.name, change.person.organisation_id
     if change.after & NON_VOTING_ROLES:
         yield l10n.text("{person} cannot vote in {group}.", person=name, group=group)
     elif not has_organisations(tx) and change.after:
         yield l10n.text("{person} can take part in the group’s future votes.", person=name)
     elif not has_organisations(tx):
         yield l10n.text("{person} cannot take part in the group’s future votes.", person=name)
-    if has_organisations(tx) and home is not None:
-        yield _explain_organisation(tx, group, home, l10n)
+    if has_organisations(tx) and organisation_id is not None:
+        yield _explain_organisation(tx, group, organisation_id, l10n)
 
 
 def _explain_organisation(tx: Transaction, group: Group, organisation_id: int, l10n: Localizer) -> Text:
+    """Says who can vote for an organisation in the group, or that nobody can."""
     organisation = tx.organisations.get(organisation_id)
-    related = tx.organisations.of_unit(organisation_id)
-    is_represented = any(tx.memberships.list_representatives(group.id, other) for other in related)
+    # A parent organisation and those below it vote as one unit, so a representative of any of them counts.
+    unit_organisations = tx.organisations.of_unit(organisation_id)
+    is_represented = any(tx.memberships.list_representatives(group.id, other) for other in unit_organisations)
     if not (is_represented and tx.community.has_group_vote(organisation)):
         return l10n.text(
             "{organisation} cannot take part in the group’s future votes.", organisation=organisation.name
@@ -131,10 +147,10 @@ class GroupRoleChanged(GroupNotice):
     name = "role-changed"
 
     role: Role | None
-    """their new main role; None if they were removed from the group"""
+    """The reader's new main role, or None if they were removed from the group."""
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """None if the role has changed again."""
+        """Returns None if the role has changed again since."""
         group = ctx.tx.groups.get(self.group_id)
         role = find_main_role(frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id)))
         if role != self.role:
@@ -158,21 +174,23 @@ class GroupRoleChanged(GroupNotice):
 
 
 def render_own_role(ctx: RenderContext, group_id: int) -> Card:
-    """What the reader is in a group now."""
+    """Renders the reader's current role in a group, or says that they are no longer in it."""
     l10n = ctx.l10n
     group = ctx.tx.groups.get(group_id)
-    held = frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id))
-    role = find_main_role(held)
-    show = l10n.button("View group", "show", group.slug)
+    roles = frozenset(list_held_roles(ctx.tx, group.id, ctx.reader.id))
+    role = find_main_role(roles)
+    view_button = l10n.button("View group", "show", group.slug)
     if role is None:
-        return l10n.card(l10n.words("You are no longer a member of {community}", community=group), show)
+        return l10n.card(
+            l10n.words("You are no longer a member of {community}", community=group), view_button
+        )
     title = l10n.words("Your role in {group}: {role}", group=group, role=name_role(role, l10n))
-    if held.isdisjoint(NON_VOTING_ROLES) or group.kind not in JOINABLE_KINDS:
-        return l10n.card(title, show)
+    if roles.isdisjoint(NON_VOTING_ROLES) or group.kind not in JOINABLE_KINDS:
+        return l10n.card(title, view_button)
     return l10n.card(
         title,
         l10n.text(
             "With this role, you cannot vote in the group. Any votes you have already cast still count."
         ),
-        show,
+        view_button,
     )

@@ -1,4 +1,8 @@
-"""Messages about roles in a group: a new one, a vacant one, and an organisation without a representative."""
+"""The private messages about a vacant role, an unrepresented organisation, and a new role in charge.
+
+The people in charge of a group are its leads, co-leads and focal point. Somebody who is new in such a role is
+offered the handover sheet, an overview of the group that the command `handover` shows.
+"""
 
 from __future__ import annotations
 
@@ -39,10 +43,10 @@ class VacantRoleReminder(Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        lacking = [group for group in list_active_groups(tx) if list_vacant_roles(tx, group)]
+        groups_with_vacancy = [group for group in list_active_groups(tx) if list_vacant_roles(tx, group)]
         if meeting := find_coming_meeting(tx):
             deadline = build_deadline(tx, meeting)
-            for group in lacking:
+            for group in groups_with_vacancy:
                 changed_at = tx.memberships.find_last_change(group.id, (Role.LEAD, Role.FOCAL_POINT))
                 yield replace(deadline, subject_id=group.id, unchanged_since=changed_at or BEGINNING_OF_TIME)
 
@@ -53,36 +57,40 @@ class VacantRoleReminder(Reminder):
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
-        vacant = list_vacant_roles(ctx.tx, group)
-        if not vacant or group.state in ENDED_STATES:
+        vacant_roles = list_vacant_roles(ctx.tx, group)
+        if not vacant_roles or group.state in ENDED_STATES:
             return None
         title = l10n.words("Vacant role in {group}", group=group)
         labels = {
             Role.LEAD: l10n.words("Appoint lead"),
             Role.FOCAL_POINT: l10n.words("Appoint focal point"),
         }
-        missing = [
-            l10n.text("This group has no {role}.", role=l10n.name("role", role.value)) for role in vacant
+        lines = [
+            l10n.text("This group has no {role}.", role=l10n.name("role", role.value))
+            for role in vacant_roles
         ]
-        buttons = (Button(labels[role], "role", (group.slug, "as", role.value)) for role in vacant)
-        show = l10n.button("View group", "show", group.slug)
-        return l10n.card(title, *missing, Actions((*buttons, show)))
+        buttons = (Button(labels[role], "role", (group.slug, "as", role.value)) for role in vacant_roles)
+        view_button = l10n.button("View group", "show", group.slug)
+        return l10n.card(title, *lines, Actions((*buttons, view_button)))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
         has_ended = group.state in ENDED_STATES
-        fate = (
+        outcome = (
             l10n.say("The group is no longer active.")
             if has_ended
             else l10n.say("There are no longer any vacant roles.")
         )
         card = l10n.card(l10n.words("Vacant role in {group}", group=group))
-        return mark_outdated(card, fate, l10n.button("View group", "show", group.slug))
+        return mark_outdated(card, outcome, l10n.button("View group", "show", group.slug))
 
 
 class OrganisationUnrepresented(GroupOrganisationNotice):
-    """Tells an organisation's delegates that it has nobody in a group, and the leads too when it leaves."""
+    """Tells an organisation's delegates that nobody represents it in a group.
+
+    When the organisation is removed from the group for that reason, the leads get the message too.
+    """
 
     name = "unrepresented"
 
@@ -93,15 +101,24 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         organisation = tx.organisations.get(self.organisation_id)
         if organisation.id in find_represented_organisations(tx.memberships.of_group(group.id)):
             return None
-        lapsed = [m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id]
+        last_memberships = [
+            m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id
+        ]
         names = {"organisation": organisation.name, "group": group.name_in(l10n.language)}
         buttons = [l10n.button("View {group}", "show", group.slug, group=group)]
         if ctx.reader.organisation_id == organisation.id:
             buttons.insert(
                 0, l10n.button("Represent this organisation", "join", group.slug, style=Style.PRIMARY)
             )
-        until = next((lapse.unrepresented_until for lapse in lapsed if lapse.unrepresented_until), None)
-        if until is None:
+        removal_at = next(
+            (
+                membership.unrepresented_until
+                for membership in last_memberships
+                if membership.unrepresented_until
+            ),
+            None,
+        )
+        if removal_at is None:
             title = l10n.words(
                 "{organisation} has been removed from {group} because nobody represented it for 4 weeks.",
                 **names,
@@ -109,7 +126,9 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
             return l10n.card(title, *buttons)
         title = l10n.words("Nobody represents {organisation} in {group}", **names)
         return l10n.card(
-            title, l10n.text("The organisation will be removed from the group on {at}.", at=until), *buttons
+            title,
+            l10n.text("The organisation will be removed from the group on {at}.", at=removal_at),
+            *buttons,
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -120,43 +139,50 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         return l10n.card(title, l10n.button("View {group}", "show", group.slug, group=group))
 
 
-FRESH = timedelta(weeks=4)
-"""Somebody is new in a role for this long. After that, the sheet is only sent on request."""
+NEW_IN_ROLE_PERIOD = timedelta(weeks=4)
+"""How long somebody counts as new in a role. After that, the handover sheet is only sent on request."""
 
 
 class GroupHandedOver(GroupNotice):
-    """Offers the hand-over sheet to somebody who is newly in charge of a group."""
+    """Offers the handover sheet to somebody who is newly in charge of a group."""
 
     name = "handover-group"
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """None if it is old news, or if they no longer have the role."""
-        held = list_held_roles(ctx.tx, self.group_id, ctx.reader.id)
-        if ctx.tx.now > ctx.deadline + FRESH or OFFICE_ROLES.isdisjoint(held):
+        """Returns None if the reader is no longer new in the role, or no longer has it."""
+        roles = list_held_roles(ctx.tx, self.group_id, ctx.reader.id)
+        if ctx.tx.now > ctx.deadline + NEW_IN_ROLE_PERIOD or OFFICE_ROLES.isdisjoint(roles):
             return None
         return self.render_expired(ctx)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        """The reader's role, with the sheet behind a button while they are in charge."""
+        """Shows the reader's role, with a button for the sheet as long as they are in charge."""
         l10n = ctx.l10n
         group = ctx.tx.groups.get(self.group_id)
         roles = render_roles_in_charge(ctx.tx, group, ctx.reader, l10n)
         if not roles:
             return render_own_role(ctx, self.group_id)
-        return offer_sheet(group.name_in(l10n.language), group.slug, roles, l10n)
+        return render_handover_offer(group.name_in(l10n.language), group.slug, roles, l10n)
 
 
-def offer_sheet(title: str, name: str, roles: Iterable[Text], l10n: Localizer) -> Card:
-    """What somebody is now, and a button for the hand-over sheet of `name`."""
+def render_handover_offer(
+    title: str, command_argument: str, role_lines: Iterable[Text], l10n: Localizer
+) -> Card:
+    """Renders the reader's new roles, with a button for the handover sheet.
+
+    `title` is the displayed name of the group or organisation. `command_argument` identifies it for the
+    command `handover`.
+    """
     return l10n.card(
         l10n.words("Getting started: {name}", name=title),
-        *roles,
-        l10n.button("Handover sheet", "handover", name, style=Style.PRIMARY),
+        *role_lines,
+        l10n.button("Handover sheet", "handover", command_argument, style=Style.PRIMARY),
         l10n.button("My to-do list", "home"),
     )
 
 
 def render_roles_in_charge(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Text]:
+    """Returns one line for each of the member's roles as lead, co-lead or focal point of the group."""
     return [
         l10n.text(
             "You have the {role} role in {group}.",

@@ -1,4 +1,8 @@
-"""Lists of whole updates, newest first, with as many as fit one message."""
+"""Renders lists of updates, newest first, with as many whole updates as fit into one message.
+
+Chat platforms limit the size of a message. The “weight” of some content is an estimate of its size in
+characters, including markup, and `budget` is the weight that is still available.
+"""
 
 from __future__ import annotations
 
@@ -8,117 +12,144 @@ from dataclasses import replace
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.text_limits import MAX_TEXT_LENGTH
-from bot.groups.cards.replies import offer_replies, offer_reply
-from bot.groups.cards.updates import cut_content, offer_all, render_author, render_listed
+from bot.groups.cards.replies import reply_button, show_replies_button
+from bot.groups.cards.updates import cut_content, read_more_button, render_author, render_list_entry
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Prose, Text, plain
 
-PAGE = 5
-"""Most updates in a list."""
-ROOM = 7000
-"""The weight of the updates in one message. Slack takes about 10,000 characters, and Teams 28 KB."""
-AROUND = 600
-"""The weight of an update's author and buttons."""
-MARKUP = 20
-"""The weight of a line, a cell, a link or an emphasis, without its words."""
-SHORTEST = 100
-"""Characters that are left of a text that is cut."""
+UPDATES_PER_PAGE = 5
+MAX_LIST_WEIGHT = 7000
+"""The total weight of the updates in one message. Slack accepts about 10,000 characters, and Teams 28 KB."""
+UPDATE_OVERHEAD_WEIGHT = 600
+"""The weight of an update's author line and buttons."""
+MARKUP_WEIGHT = 20
+"""The weight of a line, a cell, a link or an emphasis, without its text."""
+MIN_CUT_LENGTH = 100
+"""A text is not cut any further once it is down to this many characters."""
 
-Weigh = Callable[[Iterable[Element]], int]
-Offer = Callable[[Update], Iterable[Button]]
+WeightFunction = Callable[[Iterable[Element]], int]
+ButtonFactory = Callable[[Update], Iterable[Button]]
 
 
 def weigh_in_chat(content: Iterable[Element]) -> int:
-    """About how many characters a chat needs for the texts among these elements."""
+    """Estimates how many characters the texts among these elements take up in a chat message."""
     weight = 0
     for part in content:
         if isinstance(part, Prose):
             runs = (run for line in part.lines for cell in line.cells for run in cell)
-            weight += sum(MARKUP + len(run.text) + len(run.url) for run in runs)
+            weight += sum(MARKUP_WEIGHT + len(run.text) + len(run.url) for run in runs)
         elif isinstance(part, Text):
-            weight += MARKUP + len(plain(part.spans))
+            weight += MARKUP_WEIGHT + len(plain(part.spans))
     return weight
 
 
-def fit_content(content: list[Element], room: int, weigh: Weigh) -> list[Element]:
-    """The content, with only the beginning of its text if it is too heavy."""
-    shown = content
-    characters = MAX_TEXT_LENGTH
-    while weigh(shown) > room and characters > SHORTEST:
-        characters = characters * 4 // 5
-        shown = cut_content(content, characters=characters)
-    return shown
+def fit_content(content: list[Element], budget: int, weigh: WeightFunction) -> list[Element]:
+    """Returns the content, with its text shortened step by step until its weight fits the budget."""
+    fitted_content = content
+    max_length = MAX_TEXT_LENGTH
+    while weigh(fitted_content) > budget and max_length > MIN_CUT_LENGTH:
+        max_length = max_length * 4 // 5
+        fitted_content = cut_content(content, characters=max_length)
+    return fitted_content
 
 
-def is_shortened(tx: Transaction, update: Update, l10n: Localizer, url: str) -> bool:
-    """Whether even a list with the whole `ROOM` shows only a part of it."""
-    return update.is_report or weigh_in_chat(render_listed(tx, update, l10n, url)) > ROOM - AROUND
+def is_shortened_in_list(tx: Transaction, update: Update, l10n: Localizer, url: str) -> bool:
+    """Whether a list shows only part of this update, even with its whole budget. A report always counts."""
+    return (
+        update.is_report
+        or weigh_in_chat(render_list_entry(tx, update, l10n, url)) > MAX_LIST_WEIGHT - UPDATE_OVERHEAD_WEIGHT
+    )
 
 
-def render_list(
+def render_update_list(
     tx: Transaction,
     updates: Sequence[Update],
     l10n: Localizer,
     url: str,
-    room: int = ROOM,
+    budget: int = MAX_LIST_WEIGHT,
     *,
     group: Group | None = None,
     is_dated: bool = True,
     is_numbered: bool = False,
     counts_replies: bool = True,
-    offer: Offer = lambda _: (),
+    extra_buttons: ButtonFactory = lambda _: (),
 ) -> tuple[list[Element], Sequence[Update]]:
-    """The first updates that fit whole, and the rest. The first one is cut if it does not fit alone.
+    """Renders the first updates that fit whole. Returns their elements, and the updates that are left over.
 
-    A list of one `group` does not name it. `offer` gives an update more buttons.
+    The very first update is cut if it does not fit by itself.
+
+    - `group`: the group of all the updates, which the author lines then leave out.
+    - `is_dated`, `is_numbered`: whether each author line has the update's time, and its number.
+    - `counts_replies`: whether the button says “2 replies” or only “Read replies”.
+    - `extra_buttons`: returns further buttons for an update.
     """
     body: list[Element] = []
-    replies = tx.remarks.count_replies([update.id for update in updates[:PAGE]])
-    for at, update in enumerate(updates[:PAGE]):
-        content = render_listed(tx, update, l10n, url)
-        room -= AROUND
-        if at and weigh_in_chat(content) > room:
-            return body, updates[at:]
-        shown = fit_content(content, room, weigh_in_chat)
-        room -= weigh_in_chat(content)
-        author = render_author(tx, update, l10n, names_group=group is None, is_dated=is_dated)
-        body += [replace(author, spans=(f"{update.id}. ", *author.spans)) if is_numbered else author, *shown]
+    reply_counts = tx.remarks.count_replies([update.id for update in updates[:UPDATES_PER_PAGE]])
+    for index, update in enumerate(updates[:UPDATES_PER_PAGE]):
+        content = render_list_entry(tx, update, l10n, url)
+        budget -= UPDATE_OVERHEAD_WEIGHT
+        if index and weigh_in_chat(content) > budget:
+            return body, updates[index:]
+        fitted_content = fit_content(content, budget, weigh_in_chat)
+        budget -= weigh_in_chat(content)
+        author = render_author(tx, update, l10n, shows_group=group is None, is_dated=is_dated)
+        body += [
+            replace(author, spans=(f"{update.id}. ", *author.spans)) if is_numbered else author,
+            *fitted_content,
+        ]
         if update.withdrawn_at is None:
-            more = [offer_all(update, l10n)] if shown != content or update.is_report else []
-            answers = offer_discussion(update, replies[update.id], l10n)
+            read_more_buttons = (
+                [read_more_button(update, l10n)] if fitted_content != content or update.is_report else []
+            )
+            reply_buttons = discussion_buttons(update, reply_counts[update.id], l10n)
             if not counts_replies:
-                answers[1:] = [replace(one, label=l10n.words("Read replies")) for one in answers[1:]]
-            body.append(Actions((*answers, *more, *offer(update))))
-    return body, updates[PAGE:]
+                # The first button is *Reply*. The second, if there is one, has the count in its label.
+                reply_buttons[1:] = [
+                    replace(button, label=l10n.words("Read replies")) for button in reply_buttons[1:]
+                ]
+            body.append(Actions((*reply_buttons, *read_more_buttons, *extra_buttons(update))))
+    return body, updates[UPDATES_PER_PAGE:]
 
 
-def offer_discussion(update: Update, replies: int, l10n: Localizer) -> list[Button]:
-    return [offer_reply(update, l10n), *([offer_replies(update, replies, l10n)] if replies else [])]
+def discussion_buttons(update: Update, reply_count: int, l10n: Localizer) -> list[Button]:
+    """Returns *Reply* and, if the update has replies, the button that shows them."""
+    return [
+        reply_button(update, l10n),
+        *([show_replies_button(update, reply_count, l10n)] if reply_count else []),
+    ]
 
 
-def render_news_of(
+def render_digest_updates(
     tx: Transaction,
     updates: Sequence[Update],
     l10n: Localizer,
     url: str,
-    room: int,
+    budget: int,
     group: Group | None = None,
 ) -> list[Element]:
-    """The updates of a period, or of one group's week. Those that do not fit are behind *Read all*.
+    """Renders the updates of a period or, with `group`, those of that group's weekly digest.
 
-    The week's news goes to many people, so it has no number that would change with every reply.
+    Updates that do not fit are behind *Read more*. The weekly digest goes to many people, so it has no count
+    of replies, which would change with every reply.
     """
-    is_week = group is not None
-    body, rest = render_list(
-        tx, updates, l10n, url, room, group=group, is_dated=not is_week, counts_replies=not is_week
+    is_weekly_digest = group is not None
+    body, rest = render_update_list(
+        tx,
+        updates,
+        l10n,
+        url,
+        budget,
+        group=group,
+        is_dated=not is_weekly_digest,
+        counts_replies=not is_weekly_digest,
     )
     if rest:
-        read = l10n.button("Read more", "updates", *point_at(rest[0], group))
-        body += [*l10n.count_more(len(rest)), Actions((read,))]
+        read_button = l10n.button("Read more", "updates", *build_list_start_args(rest[0], group))
+        body += [*l10n.count_more(len(rest)), Actions((read_button,))]
     return body
 
 
-def point_at(update: Update, group: Group | None = None) -> tuple[str, ...]:
-    """The arguments with which the command `updates` begins at this update."""
+def build_list_start_args(update: Update, group: Group | None = None) -> tuple[str, ...]:
+    """Returns the arguments that make the command `updates` begin its list at this update."""
     return (*([group.slug] if group else []), "before", str(update.id + 1))

@@ -1,4 +1,8 @@
-"""The update that tells a group about a published version of an output."""
+"""Renders a publication: the update that announces a new version of a group's document.
+
+Such a document is an `Output`. In this file, `subject` identifies one version of it, which a vote can
+endorse.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.facts.endorsements import find_endorsement
-from bot.groups.cards.replies import offer_reply
+from bot.groups.cards.replies import reply_button
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Link, Spans, Strong, Style, Text, join_facts
@@ -17,7 +21,8 @@ from bot.votes.cards.endorsements import describe_endorsement, describe_shared_n
 from bot.votes.cards.version_files import render_version_file
 
 
-def read_published(tx: Transaction, update: Update) -> tuple[Output, EndorsementSubject]:
+def read_published_version(tx: Transaction, update: Update) -> tuple[Output, EndorsementSubject]:
+    """Returns the output and the version of it that the update announces."""
     output = expect(tx.outputs.get(expect(update.output_id)))
     return output, EndorsementSubject.of_output(output, expect(update.output_version))
 
@@ -29,41 +34,47 @@ def name_publication(tx: Transaction, output: Output, version: int, l10n: Locali
     )
 
 
-def render_version_notice(tx: Transaction, update: Update, l10n: Localizer, url: str) -> Card:
-    """The message in a channel."""
-    output, subject = read_published(tx, update)
-    state = _drop_full_stop(_say_state(tx, subject, l10n, url))
-    byline = join_facts(state, (tx.people.member(update.member_id).name,))
+def render_publication_card(tx: Transaction, update: Update, l10n: Localizer, url: str) -> Card:
+    """Renders a publication as a message in a channel."""
+    output, subject = read_published_version(tx, update)
+    status = _drop_full_stop(_describe_endorsement_status(tx, subject, l10n, url))
+    byline = join_facts(status, (tx.people.member(update.member_id).name,))
     return l10n.card(
         name_publication(tx, output, subject.version, l10n),
-        *_render_sources(tx, output, subject, l10n, url),
+        *_render_file_and_link(tx, output, subject, l10n, url),
         l10n.paragraph(*byline, style=Style.MUTED),
-        offer_reply(update, l10n),
+        reply_button(update, l10n),
     )
 
 
-def render_version(tx: Transaction, update: Update, l10n: Localizer, url: str) -> list[Element]:
-    """The same below the name of its publisher, in a list or on a page."""
-    output, subject = read_published(tx, update)
-    state = _say_state(tx, subject, l10n, url)
+def render_publication(tx: Transaction, update: Update, l10n: Localizer, url: str) -> list[Element]:
+    """Renders a publication for a list or a page, where it appears below the name of its publisher."""
+    output, subject = read_published_version(tx, update)
+    status = _describe_endorsement_status(tx, subject, l10n, url)
     return [
         l10n.paragraph(Strong(name_publication(tx, output, subject.version, l10n))),
-        *_render_sources(tx, output, subject, l10n, url),
-        *([l10n.paragraph(*state, style=Style.MUTED)] if state else []),
+        *_render_file_and_link(tx, output, subject, l10n, url),
+        *([l10n.paragraph(*status, style=Style.MUTED)] if status else []),
     ]
 
 
-def _render_sources(
+def _render_file_and_link(
     tx: Transaction, output: Output, subject: EndorsementSubject, l10n: Localizer, url: str
 ) -> list[Text]:
+    """Renders the version's file and its link, as far as it has them."""
     lines = render_version_file(tx, subject, l10n, url)
     if link := output.version(subject.version).url:
         lines.append(l10n.paragraph(Link(l10n.words("Read"), link), f" · {urlsplit(link).hostname}"))
     return lines
 
 
-def _say_state(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str) -> Spans:
-    """It changes when the version is endorsed, but not with each step of a vote."""
+def _describe_endorsement_status(
+    tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str
+) -> Spans:
+    """Says whether the version is endorsed. Empty in a community that endorses nothing.
+
+    The text changes when the version is endorsed, but not with each step of a vote.
+    """
     endorsement = find_endorsement(tx, subject)
     if endorsement.is_endorsed:
         return describe_endorsement(tx, endorsement, l10n, url)

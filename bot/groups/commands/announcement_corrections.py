@@ -1,4 +1,8 @@
-"""The command that sends a correction to the people who got an announcement by email."""
+"""The command that sends a correction to the people who got an announcement by email.
+
+An email does not change when its announcement is edited, withdrawn or hidden. The replies to those commands
+therefore include `render_correction_offer`, whose button runs this one.
+"""
 
 from __future__ import annotations
 
@@ -8,11 +12,15 @@ from bot.commands.registry import Router
 from bot.domain.groups.updates import Update
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
-from bot.groups.announcement_corrections import AnnouncementCorrected, list_misinformed, send_correction
-from bot.groups.announcing import choose_deadline
-from bot.groups.cards.replies import name_subject
+from bot.groups.announcement_corrections import (
+    AnnouncementCorrected,
+    list_correction_recipients,
+    send_correction,
+)
+from bot.groups.announcing import choose_delivery_deadline
+from bot.groups.cards.replies import render_about_line
 from bot.groups.commands.announcing import authorise_announcing
-from bot.groups.commands.updates import find_update
+from bot.groups.commands.updates import require_update
 from bot.notifications.reach import Reach, find_reach, render_reach
 from bot.requests import Reply
 from bot.views import Button, Style, Text
@@ -20,9 +28,9 @@ from bot.views import Button, Style, Text
 router = Router()
 
 
-def offer_correction(ctx: Context, update: Update) -> tuple[Text | Button, ...]:
-    """For the answer to an edit or a withdrawal. It is empty if nobody has an outdated email."""
-    readers = list_misinformed(ctx, update) if update.is_announcement else ()
+def render_correction_offer(ctx: Context, update: Update) -> tuple[Text | Button, ...]:
+    """Returns a notice and the button *Notify by email*, or nothing if nobody has an outdated email."""
+    readers = list_correction_recipients(ctx, update) if update.is_announcement else ()
     if not readers:
         return ()
     notice = ctx.l10n.count_text(
@@ -34,9 +42,13 @@ def offer_correction(ctx: Context, update: Update) -> tuple[Text | Button, ...]:
     return notice, ctx.button("Notify by email", "send-correction", str(update.id), style=Style.PRIMARY)
 
 
-def _find_announcement(ctx: Context) -> Update:
-    """An author whose office has ended can still say that the announcement is withdrawn."""
-    update = find_update(ctx)
+def _require_correctable_announcement(ctx: Context) -> Update:
+    """Returns the named announcement, and refuses unless the sender may send a correction for it.
+
+    That needs the right to make announcements to its group. But an author who has lost that right can still
+    tell people that the announcement is withdrawn.
+    """
+    update = require_update(ctx)
     if update.withdrawn_at is not None and update.member_id == ctx.member.id:
         ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
     else:
@@ -58,28 +70,42 @@ def _find_announcement(ctx: Context) -> Update:
     title="Send a correction",
     submit="Notify by email",
     never_asks=True,
-    requires=_find_announcement,
+    requires=_require_correctable_announcement,
 )
 def correct_announcement(ctx: Context) -> Reply:
-    """The offer has said how many get it, so it only asks if some messages would wait."""
+    """Sends the correction.
+
+    The offer has already said how many people get it, so this asks for confirmation only if some messages
+    would wait for their readers' working hours. The question's second button (its `variant`) sends them all
+    at once.
+    """
     l10n = ctx.l10n
-    update = find_update(ctx)
-    about = name_subject(ctx.tx, update, l10n)
-    read = ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug)
-    readers = list_misinformed(ctx, update)
+    update = require_update(ctx)
+    subject_line = render_about_line(ctx.tx, update, l10n)
+    read_button = ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug)
+    readers = list_correction_recipients(ctx, update)
     if not readers:
-        return ctx.show(l10n.words("There is no one left to notify about the correction"), about, read)
+        return ctx.show(
+            l10n.words("There is no one left to notify about the correction"), subject_line, read_button
+        )
     reach = _find_reach(ctx, readers, is_urgent=ctx.has_chosen_variant)
-    times = render_reach(reach, l10n, ctx.member.zone)
+    delivery_note = render_reach(reach, l10n, ctx.member.zone)
     if reach.delayed_times and not ctx.has_confirmed:
         title = l10n.words("Send the correction?")
-        ctx.confirm(title, about, times, yes=l10n.words("Send"), variant=l10n.words("Send to everyone now"))
+        ctx.confirm(
+            title,
+            subject_line,
+            delivery_note,
+            yes=l10n.words("Send"),
+            variant=l10n.words("Send to everyone now"),
+        )
     send_correction(ctx.tx, update, readers, is_urgent=ctx.has_chosen_variant)
-    return ctx.show(l10n.words("The correction is on its way"), about, times, read)
+    return ctx.show(l10n.words("The correction is on its way"), subject_line, delivery_note, read_button)
 
 
 def _find_reach(ctx: Context, readers: set[int], *, is_urgent: bool) -> Reach:
-    deadline = choose_deadline(ctx.now, is_urgent=is_urgent)
+    """Works out which of the readers would get the correction, and when."""
+    deadline = choose_delivery_deadline(ctx.now, is_urgent=is_urgent)
     return find_reach(
         ctx.tx, AnnouncementCorrected, readers, None, deadline=deadline, can_send_email=ctx.can_send_email
     )

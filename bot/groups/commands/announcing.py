@@ -1,4 +1,9 @@
-"""The command with which a secretary or a lead makes an announcement."""
+"""The command with which a secretary or a lead makes an announcement.
+
+The *audience* of an announcement is one group, or all members, for whom the plenary group is used. People can
+name it like any group, or before a colon: “announce to Training: We meet at ten”. The sender sees a preview
+before anything is sent.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,7 @@ from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.spelling import fold_text
 from bot.groups.announcing import find_announcement_reach, post_announcement
-from bot.groups.commands.new_update import show_posted
+from bot.groups.commands.new_update import show_posted_update
 from bot.notifications.audience import list_group_member_ids
 from bot.notifications.reach import render_reach
 from bot.requests import Reply
@@ -24,8 +29,8 @@ from bot.views import Form, Text
 router = Router()
 
 
-def _list_groups(ctx: Context) -> list[Group]:
-    """The groups to which the sender can write. The plenary stands for everybody, and comes first."""
+def _list_audience_groups(ctx: Context) -> list[Group]:
+    """Returns the groups to which the sender can announce. The plenary, which means all members, is first."""
     groups = (
         group
         for group in ctx.tx.groups.all()
@@ -34,16 +39,16 @@ def _list_groups(ctx: Context) -> list[Group]:
     return sorted(groups, key=lambda group: group.kind is not GroupKind.PLENARY)
 
 
-def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
-    everybody = ctx.l10n.words("All members")
+def _list_audience_options(ctx: Context) -> list[tuple[str, str]]:
+    everybody_label = ctx.l10n.words("All members")
     return [
-        (group.slug, everybody if group.kind is GroupKind.PLENARY else group.title_in(ctx.language))
-        for group in _list_groups(ctx)
+        (group.slug, everybody_label if group.kind is GroupKind.PLENARY else group.title_in(ctx.language))
+        for group in _list_audience_groups(ctx)
     ]
 
 
-AUDIENCE = Param("group", Takes.GROUP, "Recipients", options=_list_audiences)
-TEXT = Param(
+AUDIENCE_PARAM = Param("group", Takes.GROUP, "Recipients", options=_list_audience_options)
+ANNOUNCEMENT_TEXT_PARAM = Param(
     "text",
     Takes.TEXT,
     "Announcement",
@@ -52,27 +57,35 @@ TEXT = Param(
 )
 
 
-def _find_audience(ctx: Context, words: str) -> Group | None:
-    """Reads the words before a colon: “everybody”, “to all”, “to Training”."""
-    first, _, rest = words.strip().partition(" ")
-    is_addressed = ctx.is_word_for("audience", "to", first)
-    if ctx.is_word_for("audience", "everybody", rest if is_addressed else words):
+def _find_audience(ctx: Context, heading: str) -> Group | None:
+    """Returns the group that the text before a colon names, or None if that text is no audience.
+
+    Examples are “everybody”, “to all” and “to Training”. A group's name counts only after “to”.
+    """
+    first_word, _, rest = heading.strip().partition(" ")
+    starts_with_to = ctx.is_word_for("audience", "to", first_word)
+    if ctx.is_word_for("audience", "everybody", rest if starts_with_to else heading):
         return ctx.tx.groups.plenary
-    named = (one for one in ctx.tx.groups.all() if fold_text(rest) in map(fold_text, one.entry.list_names()))
-    return next(named, None) if is_addressed else None
+    matching_groups = (
+        group for group in ctx.tx.groups.all() if fold_text(rest) in map(fold_text, group.entry.list_names())
+    )
+    return next(matching_groups, None) if starts_with_to else None
 
 
 def _split_audience(ctx: Context) -> tuple[Group | None, str]:
-    """The named audience and the text. Only a typed line can have the audience in its text."""
+    """Returns the audience that the sender has named (or None), and the announcement's text without it."""
     args = ctx.request.args
     heading, _, rest = ctx.text("text").partition(":")
-    is_whole = ctx.optional_group() or args.by_name or args.follows_colon or not rest.strip()
-    if is_whole or args.is_quoted(0) or (audience := _find_audience(ctx, heading)) is None:
+    # Only a typed line can begin with an audience, and only if it names no group in the usual way, has no
+    # colon right after the command's name, and is not quoted.
+    is_all_text = ctx.optional_group() or args.by_name or args.follows_colon or not rest.strip()
+    if is_all_text or args.is_quoted(0) or (audience := _find_audience(ctx, heading)) is None:
         return ctx.optional_group(), ctx.text("text")
     return audience, rest.strip()
 
 
 def authorise_announcing(ctx: Context, group: Group) -> None:
+    """Refuses unless the sender may make announcements to this group."""
     if group.kind is GroupKind.PLENARY and not ctx.may_run_group(group.id):
         raise NotAllowed(
             "Only the secretariat can send announcements to all members, and leads can only send "
@@ -81,13 +94,21 @@ def authorise_announcing(ctx: Context, group: Group) -> None:
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
 
 
-def _choose_group(ctx: Context) -> Group:
-    """The named group, the channel's, or else the sender's first. The preview names it."""
-    own = _list_groups(ctx)
-    here = ctx.implied_group()
-    usual = here if here and here in own else next(iter(own), ctx.tx.groups.plenary)
-    named, _ = _split_audience(ctx)
-    group = named or usual
+def _choose_audience(ctx: Context) -> Group:
+    """Returns the group that gets the announcement, and refuses if the sender cannot send it one.
+
+    It is the named group, otherwise the channel's group, otherwise the first one to which the sender can
+    announce. The preview shows which one was chosen.
+    """
+    allowed_groups = _list_audience_groups(ctx)
+    channel_group = ctx.implied_group()
+    default_group = (
+        channel_group
+        if channel_group and channel_group in allowed_groups
+        else next(iter(allowed_groups), ctx.tx.groups.plenary)
+    )
+    named_group, _ = _split_audience(ctx)
+    group = named_group or default_group
     authorise_announcing(ctx, group)
     if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
@@ -97,8 +118,12 @@ def _choose_group(ctx: Context) -> Group:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    group = values.get("group") or _choose_group(ctx).slug
-    return build_form(ctx, replace(ctx.command, params=(AUDIENCE, TEXT)), {**values, "group": group})
+    group = values.get("group") or _choose_audience(ctx).slug
+    return build_form(
+        ctx,
+        replace(ctx.command, params=(AUDIENCE_PARAM, ANNOUNCEMENT_TEXT_PARAM)),
+        {**values, "group": group},
+    )
 
 
 @router.command(
@@ -106,36 +131,41 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.RUN_GROUP,
     summary="Send a message to all members or to your group",
     example="announce The workshop is closed tomorrow",
-    params=(replace(AUDIENCE, optional=True, precedes_text=True), TEXT),
+    params=(replace(AUDIENCE_PARAM, optional=True, precedes_text=True), ANNOUNCEMENT_TEXT_PARAM),
     title="Make an announcement",
     submit="Preview",
     form=_build_form,
-    writes_if=lambda ctx: ctx.has_confirmed,  # so that no ballot waits for a preview
+    # A preview opens no write transaction, so that no ballot has to wait for it.
+    writes_if=lambda ctx: ctx.has_confirmed,
     is_heading=lambda ctx, words: _find_audience(ctx, words) is not None,
-    requires=_choose_group,
+    requires=_choose_audience,
     takes_files=True,
 )
 def announce(ctx: Context) -> Reply:
-    group = _choose_group(ctx)
+    group = _choose_audience(ctx)
     _, text = _split_audience(ctx)
     if not ctx.agrees_to_recipients:
-        _ask_first(ctx, group, text)
-    return show_posted(ctx, post_announcement(ctx, group, text, is_urgent=ctx.has_chosen_variant))
+        _confirm_announcement(ctx, group, text)
+    return show_posted_update(ctx, post_announcement(ctx, group, text, is_urgent=ctx.has_chosen_variant))
 
 
-def _ask_first(ctx: Context, group: Group, text: str) -> None:
+def _confirm_announcement(ctx: Context, group: Group, text: str) -> None:
+    """Shows the text and who would get it when, and asks the sender to confirm."""
     l10n = ctx.l10n
     reach = find_announcement_reach(ctx, group)
-    size = len(list_group_member_ids(ctx.tx, group.id))
+    audience_size = len(list_group_member_ids(ctx.tx, group.id))
     if group.kind is GroupKind.PLENARY:
-        title = l10n.count_words("Send this to {count} member?", "Send this to all {count} members?", size)
+        title = l10n.count_words(
+            "Send this to {count} member?", "Send this to all {count} members?", audience_size
+        )
     else:
         title = l10n.count_words(
             "Send this to {count} person in {group}?",
             "Send this to the {count} people in {group}?",
-            size,
+            audience_size,
             group=group,
         )
+    # The question's buttons carry the chosen group and the text, instead of the typed words.
     ctx.pinned_values |= {"group": group.slug, "text": text}
     ctx.confirm(
         title,
@@ -148,6 +178,7 @@ def _ask_first(ctx: Context, group: Group, text: str) -> None:
 
 
 def _explain_newcomers(ctx: Context) -> Text:
+    """Returns the note that explains why people who have never signed in do not get the announcement."""
     if ctx.can_send_email:
         return ctx.muted(
             "People can only receive announcements after they have signed in or been invited by email."

@@ -1,4 +1,9 @@
-"""Commands to see the next calls, to say that one is in a call or cannot come, and to stop reminders."""
+"""Commands to list upcoming calls, check in to one, send apologies, and turn reminders off or on.
+
+A *call* is a scheduled online or in-person gathering of one group, or of all members (the plenary group).
+Repeating calls form a *series*. A member who cannot come sends apologies to the call's *hosts*: the group's
+other leads or, if it has no lead, the person who scheduled the call.
+"""
 
 from __future__ import annotations
 
@@ -17,21 +22,21 @@ from bot.domain.refusal import Refusal
 from bot.facts.calls import is_for_everybody, list_call_group_ids
 from bot.groups import apologies
 from bot.groups.call_requests import (
-    CALL,
-    describe_calls,
-    find_call,
-    find_coming_call,
-    list_changes,
-    list_series_changes,
-    offer_call_for_everybody,
-    plan_coming_call,
+    CALL_PARAM,
+    build_call_options,
+    call_for_everybody_button,
+    list_call_edit_buttons,
+    list_series_edit_buttons,
+    resolve_call,
+    resolve_upcoming_call,
+    store_upcoming_call,
 )
-from bot.groups.cards import call_names
+from bot.groups.cards import call_titles
 from bot.groups.cards import calls as cards
-from bot.groups.cards.call_attendance import count_expected, render_expected
-from bot.groups.cards.call_names import write_title
-from bot.groups.cards.call_series import describe_pattern, offer_dates
-from bot.groups.forms import list_run_groups
+from bot.groups.cards.call_attendance import describe_expected_count, render_expected_people
+from bot.groups.cards.call_series import render_pattern, see_calls_button
+from bot.groups.cards.call_titles import format_call_title
+from bot.groups.forms import list_managed_group_options
 from bot.groups.joining import build_outsider_refusal
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -39,17 +44,18 @@ from bot.views import Actions, Element, Style
 
 router = Router()
 
-MOST_LISTED = 5
-EXPECTED = Param(
+MAX_CALLS_IN_CHAT = 5
+EXPECTED_ATTENDEES_FLAG = Param(
     "expected", Takes.FLAG, "Expected attendees", optional=True, keyword="expected", typed_only=True
 )
 
 
-def _list_own_calls(ctx: Context) -> list[tuple[str, str]]:
-    return describe_calls(ctx, ctx.tx.calls.list_upcoming(list_call_group_ids(ctx.tx, ctx.member)))
+def _list_own_call_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the upcoming calls to which the sender is invited, as the options of a form."""
+    return build_call_options(ctx, ctx.tx.calls.list_upcoming(list_call_group_ids(ctx.tx, ctx.member)))
 
 
-OWN_CALL = replace(CALL, options=_list_own_calls, can_name_by_day=False)
+OWN_CALL_PARAM = replace(CALL_PARAM, options=_list_own_call_options, can_name_by_day=False)
 
 
 @router.command(
@@ -58,84 +64,109 @@ OWN_CALL = replace(CALL, options=_list_own_calls, can_name_by_day=False)
     effect=Effect.READS,
     summary="See upcoming calls for all your groups or for one group",
     example="calls {group}",
-    params=(replace(GROUP_PARAM, optional=True), EXPECTED),
+    params=(replace(GROUP_PARAM, optional=True), EXPECTED_ATTENDEES_FLAG),
 )
 def list_calls(ctx: Context) -> Reply:
-    """The title says when the next call is. Only a group's own list has all calls of a series."""
+    """Lists upcoming calls, under a title that says when the next one begins.
+
+    The list for one named group has all calls of a series. The list for several groups has only the next one.
+    """
     group = ctx.optional_group()
-    own = list_own_group_ids(ctx) or {listed.id for listed in ctx.tx.groups.all()}
-    coming = ctx.tx.calls.list_upcoming([group.id] if group else {*own, ctx.tx.groups.plenary.id})
-    can_plan = ctx.may_run_group(group.id) if group else list_run_groups(ctx)
-    plan = (
+    # A sender who is in no group sees the calls of all groups.
+    group_ids = list_own_group_ids(ctx) or {listable_calls.id for listable_calls in ctx.tx.groups.all()}
+    upcoming_calls = ctx.tx.calls.list_upcoming(
+        [group.id] if group else {*group_ids, ctx.tx.groups.plenary.id}
+    )
+    can_plan = ctx.may_run_group(group.id) if group else list_managed_group_options(ctx)
+    schedule_button = (
         ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
         if can_plan
         else None
     )
-    plan_for_all = None if group else offer_call_for_everybody(ctx)
-    if not coming:
-        return ctx.show(ctx.l10n.words("No calls are scheduled"), plan, plan_for_all)
-    listed = coming if group else keep_next_of_series(coming)
-    shown = listed[: MOST_LISTED if ctx.in_chat else None]
-    more = ctx.l10n.count_more(len(listed) - len(shown))
-    if EXPECTED.name in ctx.values:
-        return _show_expected(ctx, shown, *more)
-    title = cards.announce_start(ctx.tx, shown[0], ctx.member, ctx.now, ctx.l10n)
-    reminders = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
-    described = _describe_calls(ctx, shown, is_whole=group is not None)
-    return ctx.show(title, *described, *more, plan, plan_for_all, reminders)
+    schedule_for_all_button = None if group else call_for_everybody_button(ctx)
+    if not upcoming_calls:
+        return ctx.show(ctx.l10n.words("No calls are scheduled"), schedule_button, schedule_for_all_button)
+    listable_calls = upcoming_calls if group else keep_next_of_series(upcoming_calls)
+    calls = listable_calls[: MAX_CALLS_IN_CHAT if ctx.in_chat else None]
+    more_note = ctx.l10n.count_more(len(listable_calls) - len(calls))
+    if EXPECTED_ATTENDEES_FLAG.name in ctx.values:
+        return _show_expected_attendees(ctx, calls, *more_note)
+    title = cards.format_start_title(ctx.tx, calls[0], ctx.member, ctx.now, ctx.l10n)
+    reminders_button = (
+        cards.toggle_reminders_button(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
+    )
+    body = _render_calls(ctx, calls, is_single_group=group is not None)
+    return ctx.show(title, *body, *more_note, schedule_button, schedule_for_all_button, reminders_button)
 
 
-def _show_expected(ctx: Context, shown: Sequence[Call], *more: Element) -> Reply:
+def _show_expected_attendees(ctx: Context, calls: Sequence[Call], *more_note: Element) -> Reply:
+    """Shows who is expected at each call. `more_note` says how many further calls are not listed."""
     body: list[Element] = []
-    for call in shown:
+    for call in calls:
         body += (
-            ctx.l10n.paragraph(count_expected(ctx.tx, call, ctx.l10n), style=Style.HEADING),
-            cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
-            render_expected(ctx.tx, call, ctx.l10n, is_host=ctx.may_run_group(call.group_id)),
+            ctx.l10n.paragraph(describe_expected_count(ctx.tx, call, ctx.l10n), style=Style.HEADING),
+            cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n),
+            render_expected_people(ctx.tx, call, ctx.l10n, is_host=ctx.may_run_group(call.group_id)),
         )
-    title = count_expected(ctx.tx, shown[0], ctx.l10n)
-    return ctx.show(title, *body[1:], *more, ctx.button("See calls", "calls"))
+    title = describe_expected_count(ctx.tx, calls[0], ctx.l10n)
+    # The first call's heading has become the title, so the body leaves it out.
+    return ctx.show(title, *body[1:], *more_note, ctx.button("See calls", "calls"))
 
 
-def _describe_calls(ctx: Context, shown: Sequence[Call], *, is_whole: bool) -> Iterator[Element]:
-    """Each call with its buttons. The next call of a series also has its rhythm."""
+def _render_calls(ctx: Context, calls: Sequence[Call], *, is_single_group: bool) -> Iterator[Element]:
+    """Yields each call with its buttons. The first listed call of a series also says how it repeats."""
     l10n = ctx.l10n
-    own = list_call_group_ids(ctx.tx, ctx.member)
-    missed = ctx.tx.calls.list_declined_by(ctx.member.id, shown)
-    running = {series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in shown})}
-    for call in shown:
-        if call is shown[0]:
-            yield cards.describe_topic(cards.omit_title(ctx.tx, call), l10n)
+    own_group_ids = list_call_group_ids(ctx.tx, ctx.member)
+    missed_ids = ctx.tx.calls.list_declined_by(ctx.member.id, calls)
+    unshown_series = {
+        series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in calls})
+    }
+    for call in calls:
+        # The first call needs no heading, because the card's title announces it.
+        if call is calls[0]:
+            yield cards.describe_call_without_time(cards.drop_topic_if_in_title(ctx.tx, call), l10n)
         else:
             yield l10n.paragraph(cards.name_call(ctx.tx, call, l10n), style=Style.HEADING)
-            yield cards.describe_call(cards.omit_title(ctx.tx, call), l10n)
-        has_hosts = call.group_id in own and cards.list_hosts(ctx.tx, call, ctx.member.id)
-        excuse = cards.offer_excuse(call, l10n, is_absent=call.id in missed) if has_hosts else None
-        yield Actions((*cards.list_buttons(call, ctx.now, l10n, excuse), *list_changes(ctx, call)))
-        is_muted = not is_whole and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
-        if is_muted and (back := cards.offer_reminders(ctx.tx, call.group_id, ctx.member, l10n)):
-            yield Actions((back,))
-        if series := running.pop(call.series_id or 0, None):
-            yield describe_pattern(series, l10n)
-            dates = () if is_whole else (offer_dates(ctx.tx, series, l10n),)
-            if buttons := (*dates, *list_series_changes(ctx, call)):
+            yield cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), l10n)
+        has_hosts = call.group_id in own_group_ids and cards.list_host_ids(ctx.tx, call, ctx.member.id)
+        apology_button = (
+            cards.absence_button(call, l10n, is_absent=call.id in missed_ids) if has_hosts else None
+        )
+        yield Actions(
+            (
+                *cards.list_call_buttons(call, ctx.now, l10n, apology_button),
+                *list_call_edit_buttons(ctx, call),
+            )
+        )
+        is_muted = not is_single_group and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
+        if is_muted and (
+            unmute_button := cards.toggle_reminders_button(ctx.tx, call.group_id, ctx.member, l10n)
+        ):
+            yield Actions((unmute_button,))
+        if series := unshown_series.pop(call.series_id or 0, None):
+            yield render_pattern(series, l10n)
+            dates_buttons = () if is_single_group else (see_calls_button(ctx.tx, series, l10n),)
+            if buttons := (*dates_buttons, *list_series_edit_buttons(ctx, call)):
                 yield Actions(buttons)
 
 
-def _store_answer(ctx: Context, call: Call, *, is_absent: bool) -> None:
-    """Stores whether the reader comes, and tells the hosts if that is new."""
+def _store_absence(ctx: Context, call: Call, *, is_absent: bool) -> None:
+    """Stores whether the sender will miss the call, and notifies the hosts if that has changed."""
     tx = ctx.tx
-    reader = ctx.member.id
-    if is_absent == (reader in tx.calls.list_absent(call)):
+    member_id = ctx.member.id
+    if is_absent == (member_id in tx.calls.list_absent(call)):
         return
-    tx.calls.set_absence(call, reader, is_absent=is_absent)
-    kind = apologies.CallDeclined if is_absent else apologies.CallRejoined
-    key = apologies.write_next_key(tx, call, reader)
-    kind(call.id, reader).send(tx, cards.list_hosts(tx, call, reader), key=key, deadline=call.starts_at)
+    tx.calls.set_absence(call, member_id, is_absent=is_absent)
+    notification_class = apologies.CallDeclined if is_absent else apologies.CallRejoined
+    key = apologies.build_attendance_key(tx, call, member_id)
+    notification_class(call.id, member_id).send(
+        tx, cards.list_host_ids(tx, call, member_id), key=key, deadline=call.starts_at
+    )
 
 
 def _require_live_call(ctx: Context) -> None:
-    call = find_call(ctx)
+    """Refuses unless the call can be joined now and the sender is invited to it."""
+    call = resolve_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     if not call.is_live(ctx.now):
         raise Refusal("This call is not in progress.").offer("See calls", "calls", group.slug)
@@ -147,27 +178,31 @@ def _require_live_call(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Check in to a call",
     example="in call 1",
-    params=(OWN_CALL,),
+    params=(OWN_CALL_PARAM,),
     title="I am here",
     effect=Effect.REPEATS,
     hidden=True,
     requires=_require_live_call,
 )
 def check_in(ctx: Context) -> Reply:
-    call = find_call(ctx)
+    """Records that the sender is present, which counts towards their organisation's participation."""
+    call = resolve_call(ctx)
     organisation = ctx.own_organisation()
     ctx.tx.calls.add_presence(call.id, ctx.member.id, organisation.id)
-    counts = ctx.muted("This counts towards {organisation}’s participation.", organisation=organisation.name)
-    card = cards.render_start(ctx.tx, call, ctx.member, ctx.now, ctx.l10n)
+    participation_note = ctx.muted(
+        "This counts towards {organisation}’s participation.", organisation=organisation.name
+    )
+    card = cards.render_call_start(ctx.tx, call, ctx.member, ctx.now, ctx.l10n)
     is_counted = not (organisation.is_person or is_for_everybody(ctx.tx, call.group_id))
-    return ctx.show(card.title, *card.body, counts if is_counted else None)
+    return ctx.show(card.title, *card.body, participation_note if is_counted else None)
 
 
-def _require_host_to_tell(ctx: Context) -> None:
-    call = find_coming_call(ctx)
+def _require_host_to_notify(ctx: Context) -> None:
+    """Refuses unless the sender is invited to the upcoming call and somebody else hosts it."""
+    call = resolve_upcoming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     _require_membership(ctx, group)
-    if cards.list_hosts(ctx.tx, call, ctx.member.id):
+    if cards.list_host_ids(ctx.tx, call, ctx.member.id):
         return
     refusal = Refusal(
         "{group} has no other lead to send your apologies to.",
@@ -186,33 +221,38 @@ def _require_host_to_tell(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Let the lead know that you cannot attend a group call",
     example="miss call 1",
-    params=(OWN_CALL,),
+    params=(OWN_CALL_PARAM,),
     title="Send apologies",
     submit="Notify lead",
     never_asks=True,
     hidden=True,
-    requires=_require_host_to_tell,
+    requires=_require_host_to_notify,
 )
-def excuse_from_call(ctx: Context) -> Reply:
-    """Tells the leads and stops the reminders. If the call moves, the reader is expected again."""
-    call = plan_coming_call(ctx)
-    hosts = cards.list_hosts(ctx.tx, call, ctx.member.id)
-    _store_answer(ctx, call, is_absent=True)
-    facts = cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n)
-    title = write_title(ctx.tx, call, call_names.ASKS_ABSENCE, ctx.l10n)
-    is_led = not is_for_everybody(ctx.tx, call.group_id)
-    ctx.propose(title, facts, yes=ctx.l10n.words("Notify lead") if is_led else ctx.l10n.words("I can’t come"))
+def send_apologies(ctx: Context) -> Reply:
+    """Notifies the hosts that the sender cannot come, and stops the sender's reminders for this call.
+
+    If the call is rescheduled, the sender is expected again.
+    """
+    call = store_upcoming_call(ctx)
+    hosts = cards.list_host_ids(ctx.tx, call, ctx.member.id)
+    _store_absence(ctx, call, is_absent=True)
+    details = cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n)
+    title = format_call_title(ctx.tx, call, call_titles.CONFIRM_ABSENCE_TITLE, ctx.l10n)
+    is_group_call = not is_for_everybody(ctx.tx, call.group_id)
+    ctx.propose(
+        title, details, yes=ctx.l10n.words("Notify lead") if is_group_call else ctx.l10n.words("I can’t come")
+    )
     names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
     return ctx.show(
-        write_title(ctx.tx, call, call_names.IS_ABSENT, ctx.l10n),
-        facts,
+        format_call_title(ctx.tx, call, call_titles.NOT_COMING_TITLE, ctx.l10n),
+        details,
         ctx.muted("{names} will be notified.", names=names),
-        cards.put_in_place(cards.offer_excuse(call, ctx.l10n, is_absent=True)),
+        cards.with_reply_in_place(cards.absence_button(call, ctx.l10n, is_absent=True)),
     )
 
 
 def _require_own_coming_call(ctx: Context) -> None:
-    call = find_coming_call(ctx)
+    call = resolve_upcoming_call(ctx)
     group = ctx.tx.groups.get(call.group_id)
     _require_membership(ctx, group)
 
@@ -222,23 +262,28 @@ def _require_own_coming_call(ctx: Context) -> None:
     Action.TAKE_PART,
     summary="Let the lead know that you can attend a group call after all",
     example="rejoin call 1",
-    params=(OWN_CALL,),
+    params=(OWN_CALL_PARAM,),
     title="Attend a call",
     submit="Notify lead",
     never_asks=True,
     hidden=True,
     requires=_require_own_coming_call,
 )
-def take_back_excuse(ctx: Context) -> Reply:
-    """Leads who have not yet got the first message get neither."""
-    call = plan_coming_call(ctx)
-    _store_answer(ctx, call, is_absent=False)
-    excuse = cards.choose_excuse(ctx.tx, call, ctx.member, ctx.l10n)
+def withdraw_apologies(ctx: Context) -> Reply:
+    """Notifies the hosts that the sender can come after all.
+
+    A host to whom the apologies have not been delivered yet gets neither message.
+    """
+    call = store_upcoming_call(ctx)
+    _store_absence(ctx, call, is_absent=False)
+    apology_button = cards.choose_absence_button(ctx.tx, call, ctx.member, ctx.l10n)
     return ctx.show(
-        write_title(ctx.tx, call, call_names.IS_COMING, ctx.l10n),
-        cards.describe_call(cards.omit_title(ctx.tx, call), ctx.l10n),
-        *cards.list_buttons(call, ctx.now, ctx.l10n, excuse and cards.put_in_place(excuse)),
-        *list_changes(ctx, call),
+        format_call_title(ctx.tx, call, call_titles.COMING_TITLE, ctx.l10n),
+        cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n),
+        *cards.list_call_buttons(
+            call, ctx.now, ctx.l10n, apology_button and cards.with_reply_in_place(apology_button)
+        ),
+        *list_call_edit_buttons(ctx, call),
     )
 
 
@@ -269,20 +314,21 @@ def _require_own_group(ctx: Context) -> None:
     requires=_require_own_group,
 )
 def switch_reminders(ctx: Context) -> Reply:
+    """Turns the sender's reminders for a group's calls off or on, depending on the command's name."""
     group = ctx.group()
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
-    switch = cards.offer_reminders(ctx.tx, group.id, ctx.member, ctx.l10n)
-    off = ctx.l10n.words("You will no longer receive reminders for {group} calls", group=group)
-    on = ctx.l10n.words("You will receive reminders for {group} calls again", group=group)
+    switch_button = cards.toggle_reminders_button(ctx.tx, group.id, ctx.member, ctx.l10n)
+    off_title = ctx.l10n.words("You will no longer receive reminders for {group} calls", group=group)
+    on_title = ctx.l10n.words("You will receive reminders for {group} calls again", group=group)
     if is_for_everybody(ctx.tx, group.id):
-        off = ctx.l10n.words("You will no longer receive reminders about calls for all members")
-        on = ctx.l10n.words("You will receive reminders about calls for all members again")
+        off_title = ctx.l10n.words("You will no longer receive reminders about calls for all members")
+        on_title = ctx.l10n.words("You will receive reminders about calls for all members again")
     if is_muted:
         return ctx.show(
-            off,
+            off_title,
             ctx.l10n.text("You will still be notified when a call is scheduled, changed or cancelled."),
-            switch,
+            switch_button,
         )
     if ctx.member.wants_fewer:
         return ctx.show(
@@ -290,9 +336,10 @@ def switch_reminders(ctx: Context) -> Reply:
             ctx.l10n.text("Call reminders are only sent if you choose to receive all messages."),
             ctx.button("Receive all messages", "fewer", "back"),
         )
-    return ctx.show(on, switch)
+    return ctx.show(on_title, switch_button)
 
 
 def _require_membership(ctx: Context, group: Group) -> None:
+    """Refuses unless the sender is invited to this group's calls."""
     if group.id not in list_call_group_ids(ctx.tx, ctx.member):
         raise build_outsider_refusal(gettext_noop("You are not a member of {group}."), group)

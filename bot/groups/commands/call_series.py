@@ -1,4 +1,9 @@
-"""Commands to change or cancel a call together with the later ones of its series."""
+"""Commands to change or cancel a call together with the later ones of its series.
+
+A `Series` holds the rhythm (such as “every two weeks”), times and details from which its calls are created.
+These commands store their change first and call `ctx.confirm` afterwards. Until the sender has confirmed,
+that rolls the change back.
+"""
 
 from __future__ import annotations
 
@@ -17,73 +22,82 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.rhythms import fit_rhythm
 from bot.groups.call_requests import (
-    Details,
+    CallDetails,
+    build_call_options,
     build_change_form,
-    describe_calls,
-    find_call,
-    find_coming_call,
-    list_changeable,
-    lock_coming_call,
-    read_details,
+    list_changeable_calls,
+    lock_upcoming_call,
+    read_call_details,
+    render_scheduled_call,
     require_changeable_call,
-    show_planned,
+    resolve_call,
+    resolve_upcoming_call,
 )
-from bot.groups.call_series import cancel_rest, change_rest, model_series
+from bot.groups.call_series import build_series, cancel_remaining_calls, change_remaining_calls
 from bot.groups.call_times import (
-    DATE,
-    LASTS,
-    LINK,
-    PLACE,
-    REPEAT,
-    TOPIC,
+    DATE_PARAM,
+    DURATION_PARAM,
+    LINK_PARAM,
+    PLACE_PARAM,
+    REPEAT_PARAM,
+    TOPIC_PARAM,
     CallTime,
-    keep_exact,
+    pin_call_time,
     read_call_time,
 )
 from bot.groups.cards import call_series as cards
-from bot.groups.cards.calls import describe_with_link
+from bot.groups.cards.calls import describe_call_with_link
 from bot.requests import Reply
 
 router = Router()
 
 
-def _list_series(ctx: Context) -> list[tuple[str, str]]:
-    return describe_calls(ctx, keep_next_of_series(call for call in list_changeable(ctx) if call.series_id))
+def _list_series_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the next call of each series that the sender may change, as the options of a form."""
+    return build_call_options(
+        ctx, keep_next_of_series(call for call in list_changeable_calls(ctx) if call.series_id)
+    )
 
 
-FIRST = Param(
+FIRST_CALL_PARAM = Param(
     "call",
     Takes.NUMBER,
     "Starting from",
-    options=_list_series,
+    options=_list_series_options,
     key=True,
     can_name_by_day=True,
     comes_from="call",
 )
 
 
-def _skip_to_rest(ctx: Context) -> None:
-    """If the named call is over or cancelled, the request means the next one of its series."""
-    named = find_call(ctx)
-    series = ctx.tx.calls.get_series(named.series_id)
-    if series and not named.is_ahead(ctx.now):
-        rest = (call for call in cards.list_coming(ctx.tx, series) if call.starts_at >= named.starts_at)
-        ctx.pinned_values["call"] = str(next(rest, named).id)
+def _skip_to_upcoming_call(ctx: Context) -> None:
+    """If the named call is over or cancelled, makes the request refer to the next call of its series."""
+    named_call = resolve_call(ctx)
+    series = ctx.tx.calls.get_series(named_call.series_id)
+    if series and not named_call.is_ahead(ctx.now):
+        later_calls = (
+            call
+            for call in cards.list_upcoming_calls(ctx.tx, series)
+            if call.starts_at >= named_call.starts_at
+        )
+        # `resolve_call` prefers this value to the argument.
+        ctx.pinned_values["call"] = str(next(later_calls, named_call).id)
 
 
 def _require_coming_calls(ctx: Context) -> None:
-    _skip_to_rest(ctx)
+    _skip_to_upcoming_call(ctx)
     require_changeable_call(ctx)
 
 
 def _read_saved_series(ctx: Context) -> StoredValues:
+    """Returns the form's initial values: the time of the named call, and the details of its series."""
     _require_coming_calls(ctx)
-    call = find_coming_call(ctx)
+    call = resolve_upcoming_call(ctx)
     series = ctx.tx.calls.get_series(call.series_id)
-    usual = series or call
+    details_source = series or call
     period = format_period(call.starts_at, call.ends_at, ctx.member.zone)
     rhythm = series.rhythm.value if series else ""
-    return StoredValues({"date": period, "repeat": rhythm, **Details.of(usual)._asdict()})
+    return StoredValues({"date": period, "repeat": rhythm, **CallDetails.of(details_source)._asdict()})
 
 
 @router.command(
@@ -92,13 +106,13 @@ def _read_saved_series(ctx: Context) -> StoredValues:
     summary="Edit a call and all later calls in its series",
     example="move calls 1 16:00 every two weeks",
     params=(
-        FIRST,
-        DATE,
-        REPEAT,
-        replace(LINK, keyword="link"),
-        PLACE,
-        replace(TOPIC, keyword="titled"),
-        LASTS,
+        FIRST_CALL_PARAM,
+        DATE_PARAM,
+        REPEAT_PARAM,
+        replace(LINK_PARAM, keyword="link"),
+        PLACE_PARAM,
+        replace(TOPIC_PARAM, keyword="titled"),
+        DURATION_PARAM,
     ),
     title="Edit series",
     submit="Save series",
@@ -106,44 +120,52 @@ def _read_saved_series(ctx: Context) -> StoredValues:
     form=build_change_form,
     requires=_require_coming_calls,
 )
-def move_calls(ctx: Context) -> Reply:
-    _skip_to_rest(ctx)
-    first = lock_coming_call(ctx)
-    if ctx.raw_values.keys() == {"call"} or not (first.series_id or ctx.text("repeat")):
+def edit_series(ctx: Context) -> Reply:
+    _skip_to_upcoming_call(ctx)
+    first_call = lock_upcoming_call(ctx)
+    # Open the form if the request changes nothing, or if it gives no rhythm for a call without a series.
+    if ctx.raw_values.keys() == {"call"} or not (first_call.series_id or ctx.text("repeat")):
         return Reply(open_form(ctx, ctx.raw_values))
-    return change_series(ctx, first, read_call_time(ctx, first))
+    return change_series(ctx, first_call, read_call_time(ctx, first_call))
 
 
-def change_series(ctx: Context, first: Call, time: CallTime, *, restarts: bool = False) -> Reply:
-    """Changes a call and the later ones, or lets a single call repeat. It asks first.
+def change_series(ctx: Context, first_call: Call, time: CallTime, *, restarts: bool = False) -> Reply:
+    """Changes a call and all later ones, or turns a single call into a series. It asks for confirmation.
 
-    If the series `restarts`, it goes on although it was ended, and an empty link, place or topic is kept.
+    With `restarts`, a series that was ended continues, and an empty link, location or topic keeps its stored
+    value.
     """
-    stored = ctx.tx.calls.get_series(first.series_id)
-    series = stored or model_series(first, expect(time.rhythm))
-    details = read_details(ctx, Details.of(series))
-    wanted = details.apply_to(series)
+    stored_series = ctx.tx.calls.get_series(first_call.series_id)
+    series = stored_series or build_series(first_call, expect(time.rhythm))
+    details = read_call_details(ctx, CallDetails.of(series))
+    new_series = details.apply_to(series)
     if restarts:
-        wanted = replace(details.fill_from(Details.of(series)).apply_to(series), ended_at=None)
-    wanted = _apply_time(wanted, first, time, is_new=wanted.ended_at != series.ended_at)
-    if wanted == stored:
-        return show_planned(ctx, first)
-    change_rest(ctx.tx, first, wanted, ctx.member.id)
-    call = expect(ctx.tx.calls.get(first.id))
-    keep_exact(ctx, call, wanted.rhythm)
+        new_series = replace(details.fill_from(CallDetails.of(series)).apply_to(series), ended_at=None)
+    new_series = _apply_time(
+        new_series, first_call, time, is_restarted=new_series.ended_at != series.ended_at
+    )
+    if new_series == stored_series:
+        return render_scheduled_call(ctx, first_call)
+    change_remaining_calls(ctx.tx, first_call, new_series, ctx.member.id)
+    call = expect(ctx.tx.calls.get(first_call.id))
+    pin_call_time(ctx, call, new_series.rhythm)
     ctx.confirm(
         ctx.l10n.words("Change this call and all later ones?"),
-        describe_with_link(call, ctx.l10n),
-        cards.describe_pattern(wanted, ctx.l10n),
+        describe_call_with_link(call, ctx.l10n),
+        cards.render_pattern(new_series, ctx.l10n),
         yes=ctx.l10n.words("Edit series"),
     )
-    return show_planned(ctx, call, first, is_changed=True)
+    return render_scheduled_call(ctx, call, first_call, is_changed=True)
 
 
-def _apply_time(series: Series, first: Call, time: CallTime, *, is_new: bool) -> Series:
-    """The series with a new length, and with new times if the call's start or the rhythm changes."""
-    length = time.length if time.length and time.length != first.length else series.length
-    if not is_new and time.starts_at == first.starts_at and time.rhythm in (None, series.rhythm):
+def _apply_time(series: Series, first_call: Call, time: CallTime, *, is_restarted: bool) -> Series:
+    """Returns the series with the requested duration, start and rhythm.
+
+    It keeps its own start unless the call's start or the rhythm changes, or the series is restarted. It keeps
+    its own duration unless the requested one differs from that of `first_call`.
+    """
+    length = time.length if time.length and time.length != first_call.length else series.length
+    if not is_restarted and time.starts_at == first_call.starts_at and time.rhythm in (None, series.rhythm):
         return replace(series, ends_at=series.starts_at + length)
     rhythm = time.rhythm or fit_rhythm(series.rhythm, to_local(time.starts_at, time.zone).date())
     ends_at = time.starts_at + length
@@ -152,9 +174,9 @@ def _apply_time(series: Series, first: Call, time: CallTime, *, is_new: bool) ->
 
 def _require_series(ctx: Context) -> None:
     _require_coming_calls(ctx)
-    first = find_call(ctx)
-    if ctx.tx.calls.get_series(first.series_id) is None:
-        raise Refusal("This call does not repeat.").offer("Cancel call", "cancel call", str(first.id))
+    first_call = resolve_call(ctx)
+    if ctx.tx.calls.get_series(first_call.series_id) is None:
+        raise Refusal("This call does not repeat.").offer("Cancel call", "cancel call", str(first_call.id))
 
 
 @router.command(
@@ -162,21 +184,21 @@ def _require_series(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Cancel a call and all later calls in its series",
     example="cancel calls 1",
-    params=(FIRST,),
+    params=(FIRST_CALL_PARAM,),
     title="Cancel series",
     submit="Cancel series",
     requires=_require_series,
 )
-def cancel_calls(ctx: Context) -> Reply:
-    _skip_to_rest(ctx)
-    first = lock_coming_call(ctx)
-    series = expect(ctx.tx.calls.get_series(first.series_id))
-    cancel_rest(ctx.tx, series, first.starts_at, ctx.member.id)
+def cancel_series(ctx: Context) -> Reply:
+    _skip_to_upcoming_call(ctx)
+    first_call = lock_upcoming_call(ctx)
+    series = expect(ctx.tx.calls.get_series(first_call.series_id))
+    cancel_remaining_calls(ctx.tx, series, first_call.starts_at, ctx.member.id)
     ctx.confirm(
         ctx.l10n.words("Cancel this call and all later ones?"),
         ctx.l10n.paragraph(cards.name_series(ctx.tx, series, ctx.l10n)),
-        ctx.l10n.text("The first call to be cancelled is on {at}.", at=first.starts_at),
+        ctx.l10n.text("The first call to be cancelled is on {at}.", at=first_call.starts_at),
         yes=ctx.l10n.words("Cancel series"),
     )
-    ended = expect(ctx.tx.calls.get_series(series.id))
-    return Reply(cards.render_ended(ctx.tx, ended, ctx.l10n))
+    ended_series = expect(ctx.tx.calls.get_series(series.id))
+    return Reply(cards.render_cancelled_series(ctx.tx, ended_series, ctx.l10n))

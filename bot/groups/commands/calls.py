@@ -1,4 +1,13 @@
-"""Commands to plan, move and cancel the calls of a group, or those for all members."""
+"""Commands to schedule, edit, cancel and repeat a call of a group or of all members.
+
+A call for all members belongs to the plenary group. A call with a rhythm, such as “every week”, begins a
+*series*. A call's *details* are its link, location and topic.
+
+These commands store their change first and ask afterwards, which rolls the change back until the sender
+agrees. `ctx.confirm` always asks. `ctx.propose` asks only if the command was guessed or would notify many
+people. The question's button carries the values in `ctx.pinned_values`, so that “tomorrow” still means the
+same day when it is pressed.
+"""
 
 from __future__ import annotations
 
@@ -19,37 +28,37 @@ from bot.domain.groups.groups import Group, GroupState, require_active
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.calls import is_for_everybody
-from bot.groups.call_planning import announce_call, record_call, store_change, tell_of_change
+from bot.groups.call_planning import announce_call, notify_call_changed, record_call, store_call_change
 from bot.groups.call_requests import (
-    CALL,
-    Details,
+    CALL_PARAM,
+    CallDetails,
     build_change_form,
-    find_call,
-    find_coming_call,
-    lock_coming_call,
-    read_details,
+    lock_upcoming_call,
+    read_call_details,
+    render_scheduled_call,
     require_changeable_call,
-    show_planned,
+    resolve_call,
+    resolve_upcoming_call,
 )
-from bot.groups.call_series import begin_series, top_up
+from bot.groups.call_series import begin_series, top_up_series
 from bot.groups.call_times import (
-    DATE,
-    LASTS,
-    LINK,
-    PLACE,
-    REPEAT,
-    TOPIC,
+    DATE_PARAM,
+    DURATION_PARAM,
+    LINK_PARAM,
+    PLACE_PARAM,
+    REPEAT_PARAM,
+    TOPIC_PARAM,
     CallTime,
     ask_about_topic,
-    keep_exact,
-    prepare_inputs,
+    pin_call_time,
+    prepare_call_inputs,
     read_call_time,
 )
 from bot.groups.cards import calls as cards
-from bot.groups.cards.call_series import describe_pattern
+from bot.groups.cards.call_series import render_pattern
 from bot.groups.commands.call_series import change_series
-from bot.groups.forms import build_group_form, find_named_group, list_run_groups
-from bot.groups.lifecycle import wake_group
+from bot.groups.forms import build_group_form, find_named_group, list_managed_group_options
+from bot.groups.lifecycle import reactivate_group
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong
@@ -57,21 +66,21 @@ from bot.views import Form, Strong
 router = Router()
 
 
-def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It begins with the link and the place of the group's latest call."""
+def _build_scheduling_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form for a new call, with the link and location of the group's latest call filled in."""
     group = _find_form_group(ctx, values)
-    _authorise_planning(ctx, group)
-    held = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
-    usual = {"link": held[-1].link, "place": held[-1].place} if held else {}
-    known = {**usual, **values}
-    params, shown = prepare_inputs(ctx, known, None, has_once=True)
+    _authorise_scheduling(ctx, group)
+    past_calls = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
+    defaults = {"link": past_calls[-1].link, "place": past_calls[-1].place} if past_calls else {}
+    known_values = {**defaults, **values}
+    params, initial_values = prepare_call_inputs(ctx, known_values, None, offers_once=True)
     title = ctx.l10n.words("Schedule a {group} call", group=group) if group else ""
     if group and group.kind is GroupKind.PLENARY:
         title = ctx.l10n.words("Call for all members")
         params = [
-            replace(param, label=gettext_noop("Title")) if param == TOPIC else param for param in params
+            replace(param, label=gettext_noop("Title")) if param == TOPIC_PARAM else param for param in params
         ]
-    return build_group_form(ctx, group, params, shown, title=title)
+    return build_group_form(ctx, group, params, initial_values, title=title)
 
 
 def _find_form_group(ctx: Context, values: Mapping[str, str]) -> Group | None:
@@ -80,20 +89,21 @@ def _find_form_group(ctx: Context, values: Mapping[str, str]) -> Group | None:
     return find_named_group(ctx, values) if values.get("group") else _guess_group(ctx)
 
 
-def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
+def _list_audience_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the groups for which the sender may schedule a call, as the options of a form."""
     plenary = ctx.tx.groups.plenary
     everybody = [(plenary.slug, ctx.l10n.words("All members"))] if ctx.may_run_group(plenary.id) else []
-    return [*list_run_groups(ctx), *everybody]
+    return [*list_managed_group_options(ctx), *everybody]
 
 
-AUDIENCE = replace(GROUP_PARAM, optional=True, options=_list_audiences, takes_everybody=True)
+AUDIENCE_PARAM = replace(GROUP_PARAM, optional=True, options=_list_audience_options, takes_everybody=True)
 
 
-def _require_plannable(ctx: Context) -> None:
+def _require_can_schedule(ctx: Context) -> None:
     group = ctx.optional_group() or _guess_group(ctx)
-    _authorise_planning(ctx, group)
+    _authorise_scheduling(ctx, group)
     if group:
-        _require_calls(ctx, group)
+        _require_active_or_dormant(ctx, group)
 
 
 @router.command(
@@ -101,59 +111,70 @@ def _require_plannable(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Schedule a call for a group or for all members",
     example="call {group} 2027-05-14 15:00 https://meet.example.org/abc",
-    params=(AUDIENCE, DATE, REPEAT, LINK, PLACE, TOPIC, LASTS),
+    params=(AUDIENCE_PARAM, DATE_PARAM, REPEAT_PARAM, LINK_PARAM, PLACE_PARAM, TOPIC_PARAM, DURATION_PARAM),
     title="Schedule a call",
     submit="Schedule call",
-    form=_build_plan_form,
-    requires=_require_plannable,
+    form=_build_scheduling_form,
+    requires=_require_can_schedule,
 )
-def plan_call(ctx: Context) -> Reply:
-    """A poll's button has a time but no link, and opens the form."""
+def schedule_call(ctx: Context) -> Reply:
+    """Schedules a call, or opens the form if the group or the time is missing.
+
+    A button with a time but no link or location, such as that of a poll, also opens the form.
+    """
     group = ctx.optional_group() or _guess_group(ctx)
     time = read_call_time(ctx, None) if ctx.text("date") else None
     if not (group and time) or (ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))):
         return Reply(open_form(ctx, ctx.raw_values))
     ask_about_topic(ctx)
-    return _plan(ctx, group, time, read_details(ctx, Details()))
+    return _add_or_update_call(ctx, group, time, read_call_details(ctx, CallDetails()))
 
 
 def _guess_group(ctx: Context) -> Group | None:
-    """The group of this channel, or the only one that the reader leads. Nothing implies all members."""
-    followed = ctx.implied_group()
-    if followed and followed.kind is not GroupKind.PLENARY:
-        return followed
+    """Returns this channel's group, otherwise the only group that the sender leads, otherwise None.
+
+    A channel of the plenary does not count, because a call for all members must be asked for explicitly.
+    """
+    channel_group = ctx.implied_group()
+    if channel_group and channel_group.kind is not GroupKind.PLENARY:
+        return channel_group
     return ctx.tx.groups.get(*ctx.actor.leads) if len(ctx.actor.leads) == 1 else None
 
 
-def _authorise_planning(ctx: Context, group: Group | None) -> None:
+def _authorise_scheduling(ctx: Context, group: Group | None) -> None:
+    """Refuses unless the sender may schedule calls for this group, or for some group if it is None."""
     if group and group.kind is GroupKind.PLENARY and not ctx.may_run_group(group.id):
         raise NotAllowed("Only the secretariat can schedule a call for all members.")
-    any_led = min(ctx.actor.leads, default=None)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led))
+    any_led_group_id = min(ctx.actor.leads, default=None)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id if group else any_led_group_id))
 
 
-def _require_calls(ctx: Context, group: Group) -> None:
+def _require_active_or_dormant(ctx: Context, group: Group) -> None:
+    """Refuses a group that cannot have calls. A dormant group can, because a new call reactivates it."""
     if group.state is not GroupState.DORMANT:
         require_active(group, ctx.language)
 
 
-def _plan(ctx: Context, group: Group, time: CallTime, details: Details) -> Reply:
-    """Adds a call or a series. If the group has a call at that time, that one gets the given values."""
-    wake_group(ctx.tx, group.id)
-    coming = ctx.tx.calls.list_upcoming([group.id])
+def _add_or_update_call(ctx: Context, group: Group, time: CallTime, details: CallDetails) -> Reply:
+    """Adds a call or a series. If the group already has a call at that time, it updates that one instead."""
+    reactivate_group(ctx.tx, group.id)
+    upcoming_calls = ctx.tx.calls.list_upcoming([group.id])
     ctx.pinned_values["group"] = group.slug
-    if same := next((call for call in coming if call.starts_at == time.starts_at), None):
+    if existing_call := next((call for call in upcoming_calls if call.starts_at == time.starts_at), None):
         if time.rhythm:
-            return change_series(ctx, same, time, restarts=True)
-        ends_at = time.starts_at + (time.length or same.length)
-        wanted = details.fill_from(Details.of(same)).apply_to(replace(same, ends_at=ends_at))
-        return show_planned(ctx, _complete_call(ctx, same, wanted))
-    if len(keep_next_of_series(coming)) >= MAX_UPCOMING_CALLS:
+            return change_series(ctx, existing_call, time, restarts=True)
+        ends_at = time.starts_at + (time.length or existing_call.length)
+        new_call = details.fill_from(CallDetails.of(existing_call)).apply_to(
+            replace(existing_call, ends_at=ends_at)
+        )
+        return render_scheduled_call(ctx, _update_existing_call(ctx, existing_call, new_call))
+    if len(keep_next_of_series(upcoming_calls)) >= MAX_UPCOMING_CALLS:
         raise Refusal("A group can have up to {count} upcoming calls.", count=MAX_UPCOMING_CALLS)
-    return show_planned(ctx, _add_call(ctx, group, time, details))
+    return render_scheduled_call(ctx, _add_call(ctx, group, time, details))
 
 
-def _add_call(ctx: Context, group: Group, time: CallTime, details: Details) -> Call:
+def _add_call(ctx: Context, group: Group, time: CallTime, details: CallDetails) -> Call:
+    """Stores and announces a new call, and begins a series if `time` has a rhythm."""
     call = ctx.tx.calls.add(
         group.id,
         ctx.member.id,
@@ -168,24 +189,35 @@ def _add_call(ctx: Context, group: Group, time: CallTime, details: Details) -> C
     if time.rhythm:
         call = begin_series(ctx.tx, call, time.rhythm)
     announce_call(ctx.tx, call, ctx.member.id)
-    keep_exact(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
+    pin_call_time(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
     title = ctx.l10n.words("Schedule a call for {group}?", group=group)
     if group.kind is GroupKind.PLENARY:
         title = ctx.l10n.words("Schedule a call for all members?")
-    yes = ctx.l10n.words("Schedule call")
-    pattern = describe_pattern(series, ctx.l10n) if series else None
-    channels = cards.render_channels(ctx.tx, call, ctx.l10n)
-    ask = ctx.confirm if time.is_later else ctx.propose
-    ask(title, *cards.describe_proposed(call, time.zone, ctx.member, ctx.l10n), pattern, channels, yes=yes)
+    yes_label = ctx.l10n.words("Schedule call")
+    pattern = render_pattern(series, ctx.l10n) if series else None
+    channels_note = cards.render_channel_count(ctx.tx, call, ctx.l10n)
+    # Always ask if the named day does not fit the rhythm, so that the series begins on a later day.
+    ask = ctx.confirm if time.is_postponed else ctx.propose
+    ask(
+        title,
+        *cards.describe_proposed_call(call, time.zone, ctx.member, ctx.l10n),
+        pattern,
+        channels_note,
+        yes=yes_label,
+    )
     return call
 
 
-def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
-    """Changes a call that is planned again. It asks first, unless a typed line only fills a gap."""
-    call = _change_call(ctx, before, wanted)
-    overwrites = Details.of(before).fill_from(Details.of(call)) != Details.of(call)
-    if overwrites or call.ends_at < before.ends_at or (call != before and ctx.request.args.fields):
+def _update_existing_call(ctx: Context, old_call: Call, new_call: Call) -> Call:
+    """Updates the call that already exists at the time of a new one, and returns it.
+
+    It asks first if that overwrites a detail or shortens the call, or if the change comes from a form. A
+    typed line that only fills in missing details needs no confirmation.
+    """
+    call = _change_call(ctx, old_call, new_call)
+    overwrites = CallDetails.of(old_call).fill_from(CallDetails.of(call)) != CallDetails.of(call)
+    if overwrites or call.ends_at < old_call.ends_at or (call != old_call and ctx.request.args.fields):
         ctx.confirm(
             ctx.l10n.words("Change this call?"),
             ctx.l10n.text("There is already a call for all members at this time:")
@@ -193,33 +225,35 @@ def _complete_call(ctx: Context, before: Call, wanted: Call) -> Call:
             else ctx.l10n.text(
                 "{group} already has a call at this time:", group=ctx.tx.groups.get(call.group_id)
             ),
-            cards.describe_with_link(before, ctx.l10n),
+            cards.describe_call_with_link(old_call, ctx.l10n),
             ctx.l10n.text("After this change:"),
-            cards.describe_with_link(call, ctx.l10n),
+            cards.describe_call_with_link(call, ctx.l10n),
             yes=ctx.l10n.words("Edit call"),
         )
     return call
 
 
-def _change_call(ctx: Context, before: Call, wanted: Call) -> Call:
-    call = store_change(ctx.tx, before, wanted, ctx.member.id)
-    if call != before:
-        tell_of_change(ctx.tx, before, call, ctx.member.id)
-        keep_exact(ctx, call)
+def _change_call(ctx: Context, old_call: Call, new_call: Call) -> Call:
+    """Stores the changed call, sends the notifications if anything differs, and returns it."""
+    call = store_call_change(ctx.tx, old_call, new_call, ctx.member.id)
+    if call != old_call:
+        notify_call_changed(ctx.tx, old_call, call, ctx.member.id)
+        pin_call_time(ctx, call)
         ctx.propose(
             ctx.l10n.words("Change this call?"),
-            cards.describe_with_link(call, ctx.l10n),
-            cards.render_channels(ctx.tx, call, ctx.l10n),
+            cards.describe_call_with_link(call, ctx.l10n),
+            cards.render_channel_count(ctx.tx, call, ctx.l10n),
             yes=ctx.l10n.words("Edit call"),
         )
     return call
 
 
 def _read_saved_call(ctx: Context) -> StoredValues:
+    """Returns the call's time and details as the form's initial values."""
     require_changeable_call(ctx)
-    call = find_coming_call(ctx)
+    call = resolve_upcoming_call(ctx)
     period = format_period(call.starts_at, call.ends_at, ctx.member.zone)
-    return StoredValues({"date": period, **Details.of(call)._asdict()})
+    return StoredValues({"date": period, **CallDetails.of(call)._asdict()})
 
 
 @router.command(
@@ -228,13 +262,13 @@ def _read_saved_call(ctx: Context) -> StoredValues:
     summary="Change a call’s time, link, location or topic",
     example="move call 1 2027-05-21 16:00",
     params=(
-        CALL,
-        DATE,
-        replace(LINK, keyword="link"),
-        PLACE,
-        replace(TOPIC, keyword="titled"),
-        LASTS,
-        replace(REPEAT, typed_only=True),
+        CALL_PARAM,
+        DATE_PARAM,
+        replace(LINK_PARAM, keyword="link"),
+        PLACE_PARAM,
+        replace(TOPIC_PARAM, keyword="titled"),
+        DURATION_PARAM,
+        replace(REPEAT_PARAM, typed_only=True),
     ),
     title="Edit call",
     submit="Save call",
@@ -242,30 +276,30 @@ def _read_saved_call(ctx: Context) -> StoredValues:
     form=build_change_form,
     requires=require_changeable_call,
 )
-def move_call(ctx: Context) -> Reply:
-    before = lock_coming_call(ctx)
+def edit_call(ctx: Context) -> Reply:
+    old_call = lock_upcoming_call(ctx)
     if ctx.raw_values.keys() == {"call"}:
         return Reply(open_form(ctx, {"call": ctx.pinned_values["call"]}))
-    time = read_call_time(ctx, before)
+    time = read_call_time(ctx, old_call)
     if time.rhythm:
-        return change_series(ctx, before, time)
-    details = read_details(ctx, Details.of(before))
-    ends_at = time.starts_at + (time.length or before.length)
+        return change_series(ctx, old_call, time)
+    details = read_call_details(ctx, CallDetails.of(old_call))
+    ends_at = time.starts_at + (time.length or old_call.length)
     call = _change_call(
-        ctx, before, details.apply_to(replace(before, starts_at=time.starts_at, ends_at=ends_at))
+        ctx, old_call, details.apply_to(replace(old_call, starts_at=time.starts_at, ends_at=ends_at))
     )
-    may_name_day = (
-        count_day_words(ctx, ctx.request.args.tokens) > 0
-    )  # “move call 1 April 10” can mean two calls
+    # If the arguments begin with a date, they are ambiguous: “move call 1 April 10” can mean call 1 or the
+    # call on 1 April. Always ask then, and also if anybody would be notified.
+    may_name_day = count_day_words(ctx, ctx.request.args.tokens) > 0
     ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
-    if call.starts_at != before.starts_at:
+    if call.starts_at != old_call.starts_at:
         ask(
             ctx.l10n.words("Reschedule this call?"),
-            cards.describe_with_link(call, ctx.l10n),
-            ctx.muted("The call is currently scheduled for {at}.", at=before.starts_at),
+            cards.describe_call_with_link(call, ctx.l10n),
+            ctx.muted("The call is currently scheduled for {at}.", at=old_call.starts_at),
             yes=ctx.l10n.words("Reschedule call"),
         )
-    return show_planned(ctx, call, before)
+    return render_scheduled_call(ctx, call, old_call)
 
 
 @router.command(
@@ -273,15 +307,16 @@ def move_call(ctx: Context) -> Reply:
     Action.RUN_GROUP,
     summary="Cancel a group call",
     example="cancel call 1",
-    params=(CALL,),
+    params=(CALL_PARAM,),
     title="Cancel call",
     submit="Cancel call",
     requires=require_changeable_call,
 )
 def cancel_call(ctx: Context) -> Reply:
-    before = lock_coming_call(ctx)
-    call = _change_call(ctx, before, replace(before, cancelled_at=ctx.now))
-    top_up(ctx.tx, call.series_id)
+    old_call = lock_upcoming_call(ctx)
+    call = _change_call(ctx, old_call, replace(old_call, cancelled_at=ctx.now))
+    # A series keeps a fixed number of calls scheduled ahead, so add the next one.
+    top_up_series(ctx.tx, call.series_id)
     name = Strong(cards.name_call(ctx.tx, call, ctx.l10n))
     ctx.confirm(
         ctx.l10n.words("Cancel this call?"),
@@ -293,14 +328,14 @@ def cancel_call(ctx: Context) -> Reply:
 
 
 def _require_repeatable(ctx: Context) -> None:
-    last = find_call(ctx)
-    ctx.authorise(Action.RUN_GROUP, Target(group_id=last.group_id))
-    group = ctx.tx.groups.get(last.group_id)
-    if last.suggested_next_at <= ctx.now:
+    earlier_call = resolve_call(ctx)
+    ctx.authorise(Action.RUN_GROUP, Target(group_id=earlier_call.group_id))
+    group = ctx.tx.groups.get(earlier_call.group_id)
+    if earlier_call.suggested_next_at <= ctx.now:
         raise Refusal(
-            "That time is in the past. The requested time was {at}.", at=last.suggested_next_at
+            "That time is in the past. The requested time was {at}.", at=earlier_call.suggested_next_at
         ).offer("Schedule a call", "call", group.slug)
-    _require_calls(ctx, group)
+    _require_active_or_dormant(ctx, group)
 
 
 @router.command(
@@ -308,15 +343,17 @@ def _require_repeatable(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Repeat a call four weeks later",
     example="repeat call 1",
-    params=(replace(CALL, options=None, key=False, can_name_by_day=False),),
+    params=(replace(CALL_PARAM, options=None, key=False, can_name_by_day=False),),
     title="Schedule a call",
     submit="Schedule call",
     hidden=True,
     requires=_require_repeatable,
 )
 def repeat_call(ctx: Context) -> Reply:
-    last = find_call(ctx)
-    group = ctx.tx.groups.get(last.group_id)
-    title = last.topic if group.kind is GroupKind.PLENARY else ""
-    time = CallTime(last.suggested_next_at, last.length, last.zone)
-    return _plan(ctx, group, time, Details(last.link, last.place, title))
+    """Schedules a call four weeks after an earlier one, with the same duration, link and location."""
+    earlier_call = resolve_call(ctx)
+    group = ctx.tx.groups.get(earlier_call.group_id)
+    # The topic is only kept for a call of all members, where it is the title.
+    title = earlier_call.topic if group.kind is GroupKind.PLENARY else ""
+    time = CallTime(earlier_call.suggested_next_at, earlier_call.length, earlier_call.zone)
+    return _add_or_update_call(ctx, group, time, CallDetails(earlier_call.link, earlier_call.place, title))

@@ -1,4 +1,9 @@
-"""Commands to show a group's votes and updates in a channel."""
+"""Commands to link a channel to a group, so that it shows the group's updates, calls and votes.
+
+In the code, a linked channel *follows* its group, and it can follow only one. A lead or a secretary links it
+with `follow`. Other members can send them a request with `ask-channel`, whose message has a button for
+`allow-channel`. A request is stored only in these messages, which is why it is read from a `Prompt`.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +33,7 @@ from bot.views import Form, Strong
 
 router = Router()
 
-LANGUAGES = Param(
+LANGUAGES_PARAM = Param(
     "languages",
     Takes.LINE,
     "Languages",
@@ -38,19 +43,22 @@ LANGUAGES = Param(
     options=list_language_options,
     allows_several=True,
 )
-CHANNEL = Param("channel", Takes.NUMBER, "Channel", optional=True, typed_only=True)
-"""Buttons name the channel, because they may be pressed somewhere else."""
-LONGEST_NAME = 40
+CHANNEL_PARAM = Param("channel", Takes.NUMBER, "Channel", optional=True, typed_only=True)
+"""The channel's id in the database. Buttons carry it, because they may be pressed somewhere else."""
+MAX_CHANNEL_NAME_LENGTH = 40
 
 
 def _read_saved_channel(ctx: Context) -> StoredValues | None:
-    """None if this channel shows no group that the reader runs."""
-    here = ctx.tx.conversations.get(ctx.request.conversation)
+    """Returns this channel's group and languages as the form's initial values.
+
+    Returns None unless the channel is linked to a group that the sender manages.
+    """
+    channel = ctx.tx.conversations.get(ctx.request.conversation)
     group = ctx.followed_group()
-    if here is None or group is None or not ctx.may_run_group(group.id):
+    if channel is None or group is None or not ctx.may_run_group(group.id):
         return None
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    return StoredValues({"group": group.slug, "languages": ",".join(here.languages)})
+    return StoredValues({"group": group.slug, "languages": ",".join(channel.languages)})
 
 
 def _require_channel(ctx: Context) -> None:
@@ -65,16 +73,19 @@ def _require_channel(ctx: Context) -> None:
         )
 
 
-def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
-    """The lead may have no way into this channel, so a member can ask them from here."""
-    here = ctx.request.conversation
-    if here.personal or not ctx.is_allowed(Action.TAKE_PART):
+def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
+    """Adds the button *Send request* to the refusal for a member who may not link the channel.
+
+    The lead may have no access to this channel, so a member can ask them from here.
+    """
+    conversation = ctx.request.conversation
+    if conversation.personal or not ctx.is_allowed(Action.TAKE_PART):
         return refusal
     if "group" in ctx.values and ctx.followed_group() == ctx.group():
         return refusal
-    values = {**ctx.raw_values, "channel": here.id, "name": ctx.request.channel_name}
-    given = {name: value for name, value in values.items() if value}
-    return refusal.offer("Send request", "ask-channel", *Args.from_names(given).to_button())
+    values = {**ctx.raw_values, "channel": conversation.id, "name": ctx.request.channel_name}
+    given_values = {name: value for name, value in values.items() if value}
+    return refusal.offer("Send request", "ask-channel", *Args.from_names(given_values).to_button())
 
 
 @router.command(
@@ -82,18 +93,18 @@ def _offer_request(ctx: Context, refusal: Refusal) -> Refusal:
     Action.RUN_GROUP,
     summary="Link this channel to a group to receive its votes and updates",
     example="follow {group} in fr,en",
-    params=(GROUP_PARAM, LANGUAGES),
+    params=(GROUP_PARAM, LANGUAGES_PARAM),
     title="Link group to channel",
     submit="Link to this channel",
     stored=_read_saved_channel,
     requires=_require_channel,
-    helps=_offer_request,
+    helps=_add_request_button,
 )
-def follow(ctx: Context) -> Reply:
+def link_channel(ctx: Context) -> Reply:
     group = ctx.group()
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    before = ctx.followed_group()
-    _show_group(ctx, conversation.id, _choose_languages(ctx, conversation))
+    previous_group = ctx.followed_group()
+    _store_link(ctx, conversation.id, _choose_languages(ctx, conversation))
     reply = ctx.done(
         "This channel is now linked to a group",
         ctx.l10n.text(
@@ -102,16 +113,20 @@ def follow(ctx: Context) -> Reply:
         ),
         ctx.l10n.text(
             "A channel can only be linked to one group, so this channel is no longer linked to {group}.",
-            group=before,
+            group=previous_group,
         )
-        if before and before.id != group.id
+        if previous_group and previous_group.id != group.id
         else None,
         ctx.button("Unlink from channel", "unfollow", group.slug),
     )
     return Reply(reply.view, public=True)
 
 
-def _show_group(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> None:
+def _store_link(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> None:
+    """Links the channel to the named group.
+
+    A private channel gets a warning that all members can read what its people post to the group.
+    """
     group = ctx.group()
     ctx.tx.conversations.follow(channel_id, group.id, languages)
     ctx.log("followed", Key.GROUP.of(group.id), conversation=channel_id)
@@ -119,22 +134,31 @@ def _show_group(ctx: Context, channel_id: int, languages: tuple[str, ...]) -> No
 
 
 def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
+    """Returns at most two languages: the requested ones, otherwise the channel's, otherwise the sender's."""
     return (_read_languages(ctx) or channel.languages or (ctx.language,))[:2]
 
 
 def _read_languages(ctx: Context) -> tuple[str, ...]:
-    """The languages by codes or names, each once: “FR, en” or “French and English”."""
+    """Returns the codes of the languages in an argument such as “FR, en” or “French and English”,
+    each once.
+    """
     vocabularies = [ctx.localizers(code).vocabulary for code in ctx.tx.community.languages]
-    joining = frozenset().union(*(words.words("and", "or") for words in vocabularies))
+    conjunctions = frozenset().union(*(words.words("and", "or") for words in vocabularies))
     words = filter(None, re.split(r"[\s,;/&+]+", ctx.text("languages")))
-    return tuple(dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in joining))
+    return tuple(
+        dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in conjunctions)
+    )
 
 
-def _find_wanted_channel(ctx: Context) -> Conversation:
-    """This channel. If the refusal came in a private chat, its button has the channel's platform id."""
+def _require_requested_channel(ctx: Context) -> Conversation:
+    """Returns the channel that the sender wants to have linked, and refuses if there is none.
+
+    It is usually the current one. If the refusal of `follow` was delivered in a private chat, its button
+    carries the channel's id on the platform.
+    """
     key = ctx.request.conversation
-    named = ctx.raw_values.get("channel", "")
-    channel = ctx.tx.conversations.get(replace(key, id=named) if key.personal else key)
+    platform_id = ctx.raw_values.get("channel", "")
+    channel = ctx.tx.conversations.get(replace(key, id=platform_id) if key.personal else key)
     if channel is None or channel.key.personal:
         raise Refusal(
             "This command only works in a channel.",
@@ -147,16 +171,16 @@ def _find_wanted_channel(ctx: Context) -> Conversation:
     return channel
 
 
-def _require_wanted_channel(ctx: Context) -> None:
+def _require_channel_if_in_private(ctx: Context) -> None:
     if ctx.request.conversation.personal:
-        _find_wanted_channel(ctx)
+        _require_requested_channel(ctx)
 
 
 def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It passes the channel on without showing its id."""
-    form = build_form(ctx, replace(ctx.command, params=(GROUP_PARAM, LANGUAGES)), values)
-    carried = ((name, values[name]) for name in ("channel", "name") if values.get(name))
-    return replace(form, args=(*form.args, *carried))
+    """Builds the form for a request. It carries the channel's id and name in hidden fields."""
+    form = build_form(ctx, replace(ctx.command, params=(GROUP_PARAM, LANGUAGES_PARAM)), values)
+    hidden_fields = ((name, values[name]) for name in ("channel", "name") if values.get(name))
+    return replace(form, args=(*form.args, *hidden_fields))
 
 
 @router.command(
@@ -167,28 +191,28 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="ask-channel {group}",
     params=(
         GROUP_PARAM,
-        LANGUAGES,
-        replace(CHANNEL, takes=Takes.WORD),
+        LANGUAGES_PARAM,
+        replace(CHANNEL_PARAM, takes=Takes.WORD),
         Param("name", Takes.LINE, "Name", optional=True, typed_only=True),
     ),
     title="Send request",
     submit="Send request",
     form=_build_request_form,
     never_asks=True,
-    requires=_require_wanted_channel,
+    requires=_require_channel_if_in_private,
 )
-def ask_for_channel(ctx: Context) -> Reply:
-    """Asks the leads, or the secretariat if the group has none."""
+def request_channel_link(ctx: Context) -> Reply:
+    """Sends the request to the group's leads, or to the secretariat if it has none."""
     group = ctx.group()
-    channel = _find_wanted_channel(ctx)
+    channel = _require_requested_channel(ctx)
     if channel.follows == group.id:
         return ctx.show(ctx.l10n.words("This channel is already linked to {group}", group=group))
-    name = ctx.l10n.excerpt(ctx.request.channel_name or ctx.text("name"), LONGEST_NAME)
-    request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), name)
-    readers = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
+    channel_name = ctx.l10n.excerpt(ctx.request.channel_name or ctx.text("name"), MAX_CHANNEL_NAME_LENGTH)
+    request = ChannelRequest(channel.id, ctx.identity.id, _choose_languages(ctx, channel), channel_name)
+    approver_ids = sorted(list_lead_ids(ctx.tx, group.id) or list_secretary_ids(ctx.tx))
     ctx.tx.groups.lock(group.id)
-    channel_requests.send_request(ctx.tx, group.id, request, readers)
-    names = ", ".join(ctx.tx.people.member(reader).name for reader in readers)
+    channel_requests.send_channel_request(ctx.tx, group.id, request, approver_ids)
+    names = ", ".join(ctx.tx.people.member(approver_id).name for approver_id in approver_ids)
     return ctx.done(
         "Request to link channel",
         ctx.l10n.text("{names} will be asked to link {group} to the channel.", names=names, group=group),
@@ -196,19 +220,20 @@ def ask_for_channel(ctx: Context) -> Reply:
 
 
 def _find_channel(ctx: Context) -> Conversation | None:
-    """The channel whose number a button carries, or else this conversation."""
+    """Returns the channel whose id the button carries, otherwise this conversation; None if it is unknown."""
     if number := ctx.raw_values.get("channel"):
         return ctx.tx.conversations.get_by_id(read_number(number))
     return ctx.tx.conversations.get(ctx.request.conversation)
 
 
 def _find_request(ctx: Context) -> Prompt | None:
+    """Returns the prompt that holds a pending request to link this channel to the group, or None."""
     channel = _find_channel(ctx)
     return channel_requests.find_open_request(ctx.tx, ctx.group().id, channel.id) if channel else None
 
 
 def _require_request(ctx: Context) -> None:
-    """Without a request, a lead could take over any channel by its number."""
+    """Refuses unless a request is pending. Otherwise a lead could take over any channel by its id."""
     if _find_request(ctx) is None:
         raise Refusal("There is no pending request for this channel.")
 
@@ -219,22 +244,23 @@ def _require_request(ctx: Context) -> None:
     hidden=True,
     summary="Approve a member’s request to link a group to a channel",
     example="allow-channel {group} 12",
-    params=(GROUP_PARAM, CHANNEL),
+    params=(GROUP_PARAM, CHANNEL_PARAM),
     title="Request to link channel",
     submit="Link to channel",
     requires=_require_request,
 )
-def allow_channel(ctx: Context) -> Reply:
+def approve_channel_link(ctx: Context) -> Reply:
+    """Links the channel as a member has requested, and notifies that member."""
     group = ctx.group()
     channel = expect(_find_channel(ctx))
     prompt = expect(_find_request(ctx))
-    asked = ChannelRequested.from_prompt(prompt)
-    allowed = ChannelAllowed(group.id, asked.request)
+    request_notification = ChannelRequested.from_prompt(prompt)
+    approval = ChannelAllowed(group.id, request_notification.request)
     if channel.follows != group.id:
-        _show_group(ctx, channel.id, asked.request.languages)
-        asker = expect(asked.find_asker(ctx.tx, prompt.deadline))
-        allowed.send(ctx.tx, [asker.id], key=asked.build_answer_key(prompt.deadline))
-    return Reply(expect(allowed.render_card(ctx.tx, ctx.l10n)))
+        _store_link(ctx, channel.id, request_notification.request.languages)
+        requester = expect(request_notification.find_asker(ctx.tx, prompt.deadline))
+        approval.send(ctx.tx, [requester.id], key=request_notification.build_answer_key(prompt.deadline))
+    return Reply(expect(approval.render_card(ctx.tx, ctx.l10n)))
 
 
 def _require_followed(ctx: Context) -> None:
@@ -249,13 +275,13 @@ def _require_followed(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Unlink a group from this channel",
     example="unfollow {group}",
-    params=(GROUP_PARAM, CHANNEL),
+    params=(GROUP_PARAM, CHANNEL_PARAM),
     title="Unlink a group",
     submit="Unlink from channel",
     requires=_require_followed,
 )
-def unfollow(ctx: Context) -> Reply:
-    """Stops showing new notices. Those already shown are still updated."""
+def unlink_channel(ctx: Context) -> Reply:
+    """Stops posting the group's messages in the channel. Those already posted are still kept up to date."""
     group = ctx.group()
     conversation = expect(_find_channel(ctx))
     ctx.tx.conversations.follow(conversation.id, None, ())

@@ -1,4 +1,9 @@
-"""Commands to list, join and leave groups."""
+"""Commands to list, join and leave groups.
+
+A member joins on behalf of their organisation, as a representative or as an observer. A newcomer whose
+organisation is not confirmed yet cannot do that. Their request is stored in `tx.join_wishes`, and they join
+once they are confirmed.
+"""
 
 from __future__ import annotations
 
@@ -33,10 +38,10 @@ from bot.facts.groups import list_held_roles
 from bot.facts.organisations import has_organisations
 from bot.facts.people import find_claim
 from bot.groups.cards import joining as cards
-from bot.groups.cards.overview import name_kind, render_lapses, render_purpose
-from bot.groups.cards.second_accounts import explain_next_step, render_next_step
-from bot.groups.commands.groups import offer_new_group
-from bot.groups.roles import change_roles, plan_role
+from bot.groups.cards.overview import name_group_kind, render_purpose, render_unrepresented_warnings
+from bot.groups.cards.second_accounts import explain_second_account, render_unconfirmed_account
+from bot.groups.commands.groups import new_group_buttons
+from bot.groups.roles import change_roles, plan_role_change
 from bot.requests import Reply
 from bot.views import Actions, Button, Style, Table
 from bot.votes.cards.endorsements import render_endorsed_mandates
@@ -53,29 +58,39 @@ router = Router()
     params=(EVERYTHING_PARAM,),
 )
 def list_groups(ctx: Context) -> Reply:
-    """In a chat, the groups that can be joined. Otherwise all of them, also bodies and closed groups."""
-    own, groups = list_own_group_ids(ctx), ctx.tx.groups.all()
-    if ctx.is_brief and (offered := cards.list_open_groups(ctx.tx, own)):
+    """Lists the groups.
+
+    The short answer in a chat has only the groups that can be joined. The full one is a table of all groups,
+    including permanent bodies and closed groups.
+    """
+    own_group_ids, groups = list_own_group_ids(ctx), ctx.tx.groups.all()
+    if ctx.is_brief and (open_groups := cards.list_open_groups(ctx.tx, own_group_ids)):
         return ctx.done(
             "Working groups",
-            *cards.render_choice(ctx.tx, offered, own, ctx.l10n),
-            *render_endorsed_mandates(ctx.tx, offered, ctx.l10n, ctx.url),
+            *cards.render_group_choice(ctx.tx, open_groups, own_group_ids, ctx.l10n),
+            *render_endorsed_mandates(ctx.tx, open_groups, ctx.l10n, ctx.url),
             ctx.button("Details", "groups", "everything", style=Style.MUTED),
-            *offer_new_group(ctx),
+            *new_group_buttons(ctx),
         )
     buttons = tuple(ctx.button("View {group}", "show", group.slug, group=group) for group in groups)
-    endorsed = render_endorsed_mandates(ctx.tx, groups, ctx.l10n, ctx.url)
-    return ctx.done("Groups", _build_table(ctx, own), *endorsed, Actions(buttons), *offer_new_group(ctx))
+    endorsement_notes = render_endorsed_mandates(ctx.tx, groups, ctx.l10n, ctx.url)
+    return ctx.done(
+        "Groups",
+        _build_table(ctx, own_group_ids),
+        *endorsement_notes,
+        Actions(buttons),
+        *new_group_buttons(ctx),
+    )
 
 
-def _count_units(ctx: Context, group: Group) -> str:
-    """Nobody joins the plenary."""
+def _format_organisation_count(ctx: Context, group: Group) -> str:
+    """Returns how many organisations are represented in the group; "" for the plenary, which nobody joins."""
     if group.kind is GroupKind.PLENARY:
         return ""
     return str(len(find_represented_organisations(ctx.tx.memberships.of_group(group.id))))
 
 
-def _build_table(ctx: Context, own: Collection[int]) -> Table:
+def _build_table(ctx: Context, own_group_ids: Collection[int]) -> Table:
     l10n = ctx.l10n
     header = (
         l10n.words("Group"),
@@ -88,10 +103,10 @@ def _build_table(ctx: Context, own: Collection[int]) -> Table:
     rows = (
         (
             group.name_in(ctx.language),
-            name_kind(group, l10n),
+            name_group_kind(group, l10n),
             l10n.name("group state", group.state.value),
-            _count_units(ctx, group),
-            l10n.words("yes") if group.id in own else "",
+            _format_organisation_count(ctx, group),
+            l10n.words("yes") if group.id in own_group_ids else "",
             cards.find_purpose(ctx.tx, group, l10n),
         )
         for group in ctx.tx.groups.all()
@@ -131,7 +146,7 @@ def _require_joinable(ctx: Context) -> None:
     requires=_require_joinable,
 )
 def join(ctx: Context) -> Reply:
-    """Adds the sender to a group. If they have no confirmed organisation, stores their wish to join."""
+    """Adds the sender to a group. If they have no confirmed organisation, it stores their request to join."""
     group = ctx.group()
     role = _read_role(ctx)
     # The sender sees this question only if the parser has guessed the command.
@@ -139,12 +154,12 @@ def join(ctx: Context) -> Reply:
         ctx.l10n.words("Join {group}?", group=group),
         *render_purpose(group, ctx.l10n),
         ctx.l10n.text("Your role: {role}.", role=ctx.l10n.name("role", role.value)),
-        _offer_observing(ctx, group) if role is Role.REPRESENTATIVE else None,
+        _join_as_observer_button(ctx, group) if role is Role.REPRESENTATIVE else None,
         yes=ctx.l10n.words("Join group"),
     )
     if ctx.member.organisation_id is None:
-        return _keep_wish(ctx, group, role)
-    change = plan_role(ctx.tx, group, ctx.member, role)
+        return _store_join_request(ctx, group, role)
+    change = plan_role_change(ctx.tx, group, ctx.member, role)
     if role is Role.REPRESENTATIVE:  # a lead who joins stays a lead
         change = replace(change, after=change.after | (change.before & OFFICE_ROLES))
     if change.ends_office:
@@ -158,19 +173,25 @@ def join(ctx: Context) -> Reply:
     return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.l10n))
 
 
-def _offer_observing(ctx: Context, group: Group) -> Button | None:
+def _join_as_observer_button(ctx: Context, group: Group) -> Button | None:
+    """Returns the button only if the command was guessed and the sender has no role in the group yet."""
     if not ctx.request.is_guess or list_held_roles(ctx.tx, group.id, ctx.member.id):
         return None
     return ctx.button("Join as observer", "join", group.slug, "as", "observer")
 
 
-def _keep_wish(ctx: Context, group: Group, role: Role) -> Reply:
+def _store_join_request(ctx: Context, group: Group, role: Role) -> Reply:
+    """Stores a newcomer's request to join, and shows them the next step towards being confirmed."""
     ctx.tx.join_wishes.add(ctx.member.id, group.id, role)
+    # They have already named their organisation, and are waiting for confirmation.
     if claim := find_claim(ctx.tx, ctx.member):
-        return Reply(cards.render_waiting(ctx.tx, claim, ctx.l10n))
-    if step := explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email):
-        later = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
-        return Reply(render_next_step(step, ctx.l10n).add_notes(later))
+        return Reply(cards.render_pending_claim(ctx.tx, claim, ctx.l10n))
+    # They may already be a member under another account, which can be linked to this one.
+    if next_step := explain_second_account(
+        ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email
+    ):
+        join_note = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
+        return Reply(render_unconfirmed_account(next_step, ctx.l10n).add_notes(join_note))
     if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
         return ctx.commands["organisation"].handler(ctx)
     return ctx.show(
@@ -206,9 +227,10 @@ def _read_role(ctx: Context) -> Role:
     never_asks=True,
 )
 def leave(ctx: Context) -> Reply:
-    """Ends a membership, and asks first if a role ends with it.
+    """Ends the sender's membership of a group, or cancels their request to join it.
 
-    Without a group it asks what they want to leave, or if they want fewer messages.
+    It asks first if they would lose an appointed role. Without a group, it asks what they want to leave, or
+    whether they want fewer messages.
     """
     ctx.authorise(Action.BASICS)
     group = ctx.optional_group()
@@ -218,21 +240,24 @@ def leave(ctx: Context) -> Reply:
     if ctx.tx.join_wishes.delete(ctx.member.id, group.id):
         return ctx.show(ctx.l10n.words("Your request to join {group} has been cancelled", group=group))
     ctx.authorise(Action.TAKE_PART)
-    held = list_held_roles(ctx.tx, group.id, ctx.member.id)
-    if not held:
+    roles = list_held_roles(ctx.tx, group.id, ctx.member.id)
+    if not roles:
         raise Refusal("You are not a member of {group}.", group=group)
-    if given := [role for role in held if role in _GIVEN]:
-        _confirm_leaving(ctx, group, given)
-    lapsed = change_roles(ctx.tx, group, [plan_role(ctx.tx, group, ctx.member, None)], ctx.member.id)
+    if appointed_roles := [role for role in roles if role in _APPOINTED_ROLES]:
+        _confirm_leaving(ctx, group, appointed_roles)
+    # The result has the last representative of each organisation that is no longer represented.
+    lapsed_memberships = change_roles(
+        ctx.tx, group, [plan_role_change(ctx.tx, group, ctx.member, None)], ctx.member.id
+    )
     return ctx.show(
         ctx.l10n.words("You have left {group}", group=group),
-        *render_lapses(ctx.tx, lapsed, ctx.l10n),
+        *render_unrepresented_warnings(ctx.tx, lapsed_memberships, ctx.l10n),
         ctx.button("Rejoin", "join", group.slug) if can_be_joined(group) else None,
     )
 
 
-_GIVEN = OFFICE_ROLES | {Role.GUEST}
-"""Roles that nobody gets back by joining again."""
+_APPOINTED_ROLES = OFFICE_ROLES | {Role.GUEST}
+"""Roles that somebody else assigns, so that a member does not get them back by joining again."""
 
 
 def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:

@@ -1,4 +1,9 @@
-"""Command for the steps in a group's life. A group with a mandate takes each under a decision."""
+"""Commands that change a group's status: approve, extend, complete, close, make dormant or reactivate.
+
+A `GroupMove` is the action that the sender asks for, and a `GroupStep` is the resulting entry in the group's
+history. `_MOVE_HANDLERS` has one function for each action. A group with a mandate (its adopted terms of
+reference) needs a *decision* for a change: a vote in Plenary, or the name of a decision in the minutes.
+"""
 
 from __future__ import annotations
 
@@ -22,35 +27,38 @@ from bot.domain.refusal import Refusal, phrase
 from bot.facts.groups import list_lead_ids, list_outdated_groups, read_group_lifecycle
 from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, mandates
-from bot.groups.decisions import DECISION, read_decision, read_long_text
+from bot.groups.decisions import DECISION_PARAM, read_decision, read_long_text
 from bot.groups.forms import build_group_form
-from bot.groups.lifecycle import plan_next_step, take_step
+from bot.groups.lifecycle import change_group_state, plan_next_step
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
 
 router = Router()
 
-REPORT = Param(
+REPORT_PARAM = Param(
     "report",
     Takes.TEXT,
     "Final report",
     keyword="report",
     hint="What the group achieved and where to find its outputs",
 )
-REASON = Param("reason", Takes.TEXT, "Reason", keyword="because", hint="Explain why there is no final report")
-UNTIL = Param("until", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
+REASON_PARAM = Param(
+    "reason", Takes.TEXT, "Reason", keyword="because", hint="Explain why there is no final report"
+)
+UNTIL_PARAM = Param("until", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
 
 
-def _list_steps(ctx: Context) -> list[tuple[str, str]]:
-    allowed = list(GroupMove) if ctx.is_allowed(Action.ADMINISTER) else [GroupMove.DORMANT]
-    moves = (move for move in allowed if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
+def _list_move_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the actions that the form offers. Everybody but a secretary can only make a group dormant."""
+    allowed_moves = list(GroupMove) if ctx.is_allowed(Action.ADMINISTER) else [GroupMove.DORMANT]
+    moves = (move for move in allowed_moves if move is not GroupMove.EXTEND or uses_mandates(ctx.tx))
     return [(move.value, ctx.l10n.name("group step", move.value)) for move in moves]
 
 
-STEP = Param("step", Takes.WORD, "Action", options=_list_steps, key=True)
+STEP_PARAM = Param("step", Takes.WORD, "Action", options=_list_move_options, key=True)
 
-_TITLES = {
+_FORM_TITLES = {
     GroupMove.APPROVE: gettext_noop("Approve {group}"),
     GroupMove.EXTEND: gettext_noop("Extend {group}’s mandate"),
     GroupMove.COMPLETE: gettext_noop("Mark {group} as completed"),
@@ -58,7 +66,7 @@ _TITLES = {
     GroupMove.DORMANT: gettext_noop("Make {group} dormant"),
     GroupMove.REVIVE: gettext_noop("Reactivate {group}"),
 }
-_ACTS = {
+_SUBMIT_LABELS = {
     GroupMove.APPROVE: gettext_noop("Approve group"),
     GroupMove.EXTEND: gettext_noop("Extend mandate"),
     GroupMove.COMPLETE: gettext_noop("Mark group as completed"),
@@ -68,15 +76,15 @@ _ACTS = {
 }
 
 
-def _name_step(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
-    """The title and the button of a step's form."""
-    return ctx.l10n.words(_TITLES[move], group=group), ctx.l10n.words(_ACTS[move])
+def _get_title_and_label(ctx: Context, group: Group, move: GroupMove) -> tuple[str, str]:
+    """Returns the translated title of an action's form, and the label of its button."""
+    return ctx.l10n.words(_FORM_TITLES[move], group=group), ctx.l10n.words(_SUBMIT_LABELS[move])
 
 
 def _is_formal(ctx: Context, group: Group) -> bool:
-    """Whether its steps need a decision, and its end a report or a reason.
+    """Whether changing the group's status needs a decision, and ending it needs a report or a reason.
 
-    They do if it has a mandate or is only proposed. Otherwise a secretary's word is enough.
+    A secretary needs neither, unless the group has a mandate or is only proposed.
     """
     has_mandate = ctx.tx.mandates.get_current(group.id) is not None
     return has_mandate or group.state is GroupState.PROPOSED or not ctx.is_allowed(Action.ADMINISTER)
@@ -87,35 +95,47 @@ def _lacks_decision(ctx: Context, group: Group) -> bool:
 
 
 def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Each step has a form of its own. Without a group or a step, it asks for these first."""
+    """Builds the form for the chosen action.
+
+    If the group or the action is missing, it asks for them first.
+    """
     if "group" not in ctx.values or "step" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     group = ctx.group()
     move = _read_move(ctx)
-    params: tuple[Param, ...] = (DECISION,)
+    params: tuple[Param, ...] = (DECISION_PARAM,)
     intro: list[Element] = []
     if move is GroupMove.APPROVE and (draft := ctx.tx.mandates.get_draft(group.id)):
         intro = mandates.render_draft(draft.charter, ctx.l10n)
     elif move is GroupMove.EXTEND:
-        params = (UNTIL, DECISION)
+        params = (UNTIL_PARAM, DECISION_PARAM)
     elif move is GroupMove.DORMANT:
-        params = (replace(DECISION, optional=_can_rest_freely(ctx, group)),)
+        params = (replace(DECISION_PARAM, optional=_can_skip_dormancy_decision(ctx, group)),)
     elif move in (GroupMove.COMPLETE, GroupMove.CLOSE):
-        params = (DECISION, REPORT if _needs_report(ctx, group, move) or values.get("report") else REASON)
-        intro = [_explain_ending(ctx, group)]
+        params = (
+            DECISION_PARAM,
+            REPORT_PARAM if _needs_report(ctx, group, move) or values.get("report") else REASON_PARAM,
+        )
+        intro = [_render_closing_hint(ctx, group)]
     if not _is_formal(ctx, group):
         params = tuple(replace(param, optional=True) for param in params)
         intro = []
-    title, act = _name_step(ctx, group, move)
-    shown = {**values, "step": move.value}
+    title, submit_label = _get_title_and_label(ctx, group, move)
+    initial_values = {**values, "step": move.value}
     return build_group_form(
-        ctx, group, (GROUP_PARAM, STEP, *params), shown, title=title, submit=act, intro=intro
+        ctx,
+        group,
+        (GROUP_PARAM, STEP_PARAM, *params),
+        initial_values,
+        title=title,
+        submit=submit_label,
+        intro=intro,
     )
 
 
 def _require_possible_step(ctx: Context) -> None:
     move = _read_move(ctx) if ctx.text("step") else None
-    if move is None:  # everybody who may take some step may make the group dormant
+    if move is None:  # whoever may take any action may also make the group dormant
         ctx.authorise(Action.REST_GROUP, Target(group_id=ctx.group().id))
     group = ctx.tx.groups.lock(ctx.group().id)
     if group.kind not in JOINABLE_KINDS:
@@ -140,8 +160,11 @@ def _require_possible_step(ctx: Context) -> None:
     example="group {group} close under “Decision 4” report “All modules are on the site.”",
     params=(
         replace(GROUP_PARAM, key=True),
-        STEP,
-        *(replace(param, optional=True) for param in (DECISION, UNTIL, REPORT, REASON)),
+        STEP_PARAM,
+        *(
+            replace(param, optional=True)
+            for param in (DECISION_PARAM, UNTIL_PARAM, REPORT_PARAM, REASON_PARAM)
+        ),
     ),
     title="Change group status",
     submit="Change status",
@@ -151,11 +174,11 @@ def _require_possible_step(ctx: Context) -> None:
 def change_group(ctx: Context) -> Reply:
     move = _read_move(ctx)
     group = ctx.tx.groups.lock(ctx.group().id)
-    return _MOVES[move](ctx, group, move)
+    return _MOVE_HANDLERS[move](ctx, group, move)
 
 
 def _read_move(ctx: Context) -> GroupMove:
-    """The requested step, if the sender may take it."""
+    """Returns the requested action. Refuses if it is unknown, or if the sender may not take it."""
     move = ctx.find_choice("group step", GroupMove, ctx.text("step"))
     action = Action.REST_GROUP if move is GroupMove.DORMANT else Action.ADMINISTER
     ctx.authorise(action, Target(group_id=ctx.group().id))
@@ -171,10 +194,11 @@ def _read_move(ctx: Context) -> GroupMove:
     return move
 
 
-def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
+def _approve_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
+    """Approves a proposed group, and adopts its draft mandate if it has one."""
     draft = ctx.tx.mandates.get_draft(group.id)
     if not ctx.text("decision"):
-        return _ask_for_missing(ctx)
+        return _ask_for_missing_values(ctx)
     decision = read_decision(ctx, group)
     if draft:
         if find_mandate_end(draft.charter, ctx.tx.community.zone) <= ctx.now:
@@ -185,59 +209,65 @@ def _approve(ctx: Context, group: Group, move: GroupMove) -> Reply:
             ).offer("Draft a new version", "amend", group.slug)
         ctx.tx.mandates.adopt(group.id, draft.charter, decision)
         ctx.tx.mandates.delete_draft(group.id)
-    return _take_step(ctx, group, move, GroupStep(GroupState.APPROVED, ctx.now, ctx.member.id, decision))
+    return _apply_step(ctx, group, move, GroupStep(GroupState.APPROVED, ctx.now, ctx.member.id, decision))
 
 
-def _extend(ctx: Context, group: Group, move: GroupMove) -> Reply:
+def _extend_mandate(ctx: Context, group: Group, move: GroupMove) -> Reply:
+    """Adopts a new version of the mandate that differs only in its end date."""
     mandate = ctx.tx.mandates.get_current(group.id)
     if mandate is None:
         raise Refusal("{group} has no mandate to extend.", group=group)
     if not (ctx.text("decision") and ctx.text("until")):
-        return _ask_for_missing(ctx)
-    extended = replace(mandate.charter, end=_read_later_day(ctx, mandate.charter.end))
+        return _ask_for_missing_values(ctx)
+    extended_charter = replace(mandate.charter, end=_read_new_end_date(ctx, mandate.charter.end))
     decision = read_decision(ctx, group)
-    ctx.tx.mandates.adopt(group.id, extended, decision)
-    return _take_step(ctx, group, move, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
+    ctx.tx.mandates.adopt(group.id, extended_charter, decision)
+    return _apply_step(ctx, group, move, GroupStep(GroupState.EXTENDED, ctx.now, ctx.member.id, decision))
 
 
-def _read_later_day(ctx: Context, than: date) -> date:
+def _read_new_end_date(ctx: Context, current_end: date) -> date:
+    """Returns the date in the argument “until”. Refuses unless it is after both today and `current_end`."""
     day = parse_iso_date(ctx.text("until").strip())
     today = to_local(ctx.now, ctx.tx.community.zone).date()
-    if day <= max(than, today):
+    if day <= max(current_end, today):
         raise Refusal(
             "The mandate’s new end date ({day}) is too early.", day=day, remedy="Choose a later date."
         )
     return day
 
 
-def _end(ctx: Context, group: Group, move: GroupMove) -> Reply:
-    """Completes or closes a group, after its last open vote if there is one."""
+def _end_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
+    """Completes or closes a group.
+
+    If it has open votes, it is only “completing” or “closing” until they end.
+    """
     report = read_long_text(ctx, "report")
     reason = read_long_text(ctx, "reason")
     is_explained = report or (reason and not _needs_report(ctx, group, move))
     if _is_formal(ctx, group) and not (ctx.text("decision") and is_explained):
-        return _ask_for_missing(ctx)
-    ending = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
-    state = ending if ctx.tx.votes.list_live_in_group(group.id) else FINAL_STATE_AFTER[ending]
+        return _ask_for_missing_values(ctx)
+    pending_state = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
+    state = pending_state if ctx.tx.votes.list_live_in_group(group.id) else FINAL_STATE_AFTER[pending_state]
     decision = read_decision(ctx, group)
-    reply = _take_step(
+    reply = _apply_step(
         ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
     )
     ctx.confirm(
         ctx.l10n.words("Wind up {group}?", group=group),
         *describe_values(ctx, {"decision": decision, "report": report, "reason": "" if report else reason}),
         ctx.l10n.text("You cannot undo this."),
-        yes=_name_step(ctx, group, move)[1],
+        yes=_get_title_and_label(ctx, group, move)[1],
         erases=True,
     )
     return reply
 
 
 def _needs_report(ctx: Context, group: Group, move: GroupMove) -> bool:
+    """Whether ending the group needs a final report. Otherwise a reason is enough."""
     return move is GroupMove.COMPLETE or bool(list_lead_ids(ctx.tx, group.id))
 
 
-def _explain_ending(ctx: Context, group: Group) -> Element:
+def _render_closing_hint(ctx: Context, group: Group) -> Element:
     if list_lead_ids(ctx.tx, group.id):
         return ctx.l10n.text("This group has a lead, so a final report is required to close it.")
     if group.state is GroupState.PROPOSED:
@@ -247,56 +277,60 @@ def _explain_ending(ctx: Context, group: Group) -> Element:
     )
 
 
-def _can_rest_freely(ctx: Context, group: Group) -> bool:
-    """A group becomes dormant without a decision if that was proposed, or if its mandate is over."""
+def _can_skip_dormancy_decision(ctx: Context, group: Group) -> bool:
+    """Whether the group can be made dormant without a decision.
+
+    It can if Plenary has proposed that, or if its mandate has ended.
+    """
     life = read_group_lifecycle(ctx.tx, group)
     return bool(life.find_dormancy_proposal(ctx.now) or life.has_mandate_ended(ctx.now))
 
 
-def _rest(ctx: Context, group: Group, move: GroupMove) -> Reply:
-    if _lacks_decision(ctx, group) and not _can_rest_freely(ctx, group):
-        return _ask_for_missing(ctx)
+def _make_dormant(ctx: Context, group: Group, move: GroupMove) -> Reply:
+    if _lacks_decision(ctx, group) and not _can_skip_dormancy_decision(ctx, group):
+        return _ask_for_missing_values(ctx)
     decision = read_decision(ctx, group)
-    return _take_step(ctx, group, move, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
+    return _apply_step(ctx, group, move, GroupStep(GroupState.DORMANT, ctx.now, ctx.member.id, decision))
 
 
-def _revive(ctx: Context, group: Group, move: GroupMove) -> Reply:
+def _reactivate(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _lacks_decision(ctx, group):
-        return _ask_for_missing(ctx)
+        return _ask_for_missing_values(ctx)
     decision = read_decision(ctx, group)
     state = read_group_lifecycle(ctx.tx, group).state_when_reactivated(ctx.now)
-    return _take_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
+    return _apply_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
 
 
-def _ask_for_missing(ctx: Context) -> Reply:
+def _ask_for_missing_values(ctx: Context) -> Reply:
     return Reply(open_form(ctx, ctx.raw_values))
 
 
-def _take_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> Reply:
-    title, act = _name_step(ctx, group, move)
+def _apply_step(ctx: Context, group: Group, move: GroupMove, step: GroupStep) -> Reply:
+    """Adds the step to the group's history, notifies its members, and shows the new status."""
+    title, submit_label = _get_title_and_label(ctx, group, move)
     until = ctx.text("until") if move is GroupMove.EXTEND else ""
-    facts = describe_values(ctx, {"decision": step.decision, "until": until})
-    ctx.propose(ctx.l10n.words("{act}?", act=title), *facts, yes=act)
-    take_step(ctx.tx, group.id, step)
-    changed = ctx.tx.groups.get(group.id)
+    details = describe_values(ctx, {"decision": step.decision, "until": until})
+    ctx.propose(ctx.l10n.words("{act}?", act=title), *details, yes=submit_label)
+    change_group_state(ctx.tx, group.id, step)
+    changed_group = ctx.tx.groups.get(group.id)
     return ctx.show(
-        changed.name_in(ctx.language),
+        changed_group.name_in(ctx.language),
         *(
-            lifecycle.render_ending(ctx.tx, changed, ctx.l10n)
-            or lifecycle.render_last_step(ctx.tx, changed, ctx.l10n)
+            lifecycle.render_ending(ctx.tx, changed_group, ctx.l10n)
+            or lifecycle.render_last_step(ctx.tx, changed_group, ctx.l10n)
         ),
         ctx.l10n.text("The group’s members will be notified."),
-        ctx.button("View group", "show", changed.slug),
+        ctx.button("View group", "show", changed_group.slug),
     )
 
 
-_MOVES: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
-    GroupMove.APPROVE: _approve,
-    GroupMove.EXTEND: _extend,
-    GroupMove.COMPLETE: _end,
-    GroupMove.CLOSE: _end,
-    GroupMove.DORMANT: _rest,
-    GroupMove.REVIVE: _revive,
+_MOVE_HANDLERS: Mapping[GroupMove, Callable[[Context, Group, GroupMove], Reply]] = {
+    GroupMove.APPROVE: _approve_group,
+    GroupMove.EXTEND: _extend_mandate,
+    GroupMove.COMPLETE: _end_group,
+    GroupMove.CLOSE: _end_group,
+    GroupMove.DORMANT: _make_dormant,
+    GroupMove.REVIVE: _reactivate,
 }
 
 
@@ -313,21 +347,24 @@ def _require_outdated_mandates(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Extend all mandates that had already ended when they were imported",
     example="prolong until 2028-12-31",
-    params=(UNTIL,),
+    params=(UNTIL_PARAM,),
     title="Extend mandates",
     submit="Extend mandates",
     hidden=True,
     is_offered=uses_mandates,
     requires=_require_outdated_mandates,
 )
-def prolong(ctx: Context) -> Reply:
-    """Nobody gets a message, because nothing changes for the members."""
+def extend_outdated_mandates(ctx: Context) -> Reply:
+    """Sets one new end date for all mandates that had already ended when they were imported.
+
+    Nobody gets a message, because nothing changes for the members.
+    """
     groups = list_outdated_groups(ctx.tx)
-    day = _read_later_day(ctx, date.min)
+    day = _read_new_end_date(ctx, date.min)
     decision = ctx.l10n.words("Extended by the secretariat")
-    in_force = ctx.tx.mandates.map_current()
+    current_mandates = ctx.tx.mandates.map_current()
     for group in groups:
-        ctx.tx.mandates.adopt(group.id, replace(in_force[group.id].charter, end=day), decision)
+        ctx.tx.mandates.adopt(group.id, replace(current_mandates[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
         plan_next_step(ctx.tx, group)
     names = ", ".join(group.name_in(ctx.language) for group in groups)

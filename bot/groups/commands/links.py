@@ -1,4 +1,4 @@
-"""The links that leads keep for their group, such as its shared folder."""
+"""Commands to view, add and edit a group's links, such as its shared folder."""
 
 from __future__ import annotations
 
@@ -20,21 +20,29 @@ from bot.domain.links import check_link
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal, phrase
 from bot.groups.cards.overview import render_links
-from bot.groups.forms import RUN_GROUP
+from bot.groups.forms import MANAGED_GROUP_PARAM
 from bot.requests import Args, Reply
 from bot.views import Form, Link
 
 router = Router()
 
-EDIT = "edit"
-"""This word instead of a link opens the form. As a field, it marks a form of an earlier version."""
-LONGEST_QUOTE = 60
+EDIT_KEYWORD = "edit"
+"""Typed instead of a link, this word opens the editing form.
+
+A hidden field of this name marks an editing form from an earlier release, which submits to the command
+`links` and replaces all links.
+"""
+MAX_QUOTED_LINE_LENGTH = 60
+"""The number of characters of an invalid line that a refusal repeats."""
 _IN_BRACKETS = re.compile(r"^\((.+)\)[.,;]?$")
-LINKS = Param("links", Takes.TEXT, "Links", optional=True, hint="One per line: a title followed by the link")
+"""Matches a URL in round brackets, perhaps followed by punctuation: “(https://example.org),”."""
+LINKS_PARAM = Param(
+    "links", Takes.TEXT, "Links", optional=True, hint="One per line: a title followed by the link"
+)
 
 
 def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Without typed links it only asks whose links to show."""
+    """Builds the form of `links`. Unless links were typed, it only asks which group's links to show."""
     form = build_form(ctx, ctx.command, values)
     return form if "links" in values else replace(form, submit=ctx.l10n.words("View links"))
 
@@ -50,7 +58,7 @@ def _require_right_to_add(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="View a group’s links, or add links if you are a lead",
     example="links {group} Shared folder https://example.org/folder",
-    params=(GROUP_PARAM, replace(LINKS, typed_only=True)),
+    params=(GROUP_PARAM, replace(LINKS_PARAM, typed_only=True)),
     title="Group links",
     submit="Add links",
     form=_build_adding_form,
@@ -58,19 +66,19 @@ def _require_right_to_add(ctx: Context) -> None:
 )
 def show_or_add_links(ctx: Context) -> Reply:
     group = ctx.group()
-    words = ctx.text("links").strip()
-    is_old_form = EDIT in ctx.request.args.fields
-    ctx.authorise(Action.RUN_GROUP if words or is_old_form else Action.SEE, Target(group_id=group.id))
-    if words == EDIT:
+    links_text = ctx.text("links").strip()
+    is_old_form = EDIT_KEYWORD in ctx.request.args.fields
+    ctx.authorise(Action.RUN_GROUP if links_text or is_old_form else Action.SEE, Target(group_id=group.id))
+    if links_text == EDIT_KEYWORD:
         return Reply(open_other_form(ctx, "edit links", {"group": group.slug}))
     if is_old_form:
-        _replace_links(ctx, group, _read_links(ctx, words))
-    elif words:
-        added = _read_links(ctx, words)
-        _store_links(ctx, group, [*ctx.tx.groups.list_links(group.id), *added])
+        _replace_links(ctx, group, _read_links(ctx, links_text))
+    elif links_text:
+        new_links = _read_links(ctx, links_text)
+        _store_links(ctx, group, [*ctx.tx.groups.list_links(group.id), *new_links])
         ctx.propose(
             ctx.l10n.words("Add these links to {group}?", group=group),
-            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in added),
+            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in new_links),
             yes=ctx.l10n.words("Add links"),
         )
     return _show_links(ctx, group)
@@ -79,10 +87,10 @@ def show_or_add_links(ctx: Context) -> Reply:
 def _read_saved_links(ctx: Context) -> StoredValues:
     group = ctx.group()
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    return StoredValues({"links": _write_links(ctx.tx.groups.list_links(group.id))})
+    return StoredValues({"links": _format_links(ctx.tx.groups.list_links(group.id))})
 
 
-def _write_links(links: Iterable[GroupLink]) -> str:
+def _format_links(links: Iterable[GroupLink]) -> str:
     return "\n".join(f"{link.title} {link.url}" for link in links)
 
 
@@ -97,7 +105,7 @@ def _build_editing_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.RUN_GROUP,
     summary="Edit or remove a group’s links",
     example="edit links {group}",
-    params=(replace(RUN_GROUP, key=True), LINKS),
+    params=(replace(MANAGED_GROUP_PARAM, key=True), LINKS_PARAM),
     title="Group links",
     submit="Save links",
     stored=_read_saved_links,
@@ -105,24 +113,30 @@ def _build_editing_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
 )
 def edit_links(ctx: Context) -> Reply:
-    """Only its form replaces the links. Typed ones appear in that form, below the stored ones."""
+    """Replaces the group's links with those in the submitted form.
+
+    A typed command only opens that form, with any typed links below the stored ones.
+    """
     group = ctx.group()
     if "links" not in ctx.request.args.fields:
-        lines = (_write_links(ctx.tx.groups.list_links(group.id)), ctx.text("links"))
+        lines = (_format_links(ctx.tx.groups.list_links(group.id)), ctx.text("links"))
         return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
     _replace_links(ctx, group, _read_links(ctx, ctx.text("links")))
     return _show_links(ctx, group)
 
 
-def _replace_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
-    """Asks before it removes a link, unless the form says which links it has shown."""
-    addresses = {link.url for link in wanted}
-    removed = [link for link in ctx.tx.groups.list_links(group.id) if link.url not in addresses]
-    _store_links(ctx, group, wanted)
-    if removed and SEEN_DIGESTS_FIELD not in ctx.request.args.fields:
+def _replace_links(ctx: Context, group: Group, links: list[GroupLink]) -> None:
+    """Stores `links` in place of the group's links.
+
+    It asks before it removes one, unless the form has recorded which links it showed to the sender.
+    """
+    urls = {link.url for link in links}
+    removed_links = [link for link in ctx.tx.groups.list_links(group.id) if link.url not in urls]
+    _store_links(ctx, group, links)
+    if removed_links and SEEN_DIGESTS_FIELD not in ctx.request.args.fields:
         ctx.confirm(
             ctx.l10n.words("Remove these links?"),
-            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed),
+            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed_links),
             yes=ctx.l10n.words("Remove links"),
             erases=True,
         )
@@ -138,15 +152,16 @@ def _show_links(ctx: Context, group: Group) -> Reply:
     )
 
 
-def _store_links(ctx: Context, group: Group, wanted: list[GroupLink]) -> None:
-    by_address = {link.url: link for link in wanted}
-    if len(by_address) > MAX_GROUP_LINKS:
+def _store_links(ctx: Context, group: Group, links: list[GroupLink]) -> None:
+    """Stores the group's complete list of links. Of several with the same URL, the last title is kept."""
+    links_by_url = {link.url: link for link in links}
+    if len(links_by_url) > MAX_GROUP_LINKS:
         refusal = Refusal(
             "A group can have up to {limit} links.", limit=MAX_GROUP_LINKS, remedy="Remove a link first."
         )
         raise refusal.offer("Edit links", "edit links", group.slug)
-    ctx.tx.groups.set_links(group.id, [*by_address.values()])
-    ctx.log("links-changed", Key.GROUP.of(group.id), links=len(by_address))
+    ctx.tx.groups.set_links(group.id, [*links_by_url.values()])
+    ctx.log("links-changed", Key.GROUP.of(group.id), links=len(links_by_url))
 
 
 def _read_links(ctx: Context, text: str) -> list[GroupLink]:
@@ -154,15 +169,15 @@ def _read_links(ctx: Context, text: str) -> list[GroupLink]:
 
 
 def _read_link(ctx: Context, line: str) -> GroupLink:
-    """A line with one address. The other words are its title; without any, the host is."""
+    """Parses a line with exactly one URL. The other words are its title, which defaults to the URL's host."""
     words = Args.from_text(line).tokens
-    addresses = [word for word in words if "://" in word]
-    if len(addresses) != 1:
+    urls = [word for word in words if "://" in word]
+    if len(urls) != 1:
         raise Refusal(
             "“{line}” must contain exactly one link.",
-            line=ctx.l10n.excerpt(line, LONGEST_QUOTE),
+            line=ctx.l10n.excerpt(line, MAX_QUOTED_LINE_LENGTH),
             remedy=phrase("On each line, enter a title followed by the full link."),
         )
-    url = check_link(_IN_BRACKETS.sub(r"\1", addresses[0]))
-    title = " ".join(word for word in words if word not in addresses).strip(" :-–•")
+    url = check_link(_IN_BRACKETS.sub(r"\1", urls[0]))
+    title = " ".join(word for word in words if word not in urls).strip(" :-–•")
     return GroupLink(check_output_title(title or urlsplit(url).netloc), url)

@@ -1,4 +1,10 @@
-"""Commands to draft a new version of a mandate and to put it into force."""
+"""Commands to draft a new version of a group's mandate, and to adopt that draft.
+
+A mandate says what a working group is to do, and until when. Its content is a `Charter`. A group has at most
+one draft, which `amend` saves. After a decision, a secretary makes it the next version with `adopt`.
+
+The original text is in the community's first language. In any other language, `amend` edits a translation.
+"""
 
 from __future__ import annotations
 
@@ -26,10 +32,10 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.groups.cards import mandates as cards
 from bot.groups.cards.mandates import MandateAdopted
-from bot.groups.commands.mandates import find_expiry_refusal, offer_adoption
-from bot.groups.decisions import DECISION, find_named_vote, read_decision
-from bot.groups.forms import RUN_GROUP, build_group_form, find_named_group
-from bot.groups.lifecycle import take_step
+from bot.groups.commands.mandates import find_expiry_refusal, render_adoption_buttons
+from bot.groups.decisions import DECISION_PARAM, find_named_vote, read_decision
+from bot.groups.forms import MANAGED_GROUP_PARAM, build_group_form, find_named_group
+from bot.groups.lifecycle import change_group_state
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Element, Form
@@ -37,23 +43,23 @@ from bot.votes.version_requests import ask_about_earlier_votes
 
 router = Router()
 
-_LINES = gettext_noop("One per line. If you reword an objective, keep its number.")
-PURPOSE = Param("purpose", Takes.TEXT, "Purpose", keyword="purpose")
-OBJECTIVES = Param("objectives", Takes.LINES, "Objectives", hint=_LINES)
-DELIVERABLES = Param(
+_OBJECTIVES_HINT = gettext_noop("One per line. If you reword an objective, keep its number.")
+PURPOSE_PARAM = Param("purpose", Takes.TEXT, "Purpose", keyword="purpose")
+OBJECTIVES_PARAM = Param("objectives", Takes.LINES, "Objectives", hint=_OBJECTIVES_HINT)
+DELIVERABLES_PARAM = Param(
     "deliverables",
     Takes.TEXT,
     "Deliverables",
     keyword="deliverables",
     hint="One per line, with the due date at the end. For example: Customs training module 2027-06-30",
 )
-END = Param("end", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
-_FIELDS = (
-    OBJECTIVES,
-    PURPOSE,
-    DELIVERABLES,
+END_DATE_PARAM = Param("end", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
+_CHARTER_PARAMS = (
+    OBJECTIVES_PARAM,
+    PURPOSE_PARAM,
+    DELIVERABLES_PARAM,
     Param("start", Takes.MOMENT, "From", keyword="from", is_time_optional=True),
-    END,
+    END_DATE_PARAM,
     Param("review", Takes.WORD, "Weeks between reviews", keyword="weeks", is_rare=True),
     Param("units", Takes.WORD, "Minimum number of organisations", keyword="units", is_rare=True),
     Param(
@@ -66,19 +72,22 @@ _FIELDS = (
     ),
     Param("plan", Takes.LINE, "Related plan", keyword="plan", hint="Enter a title and a link", is_rare=True),
 )
-NAMES = tuple(param.name for param in _FIELDS)
-TRANSLATED = ("objectives", "purpose", "deliverables", "pillar", "plan")
-LANGUAGE = Param("language", Takes.WORD, "Language", keyword="in", options=list_language_options, key=True)
-_NEEDED = frozenset({"objectives", "purpose", "start", "end"})
+CHARTER_FIELDS = tuple(param.name for param in _CHARTER_PARAMS)
+TRANSLATABLE_FIELDS = ("objectives", "purpose", "deliverables", "pillar", "plan")
+LANGUAGE_PARAM = Param(
+    "language", Takes.WORD, "Language", keyword="in", options=list_language_options, key=True
+)
+_REQUIRED_FIELDS = frozenset({"objectives", "purpose", "start", "end"})
 
 
 def _read_saved_mandate(ctx: Context) -> StoredValues:
+    """Returns the form's initial values in the requested language, and who saved the draft when."""
     group = ctx.group()
     ctx.authorise(Action.RUN_GROUP, Target(group_id=group.id))
-    _refuse_unable(group)
+    _check_can_be_amended(group)
     language = _read_language(ctx)
-    fields = write_charter_fields(_find_base(ctx, group), language)
-    values = {param.name: fields[param.name] for param in _list_fields(ctx, language)}
+    fields = write_charter_fields(_get_base_charter(ctx, group), language)
+    values = {param.name: fields[param.name] for param in _list_form_params(ctx, language)}
     draft = ctx.tx.mandates.get_draft(group.id)
     return (
         StoredValues(values, ctx.tx.people.member(draft.member_id).name, draft.at)
@@ -87,11 +96,11 @@ def _read_saved_mandate(ctx: Context) -> StoredValues:
     )
 
 
-def _list_fields(ctx: Context, language: str) -> list[Param]:
-    """The inputs of the form. A translation has only texts, and needs none of them."""
+def _list_form_params(ctx: Context, language: str) -> list[Param]:
+    """Returns the form's inputs for a language. A translation has only the texts, and all are optional."""
     if language == ctx.tx.community.languages[0]:
-        return [replace(param, optional=param.name not in _NEEDED) for param in _FIELDS]
-    return [replace(param, optional=True) for param in _FIELDS if param.name in TRANSLATED]
+        return [replace(param, optional=param.name not in _REQUIRED_FIELDS) for param in _CHARTER_PARAMS]
+    return [replace(param, optional=True) for param in _CHARTER_PARAMS if param.name in TRANSLATABLE_FIELDS]
 
 
 def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -99,7 +108,7 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if group is None:
         return build_form(ctx, ctx.command, values)
     language = _read_language(ctx)
-    original = ctx.tx.community.languages[0]
+    original_language = ctx.tx.community.languages[0]
     title = ctx.l10n.words("Amend {group}’s mandate", group=group)
     intro: list[Element] = [
         ctx.l10n.text(
@@ -107,23 +116,27 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
             "recorded by the secretariat."
         )
     ]
-    if language != original:
-        base = _find_base(ctx, group)
-        name = ctx.l10n.name("language", language)
-        title = ctx.l10n.words("{group}’s mandate: {language}", group=group, language=name)
+    if language != original_language:
+        base_charter = _get_base_charter(ctx, group)
+        language_name = ctx.l10n.name("language", language)
+        title = ctx.l10n.words("{group}’s mandate: {language}", group=group, language=language_name)
         intro.append(
             ctx.l10n.text(
                 "The original text takes precedence. "
                 "If you leave a field blank, readers will see the original."
             )
         )
-        intro += cards.render_draft(base, ctx.localizers(original)) if base is not EMPTY_CHARTER else []
-    params = (GROUP_PARAM, LANGUAGE, *_list_fields(ctx, language))
+        intro += (
+            cards.render_draft(base_charter, ctx.localizers(original_language))
+            if base_charter is not EMPTY_CHARTER
+            else []
+        )
+    params = (GROUP_PARAM, LANGUAGE_PARAM, *_list_form_params(ctx, language))
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
 
 def _require_amendable(ctx: Context) -> None:
-    _refuse_unable(ctx.group())
+    _check_can_be_amended(ctx.group())
 
 
 @router.command(
@@ -131,50 +144,57 @@ def _require_amendable(ctx: Context) -> None:
     Action.RUN_GROUP,
     summary="Draft a new version or a translation of a group’s mandate",
     example="amend {group} until 2028-12-31",
-    params=(replace(RUN_GROUP, key=True), *(replace(param, optional=True) for param in (*_FIELDS, LANGUAGE))),
+    params=(
+        replace(MANAGED_GROUP_PARAM, key=True),
+        *(replace(param, optional=True) for param in (*_CHARTER_PARAMS, LANGUAGE_PARAM)),
+    ),
     title="Amend a mandate",
     submit="Save draft",
     stored=_read_saved_mandate,
     form=_build_draft_form,
     requires=_require_amendable,
 )
-def amend(ctx: Context) -> Reply:
-    """Saves a draft. It becomes the next version through a decision."""
+def amend_mandate(ctx: Context) -> Reply:
+    """Saves a draft of the mandate, or a translation in that draft.
+
+    It takes effect only when it is adopted.
+    """
     group = ctx.group()
-    base = _find_base(ctx, group)
+    base_charter = _get_base_charter(ctx, group)
     language = _read_language(ctx)
     fields = _read_fields(ctx)
     if not fields:
         return Reply(open_form(ctx, ctx.raw_values))
-    original = ctx.tx.community.languages[0]
-    earlier = [version.charter for version in ctx.tx.mandates.list_versions(group.id)]
+    original_language = ctx.tx.community.languages[0]
+    adopted_charters = [version.charter for version in ctx.tx.mandates.list_versions(group.id)]
     charter = (
-        revise_charter(base, fields, original, earlier)
-        if language == original
-        else translate_charter(base, write_charter_fields(base, language) | fields, language)
+        revise_charter(base_charter, fields, original_language, adopted_charters)
+        if language == original_language
+        else translate_charter(base_charter, write_charter_fields(base_charter, language) | fields, language)
     )
-    if earlier and charter == earlier[-1]:
+    if adopted_charters and charter == adopted_charters[-1]:
         raise Refusal("This draft is the same as the current mandate, so there is nothing to decide.")
     _confirm_overwriting(ctx, group, charter, language)
     ctx.tx.mandates.save_draft(group.id, charter, ctx.member.id)
     ctx.log("mandate-drafted", Key.GROUP.of(group.id), language=language)
-    return _show_draft(ctx, group, charter, earlier)
+    return _show_draft(ctx, group, charter, adopted_charters)
 
 
-def _refuse_unable(group: Group) -> None:
+def _check_can_be_amended(group: Group) -> None:
     if group.kind is not GroupKind.WORKING:
         raise Refusal("{group} has no mandate.", group=group, remedy="Only working groups have a mandate.")
     if not can_be_amended(group):
         raise Refusal("{group} is closed.", group=group)
 
 
-def _find_base(ctx: Context, group: Group) -> Charter:
-    """The text to change: the draft, otherwise the version in force, otherwise an empty mandate."""
-    draft, in_force = ctx.tx.mandates.get_draft(group.id), ctx.tx.mandates.get_current(group.id)
-    return draft.charter if draft else in_force.charter if in_force else EMPTY_CHARTER
+def _get_base_charter(ctx: Context, group: Group) -> Charter:
+    """Returns the text to change: the draft, otherwise the current version, otherwise an empty mandate."""
+    draft, current_mandate = ctx.tx.mandates.get_draft(group.id), ctx.tx.mandates.get_current(group.id)
+    return draft.charter if draft else current_mandate.charter if current_mandate else EMPTY_CHARTER
 
 
 def _read_language(ctx: Context) -> str:
+    """Returns the code of the requested language; by default the community's first."""
     languages, word = ctx.tx.community.languages, ctx.text("language").strip()
     if not word:
         return languages[0]
@@ -188,72 +208,85 @@ def _read_language(ctx: Context) -> str:
 
 
 def _read_fields(ctx: Context) -> dict[str, str]:
-    """The typed values; for a form, also the fields that were left empty."""
-    typed = {name: ctx.text(name) for name in NAMES if name in ctx.values}
-    sent = ctx.request.args.fields
-    return typed | {name: "" for name in NAMES if name in sent and name not in typed}
+    """Returns the mandate's fields that the request sets. An input that was left empty in a form is ""."""
+    given_values = {name: ctx.text(name) for name in CHARTER_FIELDS if name in ctx.values}
+    form_fields = ctx.request.args.fields
+    return given_values | {
+        name: "" for name in CHARTER_FIELDS if name in form_fields and name not in given_values
+    }
 
 
 def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language: str) -> None:
-    """Asks before it overwrites a text that exists only in the draft, unless a form has shown it."""
+    """Asks for confirmation if saving `charter` would lose a text that exists only in the draft.
+
+    It does not ask if a form has shown the draft to the sender, or if a form replaces their own draft.
+    """
     draft = ctx.tx.mandates.get_draft(group.id)
-    sent = ctx.request.args.fields
-    if draft is None or SEEN_DIGESTS_FIELD in sent or (sent and draft.member_id == ctx.member.id):
+    form_fields = ctx.request.args.fields
+    if (
+        draft is None
+        or SEEN_DIGESTS_FIELD in form_fields
+        or (form_fields and draft.member_id == ctx.member.id)
+    ):
         return
-    in_force = ctx.tx.mandates.get_current(group.id)
-    kept = [
-        write_charter_fields(one, language)
-        for one in (in_force.charter if in_force else EMPTY_CHARTER, charter)
+    current_mandate = ctx.tx.mandates.get_current(group.id)
+    surviving_versions = [
+        write_charter_fields(version, language)
+        for version in (current_mandate.charter if current_mandate else EMPTY_CHARTER, charter)
     ]
-    drafted = write_charter_fields(draft.charter, language)
-    if any(all(drafted[name] not in fields[name] for fields in kept) for name in TRANSLATED):
-        person = ctx.tx.people.member(draft.member_id).name
+    draft_fields = write_charter_fields(draft.charter, language)
+    # A text is lost if neither the current mandate nor the new draft contains it.
+    if any(
+        all(draft_fields[name] not in fields[name] for fields in surviving_versions)
+        for name in TRANSLATABLE_FIELDS
+    ):
+        author_name = ctx.tx.people.member(draft.member_id).name
         ctx.confirm(
             ctx.l10n.words("Replace existing text in the draft?"),
-            ctx.muted("{person} saved this draft on {at}:", person=person, at=draft.at),
+            ctx.muted("{person} saved this draft on {at}:", person=author_name, at=draft.at),
             *cards.render_difference(draft.charter, charter, ctx.l10n),
             yes=ctx.l10n.words("Replace text"),
         )
 
 
-def _show_draft(ctx: Context, group: Group, charter: Charter, earlier: list[Charter]) -> Reply:
-    changed = (
-        cards.render_difference(earlier[-1], charter, ctx.l10n)
-        if earlier
+def _show_draft(ctx: Context, group: Group, charter: Charter, adopted_charters: list[Charter]) -> Reply:
+    changes = (
+        cards.render_difference(adopted_charters[-1], charter, ctx.l10n)
+        if adopted_charters
         else cards.render_draft(charter, ctx.l10n)
     )
-    translations = (
+    translate_buttons = (
         ctx.button("Translate", "amend", group.slug, "in", code) for code in ctx.tx.community.languages[1:]
     )
     return ctx.done(
         "Draft saved",
-        *changed,
+        *changes,
         ctx.muted(
             "If you changed any text, its translations have been removed and you will need "
             "to translate it again."
         ),
         ctx.button("Edit draft", "amend", group.slug),
-        *translations,
-        *offer_adoption(ctx, group, charter),
+        *translate_buttons,
+        *render_adoption_buttons(ctx, group, charter),
     )
 
 
 def _build_adoption_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group = find_named_group(ctx, values)
-    changes = _render_changes(ctx, _find_adoptable_draft(ctx, group)) if group else []
+    changes = _render_changes(ctx, _require_draft_to_adopt(ctx, group)) if group else []
     title = ctx.l10n.words("Adopt {group}’s mandate", group=group) if group else ""
     return build_group_form(ctx, group, ctx.command.params, values, title=title, intro=changes)
 
 
 def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
-    in_force = ctx.tx.mandates.get_current(draft.group_id)
-    if in_force is None:
+    current_mandate = ctx.tx.mandates.get_current(draft.group_id)
+    if current_mandate is None:
         return cards.render_draft(draft.charter, ctx.l10n)
-    return cards.render_difference(in_force.charter, draft.charter, ctx.l10n)
+    return cards.render_difference(current_mandate.charter, draft.charter, ctx.l10n)
 
 
 def _require_adoptable_draft(ctx: Context) -> None:
-    _find_adoptable_draft(ctx, ctx.group())
+    _require_draft_to_adopt(ctx, ctx.group())
 
 
 @router.command(
@@ -261,16 +294,16 @@ def _require_adoptable_draft(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Apply a decision to adopt a group’s draft mandate",
     example="adopt {group} under “Decision 4”",
-    params=(GROUP_PARAM, DECISION),
+    params=(GROUP_PARAM, DECISION_PARAM),
     title="Adopt a mandate",
     submit="Adopt mandate",
     form=_build_adoption_form,
     requires=_require_adoptable_draft,
 )
-def adopt(ctx: Context) -> Reply:
-    """Puts the draft into force. The earlier version stays readable and keeps its endorsement."""
+def adopt_mandate(ctx: Context) -> Reply:
+    """Makes the draft the current mandate. The earlier version stays readable, and keeps its endorsement."""
     group = ctx.tx.groups.lock(ctx.group().id)
-    draft = _find_adoptable_draft(ctx, group)
+    draft = _require_draft_to_adopt(ctx, group)
     decision = read_decision(ctx, group)
     vote = find_named_vote(ctx, decision)
     if vote and vote.opened_at and draft.at > vote.opened_at:
@@ -289,18 +322,20 @@ def adopt(ctx: Context) -> Reply:
     ctx.tx.mandates.delete_draft(group.id)
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
-    take_step(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
+    change_group_state(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
+    # If a vote to endorse an earlier version is pending, ask which version it should be about.
     ask_about_earlier_votes(ctx.tx, EndorsementSubject.of_mandate(group, mandate.version), ctx.member.id)
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
         ctx.l10n.text("This version of the mandate is now in force. The group’s members will be notified."),
-        *cards.render_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, ()),
+        *cards.render_mandate_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, ()),
         ctx.button("View mandate", "mandate", group.slug),
     )
 
 
-def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
-    _refuse_unable(group)
+def _require_draft_to_adopt(ctx: Context, group: Group) -> MandateDraft:
+    """Returns the group's draft, and refuses if there is none or it cannot be adopted now."""
+    _check_can_be_amended(group)
     if group.state is GroupState.PROPOSED:
         raise Refusal(
             "{group} is still awaiting approval.",
@@ -312,6 +347,6 @@ def _find_adoptable_draft(ctx: Context, group: Group) -> MandateDraft:
         raise Refusal("{group} has no draft mandate.", group=group).offer(
             "Draft a new version", "amend", group.slug
         )
-    if expired := find_expiry_refusal(ctx, draft.charter):
-        raise expired.offer("Edit draft", "amend", group.slug)
+    if refusal := find_expiry_refusal(ctx, draft.charter):
+        raise refusal.offer("Edit draft", "amend", group.slug)
     return draft

@@ -1,6 +1,9 @@
-"""Commands that keep the files of an update, preview or comment the same as in its chat message.
+"""Commands that keep the files of an update, preview or comment in step with its chat message.
 
-They change nothing else, because the text may have been edited in Plenary since it was sent.
+The Slack adapter sends them when a file arrives after its message, or is deleted from it. A file is either
+stored by Plenary, or only linked in a line of the text's Markdown. `request.origin` identifies the message.
+
+They change nothing but the files, because the text may have been edited in Plenary since it was sent.
 """
 
 from __future__ import annotations
@@ -28,13 +31,13 @@ from bot.votes import remarks
 
 router = Router()
 
-ATTACH = "attach-files"
-DETACH = "detach-files"
+ATTACH_FILES_COMMAND = "attach-files"
+DETACH_FILES_COMMAND = "detach-files"
 _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
 
 
 @router.command(
-    ATTACH,
+    ATTACH_FILES_COMMAND,
     *_ACTIONS,
     hidden=True,
     effect=Effect.REPEATS,
@@ -44,22 +47,26 @@ _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
     takes_files=True,
 )
 def attach_files(ctx: Context) -> Reply:
-    """The refusal names the files, like every answer to a message whose files are not kept."""
+    """Adds files that have arrived late to the update, preview or comment that their message became.
+
+    The refusal need not name the files: they are added to every answer to a message whose files are not kept.
+    """
     files = ctx.request.written.files if ctx.request.written else ()
-    stored = list_offered_files(ctx)
-    has_text = _change_text(ctx, lambda markdown: append_file_links(markdown, files), stored)
+    stored_files = list_offered_files(ctx)
+    has_text = _change_text(ctx, lambda markdown: append_file_links(markdown, files), stored_files)
     if not (has_text and all(file.url for file in files)):
         raise Refusal(
             "Your message arrived without its attachments.",
             remedy="To share a file, include a link to it in your text.",
         )
     reply = ctx.show(ctx.l10n.words("The files attached to your earlier message have now arrived"))
-    is_posted = any(ctx.tx.files.list_subjects(file.id) for file in stored)
-    return reply.as_step() if stored and not is_posted else reply  # they wait with their preview
+    is_posted = any(ctx.tx.files.list_subjects(file.id) for file in stored_files)
+    # Stored files that are not posted yet wait with their preview, so the reply is a temporary step too.
+    return reply.as_step() if stored_files and not is_posted else reply
 
 
 @router.command(
-    DETACH,
+    DETACH_FILES_COMMAND,
     *_ACTIONS,
     hidden=True,
     effect=Effect.REPEATS,
@@ -69,43 +76,55 @@ def attach_files(ctx: Context) -> Reply:
     never_asks=True,
 )
 def detach_files(ctx: Context) -> Reply:
-    """Each file is given by its URL, or by an id that is a segment of that URL."""
-    removed = set(ctx.text("files").split())
+    """Removes the files that were deleted from a chat message, and the lines that link to them.
+
+    The argument gives each file by its URL, or by an id that is a segment of that URL.
+    """
+    removed_refs = set(ctx.text("files").split())
 
     def is_removed(line: str) -> bool:
         url = _find_sole_link(ctx, line)
-        return bool(url) and not removed.isdisjoint((url, *url.split("/")))
+        return bool(url) and not removed_refs.isdisjoint((url, *url.split("/")))
 
     def drop_links(markdown: str) -> str:
         return "\n".join(line for line in markdown.split("\n") if not is_removed(line)).strip()
 
-    has_stored = _remove_stored(ctx, removed)
-    if not (_change_text(ctx, drop_links) or has_stored):
+    had_stored_files = _remove_stored_files(ctx, removed_refs)
+    if not (_change_text(ctx, drop_links) or had_stored_files):
         raise Refusal("This text is no longer available.")
     return ctx.show(ctx.l10n.words("Done"))
 
 
-def _remove_stored(ctx: Context, removed: set[str]) -> bool:
-    """An output or a background keeps its copy, because it may be what people vote on."""
-    stored = ctx.tx.files.list_by_origin(ctx.member.id, ctx.request.origin)
-    deleted = [file for external, file in stored.items() if not removed.isdisjoint((external, file.link))]
-    for file in deleted:
-        kinds = {split_key(subject)[0] for subject in ctx.tx.files.list_subjects(file.id)}
-        if kinds <= {Key.UPDATE} and file.removed_at is None:
+def _remove_stored_files(ctx: Context, removed_refs: set[str]) -> bool:
+    """Removes Plenary's copies of the deleted files, and returns whether it had stored any of them.
+
+    A file that is attached to an output or to a vote's background is kept, because people may be voting on
+    it.
+    """
+    stored_files = ctx.tx.files.list_by_origin(ctx.member.id, ctx.request.origin)
+    deleted_files = [
+        file
+        for platform_id, file in stored_files.items()
+        if not removed_refs.isdisjoint((platform_id, file.link))
+    ]
+    for file in deleted_files:
+        subject_kinds = {split_key(subject)[0] for subject in ctx.tx.files.list_subjects(file.id)}
+        if subject_kinds <= {Key.UPDATE} and file.removed_at is None:
             remove_file(ctx, file)
-    return bool(deleted)
+    return bool(deleted_files)
 
 
 def _find_sole_link(ctx: Context, line: str) -> str:
-    """The URL of a line of Markdown that is nothing but one link, as a file's line is; otherwise ""."""
+    """Returns the URL if a line of Markdown is only one link, as the line for a file is; otherwise ""."""
     runs = [run for parsed in ctx.l10n.prose(line).lines for run in parsed.runs]
     return runs[0].url if len(runs) == 1 else ""
 
 
-def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[StoredFile] = ()) -> bool:
-    """Changes the Markdown that the request's message has become. Returns False if there is none.
+def _change_text(ctx: Context, change: Callable[[str], str], added_files: Sequence[StoredFile] = ()) -> bool:
+    """Applies `change` to the Markdown of the update, draft or comment that the chat message became.
 
-    A comment keeps only the links of the `added` files.
+    `added_files` are attached to an update or a draft. A comment gets only their links. Returns False if the
+    message became none of these.
     """
     ctx.authorise(Action.BASICS)
     origin = ctx.request.origin
@@ -113,9 +132,9 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
         return False
     update = ctx.tx.updates.find_by_origin(ctx.member.id, origin)
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, origin)
-    place = remarks.find_message_place(ctx)
-    remark = ctx.tx.remarks.find_by_message(place) if place else None
-    file_ids = tuple(file.id for file in added)
+    remark_origin = remarks.find_message_place(ctx)
+    remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
+    file_ids = tuple(file.id for file in added_files)
     has_changed = False
     if update and update.withdrawn_at is None and not update.is_report:
         _change_update(ctx, update, UpdateContent(change(update.markdown), update.objective, file_ids))
@@ -127,22 +146,25 @@ def _change_text(ctx: Context, change: Callable[[str], str], added: Sequence[Sto
         )
         has_changed = True
     if remark and remark.is_visible:
-        links = tuple(Run(file.name or file.link, url=file.link) for file in added)
+        links = tuple(Run(file.name or file.link, url=file.link) for file in added_files)
         _change_remark(ctx, remark, append_file_links(change(remark.markdown), links))
         if not has_changed:
-            _delete_unposted(ctx, added)
+            _delete_unattached_files(ctx, added_files)
         has_changed = True
     return has_changed
 
 
-def _delete_unposted(ctx: Context, files: Sequence[StoredFile]) -> None:
+def _delete_unattached_files(ctx: Context, files: Sequence[StoredFile]) -> None:
     for file in files:
         if not ctx.tx.files.list_subjects(file.id):
             ctx.tx.files.delete(file.id)
 
 
 def _change_update(ctx: Context, update: Update, content: UpdateContent) -> None:
-    """An update without a text would mean “nothing to report”, so it is withdrawn."""
+    """Edits the update, or withdraws it if no text is left.
+
+    An empty update would mean “nothing to report”.
+    """
     ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
     if content.text:
         publishing.edit_update(ctx, update, replace(content, text=check_text(content.text)))
@@ -151,6 +173,7 @@ def _change_update(ctx: Context, update: Update, content: UpdateContent) -> None
 
 
 def _change_remark(ctx: Context, remark: Remark, markdown: str) -> None:
+    """Edits the comment, or withdraws it if no text is left."""
     ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
     if markdown:
         remarks.reword_remark(ctx.tx, remark, check_text(markdown, MAX_REMARK_LENGTH[remark.kind]))

@@ -1,4 +1,11 @@
-"""Commands to post an update: at once, or after its author has seen where it goes."""
+"""Commands to post an update, and the helpers for posting that other commands share.
+
+An update is posted at once if its group and its text are certain. Otherwise the text is stored as an
+`UpdateDraft`, and its author sees a preview; `update_previews.py` handles that preview's buttons.
+
+An update can refer to a numbered *objective* of the group's mandate. One with an empty text means “nothing to
+report”.
+"""
 
 from __future__ import annotations
 
@@ -37,13 +44,13 @@ from bot.groups.destinations import (
     find_channel_group,
     find_usual_group,
     list_destinations,
-    list_postable,
+    list_sender_groups,
     must_join,
     require_destination,
-    require_group,
+    require_postable_group,
 )
 from bot.groups.previews import choose_group, list_further_groups, preview_text, show_draft
-from bot.groups.unposted import NEXT_DAY
+from bot.groups.unposted import UNPOSTED_REMINDER_DELAY
 from bot.requests import Reply
 from bot.views import Button, Form, Style, Text
 from bot.votes.cards import endorsements
@@ -51,40 +58,49 @@ from bot.votes.cards import endorsements
 router = Router()
 
 DRAFT_FIELD = "draft"
+"""The form's hidden field with the id of the draft that is being edited."""
 
 
-def list_objectives(ctx: Context, group: Group | None) -> list[tuple[str, str]]:
-    stated = find_objectives(ctx.tx, group, ctx.now) if group else {}
-    return [(str(n), f"{n}. {choose_name(goal.texts, ctx.language)}") for n, goal in stated.items()]
+def list_objective_options(ctx: Context, group: Group | None) -> list[tuple[str, str]]:
+    """Returns the objectives of the group's mandate as the options of a form; none without a group."""
+    objectives = find_objectives(ctx.tx, group, ctx.now) if group else {}
+    return [
+        (str(number), f"{number}. {choose_name(objective.texts, ctx.language)}")
+        for number, objective in objectives.items()
+    ]
 
 
-TEXT = Param(
+UPDATE_TEXT_PARAM = Param(
     "text",
     Takes.TEXT,
     "Update",
     hint="A couple of lines is enough. You can include lists and links.",
     is_rich_text=True,
 )
-OBJECTIVE = Param(
+OBJECTIVE_PARAM = Param(
     "objective",
     Takes.NUMBERED,
     "Objective",
     optional=True,
     hint="The objective’s number in the mandate, for example 2",
 )
-ANY_GROUP = replace(OWN_GROUP_PARAM, optional=True)
-DRAFT = Param("number", Takes.NUMBER, "Draft")
+OPTIONAL_GROUP_PARAM = replace(OWN_GROUP_PARAM, optional=True)
+DRAFT_PARAM = Param("number", Takes.NUMBER, "Draft")
 
 
 def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The form for a new update. It offers objectives if the group has any."""
+    """Builds the form for a new update. It offers objectives if the group has any."""
     group = find_group(values.get("group", "").split(), ctx.tx.groups.all()).group
-    groups = (*list_postable(ctx), *list_destinations(ctx, group))
-    names = {one.slug: one.title_in(ctx.language) for one in groups}
-    where = replace(OWN_GROUP_PARAM, options=lambda _: [*names.items()])
-    objectives = list_objectives(ctx, group)
-    objective = replace(OBJECTIVE, options=lambda _: objectives)
-    params = (where, TEXT, objective) if objectives or values.get("objective") else (where, TEXT)
+    groups = (*list_sender_groups(ctx), *list_destinations(ctx, group))
+    titles_by_slug = {option.slug: option.title_in(ctx.language) for option in groups}
+    group_param = replace(OWN_GROUP_PARAM, options=lambda _: [*titles_by_slug.items()])
+    objectives = list_objective_options(ctx, group)
+    objective_param = replace(OBJECTIVE_PARAM, options=lambda _: objectives)
+    params = (
+        (group_param, UPDATE_TEXT_PARAM, objective_param)
+        if objectives or values.get("objective")
+        else (group_param, UPDATE_TEXT_PARAM)
+    )
     return build_form(ctx, replace(ctx.commands["update"], params=params), values)
 
 
@@ -94,7 +110,11 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.BASICS,
     summary="Post an update to one of your groups",
     example="update {group}: The module was tested in Dakar.",
-    params=(replace(ANY_GROUP, precedes_text=True), OBJECTIVE, replace(TEXT, optional=True)),
+    params=(
+        replace(OPTIONAL_GROUP_PARAM, precedes_text=True),
+        OBJECTIVE_PARAM,
+        replace(UPDATE_TEXT_PARAM, optional=True),
+    ),
     title="Write an update",
     submit="Post",
     form=build_update_form,
@@ -103,131 +123,172 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     takes_files=True,
 )
 def write_update(ctx: Context) -> Reply:
-    """Posts at once if the group and the text are certain. Otherwise it keeps the text, and asks."""
+    """Posts an update if its group and its text are certain, and otherwise shows a preview.
+
+    Without a text, it opens the form.
+    """
     ctx.authorise(Action.BASICS)
-    content = read_content(ctx)
+    content = read_update_content(ctx)
     group = ctx.optional_group() or find_usual_group(ctx)
     if not content.text:
         values = {"group": group.slug if group else "", "objective": ctx.text("objective")}
         return Reply(build_update_form(ctx, values))
     if ctx.request.is_edit:
-        return revise_text(ctx, content)
-    if group and is_nothing(ctx, content.text):
+        return apply_message_edit(ctx, content)
+    if group and says_nothing_to_report(ctx, content.text):
         title = ctx.l10n.words("Tell {group} that you have nothing to report?", group=group)
         ctx.propose(title, yes=ctx.l10n.words("Nothing to report"))
     elif ctx.request.is_guess or group is None or must_join(ctx, group):
         return preview_text(ctx, content)
     ctx.authorise(Action.TAKE_PART)
-    number = ctx.request.args.by_name.get(DRAFT_FIELD)
-    return post_text(ctx, group, content, find_draft(ctx, number) if number else None)
+    draft_number = ctx.request.args.by_name.get(DRAFT_FIELD)
+    return post_text(ctx, group, content, require_own_draft(ctx, draft_number) if draft_number else None)
 
 
-def read_content(ctx: Context) -> UpdateContent:
-    """The update in a request, as it was written."""
+def read_update_content(ctx: Context) -> UpdateContent:
+    """Returns the text, objective and files in the request. `check_update_content` validates them."""
     return UpdateContent(ctx.text("text"), read_objective(ctx.text("objective")), list_offered_ids(ctx))
 
 
-def offer_writing(ctx: Context, group: Group | None = None) -> Button:
+def new_update_button(ctx: Context, group: Group | None = None) -> Button:
+    """Returns the button for writing an update in `group`, by default the channel's group."""
     return write_update_button(ctx.tx, ctx.member, group or find_channel_group(ctx), ctx.l10n)
 
 
-def suggest_writing(ctx: Context, refusal: Refusal, group: Group | None = None) -> Refusal:
-    button = offer_writing(ctx, group)
+def add_write_update_button(ctx: Context, refusal: Refusal, group: Group | None = None) -> Refusal:
+    """Returns the refusal with a button for writing an update."""
+    button = new_update_button(ctx, group)
     return refusal.offer(phrase("{name}", name=button.label), button.command, *button.args)
 
 
-def is_nothing(ctx: Context, text: str) -> bool:
-    """Whether a text says “nothing to report” in any language. A token's never does: it sends no reports."""
+def says_nothing_to_report(ctx: Context, text: str) -> bool:
+    """Whether the text is “nothing to report” in any of the community's languages.
+
+    It is always False for a request from an API token, because a token sends no reports.
+    """
     return not ctx.request.token and ctx.is_word_for("update", "nothing to report", text)
 
 
-def check_content(ctx: Context, group: Group, written: UpdateContent) -> UpdateContent:
-    """The content as it will be stored: “nothing to report” becomes an empty text."""
-    check_objective(written.objective, find_objectives(ctx.tx, group, ctx.now).keys())
-    return replace(written, text="" if is_nothing(ctx, written.text) else check_text(written.text))
+def check_update_content(ctx: Context, group: Group, content: UpdateContent) -> UpdateContent:
+    """Validates the content, and returns it as it will be stored: “nothing to report” becomes ""."""
+    check_objective(content.objective, find_objectives(ctx.tx, group, ctx.now).keys())
+    return replace(
+        content, text="" if says_nothing_to_report(ctx, content.text) else check_text(content.text)
+    )
 
 
-def post_text(ctx: Context, group: Group, written: UpdateContent, draft: UpdateDraft | None) -> Reply:
-    content = check_content(ctx, group, written)
-    awaiting = publishing.find_awaiting_meeting(ctx, group)
-    if awaiting and not content.text:  # also the button of requests that earlier versions have sent
-        return show_posted(ctx, publishing.send_report(ctx, group, awaiting, ReportContent()))
-    require_group(ctx, group)
+def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: UpdateDraft | None) -> Reply:
+    """Posts an update, marks its `draft` as posted, and returns the receipt.
+
+    If the sender has been asked for the group's report and it is still missing, the receipt offers to use the
+    update as that report. “Nothing to report” is then sent as the report itself.
+    """
+    content = check_update_content(ctx, group, raw_content)
+    meeting_awaiting_report = publishing.find_meeting_awaiting_report(ctx, group)
+    # This also handles the button on report requests that earlier releases have sent.
+    if meeting_awaiting_report and not content.text:
+        return show_posted_update(
+            ctx, publishing.send_report(ctx, group, meeting_awaiting_report, ReportContent())
+        )
+    require_postable_group(ctx, group)
     origin = draft.origin if draft else ctx.request.origin or None
     update = publishing.post_update(ctx, group, content, origin)
-    further = None
+    next_group_offer = None
     if draft:
         ctx.tx.update_drafts.mark_posted(draft.id, draft.update_id or update.id)
-        further = offer_next_group(ctx, draft, update)
-    if awaiting is None:
-        return show_posted(ctx, update, further)
+        next_group_offer = next_group_button(ctx, draft, update)
+    if meeting_awaiting_report is None:
+        return show_posted_update(ctx, update, next_group_offer)
     args = ("report-from", group.slug, "update", str(update.id))
-    as_report = ctx.button("Use as report", *args, style=Style.PRIMARY, form=True)
-    missing = ctx.l10n.text("{group}’s report has not been sent yet.", group=group)
-    return show_posted(ctx, update, missing, as_report, further)
+    as_report_button = ctx.button("Use as report", *args, style=Style.PRIMARY, form=True)
+    missing_report_note = ctx.l10n.text("{group}’s report has not been sent yet.", group=group)
+    return show_posted_update(ctx, update, missing_report_note, as_report_button, next_group_offer)
 
 
-def offer_next_group(ctx: Context, draft: UpdateDraft, update: Update) -> Button | None:
-    """The button that posts the same text to the next group that it names."""
-    further = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
-    group = next((other for other in further if not find_copy(ctx, update, other)), None)
+def next_group_button(ctx: Context, draft: UpdateDraft, update: Update) -> Button | None:
+    """Returns the button that posts the same text to the next group that it names; None if none is left."""
+    other_groups = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
+    group = next((other for other in other_groups if not find_cross_post(ctx, update, other)), None)
     if group is None:
         return None
     return ctx.button("Post this to {group}", "post-update", str(draft.id), group.slug, group=group)
 
 
-def find_copy(ctx: Context, update: Update, group: Group) -> Update | None:
-    """The update with which its author has told another group the same."""
-    recent = ctx.tx.updates.list_since(update.posted_at - NEXT_DAY, [group.id])
-    return next((one for one in recent if (one.member_id, one.text) == (update.member_id, update.text)), None)
+def find_cross_post(ctx: Context, update: Update, group: Group) -> Update | None:
+    """Returns the update with the same author and text in another group, or None.
+
+    It looks back one day from when `update` was posted.
+    """
+    recent_updates = ctx.tx.updates.list_since(update.posted_at - UNPOSTED_REMINDER_DELAY, [group.id])
+    return next(
+        (
+            other
+            for other in recent_updates
+            if (other.member_id, other.text) == (update.member_id, update.text)
+        ),
+        None,
+    )
 
 
-def show_posted(ctx: Context, update: Update, *offers: Text | Button | None) -> Reply:
+def show_posted_update(ctx: Context, update: Update, *extras: Text | Button | None) -> Reply:
+    """Returns the receipt for a posted update or report. `extras` are further texts and buttons for it."""
     group = ctx.tx.groups.get(update.group_id)
-    card = cards.render_posted(
+    card = cards.render_post_receipt(
         ctx.tx,
         update,
         ctx.l10n,
-        *offers,
+        *extras,
         *endorsements.render_endorsed_mandates(ctx.tx, [group], ctx.l10n, ctx.url),
-        *offer_changes(ctx, update),
+        *update_change_buttons(ctx, update),
     )
     file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
     return Reply(card, quotes=Key.POSTED.of(update.id), file_ids=file_ids, created=Key.UPDATE.of(update.id))
 
 
-def offer_changes(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
-    """Unless the update is one of a list, *Withdraw* replaces its message in a chat."""
+def update_change_buttons(ctx: Context, update: Update, *, is_listed: bool = False) -> tuple[Button, ...]:
+    """Returns the buttons with which the sender can change an update, such as *Edit*, *Withdraw* or *Hide*.
+
+    `is_listed` says that the update is one of several in a list. If it is not, the answer to *Withdraw*
+    replaces the update's message in a chat, and a file can be added.
+    """
     in_place = ctx.in_chat and not is_listed
     takes_files = ctx.stores_files and not is_listed
-    return cards.offer_changes(
+    return cards.manage_update_buttons(
         ctx.tx, update, ctx.actor, ctx.l10n, in_place=in_place, takes_files=takes_files
     )
 
 
-def revise_text(ctx: Context, written: UpdateContent) -> Reply:
-    """Gives an edited message's update the new words, or its preview. The update stays in its group."""
+def apply_message_edit(ctx: Context, new_content: UpdateContent) -> Reply:
+    """Applies the edit of a chat message to the update that was made from it, which stays in its group.
+
+    If that update is not posted yet, it changes the preview. The edit is refused if the update was withdrawn
+    or is a report, or if the message became neither an update nor a draft.
+    """
     ctx.authorise(Action.TAKE_PART)
     update = ctx.tx.updates.find_by_origin(ctx.member.id, ctx.request.origin)
     if update and update.withdrawn_at is None and not update.is_report:
-        content = check_content(ctx, ctx.tx.groups.get(update.group_id), written)
+        content = check_update_content(ctx, ctx.tx.groups.get(update.group_id), new_content)
         content = replace(content, objective=content.objective or update.objective)
-        posted = show_posted(ctx, publishing.edit_update(ctx, update, content))
-        return replace(posted, view=replace(posted.view, title=ctx.l10n.words("Update edited")))
+        receipt = show_posted_update(ctx, publishing.edit_update(ctx, update, content))
+        return replace(receipt, view=replace(receipt.view, title=ctx.l10n.words("Update edited")))
     draft = ctx.tx.update_drafts.find_by_origin(ctx.member.id, ctx.request.origin)
     if update or draft is None or draft.update_id:
         raise build_edit_refusal()
-    objective = written.objective or draft.content.objective
-    content = replace(written, text=check_text(written.text), objective=objective)
+    objective = new_content.objective or draft.content.objective
+    content = replace(new_content, text=check_text(new_content.text), objective=objective)
     ctx.tx.update_drafts.change(draft.id, content)
     preview = show_draft(ctx, replace(draft, content=content), choose_group(ctx, content.text))
     return replace(preview, replaces=ctx.request.conversation.personal)
 
 
-def find_draft(ctx: Context, number: str) -> UpdateDraft:
+def require_own_draft(ctx: Context, number: str) -> UpdateDraft:
+    """Returns the sender's draft with this number, even if it is posted.
+
+    Refuses an unknown or discarded one.
+    """
     draft = ctx.tx.update_drafts.get(read_number(number))
     if draft is None or draft.member_id != ctx.member.id or not (draft.text or draft.update_id):
-        raise suggest_writing(ctx, Refusal("This text is no longer available."))
+        raise add_write_update_button(ctx, Refusal("This text is no longer available."))
     return draft
 
 
@@ -237,34 +298,43 @@ def find_draft(ctx: Context, number: str) -> UpdateDraft:
     hidden=True,
     summary="Reply that your organisation has nothing to report",
     example="no-news {group}",
-    params=(ANY_GROUP,),
+    params=(OPTIONAL_GROUP_PARAM,),
     title="Nothing to report",
     submit="Nothing to report",
     labels=("Nothing to report",),
 )
-def note_no_news(ctx: Context) -> Reply:
-    """It counts as taking part, like “nothing to report”, but no channel shows it."""
+def post_nothing_to_report(ctx: Context) -> Reply:
+    """Records that the sender has nothing to report. It counts as participation, but no channel shows it.
+
+    Without a group, it applies to every group that still needs an update from the sender's organisation for
+    the next meeting.
+    """
     group = ctx.optional_group()
-    coming = list_coming_meetings(ctx.tx)[:1]
+    next_meetings = list_coming_meetings(ctx.tx)[:1]
     if group:
-        require_group(ctx, group)
-    elif not list_postable(ctx):
+        require_postable_group(ctx, group)
+    elif not list_sender_groups(ctx):
         raise Refusal("You have not joined any groups yet.", remedy="Join a group first.").offer(
             "See groups", "groups"
         )
-    if ctx.request.is_guess:  # also if nothing will change, because the answer would still say “Noted”
+    if ctx.request.is_guess:  # even if nothing will change, because the reply would still say “Noted”
         ctx.confirm(
             ctx.l10n.words("Reply that you have nothing to report?"), yes=ctx.l10n.words("Nothing to report")
         )
     groups = (
-        [group] if group else [g for m in coming for g in list_groups_awaiting_update(ctx.tx, ctx.member, m)]
+        [group]
+        if group
+        else [g for m in next_meetings for g in list_groups_awaiting_update(ctx.tx, ctx.member, m)]
     )
-    for silent in groups:
-        if ctx.member.id not in ctx.tx.updates.list_author_ids(silent.id, ctx.now - DUPLICATE_WINDOW):
-            publishing.add_update(ctx, silent, UpdateContent())
-    listed = ctx.muted(
+    for silent_group in groups:
+        # Skip a group in which the sender has just posted, as after a double press.
+        if ctx.member.id not in ctx.tx.updates.list_author_ids(silent_group.id, ctx.now - DUPLICATE_WINDOW):
+            publishing.add_update(ctx, silent_group, UpdateContent())
+    participation_note = ctx.muted(
         "This counts as participation. The list of updates will show “Nothing to report” next to your name."
     )
     return ctx.show(
-        ctx.l10n.words("Noted: nothing to report"), listed if groups else None, offer_writing(ctx, group)
+        ctx.l10n.words("Noted: nothing to report"),
+        participation_note if groups else None,
+        new_update_button(ctx, group),
     )

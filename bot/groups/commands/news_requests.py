@@ -1,4 +1,9 @@
-"""The command with which a lead asks people of a group for news, once or regularly."""
+"""The command with which a lead requests updates from a group's members, once or on a schedule.
+
+This file has the form and the one-off request; `news_schedules.py` stores recurring ones. A person can be
+asked once a week. The `UpdateRequestAudience` sorts the group's members: `askable` ones have not been asked
+this week, `silent` ones have not posted for four weeks, and those who are both are `proposed` as recipients.
+"""
 
 from __future__ import annotations
 
@@ -21,60 +26,68 @@ from bot.domain.rhythm_grammar import NO_REPETITION
 from bot.domain.rhythms import Rhythm
 from bot.facts.meetings import find_coming_meeting
 from bot.facts.people import describe_member
-from bot.groups.cards.news_requests import NewsRequested, count_silent, offer_asking
-from bot.groups.cards.news_schedules import offer_schedule
+from bot.groups.cards.news_requests import UpdateRequested, describe_silent_count, request_updates_button
+from bot.groups.cards.news_schedules import set_schedule_button
 from bot.groups.commands.news_schedules import (
-    describe_schedule,
-    describe_typed,
+    build_schedule_values,
+    build_typed_schedule_values,
     end_schedule,
     propose_schedule,
     save_schedule,
 )
-from bot.groups.commands.reports import REPORTED, require_reporting
-from bot.groups.news_requests import Audience, find_audience
+from bot.groups.commands.reports import REPORTING_GROUP_PARAM, require_reporting_group
+from bot.groups.news_requests import UpdateRequestAudience, find_request_audience
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Several
 
 router = Router()
 
-CHOSEN = "to"
-"""The form's input with the people who are asked."""
-MOST_OFFERED = 100
-"""Platforms do not accept more. Those who were asked make room for the others."""
-MOST_NAMED = 8
+RECIPIENTS_FIELD = "to"
+"""The form's input with the comma-separated ids of the people to ask."""
+MAX_RECIPIENT_OPTIONS = 100
+"""Platforms accept no more options.
 
-ASKED = replace(REPORTED, key=True)
-QUESTION = Param(
+People who have been asked leave the list, which makes room for others.
+"""
+MAX_NAMES_SHOWN = 8
+
+GROUP_PARAM = replace(REPORTING_GROUP_PARAM, key=True)
+QUESTION_PARAM = Param(
     "text", Takes.TEXT, "Question", optional=True, is_rich_text=True, limit=MAX_REPORT_REQUEST_LENGTH
 )
-REPEAT = replace(
+REPEAT_PARAM = replace(
     FREQUENCY_PARAM,
     options=lambda ctx: [(NO_REPETITION, ctx.l10n.words("Once (send now)")), *list_frequency_options(ctx)],
 )
-DAY = replace(WEEKDAY_PARAM, hint=gettext_noop("The day and time only apply to recurring requests."))
-HOUR = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
+DAY_PARAM = replace(WEEKDAY_PARAM, hint=gettext_noop("The day and time only apply to recurring requests."))
+HOUR_PARAM = Param("hour", Takes.WORD, "Time (in each member’s time zone)", optional=True)
 
 
-@blame_parameter(REPEAT.name)
-def _find_audience(ctx: Context) -> Audience:
+@blame_parameter(REPEAT_PARAM.name)
+def _require_askable_audience(ctx: Context) -> UpdateRequestAudience:
+    """Returns the group's audience, and refuses if nobody can be asked now.
+
+    A form shows that refusal at its input for the frequency.
+    """
     group = ctx.group()
-    audience = find_audience(ctx.tx, group, ctx.member.id)
+    audience = find_request_audience(ctx.tx, group, ctx.member.id)
     if audience.askable:
         return audience
-    regularly = offer_schedule(group, ctx.l10n).args
-    if audience.asks_again is None:
+    schedule_args = set_schedule_button(group, ctx.l10n).args
+    if audience.next_askable_at is None:
         raise Refusal("There is no one else in this group to ask for updates").offer(
-            "Set a schedule", "ask for news", *regularly
+            "Set a schedule", "ask for news", *schedule_args
         )
     raise Refusal(
         "{group} has already been asked for updates this week.",
         group=group,
-        remedy=phrase("You can request updates again from {at}.", at=audience.asks_again),
-    ).offer("Set a schedule", "ask for news", *regularly)
+        remedy=phrase("You can request updates again from {at}.", at=audience.next_askable_at),
+    ).offer("Set a schedule", "ask for news", *schedule_args)
 
 
-def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
+def _list_people_by_name(ctx: Context, member_ids: Collection[int]) -> list[Member]:
+    # If they are many, load them together instead of one by one.
     ctx.tx.preload_people(member_ids)
     return sorted(
         map(ctx.tx.people.member, member_ids), key=lambda person: (person.name.casefold(), person.id)
@@ -82,44 +95,70 @@ def _list_people(ctx: Context, member_ids: Collection[int]) -> list[Member]:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """*Change* names only a rhythm, and gets the stored schedule."""
+    """Builds the form, which is for a recurring request if a rhythm is given or nobody can be asked now.
+
+    The button *Change* of a schedule passes only a rhythm. The form then shows the stored schedule.
+    """
     if "group" not in ctx.values:
-        typed = split_schedule(values.get(QUESTION.name, ""), ctx.l10n.vocabulary)
-        return build_form(ctx, ctx.command, {**values, **(describe_typed(ctx, typed) if typed else {})})
+        typed_schedule = split_schedule(values.get(QUESTION_PARAM.name, ""), ctx.l10n.vocabulary)
+        return build_form(
+            ctx,
+            ctx.command,
+            {**values, **(build_typed_schedule_values(ctx, typed_schedule) if typed_schedule else {})},
+        )
     ctx.check_preconditions()
     group = ctx.group()
-    audience = find_audience(ctx.tx, group, ctx.member.id)
-    is_once = values.get(REPEAT.name, NO_REPETITION) == NO_REPETITION and bool(audience.askable)
-    usual = {
-        REPEAT.name: NO_REPETITION if is_once else Rhythm.WEEKLY.value,
-        DAY.name: str(FRIDAY),
-        HOUR.name: f"{DEFAULT_REQUEST_TIME:%H:%M}",
+    audience = find_request_audience(ctx.tx, group, ctx.member.id)
+    is_once = values.get(REPEAT_PARAM.name, NO_REPETITION) == NO_REPETITION and bool(audience.askable)
+    defaults = {
+        REPEAT_PARAM.name: NO_REPETITION if is_once else Rhythm.WEEKLY.value,
+        DAY_PARAM.name: str(FRIDAY),
+        HOUR_PARAM.name: f"{DEFAULT_REQUEST_TIME:%H:%M}",
     }
-    shown = {**usual, **values}
+    initial_values = {**defaults, **values}
     schedule = ctx.tx.news_schedules.get(group.id)
-    if schedule and not (is_once or DAY.name in values or QUESTION.name in values):
-        shown |= describe_schedule(schedule)
-    when = (
+    if schedule and not (is_once or DAY_PARAM.name in values or QUESTION_PARAM.name in values):
+        initial_values |= build_schedule_values(schedule)
+    timing_params = (
         replace(param, optional=False)
-        for param in (REPEAT if audience.askable else FREQUENCY_PARAM, DAY, HOUR)
+        for param in (REPEAT_PARAM if audience.askable else FREQUENCY_PARAM, DAY_PARAM, HOUR_PARAM)
     )
-    form = build_form(ctx, replace(ctx.command, params=(ASKED, QUESTION, *when)), shown)
+    form = build_form(
+        ctx, replace(ctx.command, params=(GROUP_PARAM, QUESTION_PARAM, *timing_params)), initial_values
+    )
     form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
-    return _add_people(ctx, form, audience) if is_once else replace(form, submit=ctx.l10n.words("Save"))
+    return (
+        _add_recipients_input(ctx, form, audience)
+        if is_once
+        else replace(form, submit=ctx.l10n.words("Save"))
+    )
 
 
-def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
-    """Those who have not written come first, and are already chosen."""
-    proposed = _list_people(ctx, audience.proposed)[:MOST_OFFERED]
-    people = [*proposed, *_list_people(ctx, audience.askable - audience.silent)][:MOST_OFFERED]
+def _add_recipients_input(ctx: Context, form: Form, audience: UpdateRequestAudience) -> Form:
+    """Adds the choice of recipients to the form.
+
+    Those who have not posted come first, and are preselected.
+    """
+    proposed_people = _list_people_by_name(ctx, audience.proposed)[:MAX_RECIPIENT_OPTIONS]
+    people = [*proposed_people, *_list_people_by_name(ctx, audience.askable - audience.silent)][
+        :MAX_RECIPIENT_OPTIONS
+    ]
     options = tuple((str(person.id), describe_member(ctx.tx, person)) for person in people)
-    sent = ctx.request.args.fields.get(CHOSEN)
-    chosen = [str(person.id) for person in proposed] if sent is None else sent.split(",")
+    submitted_ids = ctx.request.args.fields.get(RECIPIENTS_FIELD)
+    selected_ids = (
+        [str(person.id) for person in proposed_people] if submitted_ids is None else submitted_ids.split(",")
+    )
     hint = ctx.l10n.words(
         "You can ask each person for an update once a week. Recurring requests are sent to everyone."
     )
-    choice = Several(CHOSEN, ctx.l10n.words("Recipients"), options, tuple(chosen), hint, optional=True)
-    return replace(form, intro=(count_silent(len(audience.silent), ctx.l10n),), inputs=(*form.inputs, choice))
+    recipients_input = Several(
+        RECIPIENTS_FIELD, ctx.l10n.words("Recipients"), options, tuple(selected_ids), hint, optional=True
+    )
+    return replace(
+        form,
+        intro=(describe_silent_count(len(audience.silent), ctx.l10n),),
+        inputs=(*form.inputs, recipients_input),
+    )
 
 
 @router.command(
@@ -127,75 +166,87 @@ def _add_people(ctx: Context, form: Form, audience: Audience) -> Form:
     Action.REPORT,
     summary="Request updates from your group, once or on a schedule",
     example="request updates {group}",
-    params=(ASKED, QUESTION, REPEAT, DAY, HOUR),
+    params=(GROUP_PARAM, QUESTION_PARAM, REPEAT_PARAM, DAY_PARAM, HOUR_PARAM),
     title="Request updates",
     submit="Request updates",
     form=_build_form,
     never_asks=True,
-    requires=lambda ctx: require_reporting(ctx, ctx.group()),
+    requires=lambda ctx: require_reporting_group(ctx, ctx.group()),
 )
-def ask_for_news(ctx: Context) -> Reply:
-    if ctx.text(REPEAT.name) not in ("", NO_REPETITION):
+def request_updates(ctx: Context) -> Reply:
+    """Sends a one-off request, or sets or stops the recurring one.
+
+    In a typed line, the text can be a schedule (“every Friday …”) or “stop”.
+    """
+    if ctx.text(REPEAT_PARAM.name) not in ("", NO_REPETITION):
         return save_schedule(ctx)
-    typed = "" if ctx.request.args.fields else ctx.text("text")
-    if schedule := split_schedule(typed, ctx.l10n.vocabulary):
+    typed_text = "" if ctx.request.args.fields else ctx.text("text")
+    if schedule := split_schedule(typed_text, ctx.l10n.vocabulary):
         return propose_schedule(ctx, schedule)
-    if ctx.is_word_for("schedule", "stop", typed):
+    if ctx.is_word_for("schedule", "stop", typed_text):
         return end_schedule(ctx)
     return _ask_once(ctx)
 
 
 def _ask_once(ctx: Context) -> Reply:
-    """Asks those who were chosen in the form. A typed line proposes those who have not written."""
+    """Sends the request to the people who were chosen in the form.
+
+    Without a form, it proposes those who have not posted, or opens the form if there are none.
+    """
     group = ctx.group()
     meeting = find_coming_meeting(ctx.tx)
     ctx.tx.groups.lock(group.id)
-    audience = _find_audience(ctx)
-    if CHOSEN in ctx.request.args.fields:
-        readers = _read_chosen(ctx, audience)
-    elif readers := audience.proposed:
-        _confirm_proposed(ctx, readers)
+    audience = _require_askable_audience(ctx)
+    if RECIPIENTS_FIELD in ctx.request.args.fields:
+        recipient_ids = _read_recipient_ids(ctx, audience)
+    elif recipient_ids := audience.proposed:
+        _confirm_recipients(ctx, recipient_ids)
     else:
         return Reply(open_form(ctx, ctx.raw_values))
     key = join_key("news", group.id, ctx.now)
     deadline = meeting.starts_at if meeting else ctx.now + MIN_UPDATE_REQUEST_INTERVAL
-    NewsRequested(group.id, ctx.quote_for_log(ctx.text("text"))).send(
-        ctx.tx, readers, key=key, deadline=deadline
+    UpdateRequested(group.id, ctx.quote_for_log(ctx.text("text"))).send(
+        ctx.tx, recipient_ids, key=key, deadline=deadline
     )
     title = ctx.l10n.count_words(
-        "Requesting updates from {count} person", "Requesting updates from {count} people", len(readers)
+        "Requesting updates from {count} person", "Requesting updates from {count} people", len(recipient_ids)
     )
-    answers = ctx.button("See who answered", "news-answers", group.slug)
+    answers_button = ctx.button("See who answered", "news-answers", group.slug)
     if meeting is None:
-        return ctx.show(title, answers)
-    finish = ctx.button("Finish report", "report", group.slug, form=True)
+        return ctx.show(title, answers_button)
+    report_button = ctx.button("Finish report", "report", group.slug, form=True)
     return ctx.show(
         title,
         ctx.l10n.text("Any updates posted in response will be attached to the group’s report."),
-        finish,
-        answers,
+        report_button,
+        answers_button,
     )
 
 
-def _read_chosen(ctx: Context, audience: Audience) -> frozenset[int]:
-    chosen = ctx.request.args.fields[CHOSEN].split(",")
-    readers = frozenset(member_id for member_id in audience.askable if str(member_id) in chosen)
-    if not readers:
-        with blame_parameter(CHOSEN):
+def _read_recipient_ids(ctx: Context, audience: UpdateRequestAudience) -> frozenset[int]:
+    """Returns the people chosen in the form who can still be asked. Refuses if there are none."""
+    selected_ids = ctx.request.args.fields[RECIPIENTS_FIELD].split(",")
+    recipient_ids = frozenset(member_id for member_id in audience.askable if str(member_id) in selected_ids)
+    if not recipient_ids:
+        with blame_parameter(RECIPIENTS_FIELD):
             raise Refusal("No recipients are selected.", remedy="Choose at least one person.")
-    return readers
+    return recipient_ids
 
 
-def _confirm_proposed(ctx: Context, readers: Collection[int]) -> None:
-    names = [describe_member(ctx.tx, person) for person in _list_people(ctx, readers)[:MOST_NAMED]]
-    sentence = ctx.text("text")
+def _confirm_recipients(ctx: Context, recipient_ids: Collection[int]) -> None:
+    names = [
+        describe_member(ctx.tx, person)
+        for person in _list_people_by_name(ctx, recipient_ids)[:MAX_NAMES_SHOWN]
+    ]
+    question = ctx.text("text")
     ctx.confirm(
         ctx.l10n.words("Request updates from {group}?", group=ctx.group()),
         ctx.l10n.text(
-            "No updates in the last four weeks from: {names}", names=ctx.l10n.join_some(names, len(readers))
+            "No updates in the last four weeks from: {names}",
+            names=ctx.l10n.join_some(names, len(recipient_ids)),
         ),
-        ctx.muted("This question will be sent now:") if sentence else None,
-        # With a sentence, the question gets the button *Edit*, which opens the same form.
-        ctx.l10n.prose(sentence) if sentence else offer_asking(ctx.group(), ctx.l10n),
+        ctx.muted("This question will be sent now:") if question else None,
+        # With a question, the confirmation already gets the button *Edit*, which opens the same form.
+        ctx.l10n.prose(question) if question else request_updates_button(ctx.group(), ctx.l10n),
         yes=ctx.l10n.words("Request updates"),
     )

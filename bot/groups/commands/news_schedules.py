@@ -1,4 +1,10 @@
-"""Commands for a regular request for news: set or stop it, turn it off for oneself, and see the answers."""
+"""Commands for a group's recurring update request: set, stop or mute it, and see who has answered.
+
+A group has at most one `NewsSchedule`: a rhythm (such as weekly), a first date with a time of day, and an
+optional question. The command in `news_requests.py` sets it, through `save_schedule` for a form and
+`propose_schedule` for a typed line such as “every Friday …”. A `TypedSchedule` has the parts of that line,
+still as text.
+"""
 
 from __future__ import annotations
 
@@ -23,81 +29,99 @@ from bot.domain.rhythms import Rhythm
 from bot.facts.groups import list_member_ids
 from bot.facts.reports import has_not_posted_since
 from bot.groups.cards import news_schedules as cards
-from bot.groups.cards.news_schedules import ScheduledNewsRequest
-from bot.groups.commands.reports import REPORTED
-from bot.groups.news_requests import REQUEST_KIND
-from bot.groups.news_schedules import OPEN_FOR
+from bot.groups.cards.news_schedules import ScheduledUpdateRequest
+from bot.groups.commands.reports import REPORTING_GROUP_PARAM
+from bot.groups.news_requests import UPDATE_REQUEST_KIND
+from bot.groups.news_schedules import SCHEDULED_REQUEST_LIFETIME
 from bot.requests import Reply
 from bot.views import Text
 
 router = Router()
 
-LOOKS_BACK = timedelta(weeks=6)
-"""Longer than the time between two monthly requests."""
-MOST_NAMED = 50
+LOOKBACK_PERIOD = timedelta(weeks=6)
+"""How far back to search for the latest request. It exceeds the time between two monthly requests."""
+MAX_NAMES_SHOWN = 50
 
 
-def describe_schedule(schedule: NewsSchedule) -> dict[str, str]:
-    """Its values in the form."""
+def build_schedule_values(schedule: NewsSchedule) -> dict[str, str]:
+    """Returns the schedule as the form's initial values."""
     rhythm = build_rhythm_values(schedule.rhythm, schedule.begins.date())
     return {**rhythm, "hour": f"{schedule.begins:%H:%M}", "text": schedule.question}
 
 
-def describe_typed(ctx: Context, typed: TypedSchedule) -> dict[str, str]:
-    """The form's values for a typed schedule. A rhythm that the form lacks becomes a weekly one."""
-    repetition = parse_repetition(typed.rhythm, ctx.l10n.vocabulary)
-    values = {"repeat": Rhythm.WEEKLY.value, "hour": typed.hour, "text": typed.question}
+def build_typed_schedule_values(ctx: Context, typed_schedule: TypedSchedule) -> dict[str, str]:
+    """Returns a typed schedule as the form's initial values. An unsupported rhythm becomes weekly."""
+    repetition = parse_repetition(typed_schedule.rhythm, ctx.l10n.vocabulary)
+    values = {"repeat": Rhythm.WEEKLY.value, "hour": typed_schedule.hour, "text": typed_schedule.question}
     if repetition.rhythms:
         today = to_local(ctx.now, ctx.member.zone).date()
         values |= build_rhythm_values(repetition.rhythms[0], repetition.find_first_day(today))
     return {name: value for name, value in values.items() if value}
 
 
-def propose_schedule(ctx: Context, typed: TypedSchedule) -> Reply:
-    """Shows how a typed line was read. If it leaves the day or the hour in doubt, its form opens."""
+def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
+    """Shows how a typed schedule was understood, and stores it once the sender confirms.
+
+    If its day or its time is unclear, it opens the form instead. It refuses an unsupported rhythm or an end
+    date.
+    """
     vocabulary = ctx.l10n.vocabulary
-    repetition = parse_repetition(typed.rhythm, vocabulary)
-    goes_on = typed.question[:1].islower()  # “every Friday afternoon”
-    if not repetition.rhythms or (goes_on and starts_with_end_clause(typed.question, vocabulary)):
-        offer = cards.offer_schedule(ctx.group(), ctx.l10n, describe_typed(ctx, typed))
+    repetition = parse_repetition(typed_schedule.rhythm, vocabulary)
+    # A “question” that begins in lower case may still be part of the schedule: “every Friday afternoon”.
+    may_continue_schedule = typed_schedule.question[:1].islower()
+    if not repetition.rhythms or (
+        may_continue_schedule and starts_with_end_clause(typed_schedule.question, vocabulary)
+    ):
+        schedule_button = cards.set_schedule_button(
+            ctx.group(), ctx.l10n, build_typed_schedule_values(ctx, typed_schedule)
+        )
         raise Refusal(
             "Update requests can repeat every week, every two or four weeks, or every month, "
             "until you stop them."
-        ).offer("Set a schedule", "ask for news", *offer.args)
-    before = ctx.tx.news_schedules.get(ctx.group().id)
-    question = typed.question or (before.question if before else "")
-    schedule = _build_schedule(ctx, repetition, typed.hour, question)
-    if repetition.weekday is None or not repetition.is_clear or (goes_on and not typed.hour):
-        return Reply(open_form(ctx, {"group": ctx.group().slug, **describe_schedule(schedule)}))
-    ctx.pinned_values |= describe_schedule(schedule)
+        ).offer("Set a schedule", "ask for news", *schedule_button.args)
+    old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
+    question = typed_schedule.question or (old_schedule.question if old_schedule else "")
+    schedule = _build_schedule(ctx, repetition, typed_schedule.hour, question)
+    if (
+        repetition.weekday is None
+        or not repetition.is_clear
+        or (may_continue_schedule and not typed_schedule.hour)
+    ):
+        return Reply(open_form(ctx, {"group": ctx.group().slug, **build_schedule_values(schedule)}))
+    ctx.pinned_values |= build_schedule_values(schedule)
     ctx.confirm(
         ctx.l10n.words("Set up a recurring update request for {group}?", group=ctx.group()),
         *cards.render_schedule(schedule, ctx.l10n),
-        _name_next(ctx, schedule),
+        _render_next_request_note(ctx, schedule),
         yes=ctx.l10n.words("Set a schedule"),
     )
     return _store_schedule(ctx, schedule)
 
 
 def save_schedule(ctx: Context) -> Reply:
+    """Stores the schedule from the command's separate arguments, as a form or a button sends them."""
     return _store_schedule(ctx, _build_schedule(ctx, read_rhythm(ctx), ctx.text("hour"), ctx.text("text")))
 
 
-def _build_schedule(ctx: Context, repetition: Repetition, hour_words: str, question: str) -> NewsSchedule:
-    """If the rhythm and the weekday stay the same, so do the weeks in which the group is asked."""
+def _build_schedule(ctx: Context, repetition: Repetition, hour_text: str, question: str) -> NewsSchedule:
+    """Builds a schedule that begins on the next matching day.
+
+    If the rhythm and the weekday are unchanged, it keeps the old first date, so that the group is still asked
+    in the same weeks.
+    """
     with blame_parameter("hour"):
-        hour = parse_time_of_day(hour_words, ctx.l10n.vocabulary) if hour_words else DEFAULT_REQUEST_TIME
+        hour = parse_time_of_day(hour_text, ctx.l10n.vocabulary) if hour_text else DEFAULT_REQUEST_TIME
     now = to_local(ctx.now, ctx.member.zone)
-    earliest = now.date() if now.time() < hour else now.date() + timedelta(days=1)
-    first = repetition.find_first_day(earliest)
+    earliest_day = now.date() if now.time() < hour else now.date() + timedelta(days=1)
+    first_day = repetition.find_first_day(earliest_day)
     rhythm = repetition.rhythms[0]
-    before = ctx.tx.news_schedules.get(ctx.group().id)
-    if before and build_rhythm_values(before.rhythm, before.begins.date()) == build_rhythm_values(
-        rhythm, first
-    ):
-        first = before.begins.date()
+    old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
+    if old_schedule and build_rhythm_values(
+        old_schedule.rhythm, old_schedule.begins.date()
+    ) == build_rhythm_values(rhythm, first_day):
+        first_day = old_schedule.begins.date()
     return NewsSchedule(
-        ctx.group().id, rhythm, datetime.combine(first, hour), question, ctx.member.id, ctx.now
+        ctx.group().id, rhythm, datetime.combine(first_day, hour), question, ctx.member.id, ctx.now
     )
 
 
@@ -105,19 +129,20 @@ def _store_schedule(ctx: Context, schedule: NewsSchedule) -> Reply:
     group = ctx.group()
     with blame_parameter(FREQUENCY_PARAM.name):
         require_active(group, ctx.language)
-    before = ctx.tx.news_schedules.get(group.id)
-    if before and before.begins != schedule.begins:
-        ctx.tx.deliveries.delete_untried(ScheduledNewsRequest.name, group.id)
+    old_schedule = ctx.tx.news_schedules.get(group.id)
+    # Delete the unsent requests that were queued for the old time.
+    if old_schedule and old_schedule.begins != schedule.begins:
+        ctx.tx.deliveries.delete_untried(ScheduledUpdateRequest.name, group.id)
     ctx.tx.news_schedules.save(schedule)
     return ctx.show(
         ctx.l10n.words("Recurring update request set up for {group}", group=group),
         *cards.render_schedule(schedule, ctx.l10n),
-        _name_next(ctx, schedule),
-        *cards.offer_changes(group, ctx.l10n),
+        _render_next_request_note(ctx, schedule),
+        *cards.manage_schedule_buttons(group, ctx.l10n),
     )
 
 
-def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
+def _render_next_request_note(ctx: Context, schedule: NewsSchedule) -> Text:
     return ctx.muted(
         "The next request will be sent on {at}. "
         "It skips people who are away or have just posted, and respects each member’s quiet hours.",
@@ -130,7 +155,7 @@ def _name_next(ctx: Context, schedule: NewsSchedule) -> Text:
     Action.REPORT,
     summary="Stop your group’s recurring update request",
     example="end-news {group}",
-    params=(REPORTED,),
+    params=(REPORTING_GROUP_PARAM,),
     title="Stop update requests",
     submit="Stop requests",
     effect=Effect.REPEATS,
@@ -142,7 +167,7 @@ def end_schedule(ctx: Context) -> Reply:
         title = ctx.l10n.words("Stop the recurring update request for {group}?", group=group)
         ctx.confirm(title, *cards.render_schedule(schedule, ctx.l10n), yes=ctx.l10n.words("Stop requests"))
         ctx.tx.news_schedules.delete(group.id)
-        ctx.tx.deliveries.delete_untried(ScheduledNewsRequest.name, group.id)
+        ctx.tx.deliveries.delete_untried(ScheduledUpdateRequest.name, group.id)
     title = ctx.l10n.words("{group} has no recurring update request", group=group)
     return ctx.show(title, ctx.button("View group", "show", group.slug))
 
@@ -188,49 +213,66 @@ def unmute_requests(ctx: Context) -> Reply:
     Action.REPORT,
     summary="See who has answered the latest update request",
     example="news-answers {group}",
-    params=(REPORTED,),
+    params=(REPORTING_GROUP_PARAM,),
     title="See who answered",
     effect=Effect.READS,
     hidden=True,
 )
 def show_answers(ctx: Context) -> Reply:
+    """Lists who has answered the latest update request, who has not, and who was not asked."""
     group = ctx.group()
     people = ctx.tx.people.list_by_ids(list_member_ids(ctx.tx, group.id))
-    asked_at = _find_last_round(ctx)
-    asked = [person for person in people if person.id in asked_at]
-    read = ctx.button("Read updates", "updates", group.slug)
-    if not asked:
-        return ctx.show(ctx.l10n.words("No recent update requests in {group}", group=group), read)
+    asked_at_by_id = _find_latest_request_times(ctx)
+    asked_people = [person for person in people if person.id in asked_at_by_id]
+    read_button = ctx.button("Read updates", "updates", group.slug)
+    if not asked_people:
+        return ctx.show(ctx.l10n.words("No recent update requests in {group}", group=group), read_button)
     silent_ids = {
-        person.id for person in asked if has_not_posted_since(ctx.tx, group, person, asked_at[person.id])
+        person.id
+        for person in asked_people
+        if has_not_posted_since(ctx.tx, group, person, asked_at_by_id[person.id])
     }
-    answered = [person for person in asked if person.id not in silent_ids]
-    lists = {
-        ctx.l10n.words("Answered"): answered,
-        ctx.l10n.words("No answer yet"): [person for person in asked if person.id in silent_ids],
-        ctx.l10n.words("Not asked for an update"): [person for person in people if person.id not in asked_at],
+    responders = [person for person in asked_people if person.id not in silent_ids]
+    people_by_label = {
+        ctx.l10n.words("Answered"): responders,
+        ctx.l10n.words("No answer yet"): [person for person in asked_people if person.id in silent_ids],
+        ctx.l10n.words("Not asked for an update"): [
+            person for person in people if person.id not in asked_at_by_id
+        ],
     }
     return ctx.show(
         ctx.l10n.words(
             "{done} of {all} in {group} answered the update request",
             group=group,
-            done=len(answered),
-            all=len(asked),
+            done=len(responders),
+            all=len(asked_people),
         ),
-        ctx.muted("Showing activity since {at}.", at=min(asked_at.values())),
-        ctx.l10n.fields((label, _join_names(ctx, some)) for label, some in lists.items() if some),
-        read,
+        ctx.muted("Showing activity since {at}.", at=min(asked_at_by_id.values())),
+        ctx.l10n.fields(
+            (label, _join_names(ctx, listed_people))
+            for label, listed_people in people_by_label.items()
+            if listed_people
+        ),
+        read_button,
     )
 
 
-def _find_last_round(ctx: Context) -> Mapping[int, datetime]:
-    """When each person got the latest request. Time zones and weekends spread it over some days."""
-    kinds = (ScheduledNewsRequest.name, REQUEST_KIND)
-    sent = ctx.tx.messages.map_times_since(kinds, ctx.group().id, ctx.now - LOOKS_BACK)
-    latest = max((times[-1] for times in sent.values()), default=ctx.now)
-    return {member_id: times[-1] for member_id, times in sent.items() if latest - times[-1] < OPEN_FOR}
+def _find_latest_request_times(ctx: Context) -> Mapping[int, datetime]:
+    """Returns when each member got the latest request, by member id.
+
+    Time zones and weekends spread one request over several days, so all messages that were sent shortly
+    before the newest one count as the same request.
+    """
+    kinds = (ScheduledUpdateRequest.name, UPDATE_REQUEST_KIND)
+    times_by_member = ctx.tx.messages.map_times_since(kinds, ctx.group().id, ctx.now - LOOKBACK_PERIOD)
+    latest = max((times[-1] for times in times_by_member.values()), default=ctx.now)
+    return {
+        member_id: times[-1]
+        for member_id, times in times_by_member.items()
+        if latest - times[-1] < SCHEDULED_REQUEST_LIFETIME
+    }
 
 
 def _join_names(ctx: Context, people: Sequence[Member]) -> str:
     names = sorted(person.name for person in people)
-    return ctx.l10n.join_some(names[:MOST_NAMED], len(names))
+    return ctx.l10n.join_some(names[:MAX_NAMES_SHOWN], len(names))

@@ -1,4 +1,8 @@
-"""The command to show a group."""
+"""The command that shows a group, with the buttons for what the sender can do in it.
+
+A chat gets a summary (`ctx.is_brief`), whose button *Details* leads to the full view. A newcomer, who is not
+confirmed as a member of the community yet, sees neither updates nor people's names.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +23,8 @@ from bot.facts.usage import uses_mandates
 from bot.groups.cards import lifecycle, news_schedules, updates
 from bot.groups.cards import overview as cards
 from bot.groups.cards.overview import render_links
-from bot.groups.commands.groups import offer_changes
-from bot.groups.destinations import list_postable
+from bot.groups.commands.groups import edit_and_close_buttons
+from bot.groups.destinations import list_sender_groups
 from bot.requests import Reply
 from bot.views import Button, Element, Style
 
@@ -42,36 +46,37 @@ def show_group(ctx: Context) -> Reply:
 
 
 def _show_to_member(ctx: Context, group: Group) -> Reply:
-    mine = group.id in list_own_group_ids(ctx)
+    """Shows the group to a confirmed member of the community, who need not be in the group."""
+    is_in_group = group.id in list_own_group_ids(ctx)
     buttons: list[Button] = []
     if ctx.is_brief:
-        body = _describe_briefly(ctx, group)
+        body = _render_summary(ctx, group)
         buttons.append(ctx.button("Details", "show", group.slug, "everything"))
         if ctx.tx.updates.list_latest(group.id, 1, with_announcements=True):
             buttons.append(ctx.button("Read updates", "updates", group.slug))
     else:
-        body = _describe(ctx, group)
-    body += news_schedules.render_for_group(ctx.tx, group, ctx.member, ctx.l10n)
-    active = group.state in ACTIVE_STATES
-    if not mine:
+        body = _render_full_view(ctx, group)
+    body += news_schedules.render_group_schedule(ctx.tx, group, ctx.member, ctx.l10n)
+    is_active = group.state in ACTIVE_STATES
+    if not is_in_group:
         buttons.append(ctx.button("Join", "join", group.slug, style=Style.PRIMARY))
-    if group in list_postable(ctx):
+    if group in list_sender_groups(ctx):
         buttons.append(ctx.button("Write an update", "update", group.slug))
-    if active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
+    if is_active and ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         buttons.append(ctx.button("Start a vote", "motion", group.slug))
     if not ctx.is_brief:
-        buttons += _offer_details(ctx, group)
+        buttons += _full_view_buttons(ctx, group)
     if OFFICE_ROLES.intersection(list_held_roles(ctx.tx, group.id, ctx.member.id)):
         buttons.append(ctx.button("Handover sheet", "handover", group.slug))
     if ctx.may_run_group(group.id):
         buttons.append(ctx.button("Change a role", "role", group.slug, form=True))
         buttons.append(ctx.button("Edit links", "edit links", group.slug, form=True))
-    if mine and group.kind in JOINABLE_KINDS:
+    if is_in_group and group.kind in JOINABLE_KINDS:
         buttons.append(ctx.button("Leave", "leave", group.slug))
-    return ctx.show(group.title_in(ctx.language), *body, *buttons, *offer_changes(ctx, group))
+    return ctx.show(group.title_in(ctx.language), *body, *buttons, *edit_and_close_buttons(ctx, group))
 
 
-def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
+def _full_view_buttons(ctx: Context, group: Group) -> Iterator[Button]:
     if group.kind is GroupKind.WORKING and uses_mandates(ctx.tx):
         yield ctx.button("View mandate", "mandate", group.slug)
     yield ctx.button("Outputs", "outputs", group.slug)
@@ -83,55 +88,59 @@ def _offer_details(ctx: Context, group: Group) -> Iterator[Button]:
 
 
 def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
-    """What the group is for, and how to get in."""
+    """Shows what the group is for, and how to join it."""
     if ctx.is_brief:
-        about = cards.render_summary(ctx.tx, group, ctx.l10n, names=False)
+        description = cards.render_group_summary(ctx.tx, group, ctx.l10n, shows_names=False)
     else:
-        about = cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url)
+        description = cards.render_group_details(ctx.tx, group, ctx.l10n, ctx.url)
     return ctx.show(
         group.title_in(ctx.language),
-        *about,
+        *description,
         *seats.render_seats(ctx.tx, group, ctx.l10n, with_holders=False),
         ctx.muted("You can read this group’s updates once your membership has been confirmed."),
-        _offer_way_in(ctx, group),
+        _join_or_confirm_button(ctx, group),
         ctx.button("Details", "show", group.slug, "everything") if ctx.is_brief else None,
     )
 
 
-def _offer_way_in(ctx: Context, group: Group) -> Button | None:
+def _join_or_confirm_button(ctx: Context, group: Group) -> Button | None:
+    """Returns *Join* if the group can be joined, and otherwise the button to name one's
+    organisation, if any.
+    """
     if can_be_joined(group):
         return ctx.button("Join", "join", group.slug, style=Style.PRIMARY)
     return choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)
 
 
 def _render_seats(ctx: Context, group: Group) -> list[Element]:
+    """Renders who holds the group's elected seats. A secretary also sees the vacancies."""
     vacancies = seats.render_vacancies(ctx.tx, group, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
     return [*seats.render_seats(ctx.tx, group, ctx.l10n, with_holders=True), *vacancies]
 
 
-def _describe_briefly(ctx: Context, group: Group) -> list[Element]:
+def _render_summary(ctx: Context, group: Group) -> list[Element]:
     return [
-        *cards.render_summary(ctx.tx, group, ctx.l10n, names=True),
+        *cards.render_group_summary(ctx.tx, group, ctx.l10n, shows_names=True),
         *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
         *_render_seats(ctx, group),
         *render_links(ctx.tx, group, ctx.l10n),
-        *updates.render_latest_line(ctx.tx, group, ctx.l10n),
+        *updates.render_latest_excerpt(ctx.tx, group, ctx.l10n),
     ]
 
 
-def _describe(ctx: Context, group: Group) -> list[Element]:
-    shared = ctx.muted(
+def _render_full_view(ctx: Context, group: Group) -> list[Element]:
+    endorsement_note = ctx.muted(
         "A group’s work is shared, not endorsed, unless {body} has voted in favour of it.",
         body=ctx.tx.groups.plenary,
     )
     return [
-        *cards.render_mandate(ctx.tx, group, ctx.l10n, ctx.url),
+        *cards.render_group_details(ctx.tx, group, ctx.l10n, ctx.url),
         *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
         *_render_seats(ctx, group),
         *render_links(ctx.tx, group, ctx.l10n),
         *cards.render_people(ctx.tx, group, ctx.l10n),
-        *lifecycle.render_steps(ctx.tx, group, ctx.l10n),
+        *lifecycle.render_history(ctx.tx, group, ctx.l10n),
         *cards.render_outputs(ctx.tx, group, ctx.l10n, ctx.url),
-        *updates.render_latest(ctx.tx, group, ctx.l10n, ctx.url),
-        *([shared] if uses_mandates(ctx.tx) else ()),
+        *updates.render_latest_updates(ctx.tx, group, ctx.l10n, ctx.url),
+        *([endorsement_note] if uses_mandates(ctx.tx) else ()),
     ]

@@ -1,4 +1,9 @@
-"""Commands to change, withdraw or hide a comment, a reason or a reply."""
+"""Commands to edit, withdraw or hide a remark.
+
+A *remark* is a comment on a vote, the reason for a ballot, or a reply to an update. It has either a `vote_id`
+or an `update_id`. Its author can edit or withdraw it. A secretary can hide any remark, and a lead the replies
+in their group. They must give a reason, which is stored in `hidden`.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from bot.domain.refusal import Refusal
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.remarks import Remark, check_remark, find_right_to_hide
 from bot.facts.votes import read_vote
-from bot.groups.cards.replies import ReplyHidden, name_subject
+from bot.groups.cards.replies import ReplyHidden, render_about_line
 from bot.groups.commands.replies import show_reply
 from bot.requests import Reply
 from bot.views import Form
@@ -28,7 +33,7 @@ from bot.votes.commands.remarks import REMARK_TEXT_PARAM, build_saved_remark, sh
 
 router = Router()
 
-REMARK = Param(
+REMARK_PARAM = Param(
     "remark",
     Takes.NUMBER,
     "Comment or reason",
@@ -38,31 +43,35 @@ REMARK = Param(
 )
 
 
-def _read_remark(ctx: Context) -> StoredValues:
-    """Saving a remark that was taken back shows it again. A hidden one needs other words."""
-    remark = _find_rewordable(ctx)
+def _read_saved_remark(ctx: Context) -> StoredValues:
+    """Returns the remark's text as the form's initial value.
+
+    A withdrawn remark counts as a draft, because saving it unchanged shows it again. A hidden one only comes
+    back with a different text.
+    """
+    remark = _require_editable_remark(ctx)
     return build_saved_remark(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
 
 
 def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("remark"):
         return build_form(ctx, ctx.command, values)
-    remark = _find_rewordable(ctx)
+    remark = _require_editable_remark(ctx)
     if update := _find_update(ctx, remark):
-        subject = name_subject(ctx.tx, update, ctx.l10n)
+        subject = render_about_line(ctx.tx, update, ctx.l10n)
     else:
         subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.l10n)
     return remark_forms.build_edit_remark_form(remark, subject, ctx.l10n, values.get("text", ""))
 
 
-def _find_own_remark(ctx: Context) -> Remark:
-    remark = _find_remark(ctx)
+def _require_own_remark(ctx: Context) -> Remark:
+    remark = _require_remark(ctx)
     ctx.authorise(Action.EDIT_REMARK, Target(member_id=remark.member_id))
     return remark
 
 
-def _find_rewordable(ctx: Context) -> Remark:
-    remark = _find_remark(ctx)
+def _require_editable_remark(ctx: Context) -> Remark:
+    remark = _require_remark(ctx)
     remark_steps.authorise_remark_edit(ctx, remark)
     return remark
 
@@ -75,23 +84,24 @@ def _find_rewordable(ctx: Context) -> Remark:
     hidden=True,
     summary="Edit one of your comments or replies",
     example="reword 12 Who pays for fuel and drivers?",
-    params=(REMARK, REMARK_TEXT_PARAM),
+    params=(REMARK_PARAM, REMARK_TEXT_PARAM),
     title="Edit comment",
     submit="Save text",
-    stored=_read_remark,
+    stored=_read_saved_remark,
     form=_build_rewording_form,
     never_asks=True,
-    requires=_find_rewordable,
+    requires=_require_editable_remark,
 )
-def reword(ctx: Context) -> Reply:
-    remark = _find_remark(ctx)
+def edit_remark(ctx: Context) -> Reply:
+    remark = _require_remark(ctx)
     if not ctx.text("text"):
         return Reply(open_form(ctx, ctx.raw_values))
-    changed = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
-    return _show(
+    # A hidden remark stays hidden only if its text is unchanged.
+    edited_remark = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
+    return _show_changed_remark(
         ctx,
-        ctx.l10n.words("No changes were made") if changed.hidden else ctx.l10n.words("Changes saved"),
-        changed,
+        ctx.l10n.words("No changes were made") if edited_remark.hidden else ctx.l10n.words("Changes saved"),
+        edited_remark,
     )
 
 
@@ -101,13 +111,13 @@ def reword(ctx: Context) -> Reply:
     hidden=True,
     summary="Withdraw one of your comments or replies",
     example="unsay 12",
-    params=(replace(REMARK, key=False),),
+    params=(replace(REMARK_PARAM, key=False),),
     title="Withdraw comment",
     submit="Withdraw",
-    requires=_find_own_remark,
+    requires=_require_own_remark,
 )
-def unsay(ctx: Context) -> Reply:
-    remark = _find_remark(ctx)
+def withdraw_remark(ctx: Context) -> Reply:
+    remark = _require_remark(ctx)
     if remark.withdrawn_at is None:
         ctx.confirm(
             ctx.l10n.words("Withdraw what you wrote?"),
@@ -116,12 +126,12 @@ def unsay(ctx: Context) -> Reply:
             erases=True,
             quotes=Key.REMARK.of(remark.id),
         )
-    withdrawn = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
-    return _show(ctx, ctx.l10n.words("Withdrawn"), withdrawn)
+    withdrawn_remark = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
+    return _show_changed_remark(ctx, ctx.l10n.words("Withdrawn"), withdrawn_remark)
 
 
 def _require_right_to_hide(ctx: Context) -> None:
-    update = _find_update(ctx, _find_remark(ctx))
+    update = _find_update(ctx, _require_remark(ctx))
     ctx.authorise(*find_right_to_hide(update.group_id if update else None))
 
 
@@ -132,33 +142,37 @@ def _require_right_to_hide(ctx: Context) -> None:
     hidden=True,
     summary="Hide a comment or reply and give a reason",
     example="hide 12 It names a private person.",
-    params=(REMARK, Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason.")),
+    params=(
+        REMARK_PARAM,
+        Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason."),
+    ),
     title="Hide a comment",
     submit="Hide",
     requires=_require_right_to_hide,
 )
-def hide(ctx: Context) -> Reply:
-    remark = _find_remark(ctx)
+def hide_remark(ctx: Context) -> Reply:
+    remark = _require_remark(ctx)
     update = _find_update(ctx, remark)
-    is_gone = not remark.is_visible or (update and update.withdrawn_at)
+    was_already_gone = not remark.is_visible or (update and update.withdrawn_at)
     remark = remark_steps.hide_remark(ctx.tx, remark, check_reason(ctx.text("reason")))
     key = join_key("hidden", remark.id, ctx.now)
-    author = {remark.member_id} - {ctx.member.id}
+    # Notify the author, unless they have hidden it themselves.
+    recipient_ids = {remark.member_id} - {ctx.member.id}
     if update:
-        ReplyHidden(update.id, remark.id).send(ctx.tx, author, key=key)
+        ReplyHidden(update.id, remark.id).send(ctx.tx, recipient_ids, key=key)
     else:
-        VoteRemarkHidden(expect(remark.vote_id), remark.id).send(ctx.tx, author, key=key)
+        VoteRemarkHidden(expect(remark.vote_id), remark.id).send(ctx.tx, recipient_ids, key=key)
     ctx.confirm(
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
-        None if is_gone else ctx.l10n.prose(remark.markdown),
+        None if was_already_gone else ctx.l10n.prose(remark.markdown),
         ctx.l10n.text("Reason: {reason}", reason=remark.hidden),
         yes=ctx.l10n.words("Hide"),
         erases=True,
     )
-    return _show(ctx, ctx.l10n.words("Hidden"), remark)
+    return _show_changed_remark(ctx, ctx.l10n.words("Hidden"), remark)
 
 
-def _find_remark(ctx: Context) -> Remark:
+def _require_remark(ctx: Context) -> Remark:
     remark = ctx.tx.remarks.get(ctx.number("remark"))
     if remark is None:
         raise Refusal("Comment {word} was not found.", word=ctx.text("remark")).offer("See votes", "votes")
@@ -166,9 +180,10 @@ def _find_remark(ctx: Context) -> Remark:
 
 
 def _find_update(ctx: Context, remark: Remark) -> Update | None:
+    """Returns the update that the remark replies to; None for a remark on a vote."""
     return ctx.tx.updates.get(remark.update_id) if remark.update_id else None
 
 
-def _show(ctx: Context, title: str, remark: Remark) -> Reply:
+def _show_changed_remark(ctx: Context, title: str, remark: Remark) -> Reply:
     update = _find_update(ctx, remark)
     return show_reply(ctx, title, update, remark) if update else show_remark(ctx, title, remark)

@@ -1,4 +1,8 @@
-"""Commands to reply to an update or a report, and to read its replies."""
+"""Commands to reply to an update or a report, and to read its replies.
+
+A member's reply is stored as a `Remark`, like a comment on a vote. The class `Reply` is something else: the
+answer that every command returns.
+"""
 
 from __future__ import annotations
 
@@ -23,10 +27,9 @@ from bot.votes.commands.remarks import REMARK_TEXT_PARAM
 
 router = Router()
 
-PAGE = 10
-"""Replies in one answer."""
+REPLIES_PER_PAGE = 10
 
-UPDATE = Param(
+UPDATE_PARAM = Param(
     "update",
     Takes.NUMBER,
     "Update",
@@ -36,7 +39,7 @@ UPDATE = Param(
 )
 
 
-def _find_update(ctx: Context) -> Update:
+def _require_update(ctx: Context) -> Update:
     update = ctx.tx.updates.get(ctx.number("update"))
     if update is None:
         refusal = Refusal("“{word}” is not a valid update number.", word=ctx.text("update"))
@@ -44,9 +47,10 @@ def _find_update(ctx: Context) -> Update:
     return update
 
 
-def _find_answerable(ctx: Context) -> Update:
-    ctx.authorise(Action.COMMENT, replies.find_who_may_reply(ctx))
-    update = _find_update(ctx)
+def _require_can_reply(ctx: Context) -> Update:
+    """Returns the named update. Refuses if the sender may not reply, or if it was withdrawn."""
+    ctx.authorise(Action.COMMENT, replies.build_reply_target(ctx))
+    update = _require_update(ctx)
     if update.withdrawn_at is not None:
         refusal = Refusal("This post is no longer available, so you cannot reply to it.")
         raise refusal.offer("Read updates", "updates")
@@ -54,36 +58,39 @@ def _find_answerable(ctx: Context) -> Update:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """A refused form keeps its text, also if the update was withdrawn in the meantime."""
+    """Builds the form.
+
+    After a refusal it keeps the text, even if the update was withdrawn in the meantime.
+    """
     if not ctx.text("update"):
         return build_form(ctx, ctx.command, values)
     text = values.get("text", "")
-    update = _find_update(ctx) if text and ctx.is_allowed(Action.SEE) else _find_answerable(ctx)
+    update = _require_update(ctx) if text and ctx.is_allowed(Action.SEE) else _require_can_reply(ctx)
     return cards.build_reply_form(ctx.tx, update, ctx.l10n, text)
 
 
 @router.command(
-    cards.REPLY,
+    cards.REPLY_COMMAND,
     Action.COMMENT,
     hidden=True,
     summary="Reply to an update or a report",
     example="reply update 12 I can review it next week.",
-    params=(UPDATE, REMARK_TEXT_PARAM),
+    params=(UPDATE_PARAM, REMARK_TEXT_PARAM),
     title="Reply",
     submit="Post reply",
     form=_build_form,
     never_asks=True,
-    requires=_find_answerable,
+    requires=_require_can_reply,
 )
 def reply_to_update(ctx: Context) -> Reply:
-    update = _find_update(ctx)
+    update = _require_update(ctx)
     text = ctx.text("text")
     if not text:
         return Reply(open_form(ctx, ctx.raw_values))
     l10n = ctx.l10n
     ctx.propose(
         l10n.words("Post this reply?"),
-        cards.name_subject(ctx.tx, update, l10n),
+        cards.render_about_line(ctx.tx, update, l10n),
         l10n.prose(text),
         ctx.muted("All members will see your reply and your name."),
         yes=l10n.words("Post reply"),
@@ -93,18 +100,22 @@ def reply_to_update(ctx: Context) -> Reply:
     )
 
 
-def _show_gone(ctx: Context) -> Reply:
-    gone = render_unavailable_reply(ctx.l10n)
-    return ctx.show(gone.title, *gone.body, ctx.button("Read updates", "updates"))
+def _show_unavailable(ctx: Context) -> Reply:
+    card = render_unavailable_reply(ctx.l10n)
+    return ctx.show(card.title, *card.body, ctx.button("Read updates", "updates"))
 
 
 def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply:
+    """Shows one reply with its buttons, under `title`.
+
+    If its update was withdrawn, it shows a notice instead.
+    """
     if update.withdrawn_at is not None:
-        return _show_gone(ctx)
+        return _show_unavailable(ctx)
     rows = render_remark_buttons(reply, ctx.l10n, ctx.actor, update.group_id) if reply.is_visible else ()
     return ctx.show(
         title,
-        cards.name_subject(ctx.tx, update, ctx.l10n),
+        cards.render_about_line(ctx.tx, update, ctx.l10n),
         render_remark_text(reply, ctx.l10n),
         *(button for row in rows for button in row.buttons),
         ctx.button("Read replies", "replies", str(update.id)),
@@ -120,7 +131,7 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
     summary="Read the replies to an update or a report",
     example="replies 12",
     params=(
-        replace(UPDATE, key=False),
+        replace(UPDATE_PARAM, key=False),
         Param(
             "before",
             Takes.NUMBER,
@@ -133,23 +144,25 @@ def show_reply(ctx: Context, title: str, update: Update, reply: Remark) -> Reply
     title="Read replies",
 )
 def list_replies(ctx: Context) -> Reply:
-    """The latest replies in their order. They go with their update."""
-    update = _find_update(ctx)
+    """Shows a page of the latest replies, oldest first. The replies to a withdrawn update are not shown."""
+    update = _require_update(ctx)
     if update.withdrawn_at is not None:
-        return _show_gone(ctx)
-    before = ctx.number("before")
-    earlier = [reply for reply in ctx.tx.remarks.of_update(update.id) if not before or reply.id < before]
-    page = earlier[-PAGE:]
+        return _show_unavailable(ctx)
+    before_id = ctx.number("before")
+    matching_replies = [
+        reply for reply in ctx.tx.remarks.of_update(update.id) if not before_id or reply.id < before_id
+    ]
+    page = matching_replies[-REPLIES_PER_PAGE:]
     rows = cards.render_replies(ctx.tx, update, page, ctx.l10n, ctx.actor)
-    older = None
-    if len(earlier) > PAGE:
-        older = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
+    older_button = None
+    if len(matching_replies) > REPLIES_PER_PAGE:
+        older_button = ctx.button("Earlier replies", "replies", str(update.id), "before", str(page[0].id))
     return ctx.show(
         ctx.l10n.words("Replies"),
-        cards.name_subject(ctx.tx, update, ctx.l10n),
+        cards.render_about_line(ctx.tx, update, ctx.l10n),
         *(part for row in rows for part in row),
         None if rows else ctx.l10n.text("No one has commented yet."),
-        cards.offer_reply(update, ctx.l10n),
-        older,
+        cards.reply_button(update, ctx.l10n),
+        older_button,
         quotes=Key.THREAD.of(update.id),
     )

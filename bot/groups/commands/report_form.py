@@ -1,4 +1,10 @@
-"""The one form for a group's report, in chats and on its page, and the command that takes it."""
+"""The form for a group's report, which chats and the web page share, and the command that receives it.
+
+A report tells the next meeting how a group is doing. It has a state (such as “on track”), a summary, a
+request to the meeting, and links. The group's updates for that period are *attached* to it, unless the writer
+leaves them out. The *saved* report, which the form edits, is the draft if there is one, and otherwise the
+report that was sent.
+"""
 
 from __future__ import annotations
 
@@ -22,54 +28,68 @@ from bot.facts.reports import find_period_start, list_attachable_updates
 from bot.groups import publishing
 from bot.groups.cards import reports as cards
 from bot.groups.commands import reports
-from bot.groups.commands.new_update import is_nothing
-from bot.groups.commands.reports import LEFT_OUT, REPORTED, TEXT
-from bot.groups.report_drafts import find_saved, list_copied, list_saved
+from bot.groups.commands.new_update import says_nothing_to_report
+from bot.groups.commands.reports import LEFT_OUT_FIELD, REPORTING_GROUP_PARAM, SUMMARY_PARAM
+from bot.groups.report_drafts import find_saved_report, list_copied_updates, list_saved_reports
 from bot.requests import Reply
 from bot.views import Element, Form, Link, Several, Style, Text, plain
 
 router = Router()
 
-LONGEST_IN_CHAT = 6000
-"""Characters of a stored text that the form of every chat can hold. A longer one is changed on the page."""
-MOST_IN_CHAT = 50
-MOST_ON_PAGE = 100
+MAX_SUMMARY_LENGTH_IN_CHAT = 6000
+"""The number of characters that a form can hold on every chat platform.
+
+A longer summary is edited on the web page.
+"""
+MAX_UPDATE_OPTIONS_IN_CHAT = 50
+MAX_UPDATE_OPTIONS_ON_PAGE = 100
 """How many of the latest updates the form offers to leave out."""
-IN_OPTION = 55
-"""Characters of an update that an option shows, after its day."""
+OPTION_EXCERPT_LENGTH = 55
+"""The number of characters of an update that its option shows, after the date."""
 
 
-def _list_offered(ctx: Context) -> list[tuple[str, str]]:
-    """The latest updates, and older ones that are left out, so that saving the form does not attach them."""
+def _list_update_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the latest updates as the options of the input “Updates to leave out”.
+
+    Older ones are included if they are already left out, because saving the form would otherwise attach them.
+    """
     if "group" not in ctx.values:
         return []
-    meeting = _find_meeting(ctx)
-    left_out = _read_stored(ctx, meeting).left_out
-    most = MOST_IN_CHAT if ctx.in_chat else MOST_ON_PAGE
+    meeting = _require_meeting(ctx)
+    left_out = _read_saved_content(ctx, meeting).left_out
+    limit = MAX_UPDATE_OPTIONS_IN_CHAT if ctx.in_chat else MAX_UPDATE_OPTIONS_ON_PAGE
     l10n = ctx.l10n
     return [
-        (str(u.id), f"{cards.write_day(ctx.tx, u, l10n)} · {l10n.prose(u.markdown).excerpt(IN_OPTION)}")
-        for place, u in enumerate(list_attachable_updates(ctx.tx, ctx.group(), meeting))
-        if place < most or u.id in left_out
+        (
+            str(update.id),
+            (
+                f"{cards.format_posting_day(ctx.tx, update, l10n)} · "
+                f"{l10n.prose(update.markdown).excerpt(OPTION_EXCERPT_LENGTH)}"
+            ),
+        )
+        for index, update in enumerate(list_attachable_updates(ctx.tx, ctx.group(), meeting))
+        if index < limit or update.id in left_out
     ]
 
 
-STATE = Param(
+STATE_PARAM = Param(
     "state",
     Takes.WORD,
     "How is the group doing?",
     optional=True,
-    options=lambda ctx: [(state.value, cards.name_state(state, ctx.l10n)) for state in ReportState],
+    options=lambda ctx: [(state.value, cards.name_report_state(state, ctx.l10n)) for state in ReportState],
 )
-REQUEST = Param(
+REQUEST_PARAM = Param(
     "request",
     Takes.TEXT,
     "What do you need from the meeting?",
     optional=True,
     limit=MAX_REPORT_REQUEST_LENGTH,
 )
-LINKS = Param("links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", is_rare=True)
-KEEP = Param(
+LINKS_PARAM = Param(
+    "links", Takes.TEXT, "Slides or papers", optional=True, hint="One link per line", is_rare=True
+)
+SAVE_DRAFT_PARAM = Param(
     "keep",
     Takes.WORD,
     "Not ready yet?",
@@ -78,41 +98,61 @@ KEEP = Param(
     is_rare=True,
     options=lambda ctx: [("yes", ctx.l10n.words("Save draft"))],
 )
-LEAVING_OUT = Param(
-    LEFT_OUT, Takes.WORD, "Updates to leave out", optional=True, allows_several=True, options=_list_offered
+LEFT_OUT_PARAM = Param(
+    LEFT_OUT_FIELD,
+    Takes.WORD,
+    "Updates to leave out",
+    optional=True,
+    allows_several=True,
+    options=_list_update_options,
 )
 
 
-def _find_meeting(ctx: Context) -> Meeting:
-    """The meeting of the form, if that has not begun."""
-    meeting = reports.find_open_meeting(ctx, ctx.group())
+def _require_meeting(ctx: Context) -> Meeting:
+    """Returns the meeting that the report is for.
+
+    Refuses if the sender cannot write the report, or if the meeting for which the form was opened has
+    started.
+    """
+    meeting = reports.require_report_meeting(ctx, ctx.group())
     if ctx.text("meeting"):
         reports.refuse_late_change(ctx, ctx.group(), ctx.number("meeting"))
     return meeting
 
 
-def _read_stored(ctx: Context, meeting: Meeting) -> ReportContent:
-    saved = find_saved(ctx.tx, ctx.group(), meeting)
+def _read_saved_content(ctx: Context, meeting: Meeting) -> ReportContent:
+    saved = find_saved_report(ctx.tx, ctx.group(), meeting)
     return saved.content if saved else ReportContent()
 
 
 def _is_given(ctx: Context, name: str) -> bool:
-    """Whether the request has a value, if only an empty one. Otherwise the stored value stays."""
+    """Whether the request has a value for this input, even an empty one.
+
+    Otherwise the stored value is kept.
+    """
     return name in ctx.request.args.by_name or bool(ctx.raw_values.get(name))
 
 
 def _read_saved_report(ctx: Context) -> StoredValues:
-    """Without the text if that is too long for a chat. The form then has no input for it."""
-    saved = find_saved(ctx.tx, ctx.group(), _find_meeting(ctx))
+    """Returns the saved report as the form's initial values.
+
+    A summary that is too long for a chat is omitted, and the form then has no input for it.
+    """
+    saved = find_saved_report(ctx.tx, ctx.group(), _require_meeting(ctx))
     content = saved.content if saved else ReportContent()
     values = {
         "state": content.state.value if content.state else "",
         "text": content.text,
         "request": content.request,
         "links": "\n".join(content.links),
-        LEFT_OUT: reports.write_left_out(content.left_out),
+        LEFT_OUT_FIELD: reports.format_left_out(content.left_out),
     }
-    if ctx.in_chat and ctx.has_pages and len(content.text) > LONGEST_IN_CHAT and not _is_given(ctx, "text"):
+    if (
+        ctx.in_chat
+        and ctx.has_pages
+        and len(content.text) > MAX_SUMMARY_LENGTH_IN_CHAT
+        and not _is_given(ctx, "text")
+    ):
         del values["text"]
     if saved is None:
         return StoredValues(values, is_draft=True)
@@ -123,37 +163,38 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "group" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     group = ctx.group()
-    meeting = _find_meeting(ctx)
-    offered = _list_offered(ctx)
+    meeting = _require_meeting(ctx)
+    update_options = _list_update_options(ctx)
     params = (
         *(param for param in ctx.command.params if param.key),
-        replace(STATE, optional=False),
-        *([TEXT] if "text" in values else []),
-        REQUEST,
-        *([replace(LEAVING_OUT, options=lambda _: offered)] if offered else []),
-        LINKS,
-        KEEP,
+        replace(STATE_PARAM, optional=False),
+        *([SUMMARY_PARAM] if "text" in values else []),
+        REQUEST_PARAM,
+        *([replace(LEFT_OUT_PARAM, options=lambda _: update_options)] if update_options else []),
+        LINKS_PARAM,
+        SAVE_DRAFT_PARAM,
     )
-    saved = find_saved(ctx.tx, group, meeting)
-    attached = _explain_attached(ctx, meeting, values)
+    saved_report = find_saved_report(ctx.tx, group, meeting)
+    attached_note = _render_attached_note(ctx, meeting, values)
     intro = (
-        *_explain_saved(ctx, saved, has_text="text" in values),
-        *(() if offered else (attached,)),
-        _explain_readers(ctx),
+        *_render_saved_notes(ctx, saved_report, has_text="text" in values),
+        # If there are updates to choose from, this note becomes the hint of that input instead.
+        *(() if update_options else (attached_note,)),
+        _render_visibility_note(ctx),
     )
-    shown = {**values, "group": group.slug, "meeting": str(meeting.id)}
-    form = build_form(ctx, replace(ctx.command, params=params), shown, intro)
-    menu = ctx.l10n.words("Choose updates")
+    initial_values = {**values, "group": group.slug, "meeting": str(meeting.id)}
+    form = build_form(ctx, replace(ctx.command, params=params), initial_values, intro)
+    menu_label = ctx.l10n.words("Choose updates")
     inputs = (
-        replace(field, hint=plain(attached.spans), menu=menu)
-        if isinstance(field, Several) and field.name == LEFT_OUT
+        replace(field, hint=plain(attached_note.spans), menu=menu_label)
+        if isinstance(field, Several) and field.name == LEFT_OUT_FIELD
         else field
         for field in form.inputs
     )
     return replace(form, title=ctx.l10n.words("{group}’s report", group=group), inputs=tuple(inputs))
 
 
-def _explain_readers(ctx: Context) -> Text:
+def _render_visibility_note(ctx: Context) -> Text:
     if ctx.stores_files:
         return ctx.muted(
             "What you write will be made public with the minutes. Files are only visible to members."
@@ -161,10 +202,11 @@ def _explain_readers(ctx: Context) -> Text:
     return ctx.muted("What you write will be made public with the minutes.")
 
 
-def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
+def _render_saved_notes(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
+    """Yields the form's notes about a saved report. `has_text` says whether the summary has an input."""
     if saved is None:
         return
-    yield from cards.render_copy_warning(list_copied(ctx.tx, ctx.group().id, saved), ctx.l10n)
+    yield from cards.render_copy_warning(list_copied_updates(ctx.tx, ctx.group().id, saved), ctx.l10n)
     if saved.is_draft:
         yield ctx.l10n.text("Your draft has not been sent yet.")
     else:
@@ -178,22 +220,22 @@ def _explain_saved(ctx: Context, saved: SavedReport | None, *, has_text: bool) -
         )
 
 
-def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
+def _render_attached_note(ctx: Context, meeting: Meeting, values: Mapping[str, str]) -> Text:
     l10n = ctx.l10n
-    left_out = values.get(LEFT_OUT, "").split(",")
-    attached = sum(
+    left_out = values.get(LEFT_OUT_FIELD, "").split(",")
+    attached_count = sum(
         str(update.id) not in left_out for update in list_attachable_updates(ctx.tx, ctx.group(), meeting)
     )
     since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
-    updates = l10n.count_text(
+    count_note = l10n.count_text(
         "{count} update posted since {month} is attached. New updates will be attached too.",
         "{count} updates posted since {month} are attached. New updates will be attached too.",
-        attached,
+        attached_count,
         month=l10n.month(since),
     )
     return (
-        updates
-        if attached
+        count_note
+        if attached_count
         else l10n.text("Any updates posted before the meeting will be attached to the report.")
     )
 
@@ -205,49 +247,63 @@ def _explain_attached(ctx: Context, meeting: Meeting, values: Mapping[str, str])
     summary="Submit the report form",
     example="send-report {group}",
     params=(
-        replace(REPORTED, key=True),
+        replace(REPORTING_GROUP_PARAM, key=True),
         Param("meeting", Takes.NUMBER, "Meeting", optional=True, key=True),
-        STATE,
-        TEXT,
-        REQUEST,
-        LINKS,
-        KEEP,
-        LEAVING_OUT,
+        STATE_PARAM,
+        SUMMARY_PARAM,
+        REQUEST_PARAM,
+        LINKS_PARAM,
+        SAVE_DRAFT_PARAM,
+        LEFT_OUT_PARAM,
     ),
     title="Finish report",
     submit="Send report",
     stored=_read_saved_report,
     form=_build_form,
     never_asks=True,
-    requires=_find_meeting,
+    requires=_require_meeting,
     takes_files=True,
 )
 def send_report(ctx: Context) -> Reply:
-    """A report needs a state. A draft needs nothing."""
+    """Sends the report or saves it as a draft.
+
+    A report needs a state, unless it says “nothing to report”. A draft has no required values.
+    """
     group = ctx.group()
-    meeting = _find_meeting(ctx)
+    meeting = _require_meeting(ctx)
+    # The report's form always carries the meeting, so this request does not come from it yet.
     if not ctx.text("meeting"):
         return Reply(reports.open_report_form(ctx, group, ctx.text("text"), _read_state(ctx)))
     content = _read_content(ctx, meeting)
-    known = _list_known(ctx, group, meeting)
+    known_contents = _list_known_contents(ctx, group, meeting)
     if ctx.text("keep"):
-        publishing.keep_draft(ctx, group, meeting, content, known)
-        finish = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
-        kept = ctx.show(ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish)
+        publishing.save_report_draft(ctx, group, meeting, content, known_contents)
+        finish_button = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
+        receipt = ctx.show(
+            ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish_button
+        )
         file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
-        return replace(kept.as_step(), file_ids=file_ids) if file_ids else kept
-    sent = reports.drop_nothing(ctx, content)
-    if sent.state is None and not (sent.is_nothing_to_report and is_nothing(ctx, content.text)):
+        return replace(receipt.as_step(), file_ids=file_ids) if file_ids else receipt
+    final_content = reports.clear_if_nothing_to_report(ctx, content)
+    if final_content.state is None and not (
+        final_content.is_nothing_to_report and says_nothing_to_report(ctx, content.text)
+    ):
         with blame_parameter("state"):
             raise Refusal("Select how the group is doing.")
-    return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, sent, known))
+    return reports.show_sent_report(
+        ctx, publishing.send_report(ctx, group, meeting, final_content, known_contents)
+    )
 
 
-def _list_known(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
-    """What the sender means to replace. Forms of earlier versions do not say what they have shown."""
+def _list_known_contents(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
+    """Returns the saved draft and report that the sender knows, and so can replace without confirmation.
+
+    A form from an earlier release does not record what it showed. Only what the sender saved themselves
+    counts then.
+    """
     has_seen = SEEN_DIGESTS_FIELD in ctx.request.args.fields
-    saved = list_saved(ctx.tx, group, meeting)
-    return [one.content for one in saved if has_seen or one.member_id == ctx.member.id]
+    saved_reports = list_saved_reports(ctx.tx, group, meeting)
+    return [report.content for report in saved_reports if has_seen or report.member_id == ctx.member.id]
 
 
 def _read_state(ctx: Context) -> ReportState | None:
@@ -255,20 +311,23 @@ def _read_state(ctx: Context) -> ReportState | None:
 
 
 def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
-    too_long = phrase(
+    too_long_message = phrase(
         "The text is too long ({length} characters, maximum {limit}). Shorten it and try again."
     )
     with blame_parameter("request"):
-        request = check_length(" ".join(ctx.text("request").split()), MAX_REPORT_REQUEST_LENGTH, too_long)
+        request = check_length(
+            " ".join(ctx.text("request").split()), MAX_REPORT_REQUEST_LENGTH, too_long_message
+        )
     with blame_parameter("links"):
         links = check_links(ctx.text("links"))
-    stored = _read_stored(ctx, meeting)
-    text = ctx.text("text").strip() if _is_given(ctx, "text") else stored.text
-    left_out = _read_left_out(ctx, meeting) if _is_given(ctx, LEFT_OUT) else stored.left_out
+    saved_content = _read_saved_content(ctx, meeting)
+    text = ctx.text("text").strip() if _is_given(ctx, "text") else saved_content.text
+    left_out = _read_left_out(ctx, meeting) if _is_given(ctx, LEFT_OUT_FIELD) else saved_content.left_out
     return ReportContent(text, _read_state(ctx), request, links, left_out)
 
 
 def _read_left_out(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
-    chosen = ctx.text(LEFT_OUT).split(",")
+    """Returns the ids of the updates that the sender has chosen to leave out, newest first."""
+    selected_ids = ctx.text(LEFT_OUT_FIELD).split(",")
     numbers = (update.id for update in list_attachable_updates(ctx.tx, ctx.group(), meeting))
-    return tuple(sorted((number for number in numbers if str(number) in chosen), reverse=True))
+    return tuple(sorted((number for number in numbers if str(number) in selected_ids), reverse=True))

@@ -1,4 +1,9 @@
-"""Commands to write a group's report for the next meeting."""
+"""Commands to write or read a group's report for the next meeting.
+
+A report has a state (such as “on track”) and a summary, and is stored as a special `Update`. The group's
+updates are attached to it, except those that are *left out*. Leads, focal points and secretaries can write it
+until the meeting starts. Most paths here end in `open_report_form`, which opens the form of `report_form.py`.
+"""
 
 from __future__ import annotations
 
@@ -25,12 +30,18 @@ from bot.facts.reports import accepts_reports
 from bot.files.attaching import list_attached_ids, list_offered_ids
 from bot.groups import publishing, report_drafts
 from bot.groups.cards import report_messages
-from bot.groups.cards.replies import offer_reply
-from bot.groups.cards.reports import name_state, render_copy_warning, render_saved
-from bot.groups.cards.update_lists import ROOM, weigh_in_chat
-from bot.groups.cards.updates import offer_all, render_update
-from bot.groups.commands.new_update import DRAFT, find_draft, is_nothing, show_posted, suggest_writing
-from bot.groups.destinations import list_postable
+from bot.groups.cards.replies import reply_button
+from bot.groups.cards.reports import name_report_state, render_copy_warning, render_saved_report
+from bot.groups.cards.update_lists import MAX_LIST_WEIGHT, weigh_in_chat
+from bot.groups.cards.updates import read_more_button, render_update
+from bot.groups.commands.new_update import (
+    DRAFT_PARAM,
+    add_write_update_button,
+    require_own_draft,
+    says_nothing_to_report,
+    show_posted_update,
+)
+from bot.groups.destinations import list_sender_groups
 from bot.groups.forms import find_named_group
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form
@@ -38,8 +49,11 @@ from bot.views import Actions, Button, Card, Form
 router = Router()
 
 
-def _list_reported_groups(ctx: Context) -> list[Group]:
-    """The groups for which the reader can report. A secretary's own come first."""
+def _list_reportable_groups(ctx: Context) -> list[Group]:
+    """Returns the groups whose report the sender can write.
+
+    For a secretary, who can write all of them, the groups that they are in charge of come first.
+    """
     groups = [
         group for group in list_reporting_groups(ctx.tx) if list_acting_roles(ctx.tx, group, ctx.member)
     ]
@@ -48,10 +62,11 @@ def _list_reported_groups(ctx: Context) -> list[Group]:
     )
 
 
-REPORTED = replace(
-    GROUP_PARAM, options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reported_groups(ctx)]
+REPORTING_GROUP_PARAM = replace(
+    GROUP_PARAM,
+    options=lambda ctx: [(g.slug, g.title_in(ctx.language)) for g in _list_reportable_groups(ctx)],
 )
-TEXT = Param(
+SUMMARY_PARAM = Param(
     "text",
     Takes.TEXT,
     "Summary",
@@ -60,24 +75,31 @@ TEXT = Param(
     is_rich_text=True,
     limit=MAX_REPORT_LENGTH,
 )
-LEFT_OUT = "left-out"
-"""The form's input with the numbers of the updates that are not attached."""
+LEFT_OUT_FIELD = "left-out"
+"""The form's input with the ids of the updates that are not attached to the report."""
 
 
 def _build_typed_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The report's form, which begins with a typed state and text."""
+    """Builds the report's form with the typed state and text filled in. Without a group, it asks for one."""
     group = find_named_group(ctx, values)
     if group is None:
-        return build_form(ctx, replace(ctx.command, params=(replace(REPORTED, key=True), TEXT)), values)
+        return build_form(
+            ctx,
+            replace(ctx.command, params=(replace(REPORTING_GROUP_PARAM, key=True), SUMMARY_PARAM)),
+            values,
+        )
     state, text = _split_state(ctx, values.get("text", ""))
     return open_report_form(ctx, group, text, state)
 
 
 def _require_writable_report(ctx: Context) -> None:
-    """Only for the form. Without it, the command can also show a report."""
+    """Refuses to open the form unless the sender can write the report now.
+
+    Other requests pass, because the command also shows a report to people who may only read it.
+    """
     group = ctx.optional_group()
     if group and ctx.needs_form:
-        find_open_meeting(ctx, group)
+        require_report_meeting(ctx, group)
 
 
 @router.command(
@@ -86,7 +108,7 @@ def _require_writable_report(ctx: Context) -> None:
     Action.REPORT,
     summary="Write or read your group’s report for the next meeting",
     example="report {group} on track: The module was tested in Dakar.",
-    params=(replace(REPORTED, optional=True), TEXT),
+    params=(replace(REPORTING_GROUP_PARAM, optional=True), SUMMARY_PARAM),
     title="Finish report",
     submit="Send report",
     form=_build_typed_form,
@@ -95,160 +117,207 @@ def _require_writable_report(ctx: Context) -> None:
     requires=_require_writable_report,
     takes_files=True,
 )
-def open_report(ctx: Context) -> Reply:
-    """Opens the form, unless state and text are typed. Those who may not write the report get to read it."""
+def write_or_show_report(ctx: Context) -> Reply:
+    """Sends the report if both a state and a text are typed, and otherwise opens the form.
+
+    “Nothing to report” is also sent without the form. A sender who may not write the report sees it instead.
+    """
     ctx.authorise(Action.SEE)
-    own = _list_reported_groups(ctx) or [
+    own_groups = _list_reportable_groups(ctx) or [
         g for g in list_reporting_groups(ctx.tx) if g.id in list_own_group_ids(ctx)
     ]
-    group = ctx.optional_group() or (own[0] if len(own) == 1 else None)
+    group = ctx.optional_group() or (own_groups[0] if len(own_groups) == 1 else None)
     text = ctx.text("text")
     if group is None:
-        return _ask_for_group(ctx, own or list_reporting_groups(ctx.tx), text)
+        return _ask_for_group(ctx, own_groups or list_reporting_groups(ctx.tx), text)
     if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
         return _show_report(ctx, group)
-    meeting = find_open_meeting(ctx, group)
+    meeting = require_report_meeting(ctx, group)
     ctx.pinned_values["group"] = group.slug
-    if is_nothing(ctx, text):
-        return show_posted(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
-    state, rest = _split_state(ctx, text)
-    if not (state and rest):
-        return Reply(open_report_form(ctx, group, rest if state else _keep_subject(ctx, text), state))
-    saved = report_drafts.find_saved(ctx.tx, group, meeting)
-    content = replace(saved.content if saved else ReportContent(), text=rest, state=state)
-    return show_sent(ctx, publishing.send_report(ctx, group, meeting, drop_nothing(ctx, content)))
+    if says_nothing_to_report(ctx, text):
+        return show_posted_update(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
+    state, summary = _split_state(ctx, text)
+    if not (state and summary):
+        return Reply(
+            open_report_form(ctx, group, summary if state else _restore_group_name(ctx, text), state)
+        )
+    saved_report = report_drafts.find_saved_report(ctx.tx, group, meeting)
+    content = replace(saved_report.content if saved_report else ReportContent(), text=summary, state=state)
+    return show_sent_report(
+        ctx, publishing.send_report(ctx, group, meeting, clear_if_nothing_to_report(ctx, content))
+    )
 
 
-def _keep_subject(ctx: Context, text: str) -> str:
-    """The text with the group's name, if that begins its sentence: “Training is late”."""
+def _restore_group_name(ctx: Context, text: str) -> str:
+    """Puts the group's name back in front of the text if it was the beginning of the sentence.
+
+    In “report Training is late”, parsing takes “Training” as the group, and leaves only “is late”.
+    """
     name = ctx.raw_values.get("group", "")
-    runs_on = name[:1].isupper() and name[-1:].isalnum() and text[:1].islower()
-    return f"{name} {text}" if runs_on and ctx.request.args.line else text
+    continues_sentence = name[:1].isupper() and name[-1:].isalnum() and text[:1].islower()
+    return f"{name} {text}" if continues_sentence and ctx.request.args.line else text
 
 
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
-    """The state before a colon, as in “on track: We met”, and the rest of the text."""
-    head, _, rest = text.partition(":")
+    """Splits a text such as “on track: We met” into the state and the rest.
+
+    If it does not begin with a state in one of the community's languages, returns None and the whole text.
+    """
+    heading, _, rest = text.partition(":")
     localizers = [ctx.localizers(code) for code in ctx.tx.community.languages]
-    names = {fold_text(name_state(state, l10n)): state for state in ReportState for l10n in localizers}
-    state = names.get(fold_text(head))
+    states_by_name = {
+        fold_text(name_report_state(state, l10n)): state for state in ReportState for l10n in localizers
+    }
+    state = states_by_name.get(fold_text(heading))
     return state, rest.strip() if state else text
 
 
 def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
-    if text and not is_nothing(ctx, text):
+    """Asks which group's report is meant.
+
+    If a text was typed, its first word is refused as an unknown group.
+    """
+    if text and not says_nothing_to_report(ctx, text):
         raise Refusal("No group called “{words}” was found.", words=text.split(maxsplit=1)[0]).offer(
             "See groups", "groups"
         )
     if not groups:
         raise Refusal("No group needs to write a report.").offer("See groups", "groups")
-    if _list_reported_groups(ctx):  # each button would lead to a form
-        _find_next_meeting(ctx, None)
+    # Each button would lead to a form, so refuse now if there is no meeting to report to.
+    if _list_reportable_groups(ctx):
+        _require_next_meeting(ctx, None)
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
     return ctx.done("Which group’s report?", Actions(tuple(buttons), ctx.l10n.words("Choose a group")))
 
 
 def _show_report(ctx: Context, group: Group) -> Reply:
+    """Shows the group's report for the next meeting, or else that for the last one."""
     meetings = filter(None, (ctx.tx.meetings.current_or_next(), ctx.tx.meetings.current_or_last()))
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
             card = render_update(ctx.tx, report, ctx.l10n, ctx.url)
-            # *Read all* shows it in parts, if a chat has to shorten this answer.
-            read_all = (
-                offer_all(report, ctx.l10n) if ctx.in_chat and weigh_in_chat(card.body) > ROOM else None
+            # If a chat has to shorten this answer, *Read all* shows the report in parts.
+            read_all_button = (
+                read_more_button(report, ctx.l10n)
+                if ctx.in_chat and weigh_in_chat(card.body) > MAX_LIST_WEIGHT
+                else None
             )
-            return ctx.show(card.title, *card.body, read_all, offer_reply(report, ctx.l10n))
-    require_reporting(ctx, group)
+            return ctx.show(card.title, *card.body, read_all_button, reply_button(report, ctx.l10n))
+    require_reporting_group(ctx, group)
     return ctx.show(
         ctx.l10n.words("{group} has no report yet", group=group),
         ctx.l10n.text("The group’s leads write the report, and the group’s updates are attached to it."),
-        ctx.button("Write an update", "update", group.slug) if group in list_postable(ctx) else None,
+        ctx.button("Write an update", "update", group.slug) if group in list_sender_groups(ctx) else None,
         ctx.button("Read updates", "updates", group.slug),
     )
 
 
-def require_reporting(ctx: Context, group: Group) -> None:
+def require_reporting_group(ctx: Context, group: Group) -> None:
+    """Refuses a group that does not send reports to meetings."""
     if group not in list_reporting_groups(ctx.tx):
         refusal = Refusal("{group} does not send reports.", group=group.title_in(ctx.language))
         raise refusal.offer("Read updates", "updates", group.slug)
 
 
-def find_open_meeting(ctx: Context, group: Group) -> Meeting:
-    """The meeting for which the reader can write a group's report now."""
+def require_report_meeting(ctx: Context, group: Group) -> Meeting:
+    """Returns the meeting for which the sender can write the group's report now, and refuses otherwise."""
     ctx.authorise(Action.REPORT, Target(group_id=group.id))
-    require_reporting(ctx, group)
-    return _find_next_meeting(ctx, group)
+    require_reporting_group(ctx, group)
+    return _require_next_meeting(ctx, group)
 
 
-def _find_next_meeting(ctx: Context, group: Group | None) -> Meeting:
+def _require_next_meeting(ctx: Context, group: Group | None) -> Meeting:
+    """Returns the next meeting that has not started. The refusal offers to write an update in `group`."""
     for meeting in list_coming_meetings(ctx.tx):
         return meeting
     if ctx.tx.meetings.upcoming():
-        raise suggest_writing(
+        raise add_write_update_button(
             ctx,
             Refusal("The meeting has already started, and the next one has not been scheduled yet."),
             group,
         )
-    raise suggest_writing(ctx, Refusal("No meeting is scheduled."), group)
+    raise add_write_update_button(ctx, Refusal("No meeting is scheduled."), group)
 
 
 def open_report_form(
-    ctx: Context, group: Group, text: str = "", state: ReportState | None = None, used: int = 0
+    ctx: Context, group: Group, text: str = "", state: ReportState | None = None, source_update_id: int = 0
 ) -> Form:
-    """The form with what is stored. A new text is added below it; the update `used` for that is left out."""
-    saved = report_drafts.find_saved(ctx.tx, group, find_open_meeting(ctx, group))
+    """Returns the report's form with the saved values, and with `text` added below the saved summary.
+
+    If that text was taken from an update, `source_update_id` names it, and it is left out of the attached
+    updates.
+    """
+    saved_report = report_drafts.find_saved_report(ctx.tx, group, require_report_meeting(ctx, group))
     values = {"group": group.slug}
     if state:
         values["state"] = state.value
     if text:
-        values["text"] = _add_text(ctx, saved, check_text(text, MAX_REPORT_LENGTH))
-    if used:
-        values[LEFT_OUT] = write_left_out({used, *(saved.content.left_out if saved else ())})
+        values["text"] = _append_to_summary(ctx, saved_report, check_text(text, MAX_REPORT_LENGTH))
+    if source_update_id:
+        values[LEFT_OUT_FIELD] = format_left_out(
+            {source_update_id, *(saved_report.content.left_out if saved_report else ())}
+        )
     return open_other_form(ctx, "send-report", values)
 
 
-def write_left_out(numbers: Iterable[int]) -> str:
-    return ",".join(map(str, sorted(numbers, reverse=True)))
+def format_left_out(update_ids: Iterable[int]) -> str:
+    """Formats update ids as the value of `LEFT_OUT_FIELD`."""
+    return ",".join(map(str, sorted(update_ids, reverse=True)))
 
 
-def _add_text(ctx: Context, saved: SavedReport | None, text: str) -> str:
-    if saved is None or saved.content.text in text:
+def _append_to_summary(ctx: Context, saved_report: SavedReport | None, text: str) -> str:
+    """Returns the saved summary followed by `text`, or just one of them if it contains the other.
+
+    If they are too long together, it asks whether `text` should replace the summary.
+    """
+    if saved_report is None or saved_report.content.text in text:
         return text
-    both = saved.content.text if text in saved.content.text else f"{saved.content.text}\n\n{text}"
-    if len(both) <= MAX_REPORT_LENGTH:
-        return both
+    combined = (
+        saved_report.content.text
+        if text in saved_report.content.text
+        else f"{saved_report.content.text}\n\n{text}"
+    )
+    if len(combined) <= MAX_REPORT_LENGTH:
+        return combined
     ctx.confirm(
         ctx.l10n.words("Replace the existing text with your new text?"),
         ctx.l10n.text("The existing text and the new text together are too long for a report."),
-        *render_saved(ctx.tx, saved, ctx.l10n),
+        *render_saved_report(ctx.tx, saved_report, ctx.l10n),
         yes=ctx.l10n.words("Use new text"),
     )
     return text
 
 
-def drop_nothing(ctx: Context, content: ReportContent) -> ReportContent:
-    """The words “nothing to report” empty a report, unless it has more that the meeting must see."""
+def clear_if_nothing_to_report(ctx: Context, content: ReportContent) -> ReportContent:
+    """Returns an empty report if the summary is “nothing to report”, and otherwise `content`.
+
+    A report is not emptied if it has more that the meeting must see: a request, links, or a state of trouble.
+    """
     says_more = content.state in TROUBLED_STATES or content.request or content.links
-    return ReportContent() if is_nothing(ctx, content.text) and not says_more else content
+    return ReportContent() if says_nothing_to_report(ctx, content.text) and not says_more else content
 
 
 def refuse_late_change(ctx: Context, group: Group, meeting_id: int | None) -> None:
+    """Refuses if this meeting no longer takes reports, because it has started."""
     if not accepts_reports(ctx.tx, meeting_id):
-        raise suggest_writing(
+        raise add_write_update_button(
             ctx, Refusal("The meeting has started, so its reports can no longer be changed."), group
         )
 
 
-def show_sent(ctx: Context, report: Update) -> Reply:
-    posted = show_posted(ctx, report)
-    copied = report_drafts.list_copied(ctx.tx, report.group_id, report_drafts.read_sent(ctx.tx, report))
-    if isinstance(posted.view, Card):
-        return replace(posted, view=posted.view.add_notes(*render_copy_warning(copied, ctx.l10n)))
-    return posted
+def show_sent_report(ctx: Context, report: Update) -> Reply:
+    """Returns the receipt for a sent report, with a warning if its summary repeats the text of updates."""
+    receipt = show_posted_update(ctx, report)
+    copied_updates = report_drafts.list_copied_updates(
+        ctx.tx, report.group_id, report_drafts.read_sent_report(ctx.tx, report)
+    )
+    if isinstance(receipt.view, Card):
+        return replace(receipt, view=receipt.view.add_notes(*render_copy_warning(copied_updates, ctx.l10n)))
+    return receipt
 
 
 def _require_open_report(ctx: Context) -> None:
-    find_open_meeting(ctx, ctx.group())
+    require_report_meeting(ctx, ctx.group())
 
 
 @router.command(
@@ -257,7 +326,7 @@ def _require_open_report(ctx: Context) -> None:
     hidden=True,
     summary="Preview your text before using it as the report",
     example="preview-report {group} The module was tested in Dakar.",
-    params=(REPORTED, replace(TEXT, optional=False, hint="")),
+    params=(REPORTING_GROUP_PARAM, replace(SUMMARY_PARAM, optional=False, hint="")),
     title="Finish report",
     only_shows=True,
     submit="Preview",
@@ -265,11 +334,14 @@ def _require_open_report(ctx: Context) -> None:
     takes_files=True,
 )
 def preview_report(ctx: Context) -> Reply:
+    """Stores the text as a draft of an update, and offers to use it as the report."""
     group = ctx.group()
     content = UpdateContent(check_text(ctx.text("text"), MAX_REPORT_LENGTH), file_ids=list_offered_ids(ctx))
     draft = ctx.tx.update_drafts.add(ctx.member.id, content, ctx.request.origin or None)
     return Reply(
-        report_messages.offer_as_report(draft, group, ctx.l10n, can_post=group in list_postable(ctx))
+        report_messages.render_report_preview(
+            draft, group, ctx.l10n, can_post=group in list_sender_groups(ctx)
+        )
     )
 
 
@@ -281,21 +353,22 @@ def preview_report(ctx: Context) -> Reply:
     summary="Use a message you have written as the first draft of the report",
     example="report-from {group} 12",
     params=(
-        REPORTED,
-        replace(DRAFT, optional=True),
+        REPORTING_GROUP_PARAM,
+        replace(DRAFT_PARAM, optional=True),
         Param("update", Takes.NUMBER, "Update", optional=True, keyword="update"),
     ),
     title="Finish report",
     requires=_require_open_report,
 )
 def begin_report(ctx: Context) -> Reply:
-    """Opens the form with a previewed text or an update; without either, with what is stored."""
+    """Opens the report's form, and adds the text of a previewed draft or of an update if one is given."""
     group = ctx.group()
-    number = ctx.number("update")
-    draft = find_draft(ctx, ctx.text("number")) if ctx.text("number") and not number else None
-    update = ctx.tx.updates.get((draft.update_id or 0) if draft else number)
+    update_id = ctx.number("update")
+    draft = require_own_draft(ctx, ctx.text("number")) if ctx.text("number") and not update_id else None
+    # A draft that has been posted has no text of its own any more, so use the update that it became.
+    update = ctx.tx.updates.get((draft.update_id or 0) if draft else update_id)
     if update and update.text and update.withdrawn_at is None and not update.is_publication:
-        form = open_report_form(ctx, group, update.markdown, used=update.id)
+        form = open_report_form(ctx, group, update.markdown, source_update_id=update.id)
         return Reply(form, file_ids=list_attached_ids(ctx.tx, Key.UPDATE.of(update.id)))
     content = draft.content if draft else UpdateContent()
     return Reply(open_report_form(ctx, group, content.text), file_ids=content.file_ids)

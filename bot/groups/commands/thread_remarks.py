@@ -1,6 +1,8 @@
-"""The command that shares what somebody writes to others in the thread of a vote or an update.
+"""The command that stores a chat message in the thread of a vote or an update as a comment or reply.
 
-Nobody gets an answer there, so the writer gets a private message about anything that is not shared.
+The parser chooses this command for such messages. Storing one as a *remark* shares it with members who are
+not in that channel. Plenary does not answer in the thread, so the writer gets a private message about
+anything that is not shared.
 """
 
 from __future__ import annotations
@@ -28,16 +30,16 @@ from bot.votes import remarks
 
 router = Router()
 
-SHARE = "share-message"
-_STEP = 50
-"""Characters by which a text gets shorter until its Markdown fits."""
+SHARE_MESSAGE_COMMAND = "share-message"
+_SHORTENING_STEP = 50
+"""The number of characters by which a text is shortened in each attempt to make its Markdown fit."""
 
-Keep = Callable[[str], object]
-"""Stores a text as a new remark, or as the new words of one."""
+StoreRemark = Callable[[str], object]
+"""Stores a text as a new remark, or as the new text of an existing one."""
 
 
 @router.command(
-    SHARE,
+    SHARE_MESSAGE_COMMAND,
     Action.BASICS,
     Action.COMMENT,
     Action.EDIT_REMARK,
@@ -50,62 +52,76 @@ Keep = Callable[[str], object]
     never_asks=True,
 )
 def share_message(ctx: Context) -> Reply:
-    """The text is not `shaped` in advance, because one that is too long would then be refused."""
+    """Stores the message as a remark, or updates the remark that it became before it was edited.
+
+    The parameter is not `shaped` (converted to Markdown in advance), because a text that is too long would
+    then be refused instead of shortened.
+    """
     ctx.authorise(Action.BASICS)
-    place = remarks.find_message_place(ctx)
-    kind, number = split_key(remarks.find_discussed_subject(ctx))
-    if place and (remark := ctx.tx.remarks.find_by_message(place)):
+    remark_origin = remarks.find_message_place(ctx)
+    subject_kind, subject_id = split_key(remarks.find_discussed_subject(ctx))
+    if remark_origin and (remark := ctx.tx.remarks.find_by_message(remark_origin)):
         remarks.authorise_remark_edit(ctx, remark)
-        _share(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
-    elif place and kind == Key.VOTE:
-        _share_comment(ctx, int(number))
-    elif place and kind == Key.UPDATE:
-        _share_reply(ctx, int(number))
+        _store_message(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
+    elif remark_origin and subject_kind == Key.VOTE:
+        _share_comment(ctx, int(subject_id))
+    elif remark_origin and subject_kind == Key.UPDATE:
+        _share_reply(ctx, int(subject_id))
     else:
         raise Refusal("To share a message, post it in the thread of a vote or an update.")
     return ctx.show(ctx.l10n.words("Done"))
 
 
 def _share_comment(ctx: Context, vote_id: int) -> None:
+    """Stores the message as a comment on the vote, unless the vote takes no more comments."""
     vote = expect(ctx.tx.votes.get(vote_id))
     ctx.authorise(Action.COMMENT, remarks.build_comment_target(ctx.tx, vote, ctx.member))
     if accepts_comments(vote):
-        _share(ctx, RemarkKind.COMMENT, partial(remarks.add_comment, ctx, vote, RemarkKind.COMMENT))
+        _store_message(ctx, RemarkKind.COMMENT, partial(remarks.add_comment, ctx, vote, RemarkKind.COMMENT))
 
 
 def _share_reply(ctx: Context, update_id: int) -> None:
-    """Somebody who may not reply hears of that once, however often and wherever they write."""
+    """Stores the message as a reply to the update, unless that was withdrawn.
+
+    A sender who may not reply is notified only once, however often and wherever they write.
+    """
     update = expect(ctx.tx.updates.get(update_id))
     if update.withdrawn_at is not None:
         return
-    if ctx.is_allowed(Action.COMMENT, replies.find_who_may_reply(ctx)):
-        _share(ctx, RemarkKind.COMMENT, partial(replies.add_reply, ctx, update))
+    if ctx.is_allowed(Action.COMMENT, replies.build_reply_target(ctx)):
+        _store_message(ctx, RemarkKind.COMMENT, partial(replies.add_reply, ctx, update))
     else:
         ReplyNotShared(update.id).send(ctx.tx, [ctx.member.id], key=ReplyNotShared.name)
 
 
-def _share(ctx: Context, kind: RemarkKind, keep: Keep) -> None:
-    whole = convert_to_markdown(ctx, ctx.request.args.by_name.get("text", ""))
-    text = _cut_markdown(whole, MAX_REMARK_LENGTH[kind], ctx.l10n)
+def _store_message(ctx: Context, kind: RemarkKind, store: StoreRemark) -> None:
+    """Passes the message's Markdown to `store`, shortened if necessary.
+
+    It notifies the writer if the text was shortened, or if a file has no URL and so cannot be shared.
+    """
+    full_text = convert_to_markdown(ctx, ctx.request.args.by_name.get("text", ""))
+    text = _cut_markdown(full_text, MAX_REMARK_LENGTH[kind], ctx.l10n)
     if text:
-        keep(text)
-    if text != whole:
-        _tell_writer(ctx, RemarkCut(MAX_REMARK_LENGTH[kind]))
-    written = ctx.request.written
-    if written and not all(file.url for file in written.files):
-        _tell_writer(ctx, RemarkFileNotShared())
+        store(text)
+    if text != full_text:
+        _notify_writer(ctx, RemarkCut(MAX_REMARK_LENGTH[kind]))
+    chat_message = ctx.request.written
+    if chat_message and not all(file.url for file in chat_message.files):
+        _notify_writer(ctx, RemarkFileNotShared())
 
 
 def _cut_markdown(markdown: str, limit: int, l10n: Localizer) -> str:
-    """The beginning that fits the limit together with its marks and addresses."""
+    """Returns the beginning of the text whose Markdown, including markup and URLs, fits the limit."""
     if len(markdown) <= limit:
         return markdown
     prose = l10n.prose(markdown)
-    excerpts = (write_markdown(prose.cut(characters=room).lines) for room in range(limit, 0, -_STEP))
+    excerpts = (
+        write_markdown(prose.cut(characters=length).lines) for length in range(limit, 0, -_SHORTENING_STEP)
+    )
     return next((excerpt for excerpt in excerpts if len(excerpt) <= limit), "…")
 
 
-def _tell_writer(ctx: Context, notification: Notification) -> None:
-    """Once for each chat message, however often it is edited."""
+def _notify_writer(ctx: Context, notification: Notification) -> None:
+    """Sends the notification once per chat message, however often that is edited."""
     key = join_key(notification.name, hash_text(ctx.request.message)[:16])
     notification.send(ctx.tx, [ctx.member.id], key=key)

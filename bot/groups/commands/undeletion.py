@@ -1,4 +1,8 @@
-"""The command that follows when somebody undoes the deletion of a chat message."""
+"""The command that restores an update or a comment when its chat message is undeleted.
+
+Deleting a chat message withdraws the update or comment that it became. The Teams adapter sends this command
+when the author undoes that deletion.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +17,11 @@ from bot.votes import remarks
 
 router = Router()
 
-RESTORE = "restore-message"
+RESTORE_MESSAGE_COMMAND = "restore-message"
 
 
 @router.command(
-    RESTORE,
+    RESTORE_MESSAGE_COMMAND,
     Action.BASICS,
     Action.EDIT_UPDATE,
     Action.EDIT_REMARK,
@@ -30,11 +34,14 @@ RESTORE = "restore-message"
     never_asks=True,
 )
 def restore_message(ctx: Context) -> Reply:
-    """The stored words come back, because those of the message may have a name that was erased."""
+    """Restores the update or comment with its stored text.
+
+    It does not use the text of the chat message, which may contain a name that has been erased since.
+    """
     ctx.authorise(Action.BASICS)
     update = ctx.tx.updates.find_by_origin(ctx.member.id, ctx.request.origin) if ctx.request.origin else None
-    place = remarks.find_message_place(ctx)
-    remark = ctx.tx.remarks.find_by_message(place) if place else None
+    remark_origin = remarks.find_message_place(ctx)
+    remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
     if update and update.is_deleted:
         ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
         publishing.restore_update(ctx, update)

@@ -1,4 +1,12 @@
-"""Commands to change, withdraw or hide an update."""
+"""Commands to edit, withdraw or hide an update.
+
+Its author can edit or *withdraw* an update. A lead or a secretary can *hide* it, which is a withdrawal with a
+public reason. An update with `is_deleted` was withdrawn only because its chat message was deleted, which the
+author can still undo.
+
+Announcements, reports and *publications* (the posts about a new version of an output) are stored as updates
+too, so these commands also handle them. A publication cannot be changed.
+"""
 
 from __future__ import annotations
 
@@ -21,68 +29,81 @@ from bot.domain.votes.votes import Vote
 from bot.files.attaching import count_files
 from bot.groups import publishing
 from bot.groups.cards import updates as cards
-from bot.groups.cards.reports import render_text
+from bot.groups.cards.reports import render_text_or_nothing
 from bot.groups.cards.updates import UpdateHidden
 from bot.groups.commands import announcing, reports
-from bot.groups.commands.announcement_corrections import offer_correction
+from bot.groups.commands.announcement_corrections import render_correction_offer
 from bot.groups.commands.announcing import authorise_announcing
 from bot.groups.commands.new_update import (
-    OBJECTIVE,
-    TEXT,
-    check_content,
-    list_objectives,
-    offer_changes,
-    offer_writing,
-    read_content,
+    OBJECTIVE_PARAM,
+    UPDATE_TEXT_PARAM,
+    check_update_content,
+    list_objective_options,
+    new_update_button,
+    read_update_content,
+    update_change_buttons,
 )
-from bot.groups.commands.updates import find_update
+from bot.groups.commands.updates import require_update
 from bot.groups.report_drafts import list_copying_reports
 from bot.requests import IN_PLACE_FIELD, Args, Reply
 from bot.views import Element, Form, Style
 
 router = Router()
 
-EXCERPT = 66
-"""How many characters of an update a question shows. They fill two lines."""
-MOST_OFFERED = 20
-IN_OPTION = 45
+QUESTION_EXCERPT_LENGTH = 66
+"""The number of characters of an update that a confirmation question shows. They fill two lines."""
+MAX_UPDATE_OPTIONS = 20
+OPTION_EXCERPT_LENGTH = 45
 """How many characters of an update an option in a form shows."""
 
 
-def _describe_updates(ctx: Context, updates: Iterable[Update]) -> list[tuple[str, str]]:
-    """Updates as the options of a form: their group, and how they begin."""
-    named = ((update, ctx.tx.groups.get(update.group_id).name_in(ctx.language)) for update in updates)
-    return [(str(u.id), f"{group}: {cards.shorten_update(u, IN_OPTION, ctx.l10n)}") for u, group in named]
+def _build_update_options(ctx: Context, updates: Iterable[Update]) -> list[tuple[str, str]]:
+    """Returns the updates as the options of a form, each labelled with its group and its first words."""
+    with_group_names = (
+        (update, ctx.tx.groups.get(update.group_id).name_in(ctx.language)) for update in updates
+    )
+    return [
+        (str(u.id), f"{group_name}: {cards.shorten_update(u, OPTION_EXCERPT_LENGTH, ctx.l10n)}")
+        for u, group_name in with_group_names
+    ]
 
 
-def _list_own(ctx: Context) -> list[tuple[str, str]]:
-    return _describe_updates(ctx, ctx.tx.updates.list_by_author(ctx.member.id, MOST_OFFERED))
+def _list_own_options(ctx: Context) -> list[tuple[str, str]]:
+    return _build_update_options(ctx, ctx.tx.updates.list_by_author(ctx.member.id, MAX_UPDATE_OPTIONS))
 
 
-def _list_hideable(ctx: Context) -> list[tuple[str, str]]:
+def _list_hideable_options(ctx: Context) -> list[tuple[str, str]]:
     groups = (group for group in ctx.tx.groups.all() if ctx.may_run_group(group.id))
     latest = (
         u
         for group in groups
-        for u in ctx.tx.updates.list_latest(group.id, MOST_OFFERED, skip_empty=True, with_announcements=True)
+        for u in ctx.tx.updates.list_latest(
+            group.id, MAX_UPDATE_OPTIONS, skip_empty=True, with_announcements=True
+        )
     )
     hideable = (u for u in latest if u.withdrawn_at is None and not u.is_publication)
-    shown = sorted(hideable, key=lambda update: -update.id)
-    return _describe_updates(ctx, shown[:MOST_OFFERED])
+    newest_first = sorted(hideable, key=lambda update: -update.id)
+    return _build_update_options(ctx, newest_first[:MAX_UPDATE_OPTIONS])
 
 
-def _list_objectives(ctx: Context) -> list[tuple[str, str]]:
-    """The objectives of the group whose update is edited."""
+def _list_objectives_for_update(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the objectives of the edited update's group, as the options of a form."""
     update = ctx.tx.updates.get(ctx.number("update"))
-    return list_objectives(ctx, ctx.tx.groups.get(update.group_id)) if update else []
+    return list_objective_options(ctx, ctx.tx.groups.get(update.group_id)) if update else []
 
 
-OWN_UPDATE = Param("update", Takes.WORD, "Which update?", options=_list_own, comes_from="update")
-EDITED_OBJECTIVE = replace(OBJECTIVE, hint="", options=_list_objectives)
+OWN_UPDATE_PARAM = Param(
+    "update", Takes.WORD, "Which update?", options=_list_own_options, comes_from="update"
+)
+EDITED_OBJECTIVE_PARAM = replace(OBJECTIVE_PARAM, hint="", options=_list_objectives_for_update)
 
 
-def find_editable_update(ctx: Context) -> Update:
-    update = _find_own_update(ctx)
+def require_editable_update(ctx: Context) -> Update:
+    """Returns the named update, and refuses unless the sender wrote it and can still edit it.
+
+    An announcement also needs the right to announce. A report can only be edited until its meeting starts.
+    """
+    update = _require_own_update(ctx)
     if update.withdrawn_at is not None:
         raise Refusal(
             "Update {number} was withdrawn.", number=update.id, remedy="Write a new update instead."
@@ -94,46 +115,51 @@ def find_editable_update(ctx: Context) -> Update:
             raise refusal.offer("Withdraw", "withdraw", str(update.id)) from None
     if update.is_report:
         group = ctx.tx.groups.get(update.group_id)
-        reports.find_open_meeting(ctx, group)
+        reports.require_report_meeting(ctx, group)
         reports.refuse_late_change(ctx, group, update.meeting_id)
     return update
 
 
 def _has_report_form(update: Update) -> bool:
-    """False for an update, also if it counts as the report."""
+    """Whether it is edited in the report's form, as a report with a state or without any text is.
+
+    It is False for an ordinary update, even if that counts as the group's report.
+    """
     return update.is_report and bool(update.state or not update.text)
 
 
 def _read_saved_update(ctx: Context) -> StoredValues | None:
-    """None for a report, whose form belongs to another command."""
-    update = find_editable_update(ctx)
+    """Returns the update as the form's initial values; None for a report, whose form is another command's."""
+    update = require_editable_update(ctx)
     if _has_report_form(update):
         return None
     objective = str(update.objective)
     values = {
         "text": update.markdown or ctx.l10n.name("update", "nothing to report"),
-        "objective": objective if objective in dict(_list_objectives(ctx)) else "",
+        "objective": objective if objective in dict(_list_objectives_for_update(ctx)) else "",
     }
-    earlier = ctx.tx.updates.list_earlier_texts(update.id)
-    return StoredValues(values, ctx.member.name, earlier[-1].until if earlier else None)
+    earlier_versions = ctx.tx.updates.list_earlier_texts(update.id)
+    return StoredValues(values, ctx.member.name, earlier_versions[-1].until if earlier_versions else None)
 
 
 def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "update" not in ctx.values:
         return build_form(ctx, ctx.command, values)
-    update = find_editable_update(ctx)
+    update = require_editable_update(ctx)
     if _has_report_form(update):
         return reports.open_report_form(ctx, ctx.tx.groups.get(update.group_id), values.get("text", ""))
-    objective = (EDITED_OBJECTIVE,) if _list_objectives(ctx) else ()
-    text = announcing.TEXT if update.is_announcement else TEXT
-    params = (replace(OWN_UPDATE, key=True), text, *objective)
+    objective_params = (EDITED_OBJECTIVE_PARAM,) if _list_objectives_for_update(ctx) else ()
+    text_param = announcing.ANNOUNCEMENT_TEXT_PARAM if update.is_announcement else UPDATE_TEXT_PARAM
+    params = (replace(OWN_UPDATE_PARAM, key=True), text_param, *objective_params)
     form = build_form(ctx, replace(ctx.command, params=params), values)
     if update.is_announcement:
-        return replace(form, title=ctx.l10n.words("Edit the announcement"), submit=_name_saving(ctx, update))
+        return replace(
+            form, title=ctx.l10n.words("Edit the announcement"), submit=_get_save_label(ctx, update)
+        )
     return form
 
 
-def _name_saving(ctx: Context, update: Update) -> str:
+def _get_save_label(ctx: Context, update: Update) -> str:
     l10n = ctx.l10n
     return l10n.words("Save the announcement") if update.is_announcement else l10n.words("Save update")
 
@@ -145,49 +171,59 @@ def _name_saving(ctx: Context, update: Update) -> str:
     Action.RUN_GROUP,
     summary="Edit one of your updates (the earlier version is kept)",
     example="edit 12 The module was tested in Dakar and Nairobi.",
-    params=(replace(OWN_UPDATE, key=True), EDITED_OBJECTIVE, replace(TEXT, optional=True)),
+    params=(
+        replace(OWN_UPDATE_PARAM, key=True),
+        EDITED_OBJECTIVE_PARAM,
+        replace(UPDATE_TEXT_PARAM, optional=True),
+    ),
     title="Edit an update",
     submit="Save update",
     stored=_read_saved_update,
     form=_build_edit_form,
     never_asks=True,
-    requires=find_editable_update,
+    requires=require_editable_update,
     takes_files=True,
 )
 def edit_update(ctx: Context) -> Reply:
-    before = find_update(ctx)
+    old_update = require_update(ctx)
     if not ctx.text("text"):
         return Reply(open_form(ctx, ctx.raw_values))
-    group = ctx.tx.groups.get(before.group_id)
-    if _has_report_form(before):
-        return _edit_report(ctx, before, group)
-    content = check_content(ctx, group, read_content(ctx))
+    group = ctx.tx.groups.get(old_update.group_id)
+    if _has_report_form(old_update):
+        return _edit_report(ctx, old_update, group)
+    content = check_update_content(ctx, group, read_update_content(ctx))
     if content.objective is None and not ctx.request.args.fields:
-        content = replace(content, objective=before.objective)  # only a form can take the objective away
+        content = replace(content, objective=old_update.objective)  # only a form can remove the objective
     ctx.propose(
         ctx.l10n.words("Change your announcement?")
-        if before.is_announcement
+        if old_update.is_announcement
         else ctx.l10n.words("Save changes to your update?"),
-        ctx.muted("Previous text: {text}", text=cards.shorten_update(before, EXCERPT, ctx.l10n)),
-        render_text(content.text, ctx.l10n),
-        yes=_name_saving(ctx, before),
+        ctx.muted(
+            "Previous text: {text}", text=cards.shorten_update(old_update, QUESTION_EXCERPT_LENGTH, ctx.l10n)
+        ),
+        render_text_or_nothing(content.text, ctx.l10n),
+        yes=_get_save_label(ctx, old_update),
     )
-    edited = publishing.edit_update(ctx, before, content)
+    edited_update = publishing.edit_update(ctx, old_update, content)
     return ctx.show(
-        ctx.l10n.words("Announcement changed") if before.is_announcement else ctx.l10n.words("Update edited"),
-        *cards.render_body(ctx.tx, edited, ctx.l10n, ctx.url),
-        *offer_correction(ctx, edited),
-        *offer_changes(ctx, edited),
-        ctx.button("Earlier versions", "history", str(edited.id)),
-        quotes=Key.POSTED.of(edited.id),
+        ctx.l10n.words("Announcement changed")
+        if old_update.is_announcement
+        else ctx.l10n.words("Update edited"),
+        *cards.render_author_and_content(ctx.tx, edited_update, ctx.l10n, ctx.url),
+        *render_correction_offer(ctx, edited_update),
+        *update_change_buttons(ctx, edited_update),
+        ctx.button("Earlier versions", "history", str(edited_update.id)),
+        quotes=Key.POSTED.of(edited_update.id),
     )
 
 
 def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
-    """Changes only its text. The earlier one stays among its versions."""
-    content = reports.drop_nothing(ctx, replace(report.content, text=ctx.text("text")))
-    meeting = reports.find_open_meeting(ctx, group)
-    return reports.show_sent(ctx, publishing.send_report(ctx, group, meeting, content, [report.content]))
+    """Changes only the report's summary. The old one is kept as an earlier version."""
+    content = reports.clear_if_nothing_to_report(ctx, replace(report.content, text=ctx.text("text")))
+    meeting = reports.require_report_meeting(ctx, group)
+    return reports.show_sent_report(
+        ctx, publishing.send_report(ctx, group, meeting, content, [report.content])
+    )
 
 
 @router.command(
@@ -195,25 +231,30 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
     Action.EDIT_UPDATE,
     summary="Withdraw one of your updates",
     example="withdraw 12",
-    params=(OWN_UPDATE, CONFIRM_PARAM),
+    params=(OWN_UPDATE_PARAM, CONFIRM_PARAM),
     title="Withdraw an update",
     submit="Withdraw update",
 )
 def withdraw_update(ctx: Context) -> Reply:
-    """Asks first, because its text is erased. Its number stays, with its author and a note."""
-    draft = _find_own_draft(ctx)
-    discard = phrase("Discard draft {number}", number=draft.id) if draft else None
+    """Withdraws the sender's update. It asks first, because the text is erased.
+
+    The update keeps its number, with its author and a note. The sender may have meant their draft of a vote
+    with the same number, so a refusal offers to discard that.
+    """
+    vote_draft = _find_own_vote_draft(ctx)
+    discard_label = phrase("Discard draft {number}", number=vote_draft.id) if vote_draft else None
     try:
-        update = _find_own_update(ctx)
+        update = _require_own_update(ctx)
     except Refusal as refusal:
-        if draft and discard:
-            refusal.offer(discard, "discard", str(draft.id))
+        if vote_draft and discard_label:
+            refusal.offer(discard_label, "discard", str(vote_draft.id))
         raise
     if update.withdrawn_at is None:
-        _confirm_withdrawal(ctx, update, draft)
+        _confirm_withdrawal(ctx, update, vote_draft)
         publishing.withdraw_update(ctx, update)
     elif update.is_deleted and not ctx.request.is_deleted:
-        publishing.keep_withdrawn(ctx, update)
+        # Make the withdrawal final, so that restoring the chat message does not bring the update back.
+        publishing.make_withdrawal_final(ctx, update)
     group = ctx.tx.groups.get(update.group_id)
     return ctx.show(
         ctx.l10n.words("Withdrawn"),
@@ -224,30 +265,33 @@ def withdraw_update(ctx: Context) -> Reply:
         )
         if list_copying_reports(ctx.tx, update)
         else None,
-        *offer_correction(ctx, find_update(ctx)),
-        offer_writing(ctx, group),
+        *render_correction_offer(ctx, require_update(ctx)),
+        new_update_button(ctx, group),
         ctx.button("Read updates", "updates", group.slug),
     )
 
 
-def _confirm_withdrawal(ctx: Context, update: Update, draft: Vote | None) -> None:
-    """Shows the update. The number may be meant for a draft of a vote, which is offered too."""
-    place = {IN_PLACE_FIELD: "yes"} if IN_PLACE_FIELD in ctx.request.args.by_name else {}
-    keeping = Args.from_names({"update": str(update.id), **place})
+def _confirm_withdrawal(ctx: Context, update: Update, vote_draft: Vote | None) -> None:
+    """Shows the update, and asks the sender to confirm.
+
+    If their `vote_draft` has the same number, the question also offers to discard that instead.
+    """
+    in_place_field = {IN_PLACE_FIELD: "yes"} if IN_PLACE_FIELD in ctx.request.args.by_name else {}
+    cancel_args = Args.from_names({"update": str(update.id), **in_place_field})
     title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
         ctx.l10n.words("Withdraw this announcement?") if update.is_announcement else title,
-        *cards.render_body(ctx.tx, update, ctx.l10n, ctx.url),
-        _warn_of_loss(ctx, update),
-        ctx.button("Discard draft", "discard", str(draft.id)) if draft else None,
-        ctx.button("Do not withdraw", "read-update", *keeping.to_button()),
+        *cards.render_author_and_content(ctx.tx, update, ctx.l10n, ctx.url),
+        _render_loss_warning(ctx, update),
+        ctx.button("Discard draft", "discard", str(vote_draft.id)) if vote_draft else None,
+        ctx.button("Do not withdraw", "read-update", *cancel_args.to_button()),
         yes=ctx.l10n.words("Yes, withdraw it"),
         erases=True,
         quotes=Key.POSTED.of(update.id),
     )
 
 
-def _warn_of_loss(ctx: Context, update: Update) -> Element:
+def _render_loss_warning(ctx: Context, update: Update) -> Element:
     minutes = ctx.tx.minutes.get(update.meeting_id) if update.is_report and update.meeting_id else None
     if minutes and minutes.published_at:
         return ctx.muted("The text will remain in the published minutes. You cannot undo this.")
@@ -256,20 +300,23 @@ def _warn_of_loss(ctx: Context, update: Update) -> Element:
     return ctx.muted("The text will be deleted. You cannot undo this.")
 
 
-def _find_own_draft(ctx: Context) -> Vote | None:
+def _find_own_vote_draft(ctx: Context) -> Vote | None:
+    """Returns the sender's draft of a vote that has the number given for the update, or None."""
     drafts = ctx.tx.votes.drafts_of(ctx.member.id)
     return next((vote for vote in drafts if vote.id == ctx.number("update")), None)
 
 
-def _find_hideable(ctx: Context) -> Update:
-    update = find_update(ctx)
+def _require_hideable_update(ctx: Context) -> Update:
+    update = require_update(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=update.group_id))
     _refuse_publication(ctx, update)
     return update
 
 
 def _refuse_publication(ctx: Context, update: Update) -> None:
-    """People may have read the version, or voted on it."""
+    """Refuses to change the post about a published version, because people may have read it or
+    voted on it.
+    """
     if update.is_publication:
         raise Refusal(
             "A published version cannot be edited, withdrawn or hidden.",
@@ -277,19 +324,19 @@ def _refuse_publication(ctx: Context, update: Update) -> None:
         ).offer("Outputs", "outputs", ctx.tx.groups.get(update.group_id).slug)
 
 
-def _warn_of_hiding(ctx: Context, update: Update) -> tuple[Element, ...]:
-    text = ctx.l10n.paragraph(cards.shorten_update(update, 3 * EXCERPT, ctx.l10n))
-    return (cards.render_author(ctx.tx, update, ctx.l10n), text, _warn_of_loss(ctx, update))
+def _render_hiding_warning(ctx: Context, update: Update) -> tuple[Element, ...]:
+    text = ctx.l10n.paragraph(cards.shorten_update(update, 3 * QUESTION_EXCERPT_LENGTH, ctx.l10n))
+    return (cards.render_author(ctx.tx, update, ctx.l10n), text, _render_loss_warning(ctx, update))
 
 
 def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It contains the warning, so that sending it needs no further question."""
+    """Builds the form with the warning in it, so that submitting it counts as the confirmation."""
     if "update" not in ctx.values:
         return build_form(ctx, ctx.command, values)
-    update = _find_hideable(ctx)
+    update = _require_hideable_update(ctx)
     if update.withdrawn_at is not None:
         raise Refusal("Update {number} was withdrawn.", number=update.id)
-    form = build_form(ctx, ctx.command, values, _warn_of_hiding(ctx, update))
+    form = build_form(ctx, ctx.command, values, _render_hiding_warning(ctx, update))
     return replace(form, args=(*form.args, (AGREEMENT_FIELD, WARNING_ACCEPTED)))
 
 
@@ -299,42 +346,43 @@ def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Hide an update in your group and give a reason",
     example="hide update 12 It names a private person.",
     params=(
-        replace(OWN_UPDATE, options=_list_hideable, key=True),
+        replace(OWN_UPDATE_PARAM, options=_list_hideable_options, key=True),
         Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason."),
     ),
     title="Hide an update",
     submit="Hide update",
     form=_build_hiding_form,
-    requires=_find_hideable,
+    requires=_require_hideable_update,
 )
 def hide_update(ctx: Context) -> Reply:
-    update = find_update(ctx)
+    update = require_update(ctx)
     if update.withdrawn_at is None:
         reason = check_reason(ctx.text("reason"))
         ctx.confirm(
             ctx.l10n.words("Hide this update?"),
-            *_warn_of_hiding(ctx, update),
+            *_render_hiding_warning(ctx, update),
             ctx.l10n.text("Everyone will be able to see your reason: {reason}", reason=reason),
             yes=ctx.l10n.words("Hide update"),
             erases=True,
             quotes=Key.OPENED.of(update.id),
         )
         publishing.withdraw_update(ctx, update, reason)
-        author = {update.member_id} - {ctx.member.id}
-        UpdateHidden(update.id).send(ctx.tx, author, key=join_key("update-hidden", update.id))
+        recipient_ids = {update.member_id} - {ctx.member.id}
+        UpdateHidden(update.id).send(ctx.tx, recipient_ids, key=join_key("update-hidden", update.id))
     elif update.is_deleted:
-        publishing.keep_withdrawn(ctx, update, check_reason(ctx.text("reason")))
-    hidden = find_update(ctx)
+        # Make the withdrawal final, so that the author cannot undo it by restoring the chat message.
+        publishing.make_withdrawal_final(ctx, update, check_reason(ctx.text("reason")))
+    hidden_update = require_update(ctx)
     return ctx.show(
         ctx.l10n.words("Hidden"),
-        *cards.render_body(ctx.tx, hidden, ctx.l10n, ctx.url),
-        *offer_correction(ctx, hidden),
+        *cards.render_author_and_content(ctx.tx, hidden_update, ctx.l10n, ctx.url),
+        *render_correction_offer(ctx, hidden_update),
         ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug),
     )
 
 
-def _find_own_update(ctx: Context) -> Update:
-    update = find_update(ctx)
+def _require_own_update(ctx: Context) -> Update:
+    update = require_update(ctx)
     ctx.authorise(Action.EDIT_UPDATE, Target(member_id=update.member_id))
     _refuse_publication(ctx, update)
     return update

@@ -1,4 +1,8 @@
-"""The buttons of a preview: they post its text, change it or drop it."""
+"""Commands behind the buttons of an update's preview: post, edit or discard its text.
+
+The text is stored as an `UpdateDraft`, and the buttons carry its number. A posted draft remembers the update
+that it became, so a second press shows that update instead of posting again.
+"""
 
 from __future__ import annotations
 
@@ -14,16 +18,16 @@ from bot.domain.policy import Action
 from bot.files.attaching import list_attached_ids
 from bot.groups.commands.joining import join
 from bot.groups.commands.new_update import (
-    ANY_GROUP,
-    DRAFT,
     DRAFT_FIELD,
-    OBJECTIVE,
+    DRAFT_PARAM,
+    OBJECTIVE_PARAM,
+    OPTIONAL_GROUP_PARAM,
     build_update_form,
-    find_copy,
-    find_draft,
-    offer_next_group,
+    find_cross_post,
+    next_group_button,
     post_text,
-    show_posted,
+    require_own_draft,
+    show_posted_update,
 )
 from bot.groups.destinations import must_join
 from bot.groups.previews import list_further_groups, show_draft
@@ -32,12 +36,15 @@ from bot.requests import Reply
 router = Router()
 
 
-def _find_posted(ctx: Context, draft: UpdateDraft) -> Update | None:
+def _find_posted_update(ctx: Context, draft: UpdateDraft) -> Update | None:
     return ctx.tx.updates.get(draft.update_id) if draft.update_id else None
 
 
 def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
-    """The buttons of earlier versions carry the objective, which their drafts lack."""
+    """Returns the draft's content, with the objective from the button if that has one.
+
+    Earlier releases put the objective into the buttons, and not into the draft.
+    """
     objective = read_objective(ctx.text("objective")) or draft.content.objective
     return replace(draft.content, objective=objective)
 
@@ -48,16 +55,19 @@ def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
     hidden=True,
     summary="Post an update that you have previewed",
     example="post-update 12 {group}",
-    params=(DRAFT, ANY_GROUP, OBJECTIVE),
+    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM, OBJECTIVE_PARAM),
     title="Write an update",
     never_asks=True,
     submit="Post",
 )
 def post_draft(ctx: Context) -> Reply:
-    """Without a group, it asks for one. A posted text only goes on to the other groups that it names."""
-    draft = find_draft(ctx, ctx.text("number"))
+    """Posts the draft. If no group is given, or the sender must join it first, it shows the preview again.
+
+    A draft that is already posted can only be posted to the other groups that its text names.
+    """
+    draft = require_own_draft(ctx, ctx.text("number"))
     group = ctx.optional_group()
-    update = _find_posted(ctx, draft)
+    update = _find_posted_update(ctx, draft)
     if update is None:
         content = _read_draft_content(ctx, draft)
         if group and not must_join(ctx, group):
@@ -65,11 +75,11 @@ def post_draft(ctx: Context) -> Reply:
         if content != draft.content:
             ctx.tx.update_drafts.change(draft.id, content)
         return show_draft(ctx, draft, group)
-    further = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
-    if group not in further or update.withdrawn_at:
-        return show_posted(ctx, update, offer_next_group(ctx, draft, update))
-    if copy := find_copy(ctx, update, group):
-        return show_posted(ctx, copy, offer_next_group(ctx, draft, copy))
+    other_groups = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
+    if group not in other_groups or update.withdrawn_at:
+        return show_posted_update(ctx, update, next_group_button(ctx, draft, update))
+    if cross_post := find_cross_post(ctx, update, group):
+        return show_posted_update(ctx, cross_post, next_group_button(ctx, draft, cross_post))
     file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
     return post_text(
         ctx, group, UpdateContent(update.markdown, file_ids=file_ids), replace(draft, origin=None)
@@ -82,13 +92,13 @@ def post_draft(ctx: Context) -> Reply:
     hidden=True,
     summary="Join a group and post an update that you have previewed",
     example="join-and-post 12 {group}",
-    params=(DRAFT, JOINABLE_GROUP_PARAM, OBJECTIVE),
+    params=(DRAFT_PARAM, JOINABLE_GROUP_PARAM, OBJECTIVE_PARAM),
     title="Write an update",
     never_asks=True,
     submit="Join and post",
 )
 def join_and_post(ctx: Context) -> Reply:
-    draft = find_draft(ctx, ctx.text("number"))
+    draft = require_own_draft(ctx, ctx.text("number"))
     group = ctx.group()
     if draft.text and must_join(ctx, group):
         join(ctx)
@@ -104,13 +114,13 @@ def join_and_post(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Edit an update before posting it",
     example="edit-preview 12 {group}",
-    params=(DRAFT, ANY_GROUP, OBJECTIVE),
+    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM, OBJECTIVE_PARAM),
     title="Write an update",
 )
 def edit_draft(ctx: Context) -> Reply:
-    draft = find_draft(ctx, ctx.text("number"))
-    if update := _find_posted(ctx, draft):
-        return show_posted(ctx, update)
+    draft = require_own_draft(ctx, ctx.text("number"))
+    if update := _find_posted_update(ctx, draft):
+        return show_posted_update(ctx, update)
     content = _read_draft_content(ctx, draft)
     form = build_update_form(
         ctx, {**ctx.raw_values, "text": content.text, "objective": str(content.objective or "")}
@@ -124,12 +134,13 @@ def edit_draft(ctx: Context) -> Reply:
     hidden=True,
     summary="Discard an update that you have previewed",
     example="drop-preview 12",
-    params=(DRAFT,),
+    params=(DRAFT_PARAM,),
     title="Write an update",
 )
-def drop_draft(ctx: Context) -> Reply:
-    draft = find_draft(ctx, ctx.text("number"))
-    if update := _find_posted(ctx, draft):
-        return show_posted(ctx, update)
+def discard_draft(ctx: Context) -> Reply:
+    draft = require_own_draft(ctx, ctx.text("number"))
+    if update := _find_posted_update(ctx, draft):
+        return show_posted_update(ctx, update)
+    # An empty content marks the draft as discarded.
     ctx.tx.update_drafts.change(draft.id, UpdateContent())
     return ctx.show(ctx.l10n.words("Not posted"), ctx.l10n.prose(draft.text))

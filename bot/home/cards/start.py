@@ -15,7 +15,7 @@ from bot.facts.people import describe_affiliation, find_claim, has_a_vote, name_
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.facts.update_buttons import write_update_button
 from bot.groups.cards import calls, joining
-from bot.groups.cards.update_lists import PAGE, point_at, render_list
+from bot.groups.cards.update_lists import UPDATES_PER_PAGE, build_list_start_args, render_update_list
 from bot.home.cards.to_do import render_duty
 from bot.meetings.cards import meetings
 from bot.meetings.cards.sign_ups import render_participation
@@ -73,12 +73,14 @@ def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> 
     groups = tx.memberships.list_group_ids(member.id)
     if not (groups or has_right(tx, member, Action.SEE)):
         return []
-    latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], PAGE + 1)
+    latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], UPDATES_PER_PAGE + 1)
     if not (groups or latest):
         return []
-    news, rest = render_list(tx, latest, l10n, url, NEWS_ROOM)
+    news, rest = render_update_list(tx, latest, l10n, url, NEWS_ROOM)
     writing = [Actions((write_update_button(tx, member, None, l10n),))] if groups else []
-    older = [Actions((l10n.button("Older updates", "updates", *point_at(rest[0])),))] if rest else []
+    older = (
+        [Actions((l10n.button("Older updates", "updates", *build_list_start_args(rest[0])),))] if rest else []
+    )
     return [
         Divider(),
         l10n.text("Latest updates", Style.HEADING),
@@ -95,7 +97,7 @@ def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element
     return [
         Divider(),
         l10n.paragraph(calls.name_call(tx, call, l10n), style=Style.HEADING),
-        calls.describe_call(calls.omit_title(tx, call), l10n),
+        calls.describe_call(calls.drop_topic_if_in_title(tx, call), l10n),
         Actions((l10n.button("See calls", "calls"),)),
     ]
 
@@ -114,7 +116,7 @@ def _greet(tx: Transaction, member: Member, localizers: Localizers, l10n: Locali
         if code != l10n.language
     ]
     if claim := find_claim(tx, member):
-        return joining.render_waiting(tx, claim, l10n, *others)
+        return joining.render_pending_claim(tx, claim, l10n, *others)
     return l10n.card(
         l10n.words("Which organisation do you work for?"),
         explain_plenary(tx, l10n),
@@ -221,7 +223,7 @@ def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -
         l10n.fields((g.name_in(l10n.language), states[g.id in mine]) for g in joinable),
     ]
     lines += endorsements.render_endorsed_mandates(tx, joinable, l10n, url)
-    buttons = [joining.build_group_button(g, mine, l10n) for g in joinable]
+    buttons = [joining.join_or_view_button(g, mine, l10n) for g in joinable]
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
 

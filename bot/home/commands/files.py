@@ -21,9 +21,9 @@ from bot.facts.questions import NEVER_MIND_BUTTON
 from bot.files.attaching import attach_offered_files, build_file_id_args, list_offered_files, list_offered_ids
 from bot.files.cards import join_file_names, render_files
 from bot.groups.cards.updates import name_update
-from bot.groups.commands.new_update import show_posted
-from bot.groups.commands.outputs import find_version_for_file, offer_publishing
-from bot.groups.commands.update_changes import find_editable_update
+from bot.groups.commands.new_update import show_posted_update
+from bot.groups.commands.outputs import publish_output_button, require_version_for_file
+from bot.groups.commands.update_changes import require_editable_update
 from bot.meetings.commands import backgrounds
 from bot.requests import Args, Reply
 from bot.views import Asks, Button, TextAnswer
@@ -41,10 +41,10 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     kind, number = split_key(ctx.text("subject").replace("-", ":"))  # as in the upload page's URL
     if kind == Key.UPDATE:
         ctx.tx.updates.lock(read_number(number))
-        update = find_editable_update(ctx.with_values(update=number))
+        update = require_editable_update(ctx.with_values(update=number))
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
     if kind == Key.OUTPUT:
-        return find_version_for_file(ctx, ctx.text("subject"))
+        return require_version_for_file(ctx, ctx.text("subject"))
     if kind in tuple(BackgroundSubject):
         about, subject_id, title = backgrounds.find_background_subject(
             ctx.with_values(about=kind, number=number)
@@ -81,7 +81,9 @@ def add_file(ctx: Context) -> Reply:
     kind, number = split_key(subject)
     attach_offered_files(ctx, subject, max_files=1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES)
     return (
-        show_posted(ctx, expect(ctx.tx.updates.get(int(number)))) if kind == Key.UPDATE else ctx.show(title)
+        show_posted_update(ctx, expect(ctx.tx.updates.get(int(number))))
+        if kind == Key.UPDATE
+        else ctx.show(title)
     )
 
 
@@ -113,7 +115,7 @@ def _offer_places(ctx: Context) -> Iterator[Button]:
         if latest.posted_at > ctx.now - RECENT:
             adding = Args.from_names({"subject": Key.UPDATE.of(latest.id), **carried}).to_button()
             yield ctx.button("Add to my update", ADD_FILE, *adding)
-    if offer_publishing(ctx, ctx.tx.groups.all()):
+    if publish_output_button(ctx, ctx.tx.groups.all()):
         title = split_extension(list_offered_files(ctx)[0].name)[0]
         titled = Args.from_names({"title": title, **carried, OPEN_FORM_FIELD: "yes"}).to_button()
         yield ctx.button("Publish an output", "output", *titled, form=True)

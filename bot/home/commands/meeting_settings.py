@@ -29,7 +29,7 @@ from bot.domain.settings import (
     format_period_setting,
     list_read_only_settings,
 )
-from bot.groups.cards.calls import name_length
+from bot.groups.cards.calls import format_duration
 from bot.home.commands.community_settings import (
     name_day,
     render_next_invitation,
@@ -93,7 +93,8 @@ def _list_lengths(ctx: Context) -> list[tuple[str, str]]:
     calendar = ctx.tx.community.calendar
     lengths = {*_LENGTHS, calendar.lasts} if calendar else _LENGTHS
     return [
-        (format_period_setting(length), plain(name_length(length, ctx.l10n))) for length in sorted(lengths)
+        (format_period_setting(length), plain(format_duration(length, ctx.l10n)))
+        for length in sorted(lengths)
     ]
 
 
@@ -255,7 +256,7 @@ def _render_details(ctx: Context, changes: Settings) -> Iterator[Element]:
         return
     values: dict[Setting, Cell] = {
         Setting.AT: l10n.hour(calendar.at, calendar.zone),
-        Setting.LASTS: name_length(calendar.lasts, l10n),
+        Setting.LASTS: format_duration(calendar.lasts, l10n),
         Setting.PLACE: calendar.place or "—",
         Setting.LINK: (Link(calendar.link, calendar.link),) if calendar.link else "—",
     }

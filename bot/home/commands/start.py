@@ -19,7 +19,7 @@ from bot.facts.channel_people import can_add_members_from
 from bot.facts.page_parts import render_or_default
 from bot.facts.people import find_claim
 from bot.facts.to_do import list_votes_awaiting_ballot
-from bot.groups.cards.second_accounts import explain_next_step, render_next_step
+from bot.groups.cards.second_accounts import explain_second_account, render_unconfirmed_account
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
@@ -74,11 +74,11 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
 def _add_next_step(ctx: Context, reply: Reply) -> Reply:
     """Says how to link a Teams account that has the address of another member."""
     card = reply.view
-    step = explain_next_step(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
+    step = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
     if step is None or not isinstance(card, Card) or not ctx.actor.admitted:
         return reply
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
-        return Reply(render_next_step(step, ctx.l10n))
+        return Reply(render_unconfirmed_account(step, ctx.l10n))
     text, button = step
     buttons = () if button in card.buttons else (Actions((button,)),)
     return replace(reply, view=replace(card, body=(text, *buttons, *card.body)))

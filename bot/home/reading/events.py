@@ -11,7 +11,7 @@ from bot.domain.groups.calls import Call
 from bot.domain.instants import to_local
 from bot.domain.spelling import fold_text
 from bot.facts.calls import list_call_group_ids
-from bot.groups.later_calls import list_later_calls, write_call
+from bot.groups.later_calls import format_call_reference, list_later_calls
 from bot.reading.dates import TypedDates
 from bot.reading.line import Line
 
@@ -126,7 +126,7 @@ class Events:
             and not self._says_meeting
             and call.starts_at < self._ctx.now + _SOON
         ):
-            values["soon"] = write_call(call)
+            values["soon"] = format_call_reference(call)
         return values
 
     def list_under_way(self) -> dict[str, str]:
@@ -148,9 +148,9 @@ class Events:
         return self.call if len(self._calls[1]) == 1 or not says_when else None
 
     def _list_call_values(self) -> dict[str, str]:
-        values = {"series": write_call(self.call)} if self.call and self.call.series_id else {}
+        values = {"series": format_call_reference(self.call)} if self.call and self.call.series_id else {}
         if call := self._find_meant_call():
-            values["call"] = write_call(call)
+            values["call"] = format_call_reference(call)
             if self._dates.day or _names_next_call(self._line):
-                values["dated"] = write_call(call)
+                values["dated"] = format_call_reference(call)
         return values

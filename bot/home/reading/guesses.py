@@ -14,7 +14,7 @@ from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
-from bot.groups.previews import offer_without
+from bot.groups.previews import offer_shortened_post
 from bot.home.cards.guesses import ask_what_is_meant, build_button, can_use, list_lost, offer_secretariat
 from bot.home.cards.offers import (
     ASKING_TO_WRITE,
@@ -62,7 +62,7 @@ _STATEMENT = 6
 def offer_without_opening(line: Line, group: str, told: str) -> tuple[Button, ...]:
     """The button that posts only the end of the line."""
     opening = line.text_between(line.locate_words(0, line.text.rfind(told)))
-    return offer_without(line.ctx, opening, convert_to_markdown(line.ctx, told), group)
+    return offer_shortened_post(line.ctx, opening, convert_to_markdown(line.ctx, told), group)
 
 
 class Guess:

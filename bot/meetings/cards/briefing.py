@@ -32,7 +32,7 @@ from bot.facts.reports import (
     list_reports,
 )
 from bot.facts.routine import is_step_automatic
-from bot.groups.cards.reports import describe_facts, name_state, render_attached
+from bot.groups.cards.reports import describe_facts, name_report_state, render_attached_updates
 from bot.meetings.cards.sessions import say_clock
 from bot.meetings.cards.whereabouts import name_place
 from bot.minutes.cards.item_names import name_item
@@ -229,7 +229,7 @@ def build_report(
     )
     if report.kind is UpdateKind.ENTERED and member.has_name:
         author = l10n.words("Entered by {person} from the secretariat", person=author)
-    label = name_state(report.state, l10n) if report.state else ""
+    label = name_report_state(report.state, l10n) if report.state else ""
     files = tx.files.list_attached(Key.UPDATE.of(report.id))
     return Topic(
         anchor,
@@ -303,7 +303,7 @@ def _render_updates(
                 all=len(report.updates),
                 link=Link(l10n.words("Read more"), url + report.path),
             )
-        yield from render_attached(tx, printed, l10n, url)
+        yield from render_attached_updates(tx, printed, l10n, url)
 
 
 def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: str) -> Iterator[Element]:
@@ -348,6 +348,6 @@ def summarise(
     for state in TROUBLED_STATES:
         if names := [tx.groups.get(r.group_id).name_in(l10n.language) for r in reports if r.state is state]:
             groups = l10n.join_some(names[:MOST_NAMED], len(names))
-            sentences.append((Strong(name_state(state, l10n)), l10n.words(": "), groups, "."))
+            sentences.append((Strong(name_report_state(state, l10n)), l10n.words(": "), groups, "."))
     if sentences:
         yield l10n.paragraph(*join_sentences(*sentences))

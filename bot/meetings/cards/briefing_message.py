@@ -20,8 +20,8 @@ from bot.facts.calendar_buttons import add_to_calendar_button
 from bot.facts.item_votes import predict_room_minutes
 from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
-from bot.groups.cards.reports import name_state, render_figures
-from bot.groups.cards.updates import render_body
+from bot.groups.cards.reports import name_report_state, render_figures
+from bot.groups.cards.updates import render_author_and_content
 from bot.meetings.cards.briefing import name_slot, summarise
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
@@ -153,9 +153,9 @@ def _render_group(
 ) -> Iterator[Element]:
     state = updates[-1].state
     name = group.name_in(l10n.language)
-    yield l10n.paragraph(f"{name} · {name_state(state, l10n)}" if state else name, style=Style.HEADING)
+    yield l10n.paragraph(f"{name} · {name_report_state(state, l10n)}" if state else name, style=Style.HEADING)
     for update in updates[-most:]:
-        for part in render_body(tx, replace(update, links=(), request=""), l10n, url):
+        for part in render_author_and_content(tx, replace(update, links=(), request=""), l10n, url):
             yield part.cut(lines=6, characters=room) if isinstance(part, Prose) else part
         if not update.text:
             yield from render_figures(tx, update, l10n)
@@ -223,7 +223,7 @@ def _render_openings(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iter
         yield l10n.text("Group reports", Style.HEADING)
     for report in reports[:MOST_GROUPS]:
         group = Strong(tx.groups.get(report.group_id).name_in(l10n.language))
-        state = f" · {name_state(report.state, l10n)}" if report.state else ""
+        state = f" · {name_report_state(report.state, l10n)}" if report.state else ""
         yield l10n.paragraph(group, state)
         if report.text:
             yield l10n.prose(report.markdown).cut(lines=OPENING_LINES, characters=OPENING)

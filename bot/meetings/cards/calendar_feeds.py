@@ -45,7 +45,8 @@ def list_own(tx: Transaction, member: Member, l10n: Localizer, url: str, *, sees
     ]
     groups = list_call_group_ids(tx, member)
     events += [
-        calls.build_event(tx, call, l10n, url) for call in tx.calls.list_ending_after(groups, tx.now - KEPT)
+        calls.build_calendar_event(tx, call, l10n, url)
+        for call in tx.calls.list_ending_after(groups, tx.now - KEPT)
     ]
     return [*events, *_list_votes(tx, member, l10n, url), *_list_actions(tx, member, l10n, url)]
 

@@ -33,7 +33,7 @@ def _build_event(tx: Transaction, difference: Difference, member: Member, l10n: 
         title = _name_removed(tx, entry, member, l10n, url)
         return Event(entry.uid, entry.sequence, tx.now, title, entry.starts_at, entry.ends_at, cancelled=True)
     if isinstance(subject, Call):
-        return calls.build_event(tx, subject, l10n, url)
+        return calls.build_calendar_event(tx, subject, l10n, url)
     return _build_session_event(tx, subject, l10n, url)
 
 
@@ -96,7 +96,7 @@ def _explain_excuse(tx: Transaction, subject: Call | Session, l10n: Localizer) -
 
 def _offer_excuse(tx: Transaction, subject: Call | Session, member: Member, l10n: Localizer) -> Button | None:
     if isinstance(subject, Call):
-        return calls.choose_excuse(tx, subject, member, l10n)
+        return calls.choose_absence_button(tx, subject, member, l10n)
     if member.organisation_id is None:
         return None
     return l10n.button("I can’t come", "attend", str(subject.meeting_id), Attendance.NO.value)

@@ -9,7 +9,7 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.facts.meetings import find_coming_meeting
-from bot.groups.cards.report_messages import render_deadline
+from bot.groups.cards.report_messages import render_report_deadline
 from bot.meetings.cards.briefing import render_document
 from bot.meetings.cards.briefing_message import render_briefing, render_digest
 from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, find_meeting_or_next, require_planned
@@ -32,7 +32,7 @@ DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="due", 
 def digest(ctx: Context) -> Reply:
     if DUE.name in ctx.values:
         meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(find_coming_meeting(ctx.tx))
-        return Reply(render_deadline(ctx.tx, meeting, ctx.member, ctx.l10n))
+        return Reply(render_report_deadline(ctx.tx, meeting, ctx.member, ctx.l10n))
     return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.l10n, ctx.url))
 
 

@@ -20,7 +20,7 @@ from bot.facts.agenda import list_agenda_items
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
-from bot.groups.cards.reports import name_state, render_text_and_links
+from bot.groups.cards.reports import name_report_state, render_text_and_links
 from bot.minutes.cards.attendance import render_attendance
 from bot.minutes.cards.elections import list_candidate_labels, list_election_votes, render_elections
 from bot.minutes.cards.head import render_meeting
@@ -197,7 +197,7 @@ def _render_reports(
 ) -> Iterator[Element]:
     """A heading that ends with the group's state, and the reports below it."""
     states = (report.state for report in reports if report.withdrawn_at is None)
-    remark = next((name_state(state, l10n) for state in states if state), "")
+    remark = next((name_report_state(state, l10n) for state in states if state), "")
     yield l10n.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:

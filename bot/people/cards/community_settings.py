@@ -11,7 +11,7 @@ from bot.domain.profiles import Roll
 from bot.domain.rhythms import LAST_IN_MONTH, WEEKS_BY_RHYTHM
 from bot.domain.settings import collect_periods, reminds_on_day_before
 from bot.facts.votes import list_plenary_units
-from bot.groups.cards.call_series import name_days
+from bot.groups.cards.call_series import describe_days
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences
@@ -57,7 +57,7 @@ def name_rule(calendar: CalendarRule, l10n: Localizer) -> str:
     if days is None:
         return l10n.words("on the dates listed in the community’s configuration file")
     if days.weeks:
-        return name_days(_RHYTHMS[days.weeks], calendar.first, l10n)
+        return describe_days(_RHYTHMS[days.weeks], calendar.first, l10n)
     day = l10n.words(_PLACES[days.week_of_month], weekday=l10n.vocabulary.weekdays[days.weekday])
     if days.months:
         return l10n.words("{day} in {months}", day=day, months=name_months(days.months, l10n))

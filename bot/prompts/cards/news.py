@@ -16,7 +16,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import News, WeeklyDigest, collect_news
 from bot.facts.votes import GROUP_NOTICE_KIND
-from bot.groups.cards.update_lists import render_news_of
+from bot.groups.cards.update_lists import render_digest_updates
 from bot.meetings.cards.rescheduling import describe_moved
 from bot.minutes.cards.actions import name_action
 from bot.minutes.cards.decisions import label_with_outcome
@@ -72,7 +72,7 @@ def render_news_lists(tx: Transaction, new: News, l10n: Localizer, url: str) -> 
     def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
         return [l10n.paragraph(heading, style=Style.HEADING), *lines] if lines else []
 
-    updates = render_news_of(tx, new.updates, l10n, url, BELOW_LISTS)
+    updates = render_digest_updates(tx, new.updates, l10n, url, BELOW_LISTS)
     return [
         *render(l10n.words("New date for the meeting"), new.moves, _describe_move),
         *render(l10n.words("Votes opened"), new.opened, _describe_opened),
@@ -101,7 +101,7 @@ def render_week(
         title,
         *_render_lines(tx, outputs, _describe_output, l10n),
         *_render_lines(tx, closed, _describe_closed, l10n),
-        *render_news_of(tx, updates, l10n, url, room, week.group),
+        *render_digest_updates(tx, updates, l10n, url, room, week.group),
         l10n.button("View group", "show", week.group.slug),
         l10n.button("Fewer messages", "fewer"),
     )

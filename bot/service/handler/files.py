@@ -24,7 +24,7 @@ from bot.domain.policy import Action
 from bot.facts.people import find_account
 from bot.files.attaching import build_file_id_args, queue_download
 from bot.files.cards import join_file_names, render_file_receipt
-from bot.groups.output_files import offer_replacement
+from bot.groups.output_files import offer_replacement_file
 from bot.requests import Args, Download, Reply, Request
 from bot.service.handler.service import Service
 from bot.service.messages.live_answers import add_answer_slot
@@ -183,7 +183,7 @@ def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Car
 
     The handler cannot add it, because it does not know that the download will fail.
     """
-    buttons = offer_replacement(ctx, ctx.tx.files.list_by_ids(file_ids))
+    buttons = offer_replacement_file(ctx, ctx.tx.files.list_by_ids(file_ids))
     new_buttons = tuple(button for button in buttons if button not in card.buttons)
     if not new_buttons:
         return card

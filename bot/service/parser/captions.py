@@ -15,7 +15,7 @@ from bot.domain.policy import Action
 from bot.domain.spelling import read_number
 from bot.facts.questions import Question
 from bot.files.attaching import build_file_id_args
-from bot.groups.commands.outputs import offer_publishing
+from bot.groups.commands.outputs import publish_output_button
 from bot.home.commands.files import OFFER_FILES
 from bot.reading.intents import Intent
 from bot.requests import FILE_IDS_FIELD, Args, Reply
@@ -81,7 +81,7 @@ def _read_as_output(ctx: Context, suggestion: Button, update_intent: Intent) -> 
     """
     suggested_values = Args.from_button(*suggestion.args).by_name
     values = {name: suggested_values[name] for name in ("group", "title", "link") if name in suggested_values}
-    publish_button = offer_publishing(ctx, ctx.tx.groups.all())
+    publish_button = publish_output_button(ctx, ctx.tx.groups.all())
     if publish_button and publish_button.args:
         values.setdefault("group", publish_button.args[0])
     if "group" not in values:

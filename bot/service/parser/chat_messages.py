@@ -18,8 +18,8 @@ from bot.domain.keys import Key, split_key
 from bot.domain.refusal import Refusal
 from bot.domain.votes.remarks import accepts_comments
 from bot.facts.questions import find_question
-from bot.groups.cards.replies import REPLY
-from bot.groups.commands.thread_remarks import SHARE
+from bot.groups.cards.replies import REPLY_COMMAND
+from bot.groups.commands.thread_remarks import SHARE_MESSAGE_COMMAND
 from bot.ports import Transaction
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
@@ -49,7 +49,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
         return replace(intent, is_certain=True, alternatives=())
     place = find_message_place(ctx)
     has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
-    if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY)):
+    if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY_COMMAND)):
         return replace(intent, is_certain=True, alternatives=())
     if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
         return _build_share_intent(typed)
@@ -107,7 +107,7 @@ def _is_empty(typed: str, ctx: Context) -> bool:
 
 def _build_share_intent(typed: str) -> Intent:
     """Returns the intent that stores the message as a remark, or changes the remark that it already is."""
-    return Intent(SHARE, Args.from_names({"text": typed}), is_certain=True)
+    return Intent(SHARE_MESSAGE_COMMAND, Args.from_names({"text": typed}), is_certain=True)
 
 
 def _read_ballot(line: Line) -> ParseResult | None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from bot.commands.context import Context
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
-from bot.groups.cards.replies import REPLY
+from bot.groups.cards.replies import REPLY_COMMAND
 from bot.meetings.reading import read_note
 from bot.reading.intents import Intent
 from bot.reading.line import Line
@@ -30,9 +30,9 @@ def read_in_conversation(typed: str, line: Line) -> Intent | None:
 def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
     """Proposes the text as a reply, if one is awaited. Text after `/wg` is for Plenary, and returns None."""
     awaited_text = ctx.last_question.text
-    if awaited_text is None or awaited_text.command != REPLY or ctx.request.is_addressed:
+    if awaited_text is None or awaited_text.command != REPLY_COMMAND or ctx.request.is_addressed:
         return None
-    return Intent(REPLY, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed}))
+    return Intent(REPLY_COMMAND, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed}))
 
 
 def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
@@ -44,4 +44,4 @@ def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:
     reply = read_awaited_reply(text, ctx)
     if reply is None or len(text) > MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
-    return (ctx.button("Send as reply", REPLY, *reply.args.to_button()),)
+    return (ctx.button("Send as reply", REPLY_COMMAND, *reply.args.to_button()),)

@@ -15,7 +15,7 @@ from bot.commands.command import Takes
 from bot.commands.fitting import ParseAttempt
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
-from bot.groups.reading import read_under_update
+from bot.groups.reading import read_reply_in_thread
 from bot.home.cards.impossible import explain_impossible
 from bot.home.listed_commands import is_in_use
 from bot.home.reading.guesses import offer_without_opening
@@ -63,7 +63,7 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> ParseResu
         or keyword_meaning
         or near_command
         or read_comment(message.text, message.ctx)
-        or read_under_update(message.text, message.ctx)
+        or read_reply_in_thread(message.text, message.ctx)
         or (_read_faulty_command(message) if may_be_command else None)
         or (_refuse_doubtful_command(message) if may_be_command else None)
         or _read_by_classifier(message)

@@ -14,7 +14,7 @@ from bot.commands.command import Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.commands.registry import Registry
-from bot.groups.reading import read_schedule_line, read_under_notice
+from bot.groups.reading import read_reply_to_notice, read_schedule_line
 from bot.home.reading.labels import read_label
 from bot.meetings.reading import read_new_date
 from bot.people.account_codes import find_typed_code
@@ -55,7 +55,7 @@ def read_line(text: str, ctx: Context, registry: Registry) -> ParseResult:
 
 
 def _read_message(message: Message) -> ParseResult:
-    reply_intent = read_under_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
+    reply_intent = read_reply_to_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
     if reply_intent is None and (slash_command := _read_slash_command(message)):
         return slash_command
     meaning = reply_intent or _read_special_line(message) or _read_ordinary_line(message)

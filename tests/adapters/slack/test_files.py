@@ -9,7 +9,7 @@ import pytest
 from bot.domain.files import FileProblem
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
-from bot.groups.commands.message_files import ATTACH
+from bot.groups.commands.message_files import ATTACH_FILES_COMMAND
 from bot.ports import Undelivered
 from bot.ports.files import FileNotKept
 from bot.requests import Download, Reply, Written
@@ -69,7 +69,7 @@ def test_a_file_that_only_the_second_event_has_can_be_downloaded(here: Scene) ->
 
     here.people.mention("UANN", "C1", "update The stock", files=[first, second], alter=drop_second)
 
-    until(lambda: here.core.requests and here.core.last.command == ATTACH)
+    until(lambda: here.core.requests and here.core.last.command == ATTACH_FILES_COMMAND)
     assert get_written(here).downloads == (describe(second),)
 
 

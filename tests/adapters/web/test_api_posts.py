@@ -14,7 +14,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.votes.quick_polls import QuickPoll
-from bot.groups.cards.updates import render_notice
+from bot.groups.cards.updates import render_channel_message
 from bot.views import to_plain_text
 from tests.adapters.web.api_client import TOOL, Script, create_script, read_api_example, read_json
 from tests.adapters.web.rig import SECRETARY, Website
@@ -83,7 +83,9 @@ def test_the_card_in_a_channel_names_the_token(script: Script) -> None:
     created = read_json(script.post("updates", UPDATE), 201)
 
     card = script.site.run(
-        lambda tx: render_notice(tx, expect(tx.updates.get(created["id"])), WORDS("en"), script.site.url)
+        lambda tx: render_channel_message(
+            tx, expect(tx.updates.get(created["id"])), WORDS("en"), script.site.url
+        )
     )
 
     assert f"via {TOOL}" in to_plain_text(card.body)

@@ -1,4 +1,8 @@
-"""The private messages before a group's call, when it begins, and after it."""
+"""The private messages about a group's call: the reminder, the notice that it begins, and the follow-up.
+
+A call is a group's own meeting, online or in person. A member is "expected" at it unless they have declined
+it or muted the group's call reminders.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +17,11 @@ from bot.domain.prompts.daytime import is_within_hours
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME, Deadline
 from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_lead_ids
-from bot.groups.cards import call_names
+from bot.groups.cards import call_titles
 from bot.groups.cards import calls as cards
-from bot.groups.cards.call_names import write_title
-from bot.groups.cards.call_news import CallChanged, CallPlanned, CallSeriesChanged
-from bot.groups.cards.news_requests import ask_for_two_lines
+from bot.groups.cards.call_notifications import CallChanged, CallPlanned, CallSeriesChanged
+from bot.groups.cards.call_titles import format_call_title
+from bot.groups.cards.news_requests import describe_how_to_answer
 from bot.notifications.audience import Recipient, list_group_member_ids
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway
@@ -27,9 +31,10 @@ from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
 from bot.views import Actions, Asks, Card, Style, TextAnswer
 
-FRESH = timedelta(days=2)
-"""If somebody got a message about a call less than this long before it, they get no reminder."""
-FOLLOWED_UP_WITHIN = timedelta(days=4)
+RECENT_NOTICE_WINDOW = timedelta(days=2)
+"""A member who got a message about a call within this time before its start gets no reminder."""
+FOLLOW_UP_WINDOW = timedelta(days=4)
+"""How long after the end of a call its leads can be asked for an update."""
 
 
 class CallReminder(cards.CallNotification, Reminder):
@@ -48,17 +53,22 @@ class CallReminder(cards.CallNotification, Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
-        """A regular call has one reminder, and only for those who cannot get the message that it begins."""
+        """Yields the expected members who have neither a recent message nor a calendar invitation.
+
+        A regular call, which belongs to a series and has not been moved, has only one reminder. It goes only
+        to the members who cannot get the message that the call begins.
+        """
         tx = ctx.tx
         call = tx.calls.get(ctx.deadline.subject_id)
         if call is None:
             return
-        people = list_expected(tx, call) - _list_freshly_told(tx, call)
-        people -= _list_invited_by_mail(tx, call, people)
+        people = list_expected_attendees(tx, call) - _list_recently_notified(tx, call)
+        people -= _list_invited_by_email(tx, call, people)
         series = tx.calls.get_series(call.series_id)
         is_regular = series is not None and not series.has_moved(call)
         if is_regular:
-            people -= {member.id for member in list_listening(tx, call, people)}
+            people -= {member.id for member in list_reachable_at_start(tx, call, people)}
+            # Leave out the members who have already had a reminder of this call.
             people -= ctx.history.keys()
         for member in tx.people.list_by_ids(people):
             yield Recipient(member, despite_channel=call.is_in_person or not is_regular)
@@ -76,24 +86,30 @@ class CallReminder(cards.CallNotification, Reminder):
             return None
         if reader.id in tx.calls.list_absent(call) or tx.calls.is_muted(call.group_id, reader.id):
             return None
-        card = _remind(ctx, call)
-        if stop := cards.offer_reminders(tx, call.group_id, reader, l10n):
-            card = replace(card, body=(*card.body, Actions((stop,))))
+        card = _render_reminder(ctx, call)
+        if reminders_button := cards.toggle_reminders_button(tx, call.group_id, reader, l10n):
+            card = replace(card, body=(*card.body, Actions((reminders_button,))))
         return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         call = ctx.tx.calls.get(self.call_id)
         if call is None:
             return None
-        card = _remind(ctx, call)
-        fate = cards.say_fate(call, ctx.tx.now, ctx.l10n, has_moved=call.starts_at != ctx.deadline)
-        return mark_outdated(card, fate, *card.buttons)
+        card = _render_reminder(ctx, call)
+        status = cards.describe_call_outcome(
+            call, ctx.tx.now, ctx.l10n, has_moved=call.starts_at != ctx.deadline
+        )
+        return mark_outdated(card, status, *card.buttons)
 
 
-def _remind(ctx: RenderContext, call: Call) -> Card:
+def _render_reminder(ctx: RenderContext, call: Call) -> Card:
     card = cards.render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader)
-    title = call_names.NOW if call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at else call_names.REMINDER
-    return replace(card, title=write_title(ctx.tx, call, title, ctx.l10n))
+    wording = (
+        call_titles.LIVE_TITLE
+        if call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at
+        else call_titles.REMINDER_TITLE
+    )
+    return replace(card, title=format_call_title(ctx.tx, call, wording, ctx.l10n))
 
 
 class CallBegins(cards.CallNotification):
@@ -110,15 +126,15 @@ class CallBegins(cards.CallNotification):
         call = ctx.tx.calls.get(self.call_id)
         if call is None or not call.is_beginning(ctx.tx.now):
             return None
-        return cards.render_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n)
+        return cards.render_call_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         call = ctx.tx.calls.get(self.call_id)
-        return cards.render_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n) if call else None
+        return cards.render_call_start(ctx.tx, call, ctx.reader, ctx.sent_at, ctx.l10n) if call else None
 
 
 class CallFollowUp(cards.CallNotification, Reminder):
-    """Asks the leads for two lines about a call, and offers the next one, until both are settled."""
+    """Asks the leads for a short update about a call and offers to schedule the next, until both are done."""
 
     name = "call-over"
     audience = Audience(if_away=IfAway.SKIP)
@@ -129,18 +145,18 @@ class CallFollowUp(cards.CallNotification, Reminder):
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         for group in tx.groups.all():
-            for call in tx.calls.list_held(group.id, tx.now - FOLLOWED_UP_WITHIN):
-                if _is_followed_up(tx, call):
-                    yield Deadline(call.id, call.ends_at, call.ends_at + FOLLOWED_UP_WITHIN)
+            for call in tx.calls.list_held(group.id, tx.now - FOLLOW_UP_WINDOW):
+                if _needs_follow_up(tx, call):
+                    yield Deadline(call.id, call.ends_at, call.ends_at + FOLLOW_UP_WINDOW)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
-        """The leads, unless one of them has posted an update since the call began and planned the next."""
+        """Yields the leads, unless one has posted an update since the call began and a next call exists."""
         tx = ctx.tx
         if call := tx.calls.get(ctx.deadline.subject_id):
             leads = list_lead_ids(tx, call.group_id)
-            posted = tx.updates.list_since(call.starts_at, [call.group_id])
-            authors = {update.member_id for update in posted if not update.is_publication}
+            updates = tx.updates.list_since(call.starts_at, [call.group_id])
+            authors = {update.member_id for update in updates if not update.is_publication}
             if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
                 yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
 
@@ -156,9 +172,10 @@ class CallFollowUp(cards.CallNotification, Reminder):
         if reader.id not in leads or group.state in ENDED_STATES:
             return None
         can_repeat = tx.calls.get_next(group.id) is None and call.suggested_next_at > tx.now
+        # Nothing is left to ask if there is no next call to suggest and a lead has posted an update.
         if not (can_repeat or leads.isdisjoint(tx.updates.list_author_ids(group.id, call.starts_at))):
             return None
-        question = _ask_what_came(ctx, call)
+        question = _render_outcome_question(ctx, call)
         card = l10n.card(
             question.title,
             *question.body,
@@ -176,61 +193,88 @@ class CallFollowUp(cards.CallNotification, Reminder):
         call = ctx.tx.calls.get(self.call_id)
         if call is None:
             return None
-        return mark_outdated(_ask_what_came(ctx, call), ctx.l10n.say("You no longer need to reply."))
+        return mark_outdated(
+            _render_outcome_question(ctx, call), ctx.l10n.say("You no longer need to reply.")
+        )
 
 
-def _ask_what_came(ctx: RenderContext, call: Call) -> Card:
+def _render_outcome_question(ctx: RenderContext, call: Call) -> Card:
     l10n = ctx.l10n
     title = l10n.words("What came out of the {group} call?", group=ctx.tx.groups.get(call.group_id))
-    return l10n.card(title, l10n.paragraph(*ask_for_two_lines(ctx.tx, ctx.reader, l10n)))
+    return l10n.card(title, l10n.paragraph(*describe_how_to_answer(ctx.tx, ctx.reader, l10n)))
 
 
-def list_expected(tx: Transaction, call: Call) -> set[int]:
-    """The group's people who have not declined a call, and want to be reminded of it."""
+def list_expected_attendees(tx: Transaction, call: Call) -> set[int]:
+    """Returns the ids of the group's members who have neither declined the call nor muted its reminders."""
     people = list_group_member_ids(tx, call.group_id)
     return people - tx.calls.list_absent(call) - tx.calls.list_muting_members(call.group_id)
 
 
-def list_listening(tx: Transaction, call: Call, member_ids: Collection[int]) -> list[Member]:
-    """Those of these members who have a chat, and are within their hours when an online call begins."""
+def list_reachable_at_start(tx: Transaction, call: Call, member_ids: Collection[int]) -> list[Member]:
+    """Returns those of the members who can get the message that the call begins.
+
+    They have a chat account, and the message falls within their working hours. A call in person has no such
+    message.
+    """
     if call.is_in_person:
         return []
-    in_chat = tx.people.list_by_ids(tx.accounts.list_members_in_chat(member_ids))
+    chat_members = tx.people.list_by_ids(tx.accounts.list_members_in_chat(member_ids))
     return [
         member
-        for member in in_chat
+        for member in chat_members
         if is_within_hours(call.starts_at - START_NOTICE_WINDOW, member.zone, member.hours)
     ]
 
 
-def _list_invited_by_mail(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
-    """Those of these members who read mail, and have or will get the calendar invitation to a call."""
+def _list_invited_by_email(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
+    """Returns those of the members who use email and have or will get the call's calendar invitation."""
     readers = tx.people.list_by_ids(member_ids.intersection(tx.mailboxes.list_email_readers()))
-    return {one.id for one in readers if one.wants_invitations is not False or _has_entry(tx, one, call)}
+    # `wants_invitations` is None by default, which means yes for a member without a chat account.
+    return {
+        member.id
+        for member in readers
+        if member.wants_invitations is not False or _has_calendar_entry(tx, member, call)
+    }
 
 
-def _has_entry(tx: Transaction, member: Member, call: Call) -> bool:
+def _has_calendar_entry(tx: Transaction, member: Member, call: Call) -> bool:
+    """Whether the member's calendar has the call at its current start time."""
     entries = tx.calendar_entries.list_current([call.uid], member.id)
-    return any(one.digest and (one.uid, one.starts_at) == (call.uid, call.starts_at) for one in entries)
+    # An entry without a digest is not in the calendar.
+    return any(
+        entry.digest and (entry.uid, entry.starts_at) == (call.uid, call.starts_at) for entry in entries
+    )
 
 
-def _list_freshly_told(tx: Transaction, call: Call) -> set[int | None]:
-    since = call.starts_at - FRESH
+def _list_recently_notified(tx: Transaction, call: Call) -> set[int | None]:
+    """Returns the ids of the members who get a message about the call shortly before its start.
+
+    The member who scheduled the call within that time is included.
+    """
+    since = call.starts_at - RECENT_NOTICE_WINDOW
     if call.changed_at < since:
         return set()
-    news = [*tx.deliveries.list_about((CallPlanned.name, CallChanged.name), call.id)]
+    messages = [*tx.deliveries.list_about((CallPlanned.name, CallChanged.name), call.id)]
     if call.series_id:
-        news += tx.deliveries.list_about((CallSeriesChanged.name,), call.series_id)
-    fresh = (one for one in news if (one.sent_at or one.prompt.due_at) > since)
-    told = {one.prompt.member_id for one in fresh if one.state in (PromptState.NEW, PromptState.SENT)}
-    return told | {call.member_id} if call.planned_at > since else told
+        messages += tx.deliveries.list_about((CallSeriesChanged.name,), call.series_id)
+    recent_messages = (message for message in messages if (message.sent_at or message.prompt.due_at) > since)
+    notified_ids = {
+        message.prompt.member_id
+        for message in recent_messages
+        if message.state in (PromptState.NEW, PromptState.SENT)
+    }
+    return notified_ids | {call.member_id} if call.planned_at > since else notified_ids
 
 
-def _is_followed_up(tx: Transaction, call: Call) -> bool:
+def _needs_follow_up(tx: Transaction, call: Call) -> bool:
+    """Whether the leads are asked for an update after this call.
+
+    That is never so for a call of the whole community, and about once a month for a series.
+    """
     if is_for_everybody(tx, call.group_id):
         return False
     series = tx.calls.get_series(call.series_id)
     if series is None:
         return True
-    held = tx.calls.list_held(call.group_id, tx.groups.get(call.group_id).founded_at)
-    return call in series.list_calls_with_follow_up(held)
+    past_calls = tx.calls.list_held(call.group_id, tx.groups.get(call.group_id).founded_at)
+    return call in series.list_calls_with_follow_up(past_calls)

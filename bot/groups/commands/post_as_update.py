@@ -1,4 +1,9 @@
-"""The command that previews a text as an update, also that of a message whose menu somebody has used."""
+"""The command that previews a text as an update, which is also behind *Post as update* in a message's menu.
+
+If it comes from that menu, `request.origin` identifies the chosen chat message, and `request.author` is the
+person who wrote it. Only the author can post a message, and only once. If somebody else has chosen it, the
+author gets a private message that suggests posting it.
+"""
 
 from __future__ import annotations
 
@@ -14,12 +19,12 @@ from bot.facts.people import find_account
 from bot.files.attaching import list_offered_ids
 from bot.groups.chat_updates import suggest_draft
 from bot.groups.commands.new_update import (
-    ANY_GROUP,
-    TEXT,
-    read_content,
-    revise_text,
-    show_posted,
-    suggest_writing,
+    OPTIONAL_GROUP_PARAM,
+    UPDATE_TEXT_PARAM,
+    add_write_update_button,
+    apply_message_edit,
+    read_update_content,
+    show_posted_update,
 )
 from bot.groups.destinations import require_destination
 from bot.groups.previews import preview_text
@@ -35,40 +40,48 @@ router = Router()
     hidden=True,
     summary="Preview an update before posting it",
     example="preview-update {group} The module was tested in Dakar.",
-    params=(ANY_GROUP, TEXT),
+    params=(OPTIONAL_GROUP_PARAM, UPDATE_TEXT_PARAM),
     title="Write an update",
     submit="Preview",
     requires=require_destination,
     takes_files=True,
 )
 def preview_update(ctx: Context) -> Reply:
-    """The menu of a message leads here too. Only its author can post it, and only once."""
+    """Shows the preview of the sender's own text, or asks the author of somebody else's message to
+    post it.
+    """
     ctx.authorise(Action.BASICS)
     request = ctx.request
     if request.is_edit:
-        return revise_text(ctx, read_content(ctx))
+        return apply_message_edit(ctx, read_update_content(ctx))
     if request.author is None:
-        return preview_text(ctx, read_content(ctx))
-    _refuse_own_message(ctx)
-    author = _find_author(ctx, request.author)
-    posted = ctx.tx.updates.find_by_origin(author.id, request.origin)
+        return preview_text(ctx, read_update_content(ctx))
+    _refuse_bot_message(ctx)
+    author = _require_author(ctx, request.author)
+    posted_update = ctx.tx.updates.find_by_origin(author.id, request.origin)
     if author.id != ctx.member.id:
         ctx.authorise(Action.TAKE_PART)
-        return _ask_author(ctx, author, posted)
-    if posted and posted.withdrawn_at is None:
-        return show_posted(ctx, posted)
-    return preview_text(ctx, read_content(ctx))
+        return _ask_author_to_post(ctx, author, posted_update)
+    if posted_update and posted_update.withdrawn_at is None:
+        return show_posted_update(ctx, posted_update)
+    return preview_text(ctx, read_update_content(ctx))
 
 
-def _refuse_own_message(ctx: Context) -> None:
-    """A copy of one of Plenary's messages would repeat other people's words, and outlive them."""
-    here = ctx.request.conversation
-    if ctx.request.answers and (here.personal or ctx.tx.slots.find_key(here, ctx.request.answers)):
+def _refuse_bot_message(ctx: Context) -> None:
+    """Refuses if the chosen message is one of Plenary's own.
+
+    A copy of it would repeat other people's words, and would remain after they have withdrawn them.
+    """
+    conversation = ctx.request.conversation
+    if ctx.request.answers and (
+        conversation.personal or ctx.tx.slots.find_key(conversation, ctx.request.answers)
+    ):
         refusal = Refusal("Messages from Plenary cannot be posted as updates.")
-        raise suggest_writing(ctx, refusal)
+        raise add_write_update_button(ctx, refusal)
 
 
-def _find_author(ctx: Context, key: IdentityKey) -> Member:
+def _require_author(ctx: Context, key: IdentityKey) -> Member:
+    """Returns the member who wrote the message. Refuses if that is somebody else who can post in no group."""
     account = find_account(ctx.tx, key)
     author = ctx.tx.people.member(account.member_id) if account else None
     if author is None or not (author.id == ctx.member.id or list_postable_groups(ctx.tx, author)):
@@ -76,14 +89,17 @@ def _find_author(ctx: Context, key: IdentityKey) -> Member:
             "You cannot post this message for its author, because the author has not joined a group yet.",
             remedy="You can write an update in your own words instead.",
         )
-        raise suggest_writing(ctx, refusal)
+        raise add_write_update_button(ctx, refusal)
     return author
 
 
-def _ask_author(ctx: Context, author: Member, posted: Update | None) -> Reply:
-    """Asks only once per message, even if several people suggest it."""
-    if posted:
-        group = ctx.tx.groups.get(posted.group_id)
+def _ask_author_to_post(ctx: Context, author: Member, posted_update: Update | None) -> Reply:
+    """Stores the message as a draft of its author, and asks them to post it.
+
+    It asks only once per message, even if several people suggest it.
+    """
+    if posted_update:
+        group = ctx.tx.groups.get(posted_update.group_id)
         title = ctx.l10n.words("{person} has already posted this to {group}", person=author.name, group=group)
         return ctx.show(title, ctx.button("Read updates", "updates", group.slug))
     if ctx.tx.update_drafts.find_by_origin(author.id, ctx.request.origin):
