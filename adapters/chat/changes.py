@@ -29,11 +29,11 @@ class Changes:
     async def note_members(self, channel: ConversationKey, left: Sequence[str] = ()) -> None:
         """Records that the members of a channel or team have changed. Most channels follow no group."""
         if await self.store.read(lambda tx: tx.rosters.list_affected(channel)):
-            await self.store.run(lambda tx: workspaces.note_members(tx, channel, left))
+            await self.store.run(lambda tx: workspaces.record_channel_member_change(tx, channel, left))
 
     async def doubt_channel(self, channel: ConversationKey) -> None:
         """Records that a channel may be closed to us. It reaches nobody until we have asked again."""
-        await self.store.run(lambda tx: workspaces.doubt_channel(tx, channel))
+        await self.store.run(lambda tx: workspaces.invalidate_rosters(tx, channel))
 
     async def is_news(self, account: IdentityKey, *, is_closed: bool) -> bool:
         """Whether we know an account, and believe the opposite about it."""
@@ -41,7 +41,9 @@ class Changes:
         return known is not None and known.is_closed != is_closed
 
     async def note_account(self, account: IdentityKey, *, is_closed: bool) -> None:
-        await self.store.run(lambda tx: closed_accounts.note_account(tx, account, is_closed=is_closed))
+        await self.store.run(
+            lambda tx: closed_accounts.record_account_status(tx, account, is_closed=is_closed)
+        )
 
     async def list_people(self, tenant: str) -> Sequence[str]:
         return await self.store.run(lambda tx: tx.accounts.list_user_ids(self.platform, tenant))

@@ -77,13 +77,13 @@ class Removed:
     """Replaces the messenger of a workspace that has removed our app, so that its messages wait."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        raise ConnectionBroken(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.APP_REMOVED_REASON)
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:  # noqa: ARG002
-        raise ConnectionBroken(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.APP_REMOVED_REASON)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        raise ConnectionBroken(workspaces.REMOVED)
+        raise ConnectionBroken(workspaces.APP_REMOVED_REASON)
 
 
 @dataclass(slots=True)
@@ -118,7 +118,7 @@ class Installing:
             tenant = tx.tenants.get(*connection)
             admitted = tenant is not None and tenant.admitted_at is not None
             l10n = self.localizers(tx.community.languages[0]).fit(tx.community)
-            return here, render_greeting(tx, grant.name, admitted=admitted, l10n=l10n)
+            return here, render_greeting(tx, grant.name, is_admitted=admitted, l10n=l10n)
 
         installation, greeting = await self.store.run(note)
         await self.refresh()

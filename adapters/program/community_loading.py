@@ -42,10 +42,10 @@ def set_up_community(tx: Transaction, settings: Settings, localizers: Localizers
     replan_prompts(tx)
     schedule_minutes_indexing(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
-    identities.rename_ids(tx, localizers)
+    identities.replace_id_names(tx, localizers)
     for group in tx.groups.all():  # earlier versions named leads without their organisations
         make_leads_representatives(tx, group)
-    for member in founding.name_secretaries(tx, settings.secretary_keys(), localizers):
+    for member in founding.appoint_first_secretaries(tx, settings.secretary_keys(), localizers):
         if member.mail and settings.mail_server:
             welcome_secretary(tx, member.id)
         if member.mail:

@@ -8,7 +8,7 @@ from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
 from bot.domain.instants import to_local
-from bot.people.start_codes import has_started
+from bot.people.start_codes import has_secretary_in_chat
 from bot.ports import Store, Transaction
 from bot.service.diagnosis.problems import Success
 
@@ -39,7 +39,7 @@ async def greet(store: Store, settings: Settings, listening: str) -> None:
 
 def _say_next_step(tx: Transaction, chats: list[str], url: str) -> str:
     where = " or ".join(chats)
-    if chats and has_started(tx):
+    if chats and has_secretary_in_chat(tx):
         return f"Next: send “help” to Plenary in {where}."
     if chats:
         return (

@@ -190,7 +190,7 @@ async def _load_list(settings: Settings, text: str, options: ListOptions) -> tup
 
     def load(tx: Transaction) -> tuple[ParsedList, ImportPlan]:
         listed, plan = plan_list(tx, text, options)
-        organisation_import.load_plan(tx, plan, None)
+        organisation_import.apply_import_plan(tx, plan, None)
         return listed, plan
 
     async with open_checked_store(settings, Clock()) as store:

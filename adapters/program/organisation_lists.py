@@ -25,8 +25,8 @@ from bot.domain.people.list_plans import ImportPlan
 from bot.domain.people.organisation_columns import NAME_PARTS, Column, list_meanings
 from bot.domain.people.organisation_import import ListUnclear, ParsedList
 from bot.domain.spelling import fold_text, quote_text
-from bot.people.list_planning import plan_loading
-from bot.people.organisation_import import list_role_names, read_organisations
+from bot.people.list_planning import plan_import
+from bot.people.organisation_import import list_role_names, parse_import_list
 from bot.ports import Transaction
 
 _MOST_NAMES = 20
@@ -88,13 +88,13 @@ def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[ParsedL
         *((name, "yes") for name, on in flags if on),
     )
     try:
-        listed = read_organisations(tx, text, load_localizers(), chosen, infers_names=True)
+        listed = parse_import_list(tx, text, load_localizers(), chosen, infers_names=True)
     except ListUnclear as unclear:
         _check_columns(answers, unclear.columns)
         raise
     _check_columns(answers, listed.columns)
     _check_lines(answers, listed)
-    plan = plan_loading(tx, listed, chosen)
+    plan = plan_import(tx, listed, chosen)
     merged = {
         build_choice_name(SAME_NAME_CHOICE, one.name) for one in plan.similar if one.answer == one.other
     }

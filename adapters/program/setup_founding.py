@@ -59,7 +59,7 @@ async def found_community(settings: Settings) -> str:
         source, label = community.find(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
         link = ""
-        for member in founding.name_secretaries(tx, settings.secretary_keys(), load_localizers()):
+        for member in founding.appoint_first_secretaries(tx, settings.secretary_keys(), load_localizers()):
             if member.mail:
                 code = make_code()
                 payload = {"member": member.id, "address": member.mail}  # from then on they get mail there
@@ -75,9 +75,9 @@ async def issue_start_code(settings: Settings, places: list[Place]) -> StartCode
     """None if a secretary is in a chat already."""
 
     def issue(tx: Transaction) -> StartCode | None:
-        if start_codes.has_started(tx):
+        if start_codes.has_secretary_in_chat(tx):
             return None
-        awaited = start_codes.find_awaited_secretary(tx)
+        awaited = start_codes.find_sole_secretary(tx)
         code = start_codes.issue_start_code(tx, [place.connection for place in places])
         return StartCode(code, places, awaited.name if awaited else "")
 

@@ -1,4 +1,4 @@
-"""Begins and ends absences, during which alternates vote."""
+"""Begins, plans and ends a member's absence, during which their alternates vote in their place."""
 
 from __future__ import annotations
 
@@ -14,9 +14,12 @@ from bot.ports.timers import TimerKind
 
 
 def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> None:
-    """Makes somebody absent from now on, or present without `until`."""
+    """Marks a member as away from now until `until`, or as back if that is None.
+
+    It notifies the other delegates and alternates of the organisations and seats that the member votes for.
+    """
     if tx.people.member(member_id).find_absence_end(tx.now):
-        tx.deliveries.make_due_for_member(member_id)  # messages wait for the end that is replaced now
+        tx.deliveries.make_due_for_member(member_id)  # messages were held back until the old end date
     tx.people.set(member_id, away_until=until)
     tx.absences.set_current(member_id, until or tx.now)
     partners = (partner.id for partner in list_fellow_delegates(tx, member_id))
@@ -26,22 +29,25 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
 
 
 def plan_absence(tx: Transaction, member_id: int, since: datetime, until: datetime) -> None:
-    """Replaces the absence that somebody has planned."""
+    """Stores a future absence in place of any planned one, and sets the timer that begins it."""
     tx.absences.delete_planned(member_id)
     tx.absences.add(member_id, since, until)
     key = join_key("absence", member_id, since)
     tx.timers.ensure_due_by(key, TimerKind.ABSENCE_BEGINS, member_id, since)
 
 
-def begin_absence(due: DueTimer) -> None:
-    """Begins a planned absence, unless it was dropped or replaced."""
-    absences = due.tx.absences.list_current_and_planned(due.subject_id)
-    if any(absence.since == due.at for absence in absences):
-        ends = (absence.until for absence in absences if absence.since <= due.tx.now)
-        change_absence(due.tx, due.subject_id, max(ends))
+def begin_absence(timer: DueTimer) -> None:
+    """Begins a planned absence when its timer fires, unless it was cancelled or replaced."""
+    absences = timer.tx.absences.list_current_and_planned(timer.subject_id)
+    if any(absence.since == timer.at for absence in absences):
+        ends = (absence.until for absence in absences if absence.since <= timer.tx.now)
+        change_absence(timer.tx, timer.subject_id, max(ends))
 
 
-def write_last_day(until: datetime, zone: str) -> str:
-    """The end of an absence or a pause for a form: its day, with the time unless that is the usual one."""
+def format_last_day(until: datetime, zone: str) -> str:
+    """Formats the end of an absence or of a pause in reminders as a form value.
+
+    The result is the local date. It includes the time only if that is not `END_OF_WORKING_DAY`.
+    """
     local = to_local(until, zone)
     return local.date().isoformat() if local.time() == END_OF_WORKING_DAY else format_local_time(until, zone)

@@ -1,4 +1,9 @@
-"""The code that a member gets at their proven address, and types in their new Teams account."""
+"""Issues and checks the emailed code that links a new Teams account to an existing member.
+
+A Teams account that has a member's email address proves nothing, because a tenant's administrator can set any
+address. So the account requests a code, Plenary emails it to the member's verified address, and the member
+types it in Teams. The request and the code are two separate rows in `tx.codes`.
+"""
 
 from __future__ import annotations
 
@@ -11,76 +16,100 @@ from bot.domain.keys import join_key
 from bot.domain.people.codes import CODE_REPLY_WINDOW, MAX_WRONG_CODES, MIN_CODE_INTERVAL
 from bot.domain.people.people import Identity, Member
 from bot.facts.second_accounts import SecondAccount, find_provable_account
-from bot.people.signing_in import LETTERS, make_code, read_code
+from bot.people.signing_in import CODE_ALPHABET, make_code, normalise_code
 from bot.ports import Transaction
 
-_CODE = "account-code"
-_REQUEST = "account-request"
-"""The kind of the row that says that an account has asked for a code. It counts the wrong tries."""
-_HALF = rf"(?=[A-Z]{{0,4}}[0-9])(?=[0-9]{{0,4}}[A-Z])[{LETTERS}]{{5}}"
-_SHAPE = re.compile(rf"(?<![A-Z0-9]){_HALF}[\W_]{{0,3}}{_HALF}(?![A-Z0-9])", re.IGNORECASE)
-"""Each half has a digit and a letter, so that words and numbers are never taken for a code."""
+_CODE_KIND = "account-code"
+_REQUEST_KIND = "account-request"
+"""The kind of the row which records that an account has requested a code. It counts the wrong attempts."""
+_HALF_PATTERN = rf"(?=[A-Z]{{0,4}}[0-9])(?=[0-9]{{0,4}}[A-Z])[{CODE_ALPHABET}]{{5}}"
+"""Five characters, with at least one digit and one letter, so that no word or number is taken for a code."""
+_CODE_PATTERN = re.compile(
+    rf"(?<![A-Z0-9]){_HALF_PATTERN}[\W_]{{0,3}}{_HALF_PATTERN}(?![A-Z0-9])", re.IGNORECASE
+)
+"""Two halves, with up to three spaces or punctuation marks between them."""
 
 
-def _name_request(account_id: int) -> str:
-    return join_key(_REQUEST, account_id)
+def _build_request_key(account_id: int) -> str:
+    return join_key(_REQUEST_KIND, account_id)
 
 
-def find_request(tx: Transaction, account_id: int) -> Mapping[str, Any] | None:
-    return tx.codes.peek(_name_request(account_id), _REQUEST)
+def find_code_request(tx: Transaction, account_id: int) -> Mapping[str, Any] | None:
+    """Returns the account's pending request for a code, with the keys "member", "at" and "tries", or None."""
+    return tx.codes.peek(_build_request_key(account_id), _REQUEST_KIND)
 
 
-def has_just_asked(tx: Transaction, account: Identity) -> bool:
-    request = find_request(tx, account.id)
+def has_recent_request(tx: Transaction, account: Identity) -> bool:
+    """Whether the account requested a code so recently that it must wait before it requests another.
+
+    It need not wait if too many wrong attempts have disabled that code.
+    """
+    request = find_code_request(tx, account.id)
     if request is None or request["tries"] >= MAX_WRONG_CODES:
         return False
     return tx.now < datetime.fromisoformat(request["at"]) + MIN_CODE_INTERVAL
 
 
-def store_request(tx: Transaction, account: Identity) -> None:
-    """Notes that an account waits for a code. Its earlier codes stop working."""
+def store_code_request(tx: Transaction, account: Identity) -> None:
+    """Records that an account has requested a code. Its earlier codes stop working."""
     _revoke_codes(tx, account.id)
     request = {"member": account.member_id, "at": tx.now.isoformat(), "tries": 0}
-    tx.codes.issue(_name_request(account.id), _REQUEST, request, tx.now + CODE_REPLY_WINDOW)
+    tx.codes.issue(_build_request_key(account.id), _REQUEST_KIND, request, tx.now + CODE_REPLY_WINDOW)
 
 
-def issue_code(tx: Transaction, account: Identity, known: Member, until: datetime) -> str | None:
-    """A new code that joins the account to `known`. None if a code is no longer enough for that."""
-    request = find_request(tx, account.id)
+def issue_account_code(
+    tx: Transaction, account: Identity, existing_member: Member, expires_at: datetime
+) -> str | None:
+    """Stores and returns a new code that links the account to `existing_member`.
+
+    Returns None if the request has expired or had too many wrong attempts, or if a code is no longer enough
+    to link the two.
+    """
+    request = find_code_request(tx, account.id)
     pair = find_provable_account(tx, tx.people.member(account.member_id))
-    if request is None or request["tries"] >= MAX_WRONG_CODES or pair is None or pair.known.id != known.id:
+    if (
+        request is None
+        or request["tries"] >= MAX_WRONG_CODES
+        or pair is None
+        or pair.known.id != existing_member.id
+    ):
         return None
     code = ""
-    while not _SHAPE.fullmatch(code):
+    while not _CODE_PATTERN.fullmatch(code):
         code = make_code()
-    tx.codes.issue(code, _CODE, {"member": known.id, "account": account.id}, until)
+    tx.codes.issue(code, _CODE_KIND, {"member": existing_member.id, "account": account.id}, expires_at)
     return code
 
 
 def find_typed_code(tx: Transaction, account: Identity, text: str) -> str | None:
-    """The code anywhere in a message, if the account has asked for one."""
-    found = _SHAPE.search(read_code(text))
-    return read_code(found[0]) if found and find_request(tx, account.id) else None
+    """Returns a code that appears anywhere in a message. None if there is none, or none was requested."""
+    match = _CODE_PATTERN.search(normalise_code(text))
+    return normalise_code(match[0]) if match and find_code_request(tx, account.id) else None
 
 
-def use_code(tx: Transaction, account: Identity, member: Member, code: str) -> SecondAccount | None:
-    """Uses the code up and returns what it proves. None if it is not valid for this account now."""
-    payload = tx.codes.peek(code, _CODE)
+def redeem_account_code(
+    tx: Transaction, account: Identity, member: Member, code: str
+) -> SecondAccount | None:
+    """Uses up the code, and returns the two members that it proves to be one person.
+
+    `member` is the account's current owner. Returns None if the code is not valid for this account now.
+    """
+    payload = tx.codes.peek(code, _CODE_KIND)
     if payload is None or payload["account"] != account.id:
         return None
     pair = find_provable_account(tx, member)
     if pair is None or pair.known.id != payload["member"]:
         return None
     _revoke_codes(tx, account.id)
-    tx.codes.use(_name_request(account.id), _REQUEST)
+    tx.codes.use(_build_request_key(account.id), _REQUEST_KIND)
     return pair
 
 
-def count_wrong_try(tx: Transaction, account: Identity, request: Mapping[str, Any]) -> bool:
-    """Returns whether the account may try again. Otherwise its code stops working."""
+def record_wrong_attempt(tx: Transaction, account: Identity, request: Mapping[str, Any]) -> bool:
+    """Counts a wrong code, and returns whether the account may try again. If not, its code is revoked."""
     tries = request["tries"] + 1
     tx.codes.renew(
-        _name_request(account.id), _REQUEST, {**request, "tries": tries}, tx.now + CODE_REPLY_WINDOW
+        _build_request_key(account.id), _REQUEST_KIND, {**request, "tries": tries}, tx.now + CODE_REPLY_WINDOW
     )
     if tries < MAX_WRONG_CODES:
         return True
@@ -89,4 +118,4 @@ def count_wrong_try(tx: Transaction, account: Identity, request: Mapping[str, An
 
 
 def _revoke_codes(tx: Transaction, account_id: int) -> None:
-    tx.codes.revoke(_CODE, lambda payload: payload["account"] == account_id)
+    tx.codes.revoke(_CODE_KIND, lambda payload: payload["account"] == account_id)

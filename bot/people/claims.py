@@ -1,4 +1,8 @@
-"""Ends a claim to work for an organisation, whichever way it was settled."""
+"""Ends a newcomer's claim to work for an organisation, whether it was confirmed or declined.
+
+A claim is a newcomer's statement "I work for X". Until somebody confirms it, their requests to join groups
+("wishes") and the update that they wanted to post are pending.
+"""
 
 from __future__ import annotations
 
@@ -10,8 +14,12 @@ from bot.groups.unposted import offer_waiting_text
 from bot.ports import Transaction
 
 
-def end_waiting(tx: Transaction, member_id: int) -> Member:
-    """Ends the claim of somebody who was confirmed in another way, and grants their wishes to join."""
+def finish_confirmation(tx: Transaction, member_id: int) -> Member:
+    """Completes what was pending until a member was confirmed, and returns the member.
+
+    It ends their claim, adds them to the groups that they asked to join, and offers to post their draft. It
+    changes nothing for a member who is still unconfirmed.
+    """
     member = tx.people.member(member_id)
     if member.organisation_id is not None and (claim := find_claim(tx, member)):
         end_claim(tx, claim)
@@ -21,6 +29,9 @@ def end_waiting(tx: Transaction, member_id: int) -> Member:
 
 
 def end_claim(tx: Transaction, claim: Claim) -> None:
-    """Deletes a claim, and an organisation that only this claim has named."""
+    """Deletes a claim.
+
+    An organisation that only newcomers have named is deleted with its last claim.
+    """
     tx.claims.delete(claim.id)
     tx.organisations.delete_unclaimed()

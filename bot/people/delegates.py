@@ -1,4 +1,8 @@
-"""Finds who acts for an organisation, starts a new delegate's mandate, and tells their colleagues."""
+"""Finds an organisation's delegates, lets a successor take over, and announces new delegates.
+
+A `Delegation` ("mandate") is the right to vote for an organisation as its delegate or alternate. Somebody who
+is appointed before they have an account is a successor: the current holder continues until they have one.
+"""
 
 from __future__ import annotations
 
@@ -14,20 +18,23 @@ from bot.people.cards.handover import OrganisationHandover
 from bot.ports import Transaction
 
 
-def start_mandates(tx: Transaction, member_id: int) -> None:
-    """Gives somebody who has come the mandates for which they were named, and tells their colleagues."""
+def activate_pending_delegations(tx: Transaction, member_id: int) -> None:
+    """Lets a successor take over their delegations if they have an account, and notifies their colleagues."""
     if not tx.accounts.of_member(member_id):
         return
     for mandate in tx.delegations.appoint_successor(member_id):
         details = {"member": member_id, "rank": mandate.rank.value}
         tx.log.append("delegate-arrived", Key.ORGANISATION.of(mandate.organisation_id), details, member_id)
-        tell_about_delegate(tx, mandate, {member_id})
+        announce_delegate(tx, mandate, {member_id})
 
 
-def tell_about_delegate(tx: Transaction, mandate: Delegation, informed: Collection[int]) -> None:
-    """Tells the people of an organisation who votes for it now, and gives the new delegate a summary."""
+def announce_delegate(tx: Transaction, mandate: Delegation, informed_ids: Collection[int]) -> None:
+    """Notifies an organisation's people of who votes for it, and offers the new delegate a handover sheet.
+
+    The members in `informed_ids` know already, and are not notified.
+    """
     organisation = tx.organisations.get(mandate.organisation_id)
-    readers = {m.id for m in list_people_of(tx, organisation)} - {mandate.member_id, *informed}
+    readers = {m.id for m in list_people_of(tx, organisation)} - {mandate.member_id, *informed_ids}
     DelegateChanged(organisation.id).send(
         tx, readers, key=join_key("delegate", mandate.id, mandate.reference)
     )
@@ -35,15 +42,21 @@ def tell_about_delegate(tx: Transaction, mandate: Delegation, informed: Collecti
     OrganisationHandover(organisation.id).send(tx, [mandate.member_id], key=key)
 
 
-def find_present_holder(
-    tx: Transaction, concerned: Organisation, rank: Rank, group_id: int | None
+def find_current_holder(
+    tx: Transaction, organisation: Organisation, rank: Rank, group_id: int | None
 ) -> Member | None:
-    """The delegate or alternate who acts now and has an account."""
-    held = list_current_holders(rank, group_id, tx.delegations.of_organisation(concerned.id))
-    return next((tx.people.member(member_id) for member_id in held if tx.accounts.of_member(member_id)), None)
+    """Returns the organisation's current delegate or alternate, or None if no such person has an account.
+
+    `group_id` is the group in which they vote, or None for the plenary.
+    """
+    holder_ids = list_current_holders(rank, group_id, tx.delegations.of_organisation(organisation.id))
+    return next(
+        (tx.people.member(member_id) for member_id in holder_ids if tx.accounts.of_member(member_id)), None
+    )
 
 
 def find_delegate(tx: Transaction, organisation: Organisation) -> Member | None:
+    """Returns the organisation's delegate for the plenary, or None if it has none."""
     mandates = tx.delegations.of_organisation(organisation.id)
-    held = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
-    return tx.people.member(held.member_id) if held else None
+    delegation = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
+    return tx.people.member(delegation.member_id) if delegation else None

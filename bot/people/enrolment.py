@@ -1,7 +1,8 @@
-"""Makes a person a member in their own right, in a community of people.
+"""Makes a person a member in their own right, in a community of people such as a club.
 
-They get a membership of their own in the list of members, and vote for it as its only delegate. So groups,
-sign-ups, rolls and elections need no second way for people. `Organisation.is_person` tells both apart.
+Such a person gets a personal membership: an `Organisation` of their own, for which they vote as its only
+delegate. So groups, sign-ups, lists of voters and elections need no separate code for people.
+`Organisation.is_person` tells a personal membership from a real organisation.
 """
 
 from __future__ import annotations
@@ -12,87 +13,112 @@ from bot.domain.keys import Key
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
-from bot.people.claims import end_claim, end_waiting
+from bot.people.claims import end_claim, finish_confirmation
 from bot.ports import Transaction
 
 
 def enrol(tx: Transaction, member: Member) -> Member:
-    """Confirms a person, and puts them into the groups that they asked for. Repeating it changes nothing."""
+    """Confirms a person, and adds them to the groups that they asked to join.
+
+    Returns the updated member. It is idempotent.
+    """
     if member.organisation_id is not None:
         return member
-    own = find_or_add_own(tx, member, None)
-    tx.organisations.relist(own.id)
-    tx.people.set(member.id, organisation_id=own.id)
-    tx.delegations.appoint(own.id, member.id, Rank.DELEGATE, None)
-    tx.log.append("enrolled", Key.MEMBER.of(member.id), {"organisation": own.id})
-    return end_waiting(tx, member.id)
+    membership = find_or_add_personal_membership(tx, member, None)
+    tx.organisations.relist(membership.id)
+    tx.people.set(member.id, organisation_id=membership.id)
+    tx.delegations.appoint(membership.id, member.id, Rank.DELEGATE, None)
+    tx.log.append("enrolled", Key.MEMBER.of(member.id), {"organisation": membership.id})
+    return finish_confirmation(tx, member.id)
 
 
 def may_enrol_at_once(tx: Transaction, member: Member) -> bool:
-    """Whether somebody of an admitted workspace needs no confirmation, because they have never left."""
+    """Whether somebody from an admitted workspace can be enrolled without a confirmation.
+
+    That applies in a community of people, to somebody who is not a member yet and has never left.
+    """
     if member.organisation_id is not None or not tx.community.is_club:
         return False
-    own = tx.organisations.find_personal(member.id)
-    return own is None or own.unlisted is not UnlistedReason.ENDED
+    membership = tx.organisations.find_personal(member.id)
+    return membership is None or membership.unlisted is not UnlistedReason.ENDED
 
 
-def find_or_add_own(tx: Transaction, member: Member, unlisted: UnlistedReason | None) -> Organisation:
-    own = tx.organisations.find_personal(member.id)
-    return own or tx.organisations.add_personal(member, tx.community.kinds[0].slug, unlisted)
+def find_or_add_personal_membership(
+    tx: Transaction, member: Member, unlisted: UnlistedReason | None
+) -> Organisation:
+    """Returns the member's personal membership, and creates it if they have none.
+
+    `unlisted` applies only to a new one: it says why that is not on the list of members. None puts it on the
+    list.
+    """
+    membership = tx.organisations.find_personal(member.id)
+    return membership or tx.organisations.add_personal(member, tx.community.kinds[0].slug, unlisted)
 
 
-def require_confirmation(tx: Transaction, member: Member) -> None:
-    """Keeps an account that was split off from becoming a second voter by itself."""
+def block_automatic_enrolment(tx: Transaction, member: Member) -> None:
+    """Keeps an unlinked account, which has become a new member, from turning into a second voter by itself.
+
+    The new member gets a membership that has already ended, so they need a confirmation like somebody who has
+    left.
+    """
     if tx.community.is_club:
-        find_or_add_own(tx, member, UnlistedReason.ENDED)
+        find_or_add_personal_membership(tx, member, UnlistedReason.ENDED)
 
 
-def give_up_own(tx: Transaction, gone: Member, kept: Member) -> None:
-    """Ends one of the two memberships of somebody who has joined twice. Its groups and sign-ups stay."""
-    if gone.organisation_id is None or kept.organisation_id is None:
+def merge_personal_memberships(tx: Transaction, duplicate: Member, survivor: Member) -> None:
+    """Ends the duplicate membership of somebody who has joined twice.
+
+    Its groups and its sign-ups for upcoming meetings move to the membership of `survivor`.
+    """
+    if duplicate.organisation_id is None or survivor.organisation_id is None:
         return
     for meeting in tx.meetings.upcoming():
-        answer = tx.sign_ups.registration(meeting.id, gone.organisation_id)
-        if answer and not tx.sign_ups.registration(meeting.id, kept.organisation_id):
-            tx.sign_ups.register(meeting.id, kept.organisation_id, answer.attendance, kept.id)
-        tx.sign_ups.delete_registration(meeting.id, gone.organisation_id)
-    tx.memberships.change_organisation(gone.id, kept.organisation_id)
-    tx.delegations.end_all(gone.id)
-    tx.organisations.unlist(gone.organisation_id, UnlistedReason.ENDED)
+        registration = tx.sign_ups.registration(meeting.id, duplicate.organisation_id)
+        if registration and not tx.sign_ups.registration(meeting.id, survivor.organisation_id):
+            tx.sign_ups.register(meeting.id, survivor.organisation_id, registration.attendance, survivor.id)
+        tx.sign_ups.delete_registration(meeting.id, duplicate.organisation_id)
+    tx.memberships.change_organisation(duplicate.id, survivor.organisation_id)
+    tx.delegations.end_all(duplicate.id)
+    tx.organisations.unlist(duplicate.organisation_id, UnlistedReason.ENDED)
 
 
-def change_members(tx: Transaction) -> None:
-    """Ends all memberships of the other kind, after a community without votes has changed its `members`.
+def convert_memberships(tx: Transaction) -> None:
+    """Ends all memberships of the wrong kind, after a switch between people and organisations.
 
-    People become members at once. Otherwise they keep their groups as wishes until they are confirmed.
+    Only a community without votes can switch, with `members` in its file. After a switch to people, everybody
+    becomes a member at once. After a switch to organisations, people's groups become requests to join, which
+    are pending until these people are confirmed.
     """
     is_of_people = tx.community.is_club
-    other_kind = {o.id for o in tx.organisations.by_id().values() if o.is_person != is_of_people}
-    if not other_kind:
+    wrong_kind_ids = {o.id for o in tx.organisations.by_id().values() if o.is_person != is_of_people}
+    if not wrong_kind_ids:
         return
     for claim in tx.claims.list_open():
-        if claim.organisation_id in other_kind:
+        if claim.organisation_id in wrong_kind_ids:
             end_claim(tx, claim)
-    for listed in tx.organisations.all_listed():
-        if listed.id in other_kind:
-            _end_listed(tx, listed)
+    for organisation in tx.organisations.all_listed():
+        if organisation.id in wrong_kind_ids:
+            _convert_membership(tx, organisation)
 
 
-def _end_listed(tx: Transaction, listed: Organisation) -> None:
-    tx.organisations.unlist(listed.id, UnlistedReason.ENDED)
+def _convert_membership(tx: Transaction, organisation: Organisation) -> None:
+    """Ends one membership of the wrong kind, and carries over the groups of its people."""
+    tx.organisations.unlist(organisation.id, UnlistedReason.ENDED)
     for meeting in tx.meetings.upcoming():
-        tx.sign_ups.delete_registration(meeting.id, listed.id)
-    for member in tx.people.list_confirmed(listed.id):
+        tx.sign_ups.delete_registration(meeting.id, organisation.id)
+    for member in tx.people.list_confirmed(organisation.id):
         tx.delegations.end_all(member.id)
         tx.people.set(member.id, organisation_id=None)
-        if listed.is_person:
-            _keep_groups_as_wishes(tx, member)
+        if organisation.is_person:
+            _convert_groups_to_join_requests(tx, member)
         else:
-            own = enrol(tx, tx.people.member(member.id))
-            tx.memberships.change_organisation(member.id, expect(own.organisation_id))
+            enrolled_member = enrol(tx, tx.people.member(member.id))
+            tx.memberships.change_organisation(member.id, expect(enrolled_member.organisation_id))
 
 
-def _keep_groups_as_wishes(tx: Transaction, member: Member) -> None:
-    for held in sorted(tx.memberships.of_member(member.id), key=lambda held: held.role in OFFICE_ROLES):
-        tx.join_wishes.add(member.id, held.group_id, held.role)
-        tx.memberships.leave(held.group_id, member.id)
+def _convert_groups_to_join_requests(tx: Transaction, member: Member) -> None:
+    for membership in sorted(
+        tx.memberships.of_member(member.id), key=lambda membership: membership.role in OFFICE_ROLES
+    ):
+        tx.join_wishes.add(member.id, membership.group_id, membership.role)
+        tx.memberships.leave(membership.group_id, member.id)

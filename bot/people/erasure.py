@@ -1,4 +1,9 @@
-"""Erases people who ask for it or have been inactive, and data that is too old (RULES §2)."""
+"""Erases people who ask for it or have been inactive, and data that is too old (RULES §2).
+
+An erasure is scheduled first, and can be cancelled until it is due. Then `bot.service.scheduling.erasure`
+removes the person's name from other people's texts in batches, and finally calls `erase_member`. In the log,
+erasure is called "forgetting".
+"""
 
 from __future__ import annotations
 
@@ -22,51 +27,65 @@ from bot.ports import Transaction
 from bot.ports.people import Mention
 from bot.ports.timers import TimerKind
 
-MANY = 1000
+BATCH_SIZE = 1000
 """How many rows are erased in one transaction, so that ballots do not have to wait."""
 
 
 @dataclass(frozen=True, slots=True)
 class ErasureForecast:
-    """The people who will be erased, each with the date, and how many entries of each kind will go."""
+    """What will be erased by a given date."""
 
     people: tuple[tuple[datetime, Member], ...]
+    """Each person, as (date of the erasure, member)."""
     entries: Mapping[PersonalDataKind, int]
+    """The number of entries of each kind of data that will have expired."""
 
 
 def schedule_erasure(
-    tx: Transaction, person: Member, by: int | None, after: timedelta = ERASURE_DELAY
+    tx: Transaction, person: Member, requester_id: int | None, delay: timedelta = ERASURE_DELAY
 ) -> datetime:
-    """Schedules an erasure and returns its date. Tells the person if they did not ask for it themselves."""
+    """Schedules an erasure and returns its date. Notifies the person unless they requested it themselves.
+
+    `requester_id` is None if the reason is inactivity. Raises `Refusal` for the last secretary.
+    """
     refuse_last_secretary(tx, person)
-    due_at = tx.now + after
-    tx.erasures.schedule(person.id, by, due_at)
-    tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, by)
-    if by != person.id:
+    due_at = tx.now + delay
+    tx.erasures.schedule(person.id, requester_id, due_at)
+    tx.log.append("forgetting-asked", Key.MEMBER.of(person.id), {"due": due_at.isoformat()}, requester_id)
+    if requester_id != person.id:
         ErasurePlanned(person.id).send(
             tx, [person.id], key=join_key("forgetting", person.id), deadline=due_at
         )
     return due_at
 
 
-def reschedule_erased(tx: Transaction, gone: Iterable[int]) -> bool:
-    """Schedules the erasure of people who were erased after the backup. Returns whether there are any."""
-    back = [erased_id for erased_id in sorted(gone) if tx.erasures.is_existing_member(erased_id)]
-    for member_id in back:
+def reschedule_erased(tx: Transaction, erased_ids: Iterable[int]) -> bool:
+    """Schedules the immediate erasure of erased people whom a restored backup has brought back.
+
+    Returns whether there are any.
+    """
+    restored_ids = [
+        erased_id for erased_id in sorted(erased_ids) if tx.erasures.is_existing_member(erased_id)
+    ]
+    for member_id in restored_ids:
         tx.erasures.cancel(member_id)
         tx.erasures.schedule(member_id, member_id, tx.now)
-    return bool(back)
+    return bool(restored_ids)
 
 
-def cancel_erasure(tx: Transaction, person: Member, by: int | None) -> bool:
+def cancel_erasure(tx: Transaction, person: Member, actor_id: int | None) -> bool:
+    """Cancels a person's scheduled erasure, and returns whether there was one."""
     if not tx.erasures.cancel(person.id):
         return False
-    tx.log.append("forgetting-ended", Key.MEMBER.of(person.id), {}, by)
+    tx.log.append("forgetting-ended", Key.MEMBER.of(person.id), {}, actor_id)
     return True
 
 
-def spare_if_needed(tx: Transaction, member_id: int) -> bool:
-    """Cancels the erasure of the last secretary, or of somebody active since. Returns whether it did."""
+def cancel_erasure_if_needed(tx: Transaction, member_id: int) -> bool:
+    """Cancels the erasure of the last secretary, or of an inactive member who has come back.
+
+    Returns whether it did.
+    """
     erasure = tx.erasures.get(member_id)
     has_returned = (
         erasure and erasure.asked_by is None and member_id not in tx.retention.list_inactive(erasure.asked_at)
@@ -76,29 +95,37 @@ def spare_if_needed(tx: Transaction, member_id: int) -> bool:
     )
 
 
-def list_due(tx: Transaction) -> list[int]:
+def list_due_member_ids(tx: Transaction) -> list[int]:
     return [erasure.member_id for erasure in tx.erasures.list_pending() if erasure.due_at <= tx.now]
 
 
 def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
-    return tx.erasures.find_mentions(member_id, MANY)
+    """Returns the next batch of texts in which other people mention the member's name or email address."""
+    return tx.erasures.find_mentions(member_id, BATCH_SIZE)
 
 
 def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], localizers: Localizers) -> None:
-    entries = tx.erasures.replace_name(member_id, mentions, _name_former_member(tx, localizers))
+    """Replaces the member's name in these texts with “Former member”.
+
+    If that erases entries of the log, their numbers are logged.
+    """
+    entries = tx.erasures.replace_name(member_id, mentions, _format_placeholder_name(tx, localizers))
     if entries:
         tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, entries))})
 
 
 def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> None:
-    """Ends everything that a member holds, as if they left, and erases their data."""
+    """Ends a member's roles and memberships as if they had left, and erases their data.
+
+    Files that they posted are kept, and the secretaries get a list of them.
+    """
     person = tx.people.member(member_id)
     if person.organisation_id is not None:
         leave_organisation(tx, person, tx.organisations.get(person.organisation_id), localizers, person.id)
     tx.people.remove_roles(person.id)
     leave_out_erased_member(tx, person)
     _delete_unposted_files(tx, person.id)
-    tx.erasures.erase(person.id, _name_former_member(tx, localizers))
+    tx.erasures.erase(person.id, _format_placeholder_name(tx, localizers))
     schedule_minutes_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
     if list_stored_files(tx, person.id):
@@ -106,28 +133,37 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
 
 
 def _delete_unposted_files(tx: Transaction, member_id: int) -> None:
-    """A removed file stays, because it is only a hash."""
+    """Deletes the member's files that are not attached to anything.
+
+    The row of a removed file stays, because only a hash is left of it.
+    """
     for file in tx.files.list_by_member(member_id):
         tx.files.lock(file.id)
         if file.removed_at is None and not tx.files.list_subjects(file.id):
             tx.files.delete(file.id)
 
 
-def _name_former_member(tx: Transaction, localizers: Localizers) -> str:
-    """The text that replaces a name, in the community's first language."""
+def _format_placeholder_name(tx: Transaction, localizers: Localizers) -> str:
+    """Returns the text that replaces an erased name, in the community's first language."""
     return localizers(tx.community.languages[0]).words("Former member")
 
 
 def erase_expired(tx: Transaction) -> None:
-    """Deletes data that is too old, and warns people who have been inactive for too long."""
+    """Deletes a batch of expired data, and sets the timer to run again: at once if more is left, or in a day.
+
+    After the last batch, it schedules the erasure of people who have been inactive for too long, which warns
+    them.
+    """
     tx.channel_people.prune_left_out()
     has_more_files = expire_files(tx)
-    more = tx.retention.prune(tx.community.keep, MANY) or has_more_files
-    unseen = () if more else tx.retention.list_inactive(tx.now - tx.community.keep[PersonalDataKind.PEOPLE])
-    for member_id in (unseen_id for unseen_id in unseen if tx.erasures.get(unseen_id) is None):
+    has_more = tx.retention.prune(tx.community.keep, BATCH_SIZE) or has_more_files
+    inactive_ids = (
+        () if has_more else tx.retention.list_inactive(tx.now - tx.community.keep[PersonalDataKind.PEOPLE])
+    )
+    for member_id in (inactive_id for inactive_id in inactive_ids if tx.erasures.get(inactive_id) is None):
         schedule_erasure(tx, tx.people.member(member_id), None, INACTIVITY_NOTICE)
-    again = tx.now if more else tx.now + timedelta(days=1)
-    tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, again)
+    next_run_at = tx.now if has_more else tx.now + timedelta(days=1)
+    tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, next_run_at)
 
 
 def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:

@@ -1,4 +1,12 @@
-"""Finds out who sends a request: a known member, a listed person with a new account, or somebody new."""
+"""Identifies the sender of a request: a known member, a listed person with a new account, or a newcomer.
+
+A listed person was imported from a list and has no account yet. They are recognised by the email address in
+the sender's profile (`Hints`). A tenant is a Slack workspace or Teams tenant, which the secretariat must
+admit.
+
+These functions often run on a read-only snapshot. If they have to store something there, they raise
+`NotIntroduced`, and the caller repeats the call in a transaction that can write.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +21,7 @@ from bot.facts.second_accounts import SecondAccount, is_kept_apart, list_second_
 from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.cards.second_accounts import SecondAccountWaiting
 from bot.people.enrolment import enrol, may_enrol_at_once
-from bot.people.merging import ask_whether_same, join_members
+from bot.people.merging import ask_whether_same, merge_members
 from bot.people.workspaces import ask_to_admit
 from bot.phrases import Localizers
 from bot.ports import Transaction
@@ -21,55 +29,68 @@ from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import Hints, Request
 
 
-def invent_name(platform: Platform, localizers: Localizers, language: str) -> str:
+def make_placeholder_name(platform: Platform, localizers: Localizers, language: str) -> str:
+    """Returns a name for somebody whose real name is unknown, such as “Somebody on Slack”."""
     name = "Plenary" if platform is Platform.WEB else platform.value.capitalize()
     return localizers(language).words("Somebody on {platform}", platform=name)
 
 
 def is_newcomer(sender: KnownPerson, localizers: Localizers) -> bool:
-    """Whether somebody is no member yet, or has no name."""
+    """Whether the sender is not in the community yet, or still has a placeholder name."""
     member = sender.member
-    is_nameless = member.name == invent_name(sender.identity.key.platform, localizers, member.language)
+    is_nameless = member.name == make_placeholder_name(
+        sender.identity.key.platform, localizers, member.language
+    )
     return is_nameless or not member.is_in_community
 
 
-def rename_ids(tx: Transaction, localizers: Localizers) -> None:
-    """Gives a readable name to everybody whose name is only the id of an account."""
+def replace_id_names(tx: Transaction, localizers: Localizers) -> None:
+    """Gives a placeholder name to everybody whose name is only the id of their account."""
     for identity in tx.accounts.list_without_name():
         member = tx.people.member(identity.member_id)
-        tx.accounts.rename(identity, invent_name(identity.key.platform, localizers, member.language))
+        tx.accounts.rename(
+            identity, make_placeholder_name(identity.key.platform, localizers, member.language)
+        )
 
 
 def identify_sender(tx: Transaction, request: Request, localizers: Localizers) -> KnownPerson:
-    """The sender of a request. Somebody new becomes an unconfirmed member."""
-    if known := meet_sender(tx, request):
-        return known
+    """Returns the sender of a request. Somebody new is stored as an unconfirmed member."""
+    if sender := find_and_update_sender(tx, request):
+        return sender
     if tx.is_snapshot:
         raise NotIntroduced
     _add_member(tx, request, localizers)
     return identify_sender(tx, request, localizers)
 
 
-def meet_sender(tx: Transaction, request: Request) -> KnownPerson | None:
-    """The sender of a request, if their account is known."""
-    known = tx.accounts.record_use(request.identity, request.conversation, request.hints)
-    if known is None:
+def find_and_update_sender(tx: Transaction, request: Request) -> KnownPerson | None:
+    """Returns the sender of a request, or None if their account is unknown.
+
+    It also updates their profile. If their tenant is admitted, it may merge them with a listed person or
+    enrol them.
+    """
+    sender = tx.accounts.record_use(request.identity, request.conversation, request.hints)
+    if sender is None:
         return None
-    if known.previous_hints is not None:
-        known = _update_profile(tx, known, known.previous_hints, request.hints)
-    if not known.is_admitted:
+    if sender.previous_hints is not None:
+        sender = _update_profile(tx, sender, sender.previous_hints, request.hints)
+    if not sender.is_admitted:
         if request.hints.workspace:
-            _name_tenant(tx, request)
-        return replace(known, is_admitted=is_admitted_individually(tx, known.member))
+            _store_tenant_name(tx, request)
+        return replace(sender, is_admitted=is_admitted_individually(tx, sender.member))
     if request.hints.mail:
-        known = _recognise(tx, known, request)
-    return _enrol_sender(tx, known, request)
+        sender = _match_by_email(tx, sender, request)
+    return _enrol_sender(tx, sender, request)
 
 
 def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """In a community of people, everybody with an office, a seat or an own workspace is a member."""
-    belongs = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
-    if not ((belongs or sender.member.is_in_community) and may_enrol_at_once(tx, sender.member)):
+    """Makes the sender a member of a community of people, if they need no confirmation. Returns the sender.
+
+    That applies if they hold an office or a seat. It also applies if they belong to the admitted workspace
+    and are no guest there, unless a secretary has declined them.
+    """
+    belongs_to_workspace = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
+    if not ((belongs_to_workspace or sender.member.is_in_community) and may_enrol_at_once(tx, sender.member)):
         return sender
     if not sender.member.is_in_community and tx.channel_people.is_declined(request.identity):
         return sender
@@ -78,8 +99,8 @@ def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> Kno
     return replace(sender, member=enrol(tx, sender.member))
 
 
-def _name_tenant(tx: Transaction, request: Request) -> None:
-    """Stores what a tenant calls itself, and asks the secretariat to admit it."""
+def _store_tenant_name(tx: Transaction, request: Request) -> None:
+    """Stores the name of the sender's tenant if it has none yet, and asks the secretariat to admit it."""
     connection = request.identity.platform, request.identity.tenant
     tenant = tx.tenants.get(*connection)
     if tenant is None or tenant.name or request.conversation.tenant != tenant.key:
@@ -93,46 +114,50 @@ def _add_member(tx: Transaction, request: Request, localizers: Localizers) -> No
     hints, languages = request.hints, tx.community.languages
     language = next((code for code in languages if hints.locale.casefold().startswith(code)), languages[0])
     zone = hints.zone if zones.is_iana_zone(hints.zone) else tx.community.zone
-    name = hints.name or invent_name(request.identity.platform, localizers, language)
+    name = hints.name or make_placeholder_name(request.identity.platform, localizers, language)
     member = tx.people.add(name, language, zone)
-    # The mail address is left out, so that it counts as new when the member is met next. Then we look for
-    # others with it.
+    # Leave out the email address, so that `find_and_update_sender` sees it as new. It then looks for other
+    # members who have that address.
     tx.accounts.add(request.identity, member.id, replace(hints, name=name, mail=""))
 
 
-def _update_profile(tx: Transaction, sender: KnownPerson, before: Hints, now: Hints) -> KnownPerson:
-    """Updates the profile with new data from the platform, except fields that were set here."""
-    was = {
-        "name": before.name or sender.identity.key.user,  # people without a name were called by their id
-        "zone": before.zone or tx.community.zone,
-        "mail": before.mail,
+def _update_profile(tx: Transaction, sender: KnownPerson, old_hints: Hints, new_hints: Hints) -> KnownPerson:
+    """Copies changes in the platform's profile to the member, except for fields that were set in Plenary."""
+    old_values = {
+        "name": old_hints.name or sender.identity.key.user,  # people without a name were called by their id
+        "zone": old_hints.zone or tx.community.zone,
+        "mail": old_hints.mail,
     }
-    says = {
-        "name": now.name,
-        "zone": now.zone if zones.is_iana_zone(now.zone) else "",
-        "mail": now.mail if sender.is_admitted else "",
+    new_values = {
+        "name": new_hints.name,
+        "zone": new_hints.zone if zones.is_iana_zone(new_hints.zone) else "",
+        "mail": new_hints.mail if sender.is_admitted else "",
     }
-    changes = find_profile_changes(sender.member, was, says)
+    changes = find_profile_changes(sender.member, old_values, new_values)
     if not changes:
         return sender
     tx.people.set(sender.member.id, **changes)
     return replace(sender, member=tx.people.member(sender.member.id))
 
 
-def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """Merges the sender with a listed person who has their mail address, or asks the secretariat if in doubt.
+def _match_by_email(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
+    """Merges the sender with a listed person who has their email address, or asks the secretariat if in
+    doubt.
 
-    This happens until the person is confirmed, because a list may be loaded later, and whenever the address
-    changes.
+    This runs on every request until the sender is confirmed, because a list may be imported later. After that
+    it only runs when their address changes. Returns the sender, who may have been merged.
     """
     is_new_address = sender.previous_hints is not None and sender.previous_hints.mail != request.hints.mail
     if sender.member.organisation_id is not None and not is_new_address:
         return sender
     others = [m for m in tx.people.find_by_email(request.hints.mail) if m.id != sender.member.id]
-    owner = find_account_owner(tx, sender.identity)
+    workspace_owner_id = find_account_owner(tx, sender.identity)
     likeness = {
         m.id: compare_members(
-            sender.member, m, has_account=bool(tx.accounts.of_member(m.id)), workspace_owner_id=owner
+            sender.member,
+            m,
+            has_account=bool(tx.accounts.of_member(m.id)),
+            workspace_owner_id=workspace_owner_id,
         )
         for m in others
     }
@@ -141,24 +166,30 @@ def _recognise(tx: Transaction, sender: KnownPerson, request: Request) -> KnownP
         if tx.is_snapshot:
             raise NotIntroduced
         try:
-            kept = join_members(tx, sender.member, candidates[0], candidates[0].id)
-        except Refusal:  # both can vote in an open vote; it is tried again later
+            survivor = merge_members(tx, sender.member, candidates[0], candidates[0].id)
+        except Refusal:  # both are voters in an open vote; a later request tries again
             return sender
-        return replace(sender, member=kept, identity=replace(sender.identity, member_id=kept.id))
-    in_doubt = [pair.known for pair in list_second_accounts(tx, sender.member)]
-    _ask_secretariat(tx, sender, {*candidates, *in_doubt})
+        return replace(sender, member=survivor, identity=replace(sender.identity, member_id=survivor.id))
+    possible_matches = [pair.known for pair in list_second_accounts(tx, sender.member)]
+    _ask_secretariat(tx, sender, {*candidates, *possible_matches})
     return sender
 
 
 def _ask_secretariat(tx: Transaction, sender: KnownPerson, others: Collection[Member]) -> None:
-    """Asks once about each of the others whether they are the sender."""
-    asked = {
-        kind.from_prompt(posted.prompt).other_id
+    """Asks the secretariat whether each of `others` is the same person as the sender.
+
+    It skips those about whom it has asked before, and those whom a secretary has declared to be somebody
+    else.
+    """
+    already_asked_ids = {
+        kind.from_prompt(delivery.prompt).other_id
         for kind in (SamePersonSuspected, SecondAccountWaiting)
-        for posted in tx.deliveries.list_about((kind.name,), sender.member.id)
+        for delivery in tx.deliveries.list_about((kind.name,), sender.member.id)
     }
     for other in sorted(others, key=lambda member: member.id):
-        if other.id in asked or is_kept_apart(tx, SecondAccount(sender.identity, sender.member, other)):
+        if other.id in already_asked_ids or is_kept_apart(
+            tx, SecondAccount(sender.identity, sender.member, other)
+        ):
             continue
         if tx.is_snapshot:
             raise NotIntroduced

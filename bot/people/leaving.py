@@ -1,4 +1,8 @@
-"""Ends everything that depends on an organisation when somebody leaves it or its membership ends."""
+"""Ends roles and voting rights when a person leaves their organisation, or its membership ends.
+
+In a community of people, a person's own membership is stored as an organisation (`is_person`), so leaving
+ends that too. The last secretary can never leave, because a community needs one.
+"""
 
 from __future__ import annotations
 
@@ -28,33 +32,40 @@ def is_last_secretary(tx: Transaction, member_id: int) -> bool:
 
 
 def can_report_leaving(tx: Transaction, actor: Actor, person: Member) -> bool:
+    """Whether `actor` may record that `person` has left their organisation."""
     target = Target(organisation_id=person.organisation_id, member_id=person.id)
-    may_say = person.organisation_id is not None and is_allowed(actor, Action.SAY_LEFT, target)
-    return may_say and not is_last_secretary(tx, person.id)
+    is_permitted = person.organisation_id is not None and is_allowed(actor, Action.SAY_LEFT, target)
+    return is_permitted and not is_last_secretary(tx, person.id)
 
 
-def offer_forgetting(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Button, ...]:
+def erasure_buttons(tx: Transaction, member: Member, l10n: Localizer) -> tuple[Button, ...]:
+    """Returns the button *Erase my data*, or nothing for the last secretary."""
     return () if is_last_secretary(tx, member.id) else (l10n.button("Erase my data", "forget"),)
 
 
 def refuse_last_secretary(tx: Transaction, person: Member) -> None:
     """Refuses if this is the only secretary, because a community needs one."""
     if is_last_secretary(tx, person.id):
-        raise _build_last_refusal()
+        raise _build_last_secretary_refusal()
 
 
-def _build_last_refusal() -> Refusal:
+def _build_last_secretary_refusal() -> Refusal:
     refusal = Refusal("The only remaining secretary cannot leave until another secretary is appointed.")
     return refusal.offer("Appoint secretary", "office", "as", "secretary")
 
 
 def leave_organisation(
-    tx: Transaction, person: Member, organisation: Organisation, localizers: Localizers, by: int | None
+    tx: Transaction, person: Member, organisation: Organisation, localizers: Localizers, actor_id: int | None
 ) -> None:
-    """Ends everything that depended on the organisation, and tells the people concerned except `by`."""
+    """Ends the person's candidacies, voting rights, groups, seats and offices.
+
+    It notifies the people concerned, except `actor_id`, who caused it. Raises `Refusal` for the last
+    secretary.
+    """
     readers = {person.id} if organisation.unlisted else _list_readers(tx, person, organisation)
     actions = list_own_actions(tx, person)
-    # First, because it may wait for an election, and everything else should end at one instant.
+    # This comes first because it may have to wait for an election, and everything else should end at the same
+    # instant.
     withdraw_from_elections(tx, person.id, localizers)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
@@ -64,58 +75,74 @@ def leave_organisation(
     was_in_charge = any(m.role in OFFICE_ROLES for m in tx.memberships.of_member(person.id))
     for group in groups.values():
         leave_group(tx, group, person.id)
-    vacated = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
+    vacated_seats = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
     if not tx.people.remove_roles(person.id):
-        raise _build_last_refusal()
+        raise _build_last_secretary_refusal()
     secretaries = set(list_secretary_ids(tx)) - {person.id}
-    is_last = not organisation.is_person and not list_people_of(tx, organisation)
-    readers |= secretaries if was_in_charge or is_last else set()
+    was_last_person = not organisation.is_person and not list_people_of(tx, organisation)
+    readers |= secretaries if was_in_charge or was_last_person else set()
     key = join_key("left", person.id, organisation.id, tx.now)
-    PersonLeft(person.id, organisation.id).send(tx, readers - {by}, key=key)
+    PersonLeft(person.id, organisation.id).send(tx, readers - {actor_id}, key=key)
     for action in actions:
         ActionOwnerLeft(action.id).send(tx, secretaries, key=join_key(key, Key.ACTION.of(action.id)))
-    for seat in vacated:
+    for seat in vacated_seats:
         SeatVacated(seat.id).send(tx, secretaries, key=join_key(key, seat.slug))
-    tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, by)
+    tx.log.append("left-organisation", Key.MEMBER.of(person.id), {"organisation": organisation.id}, actor_id)
 
 
-def refuse_ending(tx: Transaction, organisation: Organisation) -> None:
-    """Refuses to end a membership on which other organisations or the whole secretariat depend."""
-    if parts := [other.name for other in tx.organisations.all_listed() if other.parent_id == organisation.id]:
+def check_organisation_can_leave(tx: Transaction, organisation: Organisation) -> None:
+    """Raises `Refusal` if the organisation has sub-organisations, or if all secretaries belong to it."""
+    if child_names := [
+        other.name for other in tx.organisations.all_listed() if other.parent_id == organisation.id
+    ]:
         raise Refusal(
             "The membership of {organisation} cannot be ended while it has sub-organisations.",
             organisation=organisation.name,
             remedy=phrase(
-                "End the membership of these organisations first: {names}.", names=", ".join(parts)
+                "End the membership of these organisations first: {names}.", names=", ".join(child_names)
             ),
         )
     if {other.organisation_id for other in tx.people.list_with_role("secretary")} == {organisation.id}:
-        raise _build_last_refusal()
+        raise _build_last_secretary_refusal()
 
 
-def end_organisation(tx: Transaction, organisation: Organisation, localizers: Localizers, by: int) -> None:
-    """Takes an organisation off the list. Its people leave it, and its invitations no longer work."""
-    _unlist(tx, organisation, by)
+def end_organisation(
+    tx: Transaction, organisation: Organisation, localizers: Localizers, actor_id: int
+) -> None:
+    """Ends an organisation's membership.
+
+    Its people leave it, and pending claims to work for it are declined.
+    """
+    _unlist(tx, organisation, actor_id)
     for claim in tx.claims.list_open(organisation.id):
         end_claim(tx, claim)
         ClaimRefused(claim.id).send(tx, [claim.member_id], key=join_key("refused", claim.id))
     for person in tx.people.list_confirmed(organisation.id):
-        leave_organisation(tx, person, tx.organisations.get(organisation.id), localizers, by)
+        leave_organisation(tx, person, tx.organisations.get(organisation.id), localizers, actor_id)
     tx.log.append(
-        "organisation-ended", Key.ORGANISATION.of(organisation.id), {"organisation": organisation.id}, by
+        "organisation-ended",
+        Key.ORGANISATION.of(organisation.id),
+        {"organisation": organisation.id},
+        actor_id,
     )
 
 
-def _unlist(tx: Transaction, organisation: Organisation, by: int) -> None:
+def _unlist(tx: Transaction, organisation: Organisation, actor_id: int) -> None:
+    """Takes an organisation off the list of members, revokes its invitations, and cancels its future
+    sign-ups.
+    """
     tx.organisations.unlist(organisation.id, UnlistedReason.ENDED)
     tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)
     for meeting in tx.meetings.upcoming():
         if meeting.starts_at > tx.now and tx.sign_ups.registration(meeting.id, organisation.id):
-            tx.sign_ups.register(meeting.id, organisation.id, Attendance.NO, by)
+            tx.sign_ups.register(meeting.id, organisation.id, Attendance.NO, actor_id)
 
 
 def _list_readers(tx: Transaction, person: Member, organisation: Organisation) -> set[int]:
-    """The members to tell: the people of the organisation and of all others for which the person voted."""
-    mandated = {d.organisation_id for d in tx.delegations.of_member(person.id)}
-    concerned = map(tx.organisations.get, sorted(mandated | {organisation.id}))
-    return {member.id for represented in concerned for member in list_people_of(tx, represented)}
+    """Returns the ids of the members to notify when the person leaves.
+
+    These are the people of the organisation, and of all other organisations for which the person voted.
+    """
+    represented_ids = {d.organisation_id for d in tx.delegations.of_member(person.id)}
+    organisations = map(tx.organisations.get, sorted(represented_ids | {organisation.id}))
+    return {member.id for represented in organisations for member in list_people_of(tx, represented)}

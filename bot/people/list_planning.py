@@ -1,4 +1,12 @@
-"""Compares a list with the stored organisations, people and groups. A list only adds; it undoes nothing."""
+"""Works out what importing a list would change, by comparing it with the stored data.
+
+A list is a table of organisations or people that the secretariat provides. An import only adds; it undoes
+nothing. This module writes nothing: its `ImportPlan` is shown as a preview, and then carried out by
+`bot.people.organisation_import`.
+
+Names are compared "folded", that is, ignoring case and accents. A name that is almost a known one becomes a
+question in the preview. The answers come back as `choices`, and the plan is made again.
+"""
 
 from __future__ import annotations
 
@@ -25,79 +33,99 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Problem
 from bot.facts.people import find_account_owner
 from bot.groups.names import check_names
-from bot.people.listed_people import Register, is_named
+from bot.people.listed_people import PeopleIndex, matches_name
 from bot.ports import Transaction
 
-MOST_GROUPS = 300
-"""New groups in one list. More of them mean that the column holds something else."""
-_LEFT_OUT = phrase("skipped")
+MAX_NEW_GROUPS = 300
+"""The limit for one list. More new groups than this mean that the column holds something else."""
+_SKIPPED = phrase("skipped")
 _RANKS = {rank.value: rank for rank in Rank}
 
 
-def plan_loading(tx: Transaction, listed: ParsedList, chosen: Choices) -> ImportPlan:
-    planning = _Planning(tx, dict(chosen))
-    for note in listed.notes:
+def plan_import(tx: Transaction, parsed_list: ParsedList, choices: Choices) -> ImportPlan:
+    """Returns what importing the list would add and skip. `choices` are the secretariat's answers so far."""
+    planner = _ImportPlanner(tx, dict(choices))
+    for note in parsed_list.notes:
         for line in (note.line, *note.also):
-            planning.note(line, note.what, note.remedy)
-    planning.add_organisations(listed)
-    if listed.people:
-        planning.add_people(listed.people)
-    planning.find_unrepresented(with_known=listed.has_people)
-    return planning.plan
+            planner.add_note(line, note.what, note.remedy)
+    planner.add_organisations(parsed_list)
+    if parsed_list.people:
+        planner.add_people(parsed_list.people)
+    planner.record_missing_delegates(with_known=parsed_list.has_people)
+    return planner.plan
 
 
 def index_organisations(tx: Transaction) -> dict[str, Organisation]:
-    """The listed and the ended organisations, by their folded names and former names."""
-    every = (o for o in tx.organisations.by_id().values() if o.unlisted is not UnlistedReason.NAMED)
-    ended_first = sorted((o for o in every if not o.is_person), key=lambda o: not o.unlisted)
-    former = {fold_text(name): o for o in ended_first for name in o.former_names}
-    return former | {fold_text(o.name): o for o in ended_first}
+    """Returns the current and former member organisations, by their folded names and former names.
+
+    If a name is ambiguous, a present name wins over a former one, and a current member over a former one.
+    """
+    organisations = (o for o in tx.organisations.by_id().values() if o.unlisted is not UnlistedReason.NAMED)
+    ended_first = sorted((o for o in organisations if not o.is_person), key=lambda o: not o.unlisted)
+    by_former_name = {fold_text(name): o for o in ended_first for name in o.former_names}
+    return by_former_name | {fold_text(o.name): o for o in ended_first}
 
 
-class _Planning:
-    def __init__(self, tx: Transaction, chosen: Mapping[str, str]) -> None:
+class _ImportPlanner:
+    """Fills `plan` step by step: first the organisations, then the people with their roles."""
+
+    def __init__(self, tx: Transaction, choices: Mapping[str, str]) -> None:
         self.plan = ImportPlan()
         self._tx = tx
-        self._chosen = chosen
+        self._chosen = choices
         self._stored = index_organisations(tx)
         self._meant: dict[str, str] = {}
-        """the organisation that each folded name on the list means"""
+        """The organisation that each folded name on the list means."""
+        # The stored organisations that the list mentions, by name.
         self._known: dict[str, Organisation] = {}
+        # The stored or planned delegate and alternate, by the name of their organisation.
         self._holders: dict[str, dict[Rank, PlannedPerson]] = {}
+        # The answered questions that are already in the plan, as (name in the list, chosen person).
         self._answered: set[tuple[str, PlannedPerson]] = set()
         self._listed_as: dict[PlannedPerson, str] = {}
-        """the first name that the list has for each person"""
+        """The first name that the list has for each person."""
 
-    def note(self, line: int, what: Phrase, outcome: Phrase = _LEFT_OUT) -> None:
-        self.plan.notes.add(Problem(line, what, outcome))
+    def add_note(self, line: int, problem: Phrase, outcome: Phrase = _SKIPPED) -> None:
+        """Records a problem on a line of the list, and what the import does about it."""
+        self.plan.notes.add(Problem(line, problem, outcome))
 
     def _read_answer(self, name: str) -> str:
+        """Returns the secretariat's answer about a name: a known name, `NEW_NAME`, or "" for none."""
         return self._chosen.get(build_choice_name(SAME_NAME_CHOICE, name), "") if self._chosen else ""
 
-    def _ask(self, name: str, other: str, labels: tuple[str, str], *, is_same: bool) -> None:
+    def _add_question(self, name: str, other: str, labels: tuple[str, str], *, is_same: bool) -> None:
+        """Adds the question whether `name` means `other` to the plan, with its answer if there is one."""
         is_new = self._read_answer(name) == NEW_NAME or ALL_NEW_CHOICE in self._chosen
         self.plan.similar.append(
             SimilarName(name, other, other if is_same else NEW_NAME if is_new else "", labels)
         )
 
-    def _resolve(self, names: Iterable[str], known: Mapping[str, str], *, among_new: bool) -> dict[str, str]:
-        """The name that each folded name means. It asks about those that are nearly another one."""
-        new: dict[str, str] = {}
-        for name in (name for name in names if fold_text(name) not in known):
-            new.setdefault(fold_text(name), name)
-        similar = find_similar_names(list(new.values()), known, among_new=among_new)
-        meant = dict(known)
-        for key, name in new.items():
-            same = meant.get(fold_text(self._read_answer(name)), "")
-            if other := same or meant.get(fold_text(similar.get(name, "")), ""):
-                self._ask(name, other, (name, other), is_same=bool(same))
-            meant[key] = same or name
-        return meant
+    def _resolve_names(
+        self, names: Iterable[str], known: Mapping[str, str], *, among_new: bool
+    ) -> dict[str, str]:
+        """Maps each folded name to the name that it means, and asks about those that resemble another.
 
-    def add_organisations(self, listed: ParsedList) -> None:
+        `known` maps the folded names of what is stored in the same way. With `among_new`, new names are also
+        compared with each other.
+        """
+        new_names: dict[str, str] = {}
+        for name in (name for name in names if fold_text(name) not in known):
+            new_names.setdefault(fold_text(name), name)
+        similar = find_similar_names(list(new_names.values()), known, among_new=among_new)
+        resolved_names = dict(known)
+        for key, name in new_names.items():
+            chosen_name = resolved_names.get(fold_text(self._read_answer(name)), "")
+            if other := chosen_name or resolved_names.get(fold_text(similar.get(name, "")), ""):
+                self._add_question(name, other, (name, other), is_same=bool(chosen_name))
+            resolved_names[key] = chosen_name or name
+        return resolved_names
+
+    def add_organisations(self, parsed_list: ParsedList) -> None:
         known = {key: organisation.name for key, organisation in self._stored.items()}
-        self._meant = self._resolve((row.name for row in listed.rows), known, among_new=listed.has_people)
-        for line, row in zip(listed.lines, listed.rows, strict=True):
+        self._meant = self._resolve_names(
+            (row.name for row in parsed_list.rows), known, among_new=parsed_list.has_people
+        )
+        for line, row in zip(parsed_list.lines, parsed_list.rows, strict=True):
             name = self._meant[fold_text(row.name)]
             if stored := self._stored.get(fold_text(name)):
                 self._known[name] = stored
@@ -108,13 +136,14 @@ class _Planning:
         self.plan.ended = [name for name, stored in self._known.items() if stored.unlisted]
         self.plan.known_count = len(self._known) - len(self.plan.ended)
 
-    def _find_parent(self, line: int, written: str, child: str) -> str:
-        parent = self._meant[fold_text(written)] if written else ""
+    def _find_parent(self, line: int, listed_parent: str, child: str) -> str:
+        """Returns the parent's name, or "" if there is none, it has left, or it is `child` itself."""
+        parent = self._meant[fold_text(listed_parent)] if listed_parent else ""
         if self._has_ended(parent):
-            what = phrase("the membership of {word} has ended", word=quote_text(parent))
-            self.note(
+            problem = phrase("the membership of {word} has ended", word=quote_text(parent))
+            self.add_note(
                 line,
-                what,
+                problem,
                 phrase("the organisation on this line will be added without a parent organisation"),
             )
             return ""
@@ -124,8 +153,11 @@ class _Planning:
         stored = self._stored.get(fold_text(name))
         return stored is not None and stored.unlisted is not None
 
-    def find_unrepresented(self, *, with_known: bool) -> None:
-        """Finds the organisations that have a vote, and nobody to cast it."""
+    def record_missing_delegates(self, *, with_known: bool) -> None:
+        """Records in the plan which organisations would have a vote but no delegate to cast it.
+
+        It checks the new organisations, and with `with_known` also the stored ones that the list mentions.
+        """
         community = self._tx.community
         names = [
             row.name
@@ -137,150 +169,176 @@ class _Planning:
         self.plan.without_delegate = [name for name in names if Rank.DELEGATE not in self._list_holders(name)]
 
     @cached_property
-    def _register(self) -> Register:
-        return Register(self._tx)
+    def _register(self) -> PeopleIndex:
+        return PeopleIndex(self._tx)
 
     def add_people(self, lines: Sequence[PersonLine]) -> None:
+        """Matches each line to a stored or new person, and plans their ranks and group roles."""
         entries: dict[int, PlannedPerson | None] = {}
-        for at in sorted(range(len(lines)), key=lambda at: self._rank_line(lines[at])):
-            entries[at] = self._find_entry(lines[at])
-        taken = [(line, entry) for at, line in enumerate(lines) if (entry := entries[at])]
-        self._note_repeats(taken)
-        self.plan.people = dict.fromkeys(entry for _, entry in taken)
+        for index in sorted(range(len(lines)), key=lambda index: self._rank_line(lines[index])):
+            entries[index] = self._find_entry(lines[index])
+        accepted_lines = [(line, entry) for index, line in enumerate(lines) if (entry := entries[index])]
+        self._note_repeats(accepted_lines)
+        self.plan.people = dict.fromkeys(entry for _, entry in accepted_lines)
         for entry, other in self._register.find_similar(self.plan.people):
-            self._ask(entry.name, other.name, (entry.label, other.label), is_same=False)
-        written = (name for line, _ in taken for name in self._split_groups(line))
-        known = {key: group.name_in(self._tx.community.languages[0]) for key, group in self._groups.items()}
-        meant = self._resolve(written, known, among_new=True)
-        for line, entry in taken:
-            self._add_roles(line, entry, [meant[fold_text(name)] for name in self._split_groups(line)])
+            self._add_question(entry.name, other.name, (entry.label, other.label), is_same=False)
+        listed_groups = (name for line, _ in accepted_lines for name in self._split_groups(line))
+        known_groups = {
+            key: group.name_in(self._tx.community.languages[0]) for key, group in self._groups.items()
+        }
+        resolved_groups = self._resolve_names(listed_groups, known_groups, among_new=True)
+        for line, entry in accepted_lines:
+            self._add_roles(
+                line, entry, [resolved_groups[fold_text(name)] for name in self._split_groups(line)]
+            )
 
     def _rank_line(self, line: PersonLine) -> tuple[bool, ...]:
-        """Lines with an organisation, an address and its owner's name come first. Others rely on them."""
-        owner = self._register.find_owner(line.mail, line.organisation)
-        is_owner = owner is not None and is_named(owner, line)
+        """Returns the sort key that decides in which order lines are matched to people.
+
+        Lines with an organisation, an email address and the name of that address's owner come first, because
+        the other lines rely on them.
+        """
+        owner = self._register.find_by_email(line.mail, line.organisation)
+        is_owner = owner is not None and matches_name(owner, line)
         return not line.organisation, not line.mail, line.name == line.mail, not is_owner
 
-    def _note_repeats(self, taken: Sequence[tuple[PersonLine, PlannedPerson]]) -> None:
-        """Names the lines that add nothing to an earlier one, because they may mean a namesake."""
-        firsts: dict[tuple[PlannedPerson, tuple[str, ...], tuple[str, ...]], PersonLine] = {}
-        for line, entry in taken:
-            first = firsts.setdefault((entry, line.groups, line.roles), line)
+    def _note_repeats(self, accepted_lines: Sequence[tuple[PersonLine, PlannedPerson]]) -> None:
+        """Reports the lines that add nothing to an earlier one, because they may mean a namesake."""
+        first_lines: dict[tuple[PlannedPerson, tuple[str, ...], tuple[str, ...]], PersonLine] = {}
+        for line, entry in accepted_lines:
+            first = first_lines.setdefault((entry, line.groups, line.roles), line)
             if first is not line:
-                what = phrase(
+                problem = phrase(
                     "{word} already appears on line {line}", word=quote_text(line.name), line=first.line
                 )
-                self.note(line.line, what, phrase("counted as one person"))
+                self.add_note(line.line, problem, phrase("counted as one person"))
 
-    def _settle_address(self, line: PersonLine, organisation: str) -> PersonLine:
-        """Returns the line without its address if it means somebody other than the address's owner.
+    def _resolve_shared_email(self, line: PersonLine, organisation: str) -> PersonLine:
+        """Returns the line, without its email address if that belongs to somebody else.
 
-        An address signs in one person. So of a couple with one address, the second person gets none.
+        An address can sign in only one person. So if a couple shares one, the second person gets none.
         """
-        owner = self._register.find_owner(line.mail, organisation)
-        if owner is None or is_named(owner, line) or self._listed_as.get(owner) == line.name:
+        owner = self._register.find_by_email(line.mail, organisation)
+        if owner is None or matches_name(owner, line) or self._listed_as.get(owner) == line.name:
             return line
         answer = self._read_answer(line.name)
-        is_known = bool(self._register.find(line.name, "", organisation))
-        is_other = answer == NEW_NAME or (answer != owner.name and (is_known or owner in self._listed_as))
+        is_known = bool(self._register.list_matches(line.name, "", organisation))
+        # Without an answer, it is another person if the name is known, or the owner is on an earlier line.
+        is_other_person = answer == NEW_NAME or (
+            answer != owner.name and (is_known or owner in self._listed_as)
+        )
         if not is_known:
             labels = (line.name, owner.label)
             self.plan.similar.append(
-                SimilarName(line.name, owner.name, NEW_NAME if is_other else owner.name, labels)
+                SimilarName(line.name, owner.name, NEW_NAME if is_other_person else owner.name, labels)
             )
         name, other = quote_text(line.name), quote_text(owner.name)
-        what = phrase("{word} has the same email address as {other}", word=name, other=other)
-        if not is_other:
-            self.note(line.line, what, phrase("counted as one person"))
+        problem = phrase("{word} has the same email address as {other}", word=name, other=other)
+        if not is_other_person:
+            self.add_note(line.line, problem, phrase("counted as one person"))
             return line
         outcome = phrase(
             "only {other} will receive emails at this address and be able to sign in with it", other=other
         )
-        self.note(line.line, what, outcome)
+        self.add_note(line.line, problem, outcome)
         return replace(line, mail="")
 
     def _find_entry(self, line: PersonLine) -> PlannedPerson | None:
-        """The person whom a line means; None if it is left out."""
+        """Returns the stored or new person whom a line means, or None if the line is skipped."""
         organisation = self._meant[fold_text(line.organisation)] if line.organisation else ""
         if self._has_ended(organisation):
-            self.note(line.line, phrase("the membership of {word} has ended", word=quote_text(organisation)))
+            self.add_note(
+                line.line, phrase("the membership of {word} has ended", word=quote_text(organisation))
+            )
             return None
         if not line.name:
-            self.note(line.line, phrase("a group or role is listed without a person"))
+            self.add_note(line.line, phrase("a group or role is listed without a person"))
             return None
-        line = self._settle_address(line, organisation)
-        found = self._register.find(line.name, line.mail, organisation) or self._find_chosen(
+        line = self._resolve_shared_email(line, organisation)
+        matches = self._register.list_matches(line.name, line.mail, organisation) or self._find_chosen(
             line, organisation
         )
-        entry = found[0] if found else None
-        if len(found) > 1:
-            what = phrase("several people are called {word}", word=quote_text(line.name))
-            self.note(line.line, what, phrase("skipped until you add an email address to the line"))
+        entry = matches[0] if matches else None
+        if len(matches) > 1:
+            problem = phrase("several people are called {word}", word=quote_text(line.name))
+            self.add_note(line.line, problem, phrase("skipped until you add an email address to the line"))
             return None
         if obstacle := self._find_obstacle(entry, organisation):
-            self.note(line.line, obstacle)
+            self.add_note(line.line, obstacle)
             return None
-        entry = self._register.keep(entry, line, organisation)
+        entry = self._register.record_line(entry, line, organisation)
         self._listed_as.setdefault(entry, line.name)
         return entry
 
     def _find_chosen(self, line: PersonLine, organisation: str) -> list[PlannedPerson]:
-        """The known person whom the secretariat has chosen for a similar name."""
-        found = self._register.find_named(self._read_answer(line.name), organisation)
-        if len(found) == 1 and (line.name, found[0]) not in self._answered:
-            self._answered.add((line.name, found[0]))
-            self._ask(line.name, found[0].name, (line.name, found[0].label), is_same=True)
-        return found
+        """Returns the stored people whom this line's name means, according to the secretariat."""
+        matches = self._register.list_stored_by_name(self._read_answer(line.name), organisation)
+        if len(matches) == 1 and (line.name, matches[0]) not in self._answered:
+            self._answered.add((line.name, matches[0]))
+            self._add_question(line.name, matches[0].name, (line.name, matches[0].label), is_same=True)
+        return matches
 
     def _find_obstacle(self, entry: PlannedPerson | None, organisation: str) -> Phrase | None:
-        """Why somebody cannot be on the list for this organisation."""
-        own = entry.organisation if entry else ""
-        if not (organisation or own or self._tx.community.is_club):
+        """Returns why a person cannot be imported for this organisation, or None if they can.
+
+        `entry` is None for a new person.
+        """
+        current_organisation = entry.organisation if entry else ""
+        if not (organisation or current_organisation or self._tx.community.is_club):
             return phrase("a person is listed without an organisation")
         if entry is None:
             return None
-        word = quote_text(entry.name)
-        if own and organisation and own != organisation:
+        quoted_name = quote_text(entry.name)
+        if current_organisation and organisation and current_organisation != organisation:
             return phrase(
-                "{word} already belongs to another organisation ({other})", word=word, other=quote_text(own)
+                "{word} already belongs to another organisation ({other})",
+                word=quoted_name,
+                other=quote_text(current_organisation),
             )
         if entry.member is None or not entry.is_unconfirmed:
             return None
-        if self._register.has_left(entry, organisation or own):
-            return phrase("{word} has left", word=word)
-        stored = self._stored.get(fold_text(organisation or own))
-        owners = {find_account_owner(self._tx, one) for one in self._tx.accounts.of_member(entry.member.id)}
-        if owners - {None, stored.id if stored else None}:
-            return phrase("{word} uses another organisation’s workspace", word=word)
+        if self._register.has_left(entry, organisation or current_organisation):
+            return phrase("{word} has left", word=quoted_name)
+        stored = self._stored.get(fold_text(organisation or current_organisation))
+        workspace_owner_ids = {
+            find_account_owner(self._tx, account) for account in self._tx.accounts.of_member(entry.member.id)
+        }
+        if workspace_owner_ids - {None, stored.id if stored else None}:
+            return phrase("{word} uses another organisation’s workspace", word=quoted_name)
         return None
 
     @cached_property
     def _groups(self) -> dict[str, Group]:
-        """The groups by each of their folded names."""
+        """The stored groups, by each of their folded names."""
         return {fold_text(name): g for g in self._tx.groups.all() for name in g.entry.list_names()}
 
     def _split_groups(self, line: PersonLine) -> list[str]:
-        """The groups of a line. A comma only parts known names, because a name may contain one."""
+        """Returns the names of a line's groups.
+
+        A text is split at commas only if every part is a known group, because a name may contain a comma.
+        """
         names = []
-        for written in line.groups:
-            parts = [part.strip() for part in written.split(",")]
+        for text in line.groups:
+            parts = [part.strip() for part in text.split(",")]
             are_known = all(fold_text(part) in self._groups for part in parts)
-            names += parts if are_known and fold_text(written) not in self._groups else [written]
+            names += parts if are_known and fold_text(text) not in self._groups else [text]
         return names
 
     def _add_roles(self, line: PersonLine, entry: PlannedPerson, groups: Sequence[str]) -> None:
+        """Plans a line's ranks (delegate, alternate), and each of its other roles in each of `groups`."""
         roles = [Role(role) for role in line.roles if role not in _RANKS]
         for rank in (_RANKS[role] for role in line.roles if role in _RANKS):
             self._add_rank(line.line, entry, rank)
         if not groups and set(roles) - {Role.REPRESENTATIVE}:
-            self.note(
+            self.add_note(
                 line.line, phrase("a role is listed without a group"), phrase("the role will be skipped")
             )
         for name in groups:
             for role in roles or [Role.REPRESENTATIVE]:
-                self._add_place(line.line, entry, name, role)
+                self._add_membership(line.line, entry, name, role)
 
     def _list_holders(self, organisation: str) -> dict[Rank, PlannedPerson]:
+        """Returns an organisation's delegate and alternate, as a cached dict that `_add_rank` fills."""
         if organisation not in self._holders:
             stored = self._stored.get(fold_text(organisation))
             self._holders[organisation] = self._register.list_holders(stored.id) if stored else {}
@@ -293,35 +351,36 @@ class _Planning:
             return
         if holder:
             what = phrase("{word} already has this role", word=quote_text(holder.name))
-            self.note(line, what, phrase("the role will be skipped"))
+            self.add_note(line, what, phrase("the role will be skipped"))
         elif entry in holders.values():
             what = phrase("{word} is listed as both delegate and alternate", word=quote_text(entry.name))
-            self.note(line, what, phrase("the role will be skipped"))
+            self.add_note(line, what, phrase("the role will be skipped"))
         else:
             holders[rank] = entry
             entry.rank = rank
 
-    def _add_place(self, line: int, entry: PlannedPerson, name: str, role: Role) -> None:
-        group = self._groups.get(fold_text(name))
-        held = self._register.find_membership(entry, group.id, role) if group else None
-        if held and held.until is None:
+    def _add_membership(self, line: int, entry: PlannedPerson, group_name: str, role: Role) -> None:
+        """Plans a role in a group, unless the person has it, has had it, or cannot get it."""
+        group = self._groups.get(fold_text(group_name))
+        membership = self._register.find_membership(entry, group.id, role) if group else None
+        if membership and membership.until is None:
             return
-        obstacle = _find_closed(group, name, role) if group else self._add_group(name)
-        if held:
+        obstacle = _find_joining_obstacle(group, group_name, role) if group else self._add_group(group_name)
+        if membership:
             obstacle = phrase(
-                "{word} has left the group {other}", word=quote_text(entry.name), other=quote_text(name)
+                "{word} has left the group {other}", word=quote_text(entry.name), other=quote_text(group_name)
             )
         if obstacle:
-            self.note(line, obstacle, phrase("the role will be skipped"))
+            self.add_note(line, obstacle, phrase("the role will be skipped"))
         else:
-            entry.places[name, role] = None
+            entry.places[group_name, role] = None
 
     def _add_group(self, name: str) -> Phrase | None:
-        """Plans a new group, or returns why there can be none."""
+        """Plans a new group and returns None, or returns why it cannot be created."""
         if name in self.plan.new_groups:
             return None
-        if len(self.plan.new_groups) >= MOST_GROUPS:
-            return phrase("the list has more than {limit} new groups", limit=MOST_GROUPS)
+        if len(self.plan.new_groups) >= MAX_NEW_GROUPS:
+            return phrase("the list has more than {limit} new groups", limit=MAX_NEW_GROUPS)
         try:
             check_names(self._tx, ((self._tx.community.languages[0], name),))
         except Refusal:
@@ -330,8 +389,8 @@ class _Planning:
         return None
 
 
-def _find_closed(group: Group, name: str, role: Role) -> Phrase | None:
-    """Why nobody can get this role in a group."""
+def _find_joining_obstacle(group: Group, name: str, role: Role) -> Phrase | None:
+    """Returns why nobody can get this role in the group, or None if they can."""
     if group.state not in ACTIVE_STATES:
         return phrase("{word} is not active", word=quote_text(name))
     if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:

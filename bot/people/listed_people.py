@@ -1,4 +1,9 @@
-"""Finds the person whom a line of a list means, among the stored people and those of earlier lines."""
+"""Finds the person whom a line of an imported list means, among stored people and earlier lines.
+
+`bot.people.list_planning` uses this while it plans an import. Each person is a `PlannedPerson`, whose
+`member` is None if they are new. Names and email addresses are compared "folded", that is, ignoring case and
+accents.
+"""
 
 from __future__ import annotations
 
@@ -16,34 +21,50 @@ from bot.domain.typed_words import split_normalised
 from bot.ports import Transaction
 
 
-def is_named(entry: PlannedPerson, line: PersonLine) -> bool:
-    """Whether a line has this person's name, in any order of words, or only an address for a name."""
+def matches_name(entry: PlannedPerson, line: PersonLine) -> bool:
+    """Whether a line has this person's name, in any order of words, or has only an email address as
+    its name.
+    """
     return line.name == line.mail or set(split_normalised(line.name)) == set(split_normalised(entry.name))
 
 
-class Register:
-    """Everybody by address, and by name within their organisation. In a community of people that is ""."""
+class PeopleIndex:
+    """An in-memory index of people, by email address and by name within their organisation.
+
+    Organisations are identified by their names. In a community of people, everybody's organisation is "".
+    """
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
-        homes = {o.id: "" if o.is_person else o.name for o in tx.organisations.by_id().values()}
+        organisation_names = {o.id: "" if o.is_person else o.name for o in tx.organisations.by_id().values()}
         self._stored: dict[int, PlannedPerson] = {}
         self._by_address: dict[str, list[PlannedPerson]] = defaultdict(list)
         self._by_name: dict[str, dict[str, list[PlannedPerson]]] = defaultdict(lambda: defaultdict(list))
         for member in tx.people_lists.list_everybody():
             entry = PlannedPerson(
-                member.name, member.mail, homes.get(member.organisation_id or 0, ""), member=member
+                member.name,
+                member.mail,
+                organisation_names.get(member.organisation_id or 0, ""),
+                member=member,
             )
             self._stored[member.id] = entry
             self._index_address(entry, entry.mail)
             if not entry.is_unconfirmed:
                 self._index_name(entry, entry.organisation)
+        # Former members, as (person, organisation that they left). They can still be found by name.
         self._left: set[tuple[PlannedPerson, str]] = set()
         for member_id, organisation_id in sorted(tx.people_lists.list_departures()):
-            if (gone := self._stored.get(member_id)) and gone.is_unconfirmed and organisation_id in homes:
-                self._left.add((gone, homes[organisation_id]))
-                self._index_name(gone, homes[organisation_id])
-        ended_first = sorted(tx.people_lists.list_memberships(), key=lambda held: held.until is None)
+            if (
+                (leaver := self._stored.get(member_id))
+                and leaver.is_unconfirmed
+                and organisation_id in organisation_names
+            ):
+                self._left.add((leaver, organisation_names[organisation_id]))
+                self._index_name(leaver, organisation_names[organisation_id])
+        # Current memberships come last, so that they replace ended ones with the same key.
+        ended_first = sorted(
+            tx.people_lists.list_memberships(), key=lambda membership: membership.until is None
+        )
         self._memberships = {(m.member_id, m.organisation_id, m.group_id, m.role): m for m in ended_first}
 
     def _index_address(self, entry: PlannedPerson, mail: str) -> None:
@@ -55,28 +76,36 @@ class Register:
         if entry not in namesakes:
             namesakes.append(entry)
 
-    def find_owner(self, mail: str, organisation: str) -> PlannedPerson | None:
-        """The person who has this address."""
-        addressed = self._by_address.get(fold_text(mail), ())
+    def find_by_email(self, mail: str, organisation: str) -> PlannedPerson | None:
+        """Returns the person with this email address, or None.
+
+        If there are several, it prefers one in this organisation, and then one who is confirmed.
+        """
+        owners = self._by_address.get(fold_text(mail), ())
         return min(
-            addressed, key=lambda one: (one.organisation != organisation, one.is_unconfirmed), default=None
+            owners, key=lambda owner: (owner.organisation != organisation, owner.is_unconfirmed), default=None
         )
 
-    def find(self, name: str, mail: str, organisation: str) -> list[PlannedPerson]:
-        """The person with this address, or else those of this name who have no other address."""
-        if owner := self.find_owner(mail, organisation):
+    def list_matches(self, name: str, mail: str, organisation: str) -> list[PlannedPerson]:
+        """Returns the person with this email address, or otherwise those of this name who have no other
+        address.
+        """
+        if owner := self.find_by_email(mail, organisation):
             return [owner]
         namesakes = self._by_name[organisation].get(fold_text(name), ())
         return [entry for entry in namesakes if not (mail and entry.mail)]
 
-    def find_named(self, name: str, organisation: str) -> list[PlannedPerson]:
-        """The stored people of this name."""
+    def list_stored_by_name(self, name: str, organisation: str) -> list[PlannedPerson]:
+        """Returns the organisation's people of this name, without those that the list would add."""
         namesakes = self._by_name[organisation].get(fold_text(name), ()) if name else ()
         return [entry for entry in namesakes if entry.member]
 
-    def keep(self, found: PlannedPerson | None, line: PersonLine, organisation: str) -> PlannedPerson:
-        """Adds what a line says to the person whom it means, or to a new one."""
-        entry = found or PlannedPerson(line.name, line.mail, organisation)
+    def record_line(self, match: PlannedPerson | None, line: PersonLine, organisation: str) -> PlannedPerson:
+        """Fills a person's empty fields from a line, adds them to the index, and returns them.
+
+        If `match` is None, it creates a new person.
+        """
+        entry = match or PlannedPerson(line.name, line.mail, organisation)
         entry.organisation = entry.organisation or organisation
         entry.mail = entry.mail or line.mail
         entry.language = entry.language or line.language
@@ -85,18 +114,21 @@ class Register:
         return entry
 
     def find_similar(
-        self, listed: Collection[PlannedPerson]
+        self, listed_people: Collection[PlannedPerson]
     ) -> Iterator[tuple[PlannedPerson, PlannedPerson]]:
-        """Each new person with a stored colleague whom they may be, and whom no other line means.
+        """Yields pairs of a new person and a stored colleague with a similar name, who may be the same.
 
-        People with two addresses are only compared if they have the same name.
+        Colleagues who are in `listed_people` themselves are left out. If both have an email address, the
+        names must be equal.
         """
-        new: dict[str, dict[str, PlannedPerson]] = defaultdict(dict)
-        for entry in (entry for entry in listed if entry.member is None):
-            new[entry.organisation].setdefault(entry.name, entry)
-        for organisation, entries in new.items():
-            colleagues = (one for namesakes in self._by_name[organisation].values() for one in namesakes)
-            others = {one.name: one for one in colleagues if one not in listed}
+        new_by_organisation: dict[str, dict[str, PlannedPerson]] = defaultdict(dict)
+        for entry in (entry for entry in listed_people if entry.member is None):
+            new_by_organisation[entry.organisation].setdefault(entry.name, entry)
+        for organisation, entries in new_by_organisation.items():
+            colleagues = (
+                colleague for namesakes in self._by_name[organisation].values() for colleague in namesakes
+            )
+            others = {colleague.name: colleague for colleague in colleagues if colleague not in listed_people}
             for name, similar in find_similar_names(list(entries), others, among_new=False).items():
                 if fold_text(name) == fold_text(similar) or not (entries[name].mail and others[similar].mail):
                     yield entries[name], others[similar]
@@ -105,13 +137,25 @@ class Register:
         return (entry, organisation) in self._left
 
     def list_holders(self, organisation_id: int) -> dict[Rank, PlannedPerson]:
-        """The delegate and the alternate of an organisation, or those who are named to take over."""
+        """Returns an organisation's delegate and alternate for the plenary.
+
+        If a rank has no holder, a successor who is waiting to take over counts instead.
+        """
         delegations = self._tx.delegations
-        named = (*delegations.list_successors(organisation_id), *delegations.of_organisation(organisation_id))
-        return {held.rank: self._stored[held.member_id] for held in named if held.group_id is None}
+        appointments = (
+            *delegations.list_successors(organisation_id),
+            *delegations.of_organisation(organisation_id),
+        )
+        return {
+            appointment.rank: self._stored[appointment.member_id]
+            for appointment in appointments
+            if appointment.group_id is None
+        }
 
     def find_membership(self, entry: PlannedPerson, group_id: int, role: Role) -> Membership | None:
-        """The role that somebody has in a group, or else one that has ended."""
+        """Returns the person's current membership in this group and role, or otherwise an ended
+        one, or None.
+        """
         member = entry.member
         return (
             self._memberships.get((member.id, member.organisation_id or 0, group_id, role))

@@ -1,4 +1,8 @@
-"""Merges two members who are the same person, or asks the secretariat whether they are."""
+"""Merges two members who are the same person, or asks the secretariat whether they are.
+
+A person can be stored twice, for example once from an imported list and once when they first write to
+Plenary.
+"""
 
 from __future__ import annotations
 
@@ -14,64 +18,78 @@ from bot.facts.prompts import list_secretary_ids
 from bot.facts.second_accounts import list_second_accounts
 from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.cards.second_accounts import SecondAccountWaiting
-from bot.people.claims import end_waiting
-from bot.people.delegates import start_mandates
-from bot.people.enrolment import give_up_own
+from bot.people.claims import finish_confirmation
+from bot.people.delegates import activate_pending_delegations
+from bot.people.enrolment import merge_personal_memberships
 from bot.ports import Transaction
 
 
-def join_members(tx: Transaction, gone: Member, kept: Member, by: int) -> Member:
-    """Merges two members and returns the result. A place on a frozen roll is kept."""
-    if obstacle := find_merging_obstacle(tx, gone, kept):
+def merge_members(tx: Transaction, duplicate: Member, survivor: Member, actor_id: int) -> Member:
+    """Merges `duplicate` into `survivor`, and returns the member who remains.
+
+    If `duplicate` is a voter in an open vote, the two swap roles, because that vote's list of voters is
+    fixed. Raises `Refusal` if they belong to different organisations, or if both are voters in open votes.
+    """
+    if obstacle := find_merging_obstacle(tx, duplicate, survivor):
         raise obstacle
-    if find_personal_vote(tx, gone):
-        gone, kept = kept, gone
+    if find_personal_vote(tx, duplicate):
+        duplicate, survivor = survivor, duplicate
     if tx.community.is_club:
-        give_up_own(tx, gone, kept)
-    tx.merge_members(gone.id, kept.id)
-    tx.log.append("accounts-linked", Key.MEMBER.of(kept.id), {"kept": kept.id, "gone": gone.id}, by)
-    start_mandates(tx, kept.id)
-    if can_still_sign_in(tx, kept.id):
-        tx.accounts.give_up_closed(kept.id)
-    return end_waiting(tx, kept.id)
+        merge_personal_memberships(tx, duplicate, survivor)
+    tx.merge_members(duplicate.id, survivor.id)
+    tx.log.append(
+        "accounts-linked", Key.MEMBER.of(survivor.id), {"kept": survivor.id, "gone": duplicate.id}, actor_id
+    )
+    activate_pending_delegations(tx, survivor.id)
+    if can_still_sign_in(tx, survivor.id):
+        tx.accounts.give_up_closed(survivor.id)
+    return finish_confirmation(tx, survivor.id)
 
 
-def join_listed_entry(tx: Transaction, person: Member, by: int) -> Member:
-    """Merges a confirmed member with listed entries of the same name and organisation that have no account.
+def merge_listed_namesakes(tx: Transaction, person: Member, actor_id: int) -> Member:
+    """Merges a confirmed member with namesakes in their organisation who have no account.
 
-    This is safe because somebody who knows the people there has confirmed the member.
+    This is safe because somebody who knows the people there has confirmed the member. Returns the member who
+    remains.
     """
     if person.organisation_id is None:
         return person
-    people = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
-    here = [m for m in people if tx.accounts.of_member(m.id)]
-    kept = person if person in here else here[0] if len(here) == 1 else None
-    if kept is None:
+    namesakes = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
+    account_holders = [m for m in namesakes if tx.accounts.of_member(m.id)]
+    # The survivor must have an account: the person themselves, or otherwise the only namesake with one.
+    survivor = (
+        person if person in account_holders else account_holders[0] if len(account_holders) == 1 else None
+    )
+    if survivor is None:
         return person
-    for listed in people:
-        if listed not in here:
-            kept = join_members(tx, listed, kept, by)
-    return kept
+    for namesake in namesakes:
+        if namesake not in account_holders:
+            survivor = merge_members(tx, namesake, survivor, actor_id)
+    return survivor
 
 
-def ask_whether_same(tx: Transaction, one: Member, other: Member) -> None:
-    first, second = sorted((one.id, other.id))
+def ask_whether_same(tx: Transaction, member: Member, other: Member) -> None:
+    """Asks the secretariat whether two members are one person. Each pair is asked about only once."""
+    first, second = sorted((member.id, other.id))
     secretaries = list_secretary_ids(tx)
-    is_in_teams = any(pair.known.id == other.id for pair in list_second_accounts(tx, one))
-    kind = SecondAccountWaiting if is_in_teams else SamePersonSuspected
-    kind(one.id, other.id).send(tx, secretaries, key=join_key("same", first, second))
+    is_second_teams_account = any(pair.known.id == other.id for pair in list_second_accounts(tx, member))
+    kind = SecondAccountWaiting if is_second_teams_account else SamePersonSuspected
+    kind(member.id, other.id).send(tx, secretaries, key=join_key("same", first, second))
 
 
 def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mapping[str, str]) -> None:
-    """Adds the new ids to known members. If somebody has already come under a new id, both are merged."""
-    for before, now in ids.items():
-        known = tx.accounts.get(IdentityKey(platform, tenant, before))
-        if known is None or before == now:
+    """Gives accounts the new user ids that a platform has assigned. `ids` maps old ids to new ones.
+
+    If somebody is already stored under their new id as well, the two members are merged.
+    """
+    for old_id, new_id in ids.items():
+        old_account = tx.accounts.get(IdentityKey(platform, tenant, old_id))
+        if old_account is None or old_id == new_id:
             continue
-        newcomer = tx.accounts.get(IdentityKey(platform, tenant, now))
-        if newcomer is None:
-            tx.accounts.copy_with_user_id(known, now)
-        elif newcomer.member_id != known.member_id:
-            both = tx.people.member(newcomer.member_id), tx.people.member(known.member_id)
-            with suppress(Refusal):  # both can vote now; the secretariat can merge them later
-                join_members(tx, *both, known.member_id)
+        new_account = tx.accounts.get(IdentityKey(platform, tenant, new_id))
+        if new_account is None:
+            tx.accounts.copy_with_user_id(old_account, new_id)
+        elif new_account.member_id != old_account.member_id:
+            members = tx.people.member(new_account.member_id), tx.people.member(old_account.member_id)
+            with suppress(Refusal):  # both are voters; the secretariat can merge them later
+                merge_members(tx, *members, old_account.member_id)

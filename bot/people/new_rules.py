@@ -1,4 +1,9 @@
-"""What follows if the file or a secretary changes the meeting day, its deadlines or the voting rules."""
+"""Applies a change of the meeting day, its deadlines or the voting rules, and notifies people of it.
+
+The change comes from the community file or from a secretary. To see what has changed, the rules are reduced
+to `Facts`, which map a name to a text that can be compared. A profile is a type of vote with its rules. The
+"usual" rules are the quorum and voting period that a secretary can set for the plenary's votes.
+"""
 
 from __future__ import annotations
 
@@ -25,33 +30,43 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Card, Style, Text
 
-_DAY = "meeting day"
-_VOTES = "usual vote"
-_MOST_DRAFTS = 10_000
+_MEETING_DAY_FACT = "meeting day"
+_USUAL_VOTE_FACT = "usual vote"
+_MAX_DRAFTS = 10_000
 
 
 def _collect_facts(community: Community) -> Facts:
-    """The meeting day, the usual rules for votes, and the other rules of each profile by its slug."""
+    """Returns the meeting day, the usual voting rules and, under each profile's slug, a hash of its rules."""
     values = describe_settings(community)
     zone = community.calendar.zone if community.calendar else ""
     return {
-        _DAY: f"{values[Setting.RULE]} {values[Setting.AT]} {zone}",
-        _VOTES: f"{values[Setting.QUORUM]} {values[Setting.OPEN_FOR]}",
-        **{profile.slug: _hash_own_rules(community, profile) for profile in community.profiles},
+        _MEETING_DAY_FACT: f"{values[Setting.RULE]} {values[Setting.AT]} {zone}",
+        _USUAL_VOTE_FACT: f"{values[Setting.QUORUM]} {values[Setting.OPEN_FOR]}",
+        **{profile.slug: _hash_profile_rules(community, profile) for profile in community.profiles},
     }
 
 
-def _hash_own_rules(community: Community, profile: Profile) -> str:
-    plenary = community.plenary_profiles
-    timed = list_open_for_profiles(community)
-    quorum = None if profile in plenary and profile.quorum == plenary[0].quorum else profile.quorum
-    window = None if profile in timed and profile.window == timed[0].window else profile.window
+def _hash_profile_rules(community: Community, profile: Profile) -> str:
+    """Hashes a profile's rules, without a quorum or voting period that is the usual one.
+
+    Those are a fact of their own, so a change to them does not count as a change to every profile.
+    """
+    plenary_profiles = community.plenary_profiles
+    timed_profiles = list_open_for_profiles(community)
+    quorum = (
+        None
+        if profile in plenary_profiles and profile.quorum == plenary_profiles[0].quorum
+        else profile.quorum
+    )
+    window = (
+        None if profile in timed_profiles and profile.window == timed_profiles[0].window else profile.window
+    )
     rules = (quorum, window, profile.threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
     return hash_text(repr(rules))[:12]
 
 
 class CommunityRulesChanged(ChangeNotice):
-    """Tells everybody of a new meeting day or of new rules for votes."""
+    """Notifies everybody of a new meeting day or of new voting rules."""
 
     name = "new-rules"
     reason = gettext_noop("Everyone will be notified if the meeting day or the voting rules change.")
@@ -61,27 +76,33 @@ class CommunityRulesChanged(ChangeNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        changed = find_outdated_facts(self.previous_facts, _collect_facts(tx.community))
-        votes = list(_render_votes(tx, changed, l10n))
-        if votes:
-            votes.append(l10n.text("Votes that are already open will keep their current rules.", Style.MUTED))
-        if _DAY not in changed:
-            return l10n.card(l10n.words("New voting rules"), *votes) if votes else None
-        meeting = next((one for one in tx.meetings.upcoming() if one.starts_at > tx.now), None)
-        new_day = cards.name_new_day(tx.community, l10n)
+        changed_facts = find_outdated_facts(self.previous_facts, _collect_facts(tx.community))
+        vote_lines = list(_render_changed_voting_rules(tx, changed_facts, l10n))
+        if vote_lines:
+            vote_lines.append(
+                l10n.text("Votes that are already open will keep their current rules.", Style.MUTED)
+            )
+        if _MEETING_DAY_FACT not in changed_facts:
+            return l10n.card(l10n.words("New voting rules"), *vote_lines) if vote_lines else None
+        meeting = next((upcoming for upcoming in tx.meetings.upcoming() if upcoming.starts_at > tx.now), None)
+        new_day = cards.describe_new_meeting_day(tx.community, l10n)
         return l10n.card(
-            l10n.words("New meeting day and voting rules") if votes else new_day,
-            l10n.paragraph(f"{new_day}.") if votes else None,
+            l10n.words("New meeting day and voting rules") if vote_lines else new_day,
+            l10n.paragraph(f"{new_day}.") if vote_lines else None,
             l10n.text("The next meeting is on {at}.", at=meeting.starts_at) if meeting else None,
-            *votes,
+            *vote_lines,
             l10n.button("Meetings", "meetings"),
         )
 
 
-def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[Text]:
-    if _VOTES in changed and tx.community.plenary_profiles:
-        yield l10n.paragraph(*cards.say_votes(tx, l10n))
-    names = [choose_name(one.names, l10n.language) for one in tx.community.profiles if one.slug in changed]
+def _render_changed_voting_rules(tx: Transaction, changed_facts: Facts, l10n: Localizer) -> Iterator[Text]:
+    if _USUAL_VOTE_FACT in changed_facts and tx.community.plenary_profiles:
+        yield l10n.paragraph(*cards.describe_voting_rules(tx, l10n))
+    names = [
+        choose_name(profile.names, l10n.language)
+        for profile in tx.community.profiles
+        if profile.slug in changed_facts
+    ]
     if names:
         yield l10n.text(
             "The rules have changed for these types of vote: {names}. "
@@ -91,7 +112,7 @@ def _render_votes(tx: Transaction, changed: Facts, l10n: Localizer) -> Iterator[
 
 
 class SettingsOverruled(Notification):
-    """Tells the secretariat that the community file has replaced values that were set in chat."""
+    """Notifies the secretariat that the community file has replaced values that were set in chat."""
 
     name = "settings-lost"
     audience = Audience(right=Action.ADMINISTER)
@@ -101,7 +122,9 @@ class SettingsOverruled(Notification):
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        names = dict.fromkeys(cards.name_setting(one, l10n) for one in Setting if one in self.settings)
+        names = dict.fromkeys(
+            cards.format_setting_label(setting, l10n) for setting in Setting if setting in self.settings
+        )
         return l10n.card(
             l10n.words("The community’s configuration file has overridden a setting"),
             l10n.text(
@@ -117,53 +140,65 @@ class SettingsOverruled(Notification):
 
     @classmethod
     def load(cls, _subject_id: int, data: str) -> Self:
-        known = {one.value for one in Setting}
-        return cls(tuple(Setting(key) for key in data.split() if key in known))
+        valid_keys = {setting.value for setting in Setting}
+        return cls(tuple(Setting(key) for key in data.split() if key in valid_keys))
 
 
-def follow_new_rules(tx: Transaction, before: Community) -> None:
-    _update_drafts(tx, before)
-    _keep_near_deadlines(tx, before)
-    _take_back_reminders(tx, before)
+def apply_rule_changes(tx: Transaction, old_community: Community) -> None:
+    """Adapts votes, meetings and reminders to the newly stored community, and announces what has changed."""
+    _update_drafts(tx, old_community)
+    _keep_near_deadlines(tx, old_community)
+    _withdraw_queued_reminders(tx, old_community)
     facts = _collect_facts(tx.community)
-    known = _collect_facts(before)
-    heard = {name: known.get(name, value) for name, value in facts.items()}  # a new profile changes no rule
+    old_facts = _collect_facts(old_community)
+    previous_facts = {
+        name: old_facts.get(name, value) for name, value in facts.items()
+    }  # a new profile changes no rule
     CommunityRulesChanged.send_change(
-        tx, 0, heard, facts, list_community_member_ids(tx), tx.now + NEWS_LIFETIME
+        tx, 0, previous_facts, facts, list_community_member_ids(tx), tx.now + NEWS_LIFETIME
     )
 
 
-def _update_drafts(tx: Transaction, before: Community) -> None:
-    """A vote that has not opened yet gets the new quorum."""
-    for vote in tx.votes.list_in_state(states=(VoteState.DRAFT, VoteState.SCHEDULED), limit=_MOST_DRAFTS):
-        old = before.find_profile(vote.rule.profile)
+def _update_drafts(tx: Transaction, old_community: Community) -> None:
+    """Gives the new quorum to votes that have not opened yet."""
+    for vote in tx.votes.list_in_state(states=(VoteState.DRAFT, VoteState.SCHEDULED), limit=_MAX_DRAFTS):
+        old = old_community.find_profile(vote.rule.profile)
         new = tx.community.find_profile(vote.rule.profile)
         if old and new and old.quorum != new.quorum:
             tx.votes.set_rule(vote.id, replace(vote.rule, quorum=new.quorum))
 
 
-def _keep_near_deadlines(tx: Transaction, before: Community) -> None:
-    """A meeting keeps its deadlines if the change would move one into the past."""
+def _keep_near_deadlines(tx: Transaction, old_community: Community) -> None:
+    """Keeps a meeting's old deadlines for papers and agenda if the change would move one into the past."""
     for meeting in tx.meetings.upcoming():
-        own = tx.phases.of_meeting(meeting.id)
-        old = schedule_phases(before.phases, meeting, own)
-        new = schedule_phases(tx.community.phases, meeting, own)
-        if any(new[phase] <= tx.now < old[phase] for phase in (Phase.PAPERS, Phase.FREEZE)):
-            tx.phases.set(meeting.id, Phase.PAPERS, old[Phase.PAPERS])
-            tx.phases.set(meeting.id, Phase.FREEZE, old[Phase.FREEZE])
+        overrides = tx.phases.of_meeting(meeting.id)
+        old_deadlines = schedule_phases(old_community.phases, meeting, overrides)
+        new_deadlines = schedule_phases(tx.community.phases, meeting, overrides)
+        if any(
+            new_deadlines[phase] <= tx.now < old_deadlines[phase] for phase in (Phase.PAPERS, Phase.FREEZE)
+        ):
+            tx.phases.set(meeting.id, Phase.PAPERS, old_deadlines[Phase.PAPERS])
+            tx.phases.set(meeting.id, Phase.FREEZE, old_deadlines[Phase.FREEZE])
 
 
-def _take_back_reminders(tx: Transaction, before: Community) -> None:
-    """Reminders enter the outbox an hour early. The next planning adds again those that still apply."""
-    for rule in before.prompts:
+def _withdraw_queued_reminders(tx: Transaction, old_community: Community) -> None:
+    """Deletes the reminders of the old rules that are in the outbox but not due yet.
+
+    Reminders enter the outbox an hour early. The next planning adds those again that still apply.
+    """
+    for rule in old_community.prompts:
         tx.deliveries.delete_not_yet_due(rule.about, key_prefix=join_key(rule.slug, ""))
 
 
-def tell_lost_settings(tx: Transaction, lost: Settings) -> None:
-    """Tells the secretaries of values from chat that no longer hold, unless the file says the same."""
+def notify_of_overridden_settings(tx: Transaction, dropped_settings: Settings) -> None:
+    """Notifies the secretaries of values from chat that no longer apply, unless the file has the
+    same value.
+    """
     values = describe_settings(tx.community)
     keys = tuple(
-        key for key, value in lost.items() if value != values[key] or key in tx.community.overridden_settings
+        key
+        for key, value in dropped_settings.items()
+        if value != values[key] or key in tx.community.overridden_settings
     )
     if keys:
         SettingsOverruled(keys).send(tx, list_secretary_ids(tx), key=join_key(SettingsOverruled.name, tx.now))

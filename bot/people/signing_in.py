@@ -1,4 +1,9 @@
-"""Makes and reads codes, accepts an invitation, and signs somebody in with a code or a link."""
+"""Creates and normalises one-time codes, accepts invitations, and signs people in to the web pages.
+
+`tx.codes` stores each code with a payload. The payload of a sign-in link names the member. That of an
+invitation has a name, and may have an organisation, an email address, an office ("role") and an existing
+member.
+"""
 
 from __future__ import annotations
 
@@ -10,37 +15,43 @@ from typing import Any
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal, command_hint, phrase
 from bot.facts.closed_accounts import list_retained_accounts
-from bot.people.claims import end_waiting
-from bot.people.delegates import start_mandates
+from bot.people.claims import finish_confirmation
+from bot.people.delegates import activate_pending_delegations
 from bot.people.enrolment import enrol
-from bot.people.merging import join_members
+from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.requests import Hints
 
-LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""Characters that are not confused when somebody reads them aloud."""
+CODE_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
+"""Characters that are hard to confuse when somebody reads a code aloud."""
 
 
 def make_code(groups: int = 2, length: int = 5) -> str:
-    """By default a code of ten characters (50 bits), safe for single use and short enough to type."""
-    return "-".join("".join(secrets.choice(LETTERS) for _ in range(length)) for _ in range(groups))
+    """Returns a random code.
+
+    The default of ten characters (50 bits) is safe for single use, and short enough to type.
+    """
+    return "-".join("".join(secrets.choice(CODE_ALPHABET) for _ in range(length)) for _ in range(groups))
 
 
-def read_code(typed: str) -> str:
-    """Returns a code as it was issued, also from “abcde fghjk”. Longer codes stay as they are."""
+def normalise_code(typed: str) -> str:
+    """Returns a typed code as it was issued: “abcde fghjk” becomes “ABCDE-FGHJK”.
+
+    Any other text, such as a longer code, is returned unchanged.
+    """
     characters = re.sub(r"[\W_]", "", typed).upper()
-    is_code = len(characters) == 10 and set(characters) <= set(LETTERS)
+    is_code = len(characters) == 10 and set(characters) <= set(CODE_ALPHABET)
     return f"{characters[:5]}-{characters[5:]}" if is_code else typed
 
 
 def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any]) -> Member:
-    """Gives a member what their invitation contains, and returns the updated member.
+    """Gives a member the name, organisation and office from their invitation, and returns the updated member.
 
-    If the invitation is for somebody who was listed before, the account is added to that member.
+    If the invitation is for somebody who is already stored, the two members are merged.
     """
     is_of_people = tx.community.is_club
-    organisation = None if is_of_people else payload.get("organisation")
-    if organisation is not None and member.organisation_id not in (None, organisation):
+    organisation_id = None if is_of_people else payload.get("organisation")
+    if organisation_id is not None and member.organisation_id not in (None, organisation_id):
         raise Refusal(
             "You already belong to another organisation in this community.",
             remedy=phrase(
@@ -48,13 +59,14 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
                 command=command_hint("left", phrase("me")),
             ),
         )
-    listed = payload.get("member")
-    if listed is not None and listed != member.id:
-        member = join_members(tx, member, tx.people.member(listed), listed)
-    if organisation is not None:
-        tx.people.set(member.id, organisation_id=organisation)
+    invited_id = payload.get("member")
+    if invited_id is not None and invited_id != member.id:
+        member = merge_members(tx, member, tx.people.member(invited_id), invited_id)
+    if organisation_id is not None:
+        tx.people.set(member.id, organisation_id=organisation_id)
     tx.people.override_profile(member.id, name=payload["name"])
-    is_corrected = listed is not None and member.mail and "mail" in member.own  # perhaps since the invitation
+    # Keep an email address that was set in Plenary, because it may be newer than the invitation.
+    is_corrected = invited_id is not None and member.mail and "mail" in member.own
     if payload.get("mail") and not is_corrected:
         tx.people.override_profile(member.id, mail=payload["mail"])
     if payload.get("role"):
@@ -62,12 +74,16 @@ def accept_invitation(tx: Transaction, member: Member, payload: Mapping[str, Any
     if is_of_people:
         enrol(tx, tx.people.member(member.id))
     tx.accounts.give_up_closed(member.id)
-    return end_waiting(tx, member.id)
+    return finish_confirmation(tx, member.id)
 
 
 def sign_in(tx: Transaction, code: str, hints: Hints) -> IdentityKey | None:
-    """Signs in with a private link or an invitation, which can be used once. None if it is not valid."""
-    code = read_code(code)
+    """Uses up the code of a sign-in link or an invitation, and returns the key of the member's browser
+    account.
+
+    Returns None if the code is not valid.
+    """
+    code = normalise_code(code)
     payload = tx.codes.use(code, "sign-in")
     if payload is not None:
         return _sign_in_by_link(tx, payload, hints)
@@ -76,32 +92,42 @@ def sign_in(tx: Transaction, code: str, hints: Hints) -> IdentityKey | None:
         return None
     language = hints.locale if hints.locale in tx.community.languages else tx.community.languages[0]
     member = tx.people.add(str(payload["name"]), language, hints.zone or tx.community.zone)
-    return _find_web_identity(tx, accept_invitation(tx, member, payload), hints)
+    return _find_or_add_web_account(tx, accept_invitation(tx, member, payload), hints)
 
 
 def _sign_in_by_link(tx: Transaction, payload: Mapping[str, Any], hints: Hints) -> IdentityKey | None:
-    """The identity for a private link. None if the member was merged with another since."""
+    """Returns the browser account for a sign-in link, or None if its member has since been merged into
+    another.
+
+    If the link was sent to the member's current email address, that address counts as verified from now on.
+    """
     try:
         member = tx.people.member(int(payload["member"]))
     except LookupError:
         return None
     if member.mail and payload.get("address") == member.mail:
         tx.mailboxes.confirm(member.id, member.mail)
-    return _find_web_identity(tx, member, hints)
+    return _find_or_add_web_account(tx, member, hints)
 
 
 def is_only_listed(tx: Transaction, member: Member) -> bool:
-    """Whether we know somebody only from a list or, by their mail address, from the settings."""
+    """Whether a member is known only from an imported list, or from their email address in the settings.
+
+    The settings give a secretary an account whose user id is that address.
+    """
     return all(identity.key.user == member.mail for identity in list_retained_accounts(tx, member.id))
 
 
-def _find_web_identity(tx: Transaction, member: Member, hints: Hints) -> IdentityKey:
-    if is_only_listed(tx, member):  # language and zone are guesses
+def _find_or_add_web_account(tx: Transaction, member: Member, hints: Hints) -> IdentityKey:
+    """Returns the key of the member's browser account, which it reopens or creates if necessary."""
+    if is_only_listed(tx, member):  # their language and zone were guessed, so take the browser's
         language = hints.locale if hints.locale in tx.community.languages else ""
-        guessed = {"zone": hints.zone, "language": language}
-        known = {field: word for field, word in guessed.items() if word and field not in member.own}
-        if known:
-            tx.people.set(member.id, **known)
+        browser_values = {"zone": hints.zone, "language": language}
+        changes = {
+            field: value for field, value in browser_values.items() if value and field not in member.own
+        }
+        if changes:
+            tx.people.set(member.id, **changes)
     for identity in tx.accounts.of_member(member.id):
         if identity.key.platform is Platform.WEB:
             if identity.is_closed:
@@ -109,5 +135,5 @@ def _find_web_identity(tx: Transaction, member: Member, hints: Hints) -> Identit
             return identity.key
     key = IdentityKey(Platform.WEB, "web", secrets.token_hex(8))
     tx.accounts.add(key, member.id, hints)
-    start_mandates(tx, member.id)
+    activate_pending_delegations(tx, member.id)
     return key

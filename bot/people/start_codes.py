@@ -1,4 +1,8 @@
-"""The setup code: the person who types it is the secretary, and the workspaces in the settings take part."""
+"""Issues and redeems the setup code, with which the first secretary starts Plenary in a chat.
+
+The code is issued when Plenary is set up, for the workspaces in the settings. The person who types `start`
+with the code in one of them becomes the secretary, and all these workspaces are admitted to the community.
+"""
 
 from __future__ import annotations
 
@@ -11,66 +15,83 @@ from bot.domain.people.codes import INVITATION_LIFETIME
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.domain.refusal import Refusal
 from bot.people.enrolment import enrol
-from bot.people.merging import join_members
-from bot.people.signing_in import LETTERS, make_code
+from bot.people.merging import merge_members
+from bot.people.signing_in import CODE_ALPHABET, make_code
 from bot.people.workspaces import admit_workspace
 from bot.ports import Transaction
 from bot.ports.messenger import Connection
 
-_KIND = "start"
+_CODE_KIND = "start"
 _DASH = r"\s?[-\u2010-\u2015\u2212]\s?"
+"""A hyphen, a typographic dash or a minus sign, with optional spaces around it."""
 _MISTYPED = rf"\w{{3,5}}{_DASH}\w{{3,5}}{_DASH}\w{{1,5}}"
-_WITH_DIGIT = rf"(?=.*\d)(?=.*[a-z])(?:(?:[{LETTERS}]{{4}}\W{{0,3}}){{3}}|\w{{4}}{_DASH}\w{{4}}|\w{{10,14}})"
-START_LINE = re.compile(rf"\W*start\W+({_MISTYPED}|{_WITH_DIGIT})\W*", re.IGNORECASE)
-"""`start` with a code, also a mistyped one. Before any other words, `start` is no command: “start a vote”."""
+"""Three groups of about the right length, joined by dashes."""
+_WITH_DIGIT = (
+    rf"(?=.*\d)(?=.*[a-z])(?:(?:[{CODE_ALPHABET}]{{4}}\W{{0,3}}){{3}}|\w{{4}}{_DASH}\w{{4}}|\w{{10,14}})"
+)
+"""Other forms of a code: other separators, only two groups, or no separators.
+
+These need a digit and a letter.
+"""
+START_COMMAND_PATTERN = re.compile(rf"\W*start\W+({_MISTYPED}|{_WITH_DIGIT})\W*", re.IGNORECASE)
+"""Matches `start` followed by a code, even a mistyped one.
+
+Before any other words, `start` is not this command: “start a vote”.
+"""
 
 
-def has_started(tx: Transaction) -> bool:
-    """Whether a secretary has an account in a chat, so that no setup code is needed."""
+def has_secretary_in_chat(tx: Transaction) -> bool:
+    """Whether a secretary has a Slack or Teams account, so that no setup code is needed."""
     secretaries = tx.people.list_with_role("secretary")
     accounts = (account for secretary in secretaries for account in tx.accounts.of_member(secretary.id))
     return any(account.key.platform is not Platform.WEB for account in accounts)
 
 
-def find_awaited_secretary(tx: Transaction) -> Member | None:
-    """The only secretary, who has begun in a browser. The setup code adds an account to them."""
+def find_sole_secretary(tx: Transaction) -> Member | None:
+    """Returns the secretary if there is exactly one, and otherwise None.
+
+    During setup that is somebody who has begun in a browser. The setup code adds a chat account to them.
+    """
     secretaries = tx.people.list_with_role("secretary")
     return secretaries[0] if len(secretaries) == 1 else None
 
 
-def issue_start_code(tx: Transaction, places: Sequence[Connection]) -> str:
-    """Returns a code that works in these workspaces and tenants. Earlier ones stop working."""
+def issue_start_code(tx: Transaction, workspaces: Sequence[Connection]) -> str:
+    """Returns a new setup code that works in these workspaces and tenants. Earlier codes stop working."""
     code = ""
-    while not (re.search(r"\d", code) and re.search("[A-Z]", code)):  # words and numbers are no codes
+    while not (re.search(r"\d", code) and re.search("[A-Z]", code)):  # it must not look like a word or number
         code = make_code(groups=3, length=4)
-    awaited = find_awaited_secretary(tx)
+    secretary = find_sole_secretary(tx)
     payload = {
-        "places": [[platform.value, key] for platform, key in places],
-        "member": awaited.id if awaited else None,
+        "places": [[platform.value, key] for platform, key in workspaces],
+        "member": secretary.id if secretary else None,
     }
-    tx.codes.revoke(_KIND, lambda _: True)
-    tx.codes.issue(_strip_code(code), _KIND, payload, tx.now + INVITATION_LIFETIME)
+    tx.codes.revoke(_CODE_KIND, lambda _: True)
+    tx.codes.issue(_strip_code(code), _CODE_KIND, payload, tx.now + INVITATION_LIFETIME)
     return code
 
 
-def use_start_code(tx: Transaction, typed: str, account: IdentityKey, member: Member) -> Member:
-    """Makes a member the secretary and admits the code's workspaces. Returns the updated member."""
-    payload = tx.codes.use(_strip_code(typed), _KIND)
-    if payload is None or has_started(tx):
+def use_start_code(tx: Transaction, typed_code: str, account: IdentityKey, member: Member) -> Member:
+    """Makes a member the secretary and admits the code's workspaces. Returns the updated member.
+
+    Raises `Refusal` if the code is not valid in the account's workspace, or if setup is already complete.
+    """
+    payload = tx.codes.use(_strip_code(typed_code), _CODE_KIND)
+    if payload is None or has_secretary_in_chat(tx):
         raise _build_refusal(tx, member)
-    places = [(Platform(platform), key) for platform, key in payload["places"]]
-    if (account.platform, account.tenant) not in places:
+    workspaces = [(Platform(platform), key) for platform, key in payload["places"]]
+    if (account.platform, account.tenant) not in workspaces:
         raise Refusal(
             "This setup code is for another workspace.",
             remedy="Enter the setup code in the workspace that was chosen when Plenary was installed.",
         )
-    member = _join_awaited(tx, member, payload)
+    member = _merge_with_sole_secretary(tx, member, payload)
     tx.people.grant_role(member.id, "secretary")
     tx.log.append("secretary-named", Key.MEMBER.of(member.id), {"member": member.id}, member.id)
-    for place in places:
-        tenant = tx.tenants.get(*place)
+    for workspace in workspaces:
+        tenant = tx.tenants.get(*workspace)
         if tenant is None or tenant.admitted_at is None:
-            admit_workspace(tx, place, None, member.id)
+            admit_workspace(tx, workspace, None, member.id)
     member = tx.people.member(member.id)
     return enrol(tx, member) if tx.community.is_club else member
 
@@ -80,7 +101,7 @@ def _strip_code(typed: str) -> str:
 
 
 def _build_refusal(tx: Transaction, member: Member) -> Refusal:
-    if not has_started(tx):
+    if not has_secretary_in_chat(tx):
         return Refusal(
             "This code is not valid. It may be incorrect, already used or expired.",
             remedy="Check the code, or ask the operator for a new setup code.",
@@ -91,11 +112,15 @@ def _build_refusal(tx: Transaction, member: Member) -> Refusal:
     return Refusal("This community already has a secretary.", remedy="A setup code can only be used once.")
 
 
-def _join_awaited(tx: Transaction, member: Member, payload: Mapping[str, Any]) -> Member:
-    awaited = find_awaited_secretary(tx)
-    if awaited is None or awaited.id != payload["member"] or awaited.id == member.id:
+def _merge_with_sole_secretary(tx: Transaction, member: Member, payload: Mapping[str, Any]) -> Member:
+    """Merges the member with the secretary for whom the code was issued, if there is one.
+
+    Returns the member who remains.
+    """
+    secretary = find_sole_secretary(tx)
+    if secretary is None or secretary.id != payload["member"] or secretary.id == member.id:
         return member
-    kept = join_members(tx, member, awaited, awaited.id)
-    if kept.name == kept.mail:  # the settings have no name
-        tx.people.override_profile(kept.id, name=member.name)
-    return kept
+    survivor = merge_members(tx, member, secretary, secretary.id)
+    if survivor.name == survivor.mail:  # the settings give only an email address, and no name
+        tx.people.override_profile(survivor.id, name=member.name)
+    return survivor

@@ -1,4 +1,4 @@
-"""Stops all mails to a member, or lets them go on."""
+"""Unsubscribes a member from all emails, or subscribes them again."""
 
 from __future__ import annotations
 

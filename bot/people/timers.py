@@ -1,16 +1,16 @@
-"""What happens to people at a certain time, including the daily clean-up."""
+"""Maps each timer that concerns people or workspaces to the function that runs when it fires."""
 
 from __future__ import annotations
 
 from bot.commands.due_timers import TimerHandlers
 from bot.people.absences import begin_absence
 from bot.people.erasure import erase_expired
-from bot.people.workspaces import tell_about_cuts, warn_about_secrets
+from bot.people.workspaces import notify_of_broken_connections, warn_about_secrets
 from bot.ports.timers import TimerKind
 
 PEOPLE_TIMERS: TimerHandlers = {
     TimerKind.ABSENCE_BEGINS: begin_absence,
-    TimerKind.CONNECTION_CUT: lambda due: tell_about_cuts(due.tx),
+    TimerKind.CONNECTION_CUT: lambda due: notify_of_broken_connections(due.tx),
     TimerKind.RETENTION: lambda due: erase_expired(due.tx),
     TimerKind.SECRET_EXPIRES: lambda due: warn_about_secrets(due.tx),
 }

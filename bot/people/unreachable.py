@@ -1,4 +1,4 @@
-"""Finds the people whom messages do not reach, and why."""
+"""Finds the members whom messages do not reach, and the reason for each."""
 
 from __future__ import annotations
 
@@ -14,54 +14,66 @@ from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import PromptState
 
-LOOKED_AT = 20
-"""How many people to check for the next one to invite."""
-Invited = Mapping[int, tuple[datetime, str]]
-"""The due time and state of the last invitation, by member."""
-_INVITED: Mapping[str, UnreachableReason] = {
+MAX_PEOPLE_CHECKED = 20
+"""How many people are checked when looking for the next one to invite."""
+LatestInvitations = Mapping[int, tuple[datetime, str]]
+"""The due time and state of each member's latest invitation, by member id."""
+_REASON_BY_INVITATION_STATE: Mapping[str, UnreachableReason] = {
     PromptState.NEW: UnreachableReason.INVITED,
     PromptState.SENT: UnreachableReason.INVITED,
     PromptState.PARKED: UnreachableReason.BOUNCED,
 }
-"""The reason by the state of the last invitation, for people without an account."""
+"""Applies to people without an account. A parked invitation could not be delivered."""
 
 
-def find_obstacle(
-    tx: Transaction, member: Member, invited: Invited | None = None
+def find_unreachable_reason(
+    tx: Transaction, member: Member, invitations: LatestInvitations | None = None
 ) -> UnreachableReason | None:
-    """Why messages do not reach a member; None if they do. `invited` saves a query for each member."""
-    cut = tx.senders.list_broken()
-    if way := find_private_address(tx, member, mails=EMAIL_CONNECTION in cut):
-        if way.connection not in cut:
+    """Returns why messages do not reach a member, or None if they do.
+
+    A caller that checks many members passes `invitations`, which saves a query for each.
+    """
+    broken_connections = tx.senders.list_broken()
+    if address := find_private_address(tx, member, mails=EMAIL_CONNECTION in broken_connections):
+        if address.connection not in broken_connections:
             return None
-        return UnreachableReason.UNMAILED if way.connection == EMAIL_CONNECTION else UnreachableReason.CUT
+        return UnreachableReason.UNMAILED if address.connection == EMAIL_CONNECTION else UnreachableReason.CUT
     accounts = list_retained_accounts(tx, member.id)
-    if known := next((account.unreachable for account in accounts if account.unreachable), None):
-        return known
+    if stored_reason := next((account.unreachable for account in accounts if account.unreachable), None):
+        return stored_reason
     if member.has_stopped_mail:
         return UnreachableReason.STOPPED
     if not accounts and not member.mail:
         return UnreachableReason.ADDRESSLESS
-    if invited is None:
+    if invitations is None:
         mails = tx.deliveries.list_about((InvitationMail.name,), member.id)
-        fate: str = mails[-1].state if mails else ""
+        invitation_state: str = mails[-1].state if mails else ""
     else:
-        _, fate = invited.get(member.id, (None, ""))
-    return _INVITED.get(fate, UnreachableReason.NEW)
+        _, invitation_state = invitations.get(member.id, (None, ""))
+    return _REASON_BY_INVITATION_STATE.get(invitation_state, UnreachableReason.NEW)
 
 
-def list_unreached(tx: Transaction) -> list[tuple[Member, UnreachableReason]]:
-    acting = tx.people.list_officers_without_chat()
-    tx.preload_people(acting)
-    return select_unreached(tx, acting)
+def list_unreachable(tx: Transaction) -> list[tuple[Member, UnreachableReason]]:
+    """Returns the unreachable people who act for others, such as delegates and leads, each with the
+    reason.
+    """
+    members = tx.people.list_officers_without_chat()
+    tx.preload_people(members)
+    return select_unreachable(tx, members)
 
 
-def list_next_unreached(tx: Transaction, after: int) -> list[tuple[Member, UnreachableReason]]:
-    """The first of them with a number above `after`. Few are checked, because votes may wait for this."""
-    following = (member for member in tx.people.list_officers_without_chat() if member.id > after)
-    return select_unreached(tx, islice(following, LOOKED_AT))
+def list_next_unreachable(tx: Transaction, after_id: int) -> list[tuple[Member, UnreachableReason]]:
+    """Like `list_unreachable`, but checks only the first few members whose id is above `after_id`.
+
+    It checks so few because votes may have to wait for this transaction.
+    """
+    candidates = (member for member in tx.people.list_officers_without_chat() if member.id > after_id)
+    return select_unreachable(tx, islice(candidates, MAX_PEOPLE_CHECKED))
 
 
-def select_unreached(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, UnreachableReason]]:
-    invited = tx.deliveries.map_latest_by_member(InvitationMail.name)
-    return [(member, why) for member in members if (why := find_obstacle(tx, member, invited))]
+def select_unreachable(tx: Transaction, members: Iterable[Member]) -> list[tuple[Member, UnreachableReason]]:
+    """Returns those of these members whom messages do not reach, each with the reason."""
+    invitations = tx.deliveries.map_latest_by_member(InvitationMail.name)
+    return [
+        (member, reason) for member in members if (reason := find_unreachable_reason(tx, member, invitations))
+    ]

@@ -1,4 +1,9 @@
-"""Notes when our app is installed in a workspace or removed, and warns about connections to it."""
+"""Records changes to workspaces and their channels, and warns the secretariat of connection problems.
+
+A tenant is a Slack workspace or a Teams tenant. After the app is installed there, the secretariat must admit
+the tenant before its people can take part. A `Connection` is its (platform, key), and is "cut" while it
+accepts no messages. A roster is the stored list of the people in a channel.
+"""
 
 from __future__ import annotations
 
@@ -24,89 +29,111 @@ from bot.ports.people import Installation, Tenant
 from bot.requests import ConversationKey
 from bot.sending.sender import mark_connection_broken
 
-REMOVED = "the app was removed there"
+APP_REMOVED_REASON = "the app was removed there"
 
 
 def record_installation(tx: Transaction, installation: Installation) -> None:
-    """Waiting messages are sent now, but the secretariat still has to admit the workspace."""
+    """Stores that the app was installed in a workspace, which lets pending messages go out.
+
+    The secretariat still has to admit the workspace, and is asked to do so.
+    """
     platform, key = installation.connection
     tx.installations.save(installation)
     tx.senders.mark_repaired(installation.connection)
     tenant = ask_to_admit(tx, installation.connection, installation.name)
-    about = {"platform": platform.value, "key": key, "scopes": installation.scopes}
-    tx.log.append("workspace-installed", Key.TENANT.of(tenant.id), about)
+    details = {"platform": platform.value, "key": key, "scopes": installation.scopes}
+    tx.log.append("workspace-installed", Key.TENANT.of(tenant.id), details)
 
 
 def ask_to_admit(tx: Transaction, connection: Connection, name: str) -> Tenant:
-    """Stores the name of a tenant, and asks the secretariat once to admit it."""
+    """Stores a tenant's name, and asks the secretariat once to admit it. Returns the tenant."""
     tx.tenants.save_name(*connection, name)
     tenant = expect(tx.tenants.get(*connection))
     if tenant.admitted_at is None:
-        secretaries = [asked.member.id for asked in list_secretaries(tx)]
+        secretaries = [secretary.member.id for secretary in list_secretaries(tx)]
         WorkspaceWaiting(tenant.id).send(tx, secretaries, key=join_key("installed", tenant.id))
     return tenant
 
 
-def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | None, by: int) -> None:
-    """Lets the people of a workspace or tenant take part. `owner_id` is its organisation."""
+def admit_workspace(tx: Transaction, connection: Connection, owner_id: int | None, actor_id: int) -> None:
+    """Lets the people of a workspace or tenant take part, and notifies those who were waiting for that.
+
+    `owner_id` is the organisation that owns the workspace, if any.
+    """
     platform, key = connection
-    has_waited = any((entry.platform, entry.key) == connection for entry in tx.tenants.list_pending())
+    was_pending = any((entry.platform, entry.key) == connection for entry in tx.tenants.list_pending())
     tx.tenants.admit(platform, key, owner_id)
     tenant = expect(tx.tenants.get(platform, key))
-    if has_waited:
+    if was_pending:
         keys = (IdentityKey(platform, key, user) for user in tx.accounts.list_user_ids(platform, key))
-        waiting = {account.member_id for account in map(tx.accounts.get, keys) if account} - {by}
-        WorkspaceAdmitted(tenant.id).send(tx, waiting, key=join_key("admitted", tenant.id))
-    tx.log.append("tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, by)
+        waiting_ids = {account.member_id for account in map(tx.accounts.get, keys) if account} - {actor_id}
+        WorkspaceAdmitted(tenant.id).send(tx, waiting_ids, key=join_key("admitted", tenant.id))
+    tx.log.append(
+        "tenant-admitted", Key.TENANT.of(tenant.id), {"platform": platform.value, "key": key}, actor_id
+    )
 
 
-def record_removal(tx: Transaction, connection: Connection, at: datetime) -> None:
-    """Messages wait until the app is back. Platforms may say this late and repeatedly."""
+def record_removal(tx: Transaction, connection: Connection, removed_at: datetime) -> None:
+    """Stores that the app was removed from a workspace. Messages are held until it is installed again.
+
+    Platforms may report this late and repeatedly, so a removal from before the latest installation is
+    ignored.
+    """
     installation = tx.installations.get(connection)
-    if installation is None or not installation.token or at <= installation.installed_at:
+    if installation is None or not installation.token or removed_at <= installation.installed_at:
         return
     tx.installations.save(replace(installation, token=""))
-    mark_connection_broken(tx, connection, REMOVED)
+    mark_connection_broken(tx, connection, APP_REMOVED_REASON)
     tenant = tx.tenants.get(*connection)
-    about = {"platform": connection[0].value, "key": connection[1]}
-    tx.log.append("workspace-removed", Key.TENANT.of(tenant.id if tenant else 0), about)
+    details = {"platform": connection[0].value, "key": connection[1]}
+    tx.log.append("workspace-removed", Key.TENANT.of(tenant.id if tenant else 0), details)
 
 
-def leave_conversation(tx: Transaction, by: IdentityKey, here: ConversationKey) -> None:
-    """Sends nothing more there until somebody writes or installs the app again: nobody might see it."""
-    if here.personal:
-        tx.accounts.mark_unreachable(by, UnreachableReason.BLOCKED)
+def leave_conversation(tx: Transaction, account: IdentityKey, conversation: ConversationKey) -> None:
+    """Stops messages to a conversation from which the app was removed, because nobody might see them.
+
+    They resume when somebody writes there or installs the app again. `account` is the person who removed it.
+    """
+    if conversation.personal:
+        tx.accounts.mark_unreachable(account, UnreachableReason.BLOCKED)
     else:
-        doubt_channel(tx, here)
-        tx.conversations.park(here, REMOVED)
+        invalidate_rosters(tx, conversation)
+        tx.conversations.park(conversation, APP_REMOVED_REASON)
 
 
-def note_members(tx: Transaction, channel: ConversationKey, left: Sequence[str]) -> None:
-    """Removes the users who have `left` at once, and has the members of the channel or team read again."""
+def record_channel_member_change(
+    tx: Transaction, channel: ConversationKey, departed_users: Sequence[str]
+) -> None:
+    """Removes users who have left a channel or team from its rosters, and has those fetched again soon."""
     for conversation_id in tx.rosters.list_affected(channel):
-        tx.rosters.remove_users(conversation_id, channel.platform, left)
+        tx.rosters.remove_users(conversation_id, channel.platform, departed_users)
         tx.rosters.refresh_soon(conversation_id)
-    for user in left:  # Teams gives no other sign when an account is deleted
+    # Check whether these accounts still exist, because Teams gives no other sign when one is deleted.
+    for user in departed_users:
         if account := tx.accounts.get(IdentityKey(channel.platform, channel.tenant, user)):
             tx.accounts.plan_check(account.id, tx.now)
 
 
-def doubt_channel(tx: Transaction, channel: ConversationKey) -> None:
-    """Forgets who is in a channel, or in the channels of a team, until the platform says so again."""
+def invalidate_rosters(tx: Transaction, channel: ConversationKey) -> None:
+    """Discards the roster of a channel, or those of a team's channels, until they are fetched again."""
     for conversation_id in tx.rosters.list_affected(channel):
         tx.rosters.delete(conversation_id)
 
 
-def tell_about_cuts(tx: Transaction) -> None:
-    """Tells the secretariat once about each cut connection, and has reminders planned for substitutes."""
-    replan_prompts(tx)  # writes to `senders` cause no planning
-    secretaries = [asked.member.id for asked in list_secretaries(tx)]
+def notify_of_broken_connections(tx: Transaction) -> None:
+    """Notifies the secretariat once of each cut connection.
+
+    It also has reminders planned again, so that they go to the substitutes of people who cannot be reached.
+    """
+    replan_prompts(tx)  # a write to `tx.senders` does not trigger planning by itself
+    secretaries = [secretary.member.id for secretary in list_secretaries(tx)]
     for (platform, tenant), cut in tx.senders.list_broken().items():
         key = join_key("cut", join_key(platform.value, tenant), f"{cut.since:%Y-%m-%dT%H:%M:%S}")
         ConnectionCut(platform, tenant).send(tx, secretaries, key=key)
 
 
 def warn_about_secrets(tx: Transaction) -> None:
+    """Warns the secretariat once of each Microsoft client secret that is about to expire."""
     for secret in list_expiring_secrets(tx):
         warning = ClientSecretExpiring(secret.key)
         warning.send(tx, list_secretary_ids(tx), key=secret.key, deadline=secret.expires_at)

@@ -9,7 +9,7 @@ from bot.domain.expecting import expect
 from bot.domain.people.people import UnreachableReason
 from bot.domain.prompts.arrivals import DeliveryStage, DeliveryStatus, SendingProgress, summarise_deliveries
 from bot.people.cards.code_mails import InvitationMail
-from bot.people.unreachable import Invited, find_obstacle
+from bot.people.unreachable import LatestInvitations, find_unreachable_reason
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import PlannedPrompt, PromptState
@@ -23,12 +23,14 @@ def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[in
     return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
 
 
-def find_arrival(tx: Transaction, posted: PlannedPrompt, invited: Invited | None = None) -> DeliveryStatus:
+def find_arrival(
+    tx: Transaction, posted: PlannedPrompt, invited: LatestInvitations | None = None
+) -> DeliveryStatus:
     if posted.sent_at:
         return DeliveryStatus(DeliveryStage.DELIVERED, posted.sent_at)
     prompt = posted.prompt
     member = tx.people.member(expect(prompt.member_id))
-    why = find_obstacle(tx, member, invited)
+    why = find_unreachable_reason(tx, member, invited)
     if why is UnreachableReason.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
         why = None
     if why or posted.state is PromptState.PARKED:

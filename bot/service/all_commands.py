@@ -91,6 +91,7 @@ from bot.people.commands import (
     channel_people,
     claims,
     closed_accounts,
+    club_members,
     corrections,
     delegates,
     directory,
@@ -102,7 +103,6 @@ from bot.people.commands import (
     offices,
     organisation_import,
     own_data,
-    persons,
     workspaces,
 )
 from bot.phrases import Localizer
@@ -163,7 +163,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         backgrounds, calls, enquiries, new_update, reports, news_requests, call_attendance, reviews,
         call_series, update_previews, news_schedules, announcing, announcement_corrections,
         channel_people,
-        persons, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
+        club_members, groups, trial, report_form, replies, remark_changes, thread_remarks, update_changes,
         post_as_update, undeletion, message_files,
         routine,
         agenda_form, item_form,

@@ -18,7 +18,7 @@ from adapters.chat.changes import Changes
 from adapters.teams.app import TeamsApp
 from adapters.teams.button_data import parse_button
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people.closed_accounts import note_account
+from bot.people.closed_accounts import record_account_status
 from bot.views import Style
 from tests.adapters.teams.rig import connection
 from tests.crowd.browser import Browser
@@ -92,7 +92,9 @@ class TeamsChat:
         self._send(person, self._client.leaves, self._team)
         self._fake.directory.delete_user(self._users[person])
         account = IdentityKey(self.platform, person.tenant, person.user)
-        self._world.do(partial(note_account, key=account, is_closed=True))  # the crowd has no daily check
+        self._world.do(
+            partial(record_account_status, key=account, is_closed=True)
+        )  # the crowd has no daily check
 
     def command(self, person: Person, line: str, channel: str) -> Screen:
         return self.write(person, f"@Plenary {line}" if channel else f"/wg {line}", channel)

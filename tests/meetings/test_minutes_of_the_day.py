@@ -8,7 +8,7 @@ import pytest
 
 from bot.domain.community import OrganisationRow
 from bot.domain.meetings.minutes import Edition
-from bot.people.organisation_import import load_organisations
+from bot.people.organisation_import import import_organisations
 from bot.requests import Args
 from tests.meetings.noting import HeldMeeting, read, read_answer
 from tests.meetings.planning import DAY, HOUR
@@ -61,7 +61,7 @@ def test_an_action_that_is_passed_on_in_the_meeting_has_its_new_owner(office: Of
 
 def test_the_minutes_count_the_organisations_of_that_day(held: HeldMeeting) -> None:
     newcomer = OrganisationRow("Atlas Aid", "ngo", votes=True)
-    held.office.do(lambda tx: load_organisations(tx, [newcomer]))
+    held.office.do(lambda tx: import_organisations(tx, [newcomer]))
     assert "3 of 5 organisations" in draft(held)
 
     for name in ("Dede Aid", "Atlas Aid"):

@@ -9,7 +9,7 @@ import pytest
 from bot.domain.community import OrganisationRow
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import Platform
-from bot.people.organisation_import import load_organisations
+from bot.people.organisation_import import import_organisations
 from bot.ports import EMAIL_TENANT
 from tests.people.post import Mailbox, Post
 from tests.rigs.office import Office
@@ -28,7 +28,7 @@ def admitted(office: Office) -> Office:
 def listed(admitted: Office) -> Office:
     """Ana is also listed as the delegate of an organisation."""
     row = OrganisationRow("Harbour Aid", "ngo", True, "", "Ana Reyes", "Ben Okoro", "ana@example.org", "fr")
-    admitted.do(lambda tx: load_organisations(tx, [row]))
+    admitted.do(lambda tx: import_organisations(tx, [row]))
     return admitted
 
 

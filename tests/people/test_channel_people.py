@@ -12,7 +12,7 @@ import pytest
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.facts.votes import count_voting_members
-from bot.people.closed_accounts import note_account
+from bot.people.closed_accounts import record_account_status
 from bot.ports import Transaction, Uncertain
 from bot.requests import Args, ConversationKey, Hints
 from bot.sending import rate_limits
@@ -134,7 +134,7 @@ def test_former_members_are_neither_looked_up_nor_added_by_an_old_form(club: New
 def test_people_who_go_while_the_form_is_open_are_not_added(club: NewClub) -> None:
     fields = club.choose("Ana", "Ben")
     club.slack.channels["C1"].remove("Ana")
-    club.do(lambda tx: note_account(tx, IdentityKey(*HERE, "Ben"), is_closed=True))
+    club.do(lambda tx: record_account_status(tx, IdentityKey(*HERE, "Ben"), is_closed=True))
 
     assert club.list_offered(hours=6) == []
     assert "No members were added" in club.send(fields)

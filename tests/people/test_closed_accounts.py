@@ -16,7 +16,7 @@ from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Member, Platform, UnreachableReason
 from bot.facts.people import build_mention
 from bot.people.cards.claims import ClaimConfirmed
-from bot.people.closed_accounts import note_account
+from bot.people.closed_accounts import record_account_status
 from bot.people.code_mails import send_sign_in_link
 from bot.people.signing_in import sign_in
 from bot.people.workspaces import leave_conversation
@@ -76,7 +76,7 @@ class Scene:
             self.office.ticks()
 
     def close(self, key: IdentityKey = IVY, *, is_closed: bool = True) -> None:
-        self.office.do(lambda tx: note_account(tx, key, is_closed=is_closed))
+        self.office.do(lambda tx: record_account_status(tx, key, is_closed=is_closed))
         self.tick()
 
     def list_questions(self) -> list[Sent]:

@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people.founding import name_secretaries
-from bot.people.identities import rename_ids
+from bot.people.founding import appoint_first_secretaries
+from bot.people.identities import replace_id_names
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
@@ -57,7 +57,7 @@ def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitte
 
     admitted.do(as_it_was)
     assert "Ana Reyes" in admitted.writes("U0OLD", name="Ana Reyes")
-    admitted.do(lambda tx: rename_ids(tx, WORDS))
+    admitted.do(lambda tx: replace_id_names(tx, WORDS))
 
     assert admitted.do(lambda tx: tx.people.find_by_name("U0OLD")) == []
     assert "Quelqu’un sur Slack" in admitted.writes("U0OLD2")
@@ -67,7 +67,7 @@ def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitte
 def test_a_first_secretary_has_no_id_for_a_name(office: Office) -> None:
     keys = [IdentityKey(Platform.SLACK, "T1", "U0SOL"), IdentityKey(Platform.TEAMS, "t", "0a1b-guid")]
 
-    named = office.do(lambda tx: name_secretaries(tx, keys, WORDS))
+    named = office.do(lambda tx: appoint_first_secretaries(tx, keys, WORDS))
 
     assert [member.name for member in named] == ["Somebody on Slack", "Somebody on Teams"]
     assert "Sol Secretary" in office.writes("U0SOL", name="Sol Secretary")
@@ -75,7 +75,7 @@ def test_a_first_secretary_has_no_id_for_a_name(office: Office) -> None:
 
 def test_a_first_secretary_reads_the_language_of_their_browser(office: Office) -> None:
     key = IdentityKey(Platform.WEB, "web", "sol@example.org")
-    (sol,) = office.do(lambda tx: name_secretaries(tx, [key], WORDS))
+    (sol,) = office.do(lambda tx: appoint_first_secretaries(tx, [key], WORDS))
 
     def follow_link(tx: Transaction) -> None:
         tx.codes.issue("LINK", "sign-in", {"member": sol.id}, tx.now + timedelta(hours=1))

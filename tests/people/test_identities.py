@@ -13,7 +13,7 @@ from bot.domain.people.people import Member, Platform
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
 from bot.people.cards.corrections import SamePersonSuspected
-from bot.people.organisation_import import load_organisations
+from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.prompts.kinds import list_duties
@@ -86,7 +86,7 @@ def test_where_the_list_comes_later_the_secretariat_is_asked_then(office: Office
     office.member("sol", "secretary")
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", office.home(tx).id))
     office.writes("U1", name="Ana Reyes", mail=ANA)
-    office.do(lambda tx: load_organisations(tx, [ROW]))
+    office.do(lambda tx: import_organisations(tx, [ROW]))
     assert not _asked_whether_same(office)
 
     office.writes("U1", "home", name="Ana Reyes", mail=ANA)
@@ -124,7 +124,7 @@ def test_the_secretariat_reads_why_two_accounts_cannot_be_joined(listed: Office)
 def test_a_list_loaded_after_somebody_wrote_finds_them(office: Office) -> None:
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     office.writes("U1", name="Ana Reyes", mail=ANA)
-    office.do(lambda tx: load_organisations(tx, [ROW]))
+    office.do(lambda tx: import_organisations(tx, [ROW]))
 
     assert HARBOUR in office.writes("U1", "me", name="Ana Reyes", mail=ANA)
     assert len(called(office, "Ana")) == 1
@@ -199,7 +199,7 @@ def test_somebody_who_has_left_keeps_their_entry_on_the_next_list(listed: Office
         before = _find_voter(tx).id
         tx.delegations.end_all(before)
         tx.people.set(before, organisation_id=None)
-        load_organisations(tx, [OrganisationRow("New Aid", "ngo", True, "", "Ana Reyes", "", ANA, "fr")])
+        import_organisations(tx, [OrganisationRow("New Aid", "ngo", True, "", "Ana Reyes", "", ANA, "fr")])
 
     listed.do(move)
 

@@ -11,8 +11,8 @@ import pytest
 from adapters.program.organisation_lists import ListOptions, OptionsRefused, plan_list
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_plans import ImportPlan
-from bot.people.list_planning import plan_loading
-from bot.people.organisation_import import read_organisations
+from bot.people.list_planning import plan_import
+from bot.people.organisation_import import parse_import_list
 from bot.views import Form
 from tests.people.loading import list_people, load, read, send, show
 from tests.rigs.club import Club
@@ -32,7 +32,7 @@ def club(tmp_path: Path) -> Iterator[Club]:
 
 
 def plan(office: Office, text: str) -> ImportPlan:
-    return office.do(lambda tx: plan_loading(tx, read_organisations(tx, text, load_localizers()), ()))
+    return office.do(lambda tx: plan_import(tx, parse_import_list(tx, text, load_localizers()), ()))
 
 
 def list_noted(planned: ImportPlan) -> set[int]:

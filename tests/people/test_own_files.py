@@ -11,7 +11,7 @@ from sqlalchemy import insert, select
 from bot.domain.expecting import expect
 from bot.domain.files import FileProblem, StoredFile
 from bot.domain.people.retention import DEFAULT_RETENTION, ERASURE_DELAY
-from bot.people.cards.own_files import PAGE
+from bot.people.cards.own_files import FILES_PER_PAGE
 from bot.ports import Transaction
 from bot.views import Card
 from store.merging import merge_members
@@ -103,12 +103,12 @@ def test_the_secretariat_gets_a_list_that_names_nobody_and_follows_removals(offi
 
 
 def test_a_long_list_continues_after_a_press(office: Office) -> None:
-    posted = [post(office, f"plan-{number}.pdf") for number in range(PAGE + 1)]
+    posted = [post(office, f"plan-{number}.pdf") for number in range(FILES_PER_PAGE + 1)]
 
     first = erase_ana(office)["clerk"]
     second = office.presses("clerk", first, "Older files")
 
-    assert len(list_links(first)) == PAGE
+    assert len(list_links(first)) == FILES_PER_PAGE
     assert list_links(second) == [f"http://x.test{posted[0].path}"]
     assert [button.command for button in second.buttons] == ["remove file"]
 

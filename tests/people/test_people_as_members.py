@@ -14,7 +14,7 @@ from adapters.formats.community import CommunityErrors, read_community, write_co
 from bot.domain.community import CommunityFileRefused
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community
-from bot.people.merging import join_members
+from bot.people.merging import merge_members
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Hints, Request, split_command
 from tests.rigs.club import CLUB, Club
@@ -195,7 +195,7 @@ def test_two_accounts_of_one_person_become_one_vote_and_keep_their_groups(club: 
     join(club, "Ana")
     web = club.member("Ana Ruiz")
 
-    club.do(lambda tx: join_members(tx, tx.people.find_by_name("Ana")[0], web, web.id))
+    club.do(lambda tx: merge_members(tx, tx.people.find_by_name("Ana")[0], web, web.id))
 
     number = open_vote(club)
     assert [unit.name for unit in club.do(lambda tx: tx.rolls.of_vote(number))] == ["Ana Ruiz"]
@@ -208,7 +208,7 @@ def test_a_voter_of_an_open_vote_keeps_their_place_when_accounts_are_joined(club
     web = club.member("Ana Ruiz")
     number = open_vote(club)
 
-    club.do(lambda tx: join_members(tx, tx.people.find_by_name("Ana")[0], web, web.id))
+    club.do(lambda tx: merge_members(tx, tx.people.find_by_name("Ana")[0], web, web.id))
     club.says("Ana Ruiz", f"vote {number} yes")
 
     assert count_ballots(club, number) == 1

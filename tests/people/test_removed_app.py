@@ -6,7 +6,7 @@ from pathlib import Path
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
-from bot.people.workspaces import REMOVED, leave_conversation
+from bot.people.workspaces import APP_REMOVED_REASON, leave_conversation
 from bot.requests import Args, ConversationKey, Request
 from tests.rigs.office import Office
 
@@ -24,6 +24,8 @@ def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_t
         office.do(lambda tx: leave_conversation(tx, ANN, CHANNEL))
 
         assert not office.do(lambda tx: tx.slots.has_due(HERE))
-        assert [parked.reason for parked in office.do(lambda tx: tx.slots.list_parked())] == [REMOVED]
+        assert [parked.reason for parked in office.do(lambda tx: tx.slots.list_parked())] == [
+            APP_REMOVED_REASON
+        ]
         office.gets(Request("2", ANN, CHANNEL, "help", Args()))
         assert office.do(lambda tx: tx.slots.has_due(HERE))

@@ -10,8 +10,8 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Member, Platform
-from bot.people.founding import name_secretaries
-from bot.people.start_codes import START_LINE, issue_start_code
+from bot.people.founding import appoint_first_secretaries
+from bot.people.start_codes import START_COMMAND_PATTERN, issue_start_code
 from bot.ports import Transaction
 from bot.requests import ConversationKey, Hints, Request, split_command
 from tests.rigs.office import WORDS, Office
@@ -134,12 +134,12 @@ def test_a_code_ends_after_a_week_and_with_the_next_one(club: Office) -> None:
     ["start", "start a vote", "start page", "start vote 12 please", "start 2027-05-14", "start nominations"],
 )
 def test_start_before_other_words_is_no_code(line: str) -> None:
-    assert not START_LINE.fullmatch(line)
+    assert not START_COMMAND_PATTERN.fullmatch(line)
 
 
 def test_a_secretary_from_the_settings_gets_the_account_and_its_name(club: Office) -> None:
     def name(tx: Transaction) -> Member:
-        return name_secretaries(tx, [IdentityKey(Platform.WEB, "web", "sol@example.org")], WORDS)[0]
+        return appoint_first_secretaries(tx, [IdentityKey(Platform.WEB, "web", "sol@example.org")], WORDS)[0]
 
     listed = club.do(name)
 

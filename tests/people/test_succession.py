@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.community import OrganisationRow
 from bot.domain.people.people import Member
 from bot.people.cards.corrections import SamePersonSuspected
-from bot.people.organisation_import import load_organisations
+from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
 from bot.requests import Hints
@@ -97,7 +97,7 @@ def test_the_secretary_is_asked_if_somebody_who_left_is_on_a_new_list(delegated:
     enter(delegated, invite(delegated, "Ben Okoro ben@example.org"))
     delegated.says("clerk", "left ben@example.org yes")
     row = OrganisationRow("Harbour Aid", "ngo", True, "", "Ben Okoro", "", "ben@example.org", "")
-    delegated.do(lambda tx: load_organisations(tx, [row]))
+    delegated.do(lambda tx: import_organisations(tx, [row]))
 
     asked = delegated.do(
         lambda tx: [p for _, p in tx.deliveries.list_unrouted(50) if p.kind == SamePersonSuspected.name]

@@ -23,7 +23,7 @@ from bot.domain.people.list_samples import ORGANISATIONS_HEADER
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
-from bot.people.commands.organisation_import import PAGE, SHEETS
+from bot.people.commands.organisation_import import FROM_PAGE_FIELD, SHEETS_FIELD
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
@@ -50,7 +50,11 @@ def routes(site: Site) -> list[Route]:
             card = visit.l10n.card(visit.l10n.words("Import a list"), *wrong)
             return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
         args = Args.from_form(
-            {"list": forms.clean_text(saved.text), PAGE: "yes", SHEETS: forms.clean_text(saved.sheets)}
+            {
+                "list": forms.clean_text(saved.text),
+                FROM_PAGE_FIELD: "yes",
+                SHEETS_FIELD: forms.clean_text(saved.sheets),
+            }
         )
         asked = visit.request(forms.request_id(form), "load", args)
         return await carry_out(site, request, visit, asked)

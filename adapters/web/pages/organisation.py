@@ -30,9 +30,9 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     return {
         "number": number,
         "name": organisation.name,
-        "about": " · ".join(directory.list_facts(tx, organisation, l10n)),
+        "about": " · ".join(directory.list_organisation_facts(tx, organisation, l10n)),
         "people": [describe_person(tx, member, visit) for member in entry.people[start:end]],
         "next": urlencode({"after": end}) if len(entry.people) > end else "",
-        "groups": directory.name_groups(entry.groups, l10n),
-        "buttons": directory.build_upkeep_buttons(organisation, l10n) if visit.runs else (),
+        "groups": directory.format_group_names(entry.groups, l10n),
+        "buttons": directory.organisation_admin_buttons(organisation, l10n) if visit.runs else (),
     }

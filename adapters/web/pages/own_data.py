@@ -22,7 +22,7 @@ from bot.facts.people import name_organisation
 from bot.files.cards import render_file_links
 from bot.people.cards import own_data as cards
 from bot.people.cards.own_entries import describe_entry
-from bot.people.leaving import offer_forgetting
+from bot.people.leaving import erasure_buttons
 from bot.ports import Transaction
 from bot.ports.people import StoredRow
 from bot.views import Moment, Spans, Table, plain
@@ -58,16 +58,16 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
     return {
         "sections": [
             {
-                "title": cards.name_kind(kept, l10n),
-                "why": cards.explain_kind(kept, l10n),
-                "until": plain(cards.describe_period(tx, kept, l10n)),
+                "title": cards.format_kind_title(kept, l10n),
+                "why": cards.describe_purpose(kept, l10n),
+                "until": plain(cards.describe_retention(tx, kept, l10n)),
                 "table": _render_table(tx, rows, describe, visit),
             }
             for kept, rows in stored.items()
         ],
         "files": render_file_links(list_stored_files(tx, member.id), l10n, visit.url if is_file else HERE),
         "exports": (cards.render_exports(tx, member, l10n),),
-        "forget": offer_forgetting(tx, member, l10n),
+        "forget": erasure_buttons(tx, member, l10n),
     }
 
 
@@ -133,9 +133,9 @@ def _write_data(tx: Transaction, visit: Visit) -> str:
     sections = [
         {
             "kind": kind.value,
-            "what": cards.name_kind(kind, l10n),
-            "why": cards.explain_kind(kind, l10n),
-            "until": plain(cards.describe_period(tx, kind, l10n)),
+            "what": cards.format_kind_title(kind, l10n),
+            "why": cards.describe_purpose(kind, l10n),
+            "until": plain(cards.describe_retention(tx, kind, l10n)),
             "entries": [{"table": row.table, **_write_times(row.values)} for row in rows],
         }
         for kind, rows in collect_own_data(tx, member).items()

@@ -38,7 +38,7 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     has_more = next(found, None) is not None
     waiting = _list_claims(tx, visit)
     return {
-        "count": directory.count_entries(tx, visit.l10n),
+        "count": directory.describe_directory_size(tx, visit.l10n),
         "words": words,
         "claims": [_describe_claim(tx, claim, visit) for claim in waiting[:MOST_CLAIMS]],
         "has_more_claims": len(waiting) > MOST_CLAIMS,
@@ -65,8 +65,8 @@ def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
     return {
         "name": tx.people.member(claim.member_id).name,
         "about": claims.describe_claim(tx, claim, visit.l10n),
-        "notes": " · ".join(plain(note.spans) for note in claims.render_notes(tx, claim, visit.l10n)),
-        "buttons": claims.build_answers(tx, claim, visit.l10n),
+        "notes": " · ".join(plain(note.spans) for note in claims.render_claim_notes(tx, claim, visit.l10n)),
+        "buttons": claims.claim_buttons(tx, claim, visit.l10n),
     }
 
 
@@ -86,7 +86,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
     delegate = find_delegate(tx, organisation)
     facts = (
         choose_name(tx.community.get_organisation_kind(organisation.kind).names, l10n.language),
-        directory.count_people(len(entry.people), l10n) if entry.people else "",
+        directory.format_people_count(len(entry.people), l10n) if entry.people else "",
         "" if organisation.votes else describe_voting_rights(tx, organisation, l10n),
     )
     return {
@@ -96,5 +96,5 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
         "matches": l10n.join_some([member.name for member in matches[:MOST_MATCHES]], len(matches)),
         "delegate": delegate.name if delegate else "",
         "is_awaited": delegate is not None and not tx.accounts.of_member(delegate.id),
-        "groups": directory.name_groups(entry.groups, l10n),
+        "groups": directory.format_group_names(entry.groups, l10n),
     }

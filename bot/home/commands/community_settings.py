@@ -111,7 +111,7 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
 
 
 def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
-    label = cards.name_setting(setting, ctx.l10n)
+    label = cards.format_setting_label(setting, ctx.l10n)
     return ctx.l10n.text(
         "{label}: {value}. This setting can only be changed in the community’s configuration file "
         "(usually community.yaml).",
@@ -167,7 +167,7 @@ def _name_fixed(ctx: Context, setting: Setting) -> str:
         voters = cards.count_voters(ctx.tx)
         return " / ".join(_name_quorum(ctx, quorum, voters) for quorum in quorums)
     period = collect_periods(ctx.tx.community).get(setting)
-    return "—" if period is None else cards.name_period(period, ctx.l10n)
+    return "—" if period is None else cards.format_period(period, ctx.l10n)
 
 
 def _show_form(ctx: Context) -> Reply:
@@ -191,7 +191,13 @@ def _list_switches(ctx: Context) -> list[tuple[str, str]]:
 
 
 _PERIODS = tuple(
-    Param(one.key, Takes.WORD, cards.LABELS[one], optional=True, hint="Number of days before the meeting")
+    Param(
+        one.key,
+        Takes.WORD,
+        cards.SETTING_LABELS[one],
+        optional=True,
+        hint="Number of days before the meeting",
+    )
     for one in _REMINDERS
 )
 _DAY_BEFORE = Param(
@@ -228,7 +234,7 @@ def set_reminders(ctx: Context) -> Reply:
         return show_overview(ctx, ctx.l10n.words("No changes were made"))
     ctx.confirm(
         ctx.l10n.words("Change the reminder schedule?"),
-        ctx.l10n.text("New schedule: {times}.", times=cards.name_reminders(ctx.tx.community, ctx.l10n)),
+        ctx.l10n.text("New schedule: {times}.", times=cards.describe_reminders(ctx.tx.community, ctx.l10n)),
         render_next_invitation(ctx),
         *_render_deadlines(ctx),
         yes=ctx.l10n.words("Change reminders"),
@@ -367,7 +373,7 @@ def set_votes(ctx: Context) -> Reply:
     closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
     ctx.confirm(
         ctx.l10n.words("Change the voting rules?"),
-        ctx.l10n.paragraph(*cards.say_votes(ctx.tx, ctx.l10n)),
+        ctx.l10n.paragraph(*cards.describe_voting_rules(ctx.tx, ctx.l10n)),
         _explain_quorum(ctx),
         ctx.l10n.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
         ctx.muted("Votes that are already open will keep their current rules."),

@@ -81,7 +81,7 @@ def _list_rhythms(ctx: Context) -> list[tuple[str, str]]:
     days = _find_days(ctx)
     own = [days.months] if days and days.months else []
     for months in (*own, *_MONTHS):
-        options[_write_months(months)] = l10n.words("In {months}", months=cards.name_months(months, l10n))
+        options[_write_months(months)] = l10n.words("In {months}", months=cards.format_months(months, l10n))
     return [*options.items(), (_NEVER, l10n.words("No regular schedule"))]
 
 
@@ -178,7 +178,7 @@ def set_meetings(ctx: Context) -> Reply:
     if calendar is None:
         title = l10n.words("Stop holding regular meetings?")
     elif Setting.RULE in changes:
-        title = l10n.words("Hold meetings {days}?", days=cards.name_rule(calendar, l10n))
+        title = l10n.words("Hold meetings {days}?", days=cards.describe_meeting_days(calendar, l10n))
         yes = l10n.words("Change meeting day")
     ctx.confirm(
         title,
@@ -240,7 +240,7 @@ def _explain_first_day(ctx: Context) -> Text | None:
         return ctx.l10n.text(
             "Members will have less than the usual notice of {time}.",
             Style.NOTICE,
-            time=cards.name_period(notice, ctx.l10n),
+            time=cards.format_period(notice, ctx.l10n),
         )
     if expect(_find_days(ctx)).find_first(today + DAY) < first:
         return ctx.muted(
@@ -260,7 +260,9 @@ def _render_details(ctx: Context, changes: Settings) -> Iterator[Element]:
         Setting.PLACE: calendar.place or "—",
         Setting.LINK: (Link(calendar.link, calendar.link),) if calendar.link else "—",
     }
-    if rows := [(cards.name_setting(one, l10n), value) for one, value in values.items() if one in changes]:
+    if rows := [
+        (cards.format_setting_label(one, l10n), value) for one, value in values.items() if one in changes
+    ]:
         yield l10n.fields(rows)
 
 

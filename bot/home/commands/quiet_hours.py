@@ -16,7 +16,7 @@ from bot.domain.people.hours import Hours
 from bot.domain.policy import Action
 from bot.domain.prompts.daytime import FRIDAY, SATURDAY, SUNDAY, THURSDAY, find_weekend
 from bot.domain.refusal import Refusal, blame_parameter
-from bot.people.absences import write_last_day
+from bot.people.absences import format_last_day
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 
@@ -123,7 +123,7 @@ def _read_pause(ctx: Context) -> StoredValues:
     ctx.authorise(Action.OWN_SETTINGS)
     until = ctx.member.snoozed_until
     return StoredValues(
-        {"until": write_last_day(until, ctx.member.zone) if until and until > ctx.now else ""}
+        {"until": format_last_day(until, ctx.member.zone) if until and until > ctx.now else ""}
     )
 
 
@@ -152,7 +152,7 @@ def snooze(ctx: Context) -> Reply:
         return ctx.done("Reminders are back on.")
     with blame_parameter("until"):
         until = parse_instant(ctx.text("until"), ctx.now, ctx.member.zone)
-    ctx.pinned_values["until"] = write_last_day(until, ctx.member.zone)
+    ctx.pinned_values["until"] = format_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.l10n.words("Pause your reminders?"),
         ctx.l10n.text("This will apply from now until {at}.", at=until),

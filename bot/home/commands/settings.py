@@ -84,7 +84,7 @@ def show_profile(ctx: Context) -> Reply:
     return ctx.done(
         "You",
         ctx.l10n.fields(pairs),
-        *(delegates.render_unit(ctx.tx, own, member, ctx.l10n) if own and not votes_for else ()),
+        *(delegates.render_voting_unit(ctx.tx, own, member, ctx.l10n) if own and not votes_for else ()),
         ctx.button("I am back", "away", "back") if member.find_absence_end(ctx.now) else None,
         ctx.button("Name", "name"),
         ctx.button("Language", "language"),

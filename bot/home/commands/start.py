@@ -24,7 +24,7 @@ from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
 from bot.home.commands.settings import LANGUAGE, set_language
-from bot.people.commands.mail import offer_stopping
+from bot.people.commands.mail import stop_emails_button
 from bot.people.leaving import can_report_leaving
 from bot.people.start_codes import use_start_code
 from bot.phrases import Localizer
@@ -266,7 +266,7 @@ def unsubscribe(ctx: Context) -> Reply:
             ctx.button("Pause for 3 days", "snooze", "3d"),
             ctx.button("Pause for 4 weeks", "snooze", "28d"),
         ]
-        buttons += [ctx.button("Fewer messages", "fewer"), offer_stopping(ctx)]
+        buttons += [ctx.button("Fewer messages", "fewer"), stop_emails_button(ctx)]
     else:
         buttons.append(ctx.button("View my data", "my data"))
     for group in dict.fromkeys(group for group, _ in groups):

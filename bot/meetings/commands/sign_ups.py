@@ -38,7 +38,7 @@ from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_c
 from bot.meetings.online import drop_online, list_answers
 from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
-from bot.people.commands.delegates import can_name_delegate, name_delegate
+from bot.people.commands.delegates import appoint_delegate, can_appoint_delegate
 from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.requests import Reply
@@ -56,7 +56,7 @@ def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
     if ctx.member.organisation_id is None:
         return []
     voting = set(_list_voters(ctx, ctx.own_organisation()))
-    may_name_another = can_name_delegate(ctx, ctx.own_organisation())
+    may_name_another = can_appoint_delegate(ctx, ctx.own_organisation())
     offered = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
         if member.id in voting:
@@ -426,7 +426,7 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
             "Respond for myself only", "attend"
         )
     if person.id not in _list_voters(ctx, organisation):
-        name_delegate(ctx, organisation, Rank.DELEGATE)
+        appoint_delegate(ctx, organisation, Rank.DELEGATE)
 
 
 def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
@@ -438,7 +438,7 @@ def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | B
     if voters == [ctx.member.id]:
         return [ctx.muted("You vote on behalf of {organisation}.", organisation=organisation.name)]
     rename = ctx.button("Appoint delegate", "delegate", organisation.name)
-    able = [rename] if can_name_delegate(ctx, organisation) else []
+    able = [rename] if can_appoint_delegate(ctx, organisation) else []
     if names := [ctx.tx.people.member(member).name for member in voters]:
         return [ctx.muted("Voting on behalf of your organisation: {names}.", names=", ".join(names)), *able]
     nobody = (

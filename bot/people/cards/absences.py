@@ -1,4 +1,8 @@
-"""Cards about somebody who is away, and who votes in their place."""
+"""Cards and notifications about a member who is away, and about who votes in their place.
+
+A unit is an organisation or a seat that has one vote. While its delegate or holder is away, their alternate
+votes.
+"""
 
 from __future__ import annotations
 
@@ -11,45 +15,49 @@ from bot.domain.people.people import Member
 from bot.facts.people import load_voting_positions
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw
-from bot.people.cards.delegates import name_body
+from bot.people.cards.delegates import format_body_name
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, Style, Text
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
-    """Something in which a member votes, as text for the reader."""
+class PositionSummary:
+    """A position in which a member votes, with its names in the reader's language."""
 
-    place: VotingPosition
-    unit: str
-    body: str
+    position: VotingPosition
+    unit_name: str
+    body_name: str
+    """The name of the group, or of the plenary, in which the vote is cast."""
     alternate: Member | None
 
 
-def describe_mandates(tx: Transaction, member_id: int, l10n: Localizer) -> tuple[Held, ...]:
-    entries = {seat_unit(s.id): tx.community.find_seat(s.slug) for s in tx.seats.of_member(member_id)}
+def summarise_voting_positions(
+    tx: Transaction, member_id: int, l10n: Localizer
+) -> tuple[PositionSummary, ...]:
+    """Returns each position in which the member votes as a delegate or seat holder."""
+    seat_entries = {seat_unit(s.id): tx.community.find_seat(s.slug) for s in tx.seats.of_member(member_id)}
     return tuple(
-        Held(
-            place,
+        PositionSummary(
+            position,
             choose_name(entry.names, l10n.language)
-            if (entry := entries.get(place.unit))
-            else tx.organisations.get(read_unit_id(place.unit)).name,
-            name_body(tx, place.group_id, l10n),
-            tx.people.member(place.alternate_id) if place.alternate_id is not None else None,
+            if (entry := seat_entries.get(position.unit))
+            else tx.organisations.get(read_unit_id(position.unit)).name,
+            format_body_name(tx, position.group_id, l10n),
+            tx.people.member(position.alternate_id) if position.alternate_id is not None else None,
         )
-        for place in load_voting_positions(tx, member_id)
+        for position in load_voting_positions(tx, member_id)
     )
 
 
 def render_absence(tx: Transaction, member: Member, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
-    """The end of a member's absence as a field; nothing if they are not away."""
+    """Returns the field “Away until” as a (label, value) pair, or no field if the member is not away."""
     until = member.find_absence_end(tx.now)
     return ((l10n.words("Away until"), l10n.say("{at}", at=until)),) if until else ()
 
 
 class AbsenceChanged(Notification):
-    """Tells those who share a mandate with somebody that this person is away or back."""
+    """Notifies a member's fellow delegates and alternates that this member is away or back."""
 
     name = "away"
     redraw = Redraw.BUTTONS_ONLY
@@ -59,42 +67,43 @@ class AbsenceChanged(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
-        absent = tx.people.member(self.member_id)
-        until = absent.find_absence_end(tx.now)
+        member = tx.people.member(self.member_id)
+        until = member.find_absence_end(tx.now)
         if until is None:
-            title = l10n.words("{person} is back.", person=absent.name)
+            title = l10n.words("{person} is back.", person=member.name)
             headline = []
         else:
-            title = l10n.words("{person} is away", person=absent.name)
-            mine = [
-                h.unit
-                for h in describe_mandates(tx, absent.id, l10n)
-                if h.place.alternate_id == ctx.reader.id
+            title = l10n.words("{person} is away", person=member.name)
+            reader_units = [
+                summary.unit_name
+                for summary in summarise_voting_positions(tx, member.id, l10n)
+                if summary.position.alternate_id == ctx.reader.id
             ]
             headline = [
-                l10n.text("{person} is away until {at}.", person=Strong(absent.name), at=until),
+                l10n.text("{person} is away until {at}.", person=Strong(member.name), at=until),
                 *(
                     l10n.text(
                         "During this absence, you will vote on behalf of {unit} and receive its reminders.",
                         unit=Strong(unit),
                     )
-                    for unit in dict.fromkeys(mine)
+                    for unit in dict.fromkeys(reader_units)
                 ),
             ]
         return l10n.card(title, *headline, l10n.button("See votes", "votes"))
 
 
-def render_stand_in(ctx: Context, mandate: Held) -> Text:
-    if mandate.alternate is None:
+def render_alternate(ctx: Context, summary: PositionSummary) -> Text:
+    """Tells the absent member who will vote in their place, or warns that nobody will."""
+    if summary.alternate is None:
         return ctx.l10n.text(
             "{unit} ({body}) has no alternate, so no one else can vote on its behalf.",
             Style.NOTICE,
-            unit=Strong(mandate.unit),
-            body=mandate.body,
+            unit=Strong(summary.unit_name),
+            body=summary.body_name,
         )
     return ctx.l10n.text(
         "While you are away, {person} will vote on behalf of {unit} ({body}) and receive the reminders.",
-        person=Strong(mandate.alternate.name),
-        unit=Strong(mandate.unit),
-        body=mandate.body,
+        person=Strong(summary.alternate.name),
+        unit=Strong(summary.unit_name),
+        body=summary.body_name,
     )

@@ -1,4 +1,7 @@
-"""The question whether somebody has left, after Slack or Teams has closed their account."""
+"""Asks the secretariat whether somebody has left, after Slack or Teams has closed their account.
+
+The question appears as a notification, and on the desk, which is the secretariat's task list.
+"""
 
 from __future__ import annotations
 
@@ -32,10 +35,10 @@ class AccountClosed(Notification):
         if not may_have_left(tx, person):
             return None
         return l10n.card(
-            _word_question(tx, person, l10n),
+            _format_question(tx, person, l10n),
             l10n.paragraph(*_explain_question(tx, person, l10n)),
-            *_offer_leaving(tx, person, l10n, Style.PRIMARY),
-            _offer_staying(tx, person, l10n, mails=ctx.has_mail_server),
+            *_has_left_buttons(tx, person, l10n, Style.PRIMARY),
+            _keep_member_button(tx, person, l10n, can_send_email=ctx.has_mail_server),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -50,57 +53,75 @@ class AccountClosed(Notification):
         )
 
 
-def render_entry(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> tuple[Element, ...]:
-    """The same question on the desk."""
-    question = Strong(_word_question(tx, person, l10n))
+def render_desk_entry(
+    tx: Transaction, person: Member, l10n: Localizer, *, can_send_email: bool
+) -> tuple[Element, ...]:
+    """Renders the question and its buttons as an entry on the desk."""
+    question = Strong(_format_question(tx, person, l10n))
     return (
         l10n.paragraph(question, " ", *_explain_question(tx, person, l10n)),
-        Actions((*_offer_leaving(tx, person, l10n), _offer_staying(tx, person, l10n, mails=mails))),
+        Actions(
+            (
+                *_has_left_buttons(tx, person, l10n),
+                _keep_member_button(tx, person, l10n, can_send_email=can_send_email),
+            )
+        ),
     )
 
 
-def _offer_leaving(
+def _has_left_buttons(
     tx: Transaction, person: Member, l10n: Localizer, style: Style = Style.NORMAL
 ) -> tuple[Button, ...]:
-    """The button *Yes, has left*. The last secretary cannot leave."""
+    """Returns the button *Yes, they have left*, or nothing for the last secretary, who cannot leave."""
     if list_secretary_ids(tx) == [person.id]:
         return ()
     return (l10n.button("Yes, they have left", "left", f"#{person.id}", "yes", style=style),)
 
 
-def _offer_staying(tx: Transaction, person: Member, l10n: Localizer, *, mails: bool) -> Button:
-    number = f"#{person.id}"
+def _keep_member_button(tx: Transaction, person: Member, l10n: Localizer, *, can_send_email: bool) -> Button:
+    """Returns the button that keeps the member, and invites them again if they cannot sign in.
+
+    It opens a form for an email address if the stored one is missing, has bounced or is unsubscribed.
+    """
+    reference = f"#{person.id}"
     if can_still_sign_in(tx, person.id):
-        return l10n.button("No, still a member", "keep-member", number)
-    if not mails:
-        return l10n.button("Invite with a code", "keep-member", number)
+        return l10n.button("No, still a member", "keep-member", reference)
+    if not can_send_email:
+        return l10n.button("Invite with a code", "keep-member", reference)
     has_bounced = any(
-        one.unreachable is UnreachableReason.BOUNCED for one in tx.accounts.of_member(person.id)
+        account.unreachable is UnreachableReason.BOUNCED for account in tx.accounts.of_member(person.id)
     )
     if not person.mail or has_bounced or person.has_stopped_mail:
-        return l10n.button("Invite by email", "keep-member", *ask_for_address(person), form=True)
-    return l10n.button("Invite by email", "keep-member", number)
+        return l10n.button("Invite by email", "keep-member", *build_address_form_args(person), form=True)
+    return l10n.button("Invite by email", "keep-member", reference)
 
 
-def ask_for_address(person: Member) -> tuple[str, ...]:
-    """The arguments with which `keep-member` opens its form."""
+def build_address_form_args(person: Member) -> tuple[str, ...]:
+    """Returns the arguments with which the command `keep-member` opens its form for an email address."""
     return Args.from_names({"person": f"#{person.id}", OPEN_FORM_FIELD: "yes"}).to_button()
 
 
-def _word_question(tx: Transaction, person: Member, l10n: Localizer) -> str:
+def _format_question(tx: Transaction, person: Member, l10n: Localizer) -> str:
     return l10n.words("Has {person} left?", person=describe_member(tx, person))
 
 
 def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans:
-    account = next(one for one in list_closed_accounts(tx, person.id) if not one.is_given_up)
-    closed = l10n.say(
+    """Describes which account was closed, and in which groups the person was."""
+    account = next(
+        candidate for candidate in list_closed_accounts(tx, person.id) if not candidate.is_given_up
+    )
+    sentence = l10n.say(
         "This person’s {platform} account has been closed.", platform=account.key.platform.value.capitalize()
     )
-    groups = (tx.groups.get(number) for number in tx.memberships.list_group_ids(person.id))
+    groups = (tx.groups.get(group_id) for group_id in tx.memberships.list_group_ids(person.id))
     names = sorted(group.name_in(l10n.language) for group in groups)
     if not names:
-        return closed
-    *others, listed = names
+        return sentence
+    *others, group_names = names
     if others:
-        listed = l10n.words("{names} and {name}", names=", ".join(others), name=listed)
-    return (*closed, " ", *l10n.say("{person} was a member of {groups}.", person=person.name, groups=listed))
+        group_names = l10n.words("{names} and {name}", names=", ".join(others), name=group_names)
+    return (
+        *sentence,
+        " ",
+        *l10n.say("{person} was a member of {groups}.", person=person.name, groups=group_names),
+    )

@@ -1,4 +1,8 @@
-"""Mails with a code for an address, a link to sign in or an invitation."""
+"""The kinds and cards of emails that contain a secret: a code, a sign-in link or an invitation.
+
+These notifications have no `render` method. `bot.people.code_mails` creates the secret when the email is
+sent, and passes it to one of the `render_…` functions here.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,7 @@ from bot.views import Actions, Card, Code, Element, Strong, Style, Text, link_bu
 
 
 class MailWithSecret(Notification):
-    """An email with a code or a link, which `bot.people.code_mails` writes when it is sent."""
+    """The base class of emails with a code or a link."""
 
     audience = Audience(right=Action.HELP)
     has_secret = True
@@ -34,7 +38,7 @@ class MailWithSecret(Notification):
 
 
 class AddressCodeMail(MailWithSecret):
-    """Sends a code to the address that a member wants to prove."""
+    """Sends a code to the email address that a member wants to verify."""
 
     name = "mail-code"
     topic = gettext_noop("Your email verification code")
@@ -46,7 +50,7 @@ class AddressCodeMail(MailWithSecret):
 
 
 class AccountCodeMail(MailWithSecret):
-    """Sends a member the code that a Teams account with their address has asked for."""
+    """Sends a member the code that a Teams account with their email address has requested."""
 
     name = CODE_EMAIL_KIND
     topic = gettext_noop("Your code for Teams")
@@ -69,7 +73,7 @@ class SignInMail(MailWithSecret):
     timing = Timing.URGENT
 
     path: str = ""
-    """the page that the link leads to"""
+    """The page that the link leads to, if any."""
 
 
 class WelcomeMail(MailWithSecret):
@@ -81,7 +85,7 @@ class WelcomeMail(MailWithSecret):
 
 
 class InvitationMail(MailWithSecret):
-    """Invites somebody whom the secretariat has listed."""
+    """Invites somebody whom the secretariat has put on the list of people."""
 
     name = INVITATION_KIND
     topic = gettext_noop("Your invitation")
@@ -89,7 +93,9 @@ class InvitationMail(MailWithSecret):
     inviter_id: int | None = None
 
     def find_inviter(self, tx: Transaction) -> Member | None:
-        """Who has invited. Invitations of earlier versions do not say, and the person may be gone."""
+        """Returns the member who sent the invitation, or None if that is not stored or they no
+        longer exist.
+        """
         if self.inviter_id is not None:
             with suppress(LookupError):
                 return tx.people.member(self.inviter_id)
@@ -117,22 +123,25 @@ def render_sign_in(link: str, l10n: Localizer) -> Card:
 
 
 def render_invitation(
-    tx: Transaction, member: Member, inviter: Member | None, link: str, until: datetime, l10n: Localizer
+    tx: Transaction, member: Member, inviter: Member | None, link: str, expires_at: datetime, l10n: Localizer
 ) -> Card:
-    """Says who invites whom and what for, so that it does not look like phishing."""
+    """Renders an invitation.
+
+    It says who invites whom and what for, so that it does not look like phishing.
+    """
     community = choose_name(tx.community.names, l10n.language)
-    is_delegate = any(held.is_plenary_delegate for held in list_own_delegations(tx, member.id))
-    # A first secretary may have no name but their address.
-    person = inviter.name if inviter and "@" not in inviter.name else ""
-    case = bool(person), is_delegate
+    is_delegate = any(delegation.is_plenary_delegate for delegation in list_own_delegations(tx, member.id))
+    # The first secretary may have only their email address as a name.
+    inviter_name = inviter.name if inviter and "@" not in inviter.name else ""
+    case = bool(inviter_name), is_delegate
     reason = l10n.text(
-        _REASONS[case],
-        person=person,
+        _INVITATION_TEXTS[case],
+        person=inviter_name,
         organisation=Strong(tx.organisations.get(expect(member.organisation_id)).name),
     )
     return l10n.card(
-        l10n.words("{person} has invited you to join {community}", person=person, community=community)
-        if person
+        l10n.words("{person} has invited you to join {community}", person=inviter_name, community=community)
+        if inviter_name
         else l10n.words("Your invitation to {community}", community=community),
         l10n.text("Welcome, {name}", Style.HEADING, name=member.name),
         reason,
@@ -141,11 +150,11 @@ def render_invitation(
             "You do not need a password or an app.",
             community=community,
         ),
-        *_offer_link(l10n.words("Accept invitation"), link, until, l10n),
+        *_render_link_with_expiry(l10n.words("Accept invitation"), link, expires_at, l10n),
     )
 
 
-_REASONS = {
+_INVITATION_TEXTS = {
     (True, True): gettext_noop(
         "{person} from the secretariat has appointed you as the delegate of {organisation}."
     ),
@@ -155,11 +164,16 @@ _REASONS = {
     (False, True): gettext_noop("The secretariat has appointed you as the delegate of {organisation}."),
     (False, False): gettext_noop("The secretariat has invited you to take part on behalf of {organisation}."),
 }
-"""By whether the inviter has a name, and whether the reader is a delegate."""
+"""The key is (whether the inviter has a name, whether the reader is a delegate)."""
 
 
-def add_invitation(tx: Transaction, cards: Sequence[Card], until: datetime, l10n: Localizer) -> Card:
-    """One mail of these cards, whose links accept an invitation."""
+def combine_with_invitation(
+    tx: Transaction, cards: Sequence[Card], expires_at: datetime, l10n: Localizer
+) -> Card:
+    """Combines cards into one email for somebody who has never signed in, and appends the invitation's text.
+
+    The links in the cards already accept the invitation. Parts that repeat the first card are left out.
+    """
     first, *others = cards
     body = [*first.body]
     for card in others:
@@ -174,29 +188,31 @@ def add_invitation(tx: Transaction, cards: Sequence[Card], until: datetime, l10n
             "You do not need a password or an app.",
             community=community,
         ),
-        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=until),
+        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=expires_at),
     )
 
 
-def _offer_link(label: str, link: str, until: datetime, l10n: Localizer) -> tuple[Element, ...]:
+def _render_link_with_expiry(
+    label: str, link: str, expires_at: datetime, l10n: Localizer
+) -> tuple[Element, ...]:
     return (
         Actions((link_button(label, link, Style.PRIMARY),)),
-        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=until),
+        l10n.text("The link works only once and expires on {at}.", Style.MUTED, at=expires_at),
     )
 
 
-def render_welcome(tx: Transaction, link: str, until: datetime, l10n: Localizer) -> Card:
+def render_welcome(tx: Transaction, link: str, expires_at: datetime, l10n: Localizer) -> Card:
     community = choose_name(tx.community.names, l10n.language)
     return l10n.card(
         l10n.words("Plenary is ready for {community}", community=community),
         l10n.text(
             "You are this community’s secretary. Sign in, add the organisations and invite their staff."
         ),
-        *_offer_link(l10n.words("Sign in"), link, until, l10n),
+        *_render_link_with_expiry(l10n.words("Sign in"), link, expires_at, l10n),
     )
 
 
-def render_code(code: str, l10n: Localizer) -> Card:
+def render_verification_code(code: str, l10n: Localizer) -> Card:
     return l10n.card(
         l10n.words("Your email verification code"),
         l10n.text(
@@ -207,11 +223,12 @@ def render_code(code: str, l10n: Localizer) -> Card:
 
 
 def render_account_code(
-    tx: Transaction, code: str, account: Identity, until: datetime, l10n: Localizer
+    tx: Transaction, code: str, account: Identity, expires_at: datetime, l10n: Localizer
 ) -> Card:
-    """It has no button, because a careless press must not let a stranger in.
+    """Renders the email with the code that links a Teams account.
 
-    It leaves out the account's name, in which the tenant's administrator could write anything.
+    It has no button, because a careless press must not let a stranger in. It leaves out the account's name,
+    in which the tenant's administrator could write anything.
     """
     tenant = expect(find_tenant(tx, account.key))
     return l10n.card(
@@ -229,15 +246,18 @@ def render_account_code(
             "The code works only once and expires on {at}. "
             "Once linked, the Teams account will be able to act and vote in your name.",
             Style.MUTED,
-            at=until,
+            at=expires_at,
         ),
     )
 
 
-MOST_NAMES = 20
+MAX_NAMES_SHOWN = 20
 
 
-def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localizer) -> tuple[Element, ...]:
+def render_invitation_progress(
+    tx: Transaction, progress: InvitationProgress, l10n: Localizer
+) -> tuple[Element, ...]:
+    """Renders how far the invitations are, with names or a count for each state that has people in it."""
     pairs = (
         (l10n.words("No email address"), _join_names(tx, progress.without_email, l10n)),
         (l10n.words("Invitations being sent"), str(len(progress.queued)) if progress.queued else ""),
@@ -245,10 +265,10 @@ def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localiz
         (l10n.words("Invited, not joined yet"), _join_names(tx, progress.sent, l10n)),
         (l10n.words("Joined"), str(len(progress.joined_ids)) if progress.joined_ids else ""),
     )
-    filled = tuple((label, words) for label, words in pairs if words)
-    if not filled:
+    filled_pairs = tuple((label, text) for label, text in pairs if text)
+    if not filled_pairs:
         return () if progress.ready else (l10n.text("Everyone on the list has an account."),)
-    fields = l10n.fields(filled)
+    fields = l10n.fields(filled_pairs)
     if not progress.without_email:
         return (fields,)
     note = l10n.text(
@@ -258,4 +278,4 @@ def render_progress(tx: Transaction, progress: InvitationProgress, l10n: Localiz
 
 
 def _join_names(tx: Transaction, people: Sequence[Member], l10n: Localizer) -> str:
-    return l10n.join_some([describe_member(tx, member) for member in people[:MOST_NAMES]], len(people))
+    return l10n.join_some([describe_member(tx, member) for member in people[:MAX_NAMES_SHOWN]], len(people))

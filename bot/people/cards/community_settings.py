@@ -1,4 +1,7 @@
-"""The meeting day, the reminders and the usual voting rules in words."""
+"""Describes a community's meeting day, reminders and usual voting rules in the reader's language.
+
+A profile is a type of vote with its rules. The usual rules are those of the plenary's first profile.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from bot.ports import Transaction
 from bot.views import Spans, Strong, Text, join_sentences
 from bot.votes.cards.rule_descriptions import describe_quorum
 
-LABELS = {
+SETTING_LABELS = {
     Setting.RULE: gettext_noop("Meeting day"),
     Setting.FIRST: gettext_noop("Meeting day"),
     Setting.AT: gettext_noop("Start time"),
@@ -31,73 +34,76 @@ LABELS = {
     Setting.QUORUM: gettext_noop("Quorum"),
     Setting.OPEN_FOR: gettext_noop("Voting period (days)"),
 }
-_PLACES = {
+_NTH_WEEKDAY_TEXTS = {
     1: gettext_noop("on the first {weekday}"),
     2: gettext_noop("on the second {weekday}"),
     3: gettext_noop("on the third {weekday}"),
     4: gettext_noop("on the fourth {weekday}"),
     LAST_IN_MONTH: gettext_noop("on the last {weekday}"),
 }
-_MOST_NAMED = 3
-_RHYTHMS = {weeks: rhythm for rhythm, weeks in WEEKS_BY_RHYTHM.items()}
+_MAX_PROFILES_NAMED = 3
+_RHYTHM_BY_WEEKS = {weeks: rhythm for rhythm, weeks in WEEKS_BY_RHYTHM.items()}
 
 
-def name_setting(setting: Setting, l10n: Localizer) -> str:
-    return l10n.words(LABELS[setting])
+def format_setting_label(setting: Setting, l10n: Localizer) -> str:
+    return l10n.words(SETTING_LABELS[setting])
 
 
-def name_months(months: Sequence[int], l10n: Localizer) -> str:
-    *first, last = (l10n.month(date.min.replace(month=month)) for month in months)
-    return l10n.words("{months} and {month}", months=", ".join(first), month=last) if first else last
+def format_months(months: Sequence[int], l10n: Localizer) -> str:
+    *others, last = (l10n.month(date.min.replace(month=month)) for month in months)
+    return l10n.words("{months} and {month}", months=", ".join(others), month=last) if others else last
 
 
-def name_rule(calendar: CalendarRule, l10n: Localizer) -> str:
-    """“on the second Tuesday of each month”."""
+def describe_meeting_days(calendar: CalendarRule, l10n: Localizer) -> str:
+    """Describes on which days the community meets: “on the second Tuesday of each month”."""
     days = read_meeting_days(calendar.rule)
     if days is None:
         return l10n.words("on the dates listed in the community’s configuration file")
     if days.weeks:
-        return describe_days(_RHYTHMS[days.weeks], calendar.first, l10n)
-    day = l10n.words(_PLACES[days.week_of_month], weekday=l10n.vocabulary.weekdays[days.weekday])
+        return describe_days(_RHYTHM_BY_WEEKS[days.weeks], calendar.first, l10n)
+    day = l10n.words(_NTH_WEEKDAY_TEXTS[days.week_of_month], weekday=l10n.vocabulary.weekdays[days.weekday])
     if days.months:
-        return l10n.words("{day} in {months}", day=day, months=name_months(days.months, l10n))
+        return l10n.words("{day} in {months}", day=day, months=format_months(days.months, l10n))
     return l10n.words("{day} of each month", day=day)
 
 
-def name_new_day(community: Community, l10n: Localizer) -> str:
+def describe_new_meeting_day(community: Community, l10n: Localizer) -> str:
+    """Returns the headline that announces a changed meeting day."""
     calendar = community.calendar
     if calendar is None:
         return l10n.words("We no longer meet regularly")
     if read_meeting_days(calendar.rule) is None:
         return l10n.words("Our meeting dates have changed")
     hour = l10n.hour(calendar.at, calendar.zone)
-    return l10n.words("We now meet {days} at {hour}", days=name_rule(calendar, l10n), hour=hour)
+    return l10n.words("We now meet {days} at {hour}", days=describe_meeting_days(calendar, l10n), hour=hour)
 
 
-def name_meetings(community: Community, l10n: Localizer) -> str:
+def describe_meeting_schedule(community: Community, l10n: Localizer) -> str:
+    """Describes the days, time and location of the regular meetings."""
     calendar = community.calendar
     if calendar is None:
         return l10n.words("No regular schedule")
-    facts = (name_rule(calendar, l10n), l10n.hour(calendar.at, calendar.zone), calendar.place)
+    facts = (describe_meeting_days(calendar, l10n), l10n.hour(calendar.at, calendar.zone), calendar.place)
     return ", ".join(filter(None, facts))
 
 
-def name_period(period: timedelta, l10n: Localizer) -> str:
-    """In days, as the forms count it, unless the file has given it in hours."""
+def format_period(period: timedelta, l10n: Localizer) -> str:
+    """Formats a period in days, as the forms do, unless it is not a whole number of days."""
     if period % timedelta(days=1):
         return l10n.length(period)
     return l10n.count_words("{count} day", "{count} days", period.days)
 
 
-def name_reminders(community: Community, l10n: Localizer) -> str:
-    times = _name_times(community, l10n)
+def describe_reminders(community: Community, l10n: Localizer) -> str:
+    times = _describe_lead_times(community, l10n)
     if reminds_on_day_before(community):
         return l10n.words("{times}, with a reminder the day before", times=times)
     return l10n.words("{times}, with no reminder the day before", times=times)
 
 
-def _name_times(community: Community, l10n: Localizer) -> str:
-    periods = {key: name_period(period, l10n) for key, period in collect_periods(community).items()}
+def _describe_lead_times(community: Community, l10n: Localizer) -> str:
+    """Describes how long before a meeting the invitation and briefing are sent, and reports are due."""
+    periods = {key: format_period(period, l10n) for key, period in collect_periods(community).items()}
     values = {"reports": periods[Setting.REPORTS], "briefing": periods[Setting.BRIEFING]}
     if Setting.NOTICE not in periods:
         return l10n.words(
@@ -114,31 +120,36 @@ def _name_times(community: Community, l10n: Localizer) -> str:
 
 
 def count_voters(tx: Transaction) -> int:
-    """0 if that depends on who signs up for a meeting."""
+    """Returns the number of voters in the plenary, or 0 if that depends on who signs up for a meeting."""
     return 0 if tx.community.needs_sign_up else len(list_plenary_units(tx, Roll.EVERYBODY, None))
 
 
-def say_votes(tx: Transaction, l10n: Localizer) -> Spans:
-    """The rules of the plenary's usual vote, and the kinds of vote that have another quorum."""
+def describe_voting_rules(tx: Transaction, l10n: Localizer) -> Spans:
+    """Describes the rules of the plenary's usual vote, and names the types of vote with a different
+    quorum.
+    """
     usual, *others = tx.community.plenary_profiles
-    differing = [choose_name(one.names, l10n.language) for one in others if one.quorum != usual.quorum]
-    names = l10n.join_some(differing[:_MOST_NAMED], len(differing))
+    differing_names = [
+        choose_name(profile.names, l10n.language) for profile in others if profile.quorum != usual.quorum
+    ]
+    names = l10n.join_some(differing_names[:_MAX_PROFILES_NAMED], len(differing_names))
     return join_sentences(
-        l10n.say("Votes stay open for {time}.", time=name_period(usual.window, l10n)),
+        l10n.say("Votes stay open for {time}.", time=format_period(usual.window, l10n)),
         l10n.phrase(describe_quorum(usual.quorum, count_voters(tx))),
         l10n.say("These types of vote have a different quorum: {names}.", names=names) if names else (),
     )
 
 
 def has_club_votes(tx: Transaction) -> bool:
+    """Whether this is a community of people (a club) whose plenary holds votes."""
     return tx.community.is_club and bool(tx.community.plenary_profiles)
 
 
 def render_overview(tx: Transaction, l10n: Localizer) -> list[Text]:
     lines: dict[str, Spans] = {
-        l10n.words("Meetings"): (name_meetings(tx.community, l10n),),
-        l10n.words("Reminders"): (name_reminders(tx.community, l10n),),
+        l10n.words("Meetings"): (describe_meeting_schedule(tx.community, l10n),),
+        l10n.words("Reminders"): (describe_reminders(tx.community, l10n),),
     }
     if has_club_votes(tx):
-        lines[l10n.words("Votes")] = say_votes(tx, l10n)
+        lines[l10n.words("Votes")] = describe_voting_rules(tx, l10n)
     return [l10n.paragraph(Strong(label), l10n.words(": "), *value) for label, value in lines.items()]

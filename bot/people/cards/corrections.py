@@ -1,4 +1,4 @@
-"""A person's entry in the register, and the questions whether two entries or accounts are one person."""
+"""Shows a person's profile, and asks whether two profiles or accounts belong to the same person."""
 
 from __future__ import annotations
 
@@ -17,34 +17,35 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Fields, Strong, Style, Text
 
 
-def render_pair(
+def render_merge_offer(
     tx: Transaction, first: Member, other: Member, l10n: Localizer
 ) -> tuple[Text | Fields | Actions, ...]:
+    """Renders both profiles, with the button that merges them or the reason why they cannot be merged."""
     if obstacle := find_merging_obstacle(tx, first, other):
-        return (*compare_entries(tx, first, other, l10n), l10n.explain(obstacle))
+        return (*render_both_profiles(tx, first, other, l10n), l10n.explain(obstacle))
     args = f"#{first.id}", "as", f"#{other.id}", "yes"
     button = l10n.button("Same person", "same", *args, style=Style.PRIMARY)
-    return (*compare_entries(tx, first, other, l10n), Actions((button,)))
+    return (*render_both_profiles(tx, first, other, l10n), Actions((button,)))
 
 
-def compare_entries(
+def render_both_profiles(
     tx: Transaction, first: Member, other: Member, l10n: Localizer
 ) -> tuple[Text | Fields, ...]:
     return (
-        render_entry(tx, first, l10n),
-        render_entry(tx, other, l10n),
+        render_profile(tx, first, l10n),
+        render_profile(tx, other, l10n),
         l10n.text(
             "The merged profile will keep all voting rights and votes from both profiles.", Style.MUTED
         ),
     )
 
 
-def render_entry(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
-    """The entry of a member, with enough details to tell people of the same name apart."""
-    accounts = sorted({i.key.platform.value.title() for i in tx.accounts.of_member(member.id)})
+def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
+    """Renders a member's profile, with enough details to tell people of the same name apart."""
+    platforms = sorted({account.key.platform.value.title() for account in tx.accounts.of_member(member.id)})
     mandates = (
-        f"{l10n.name('rank', d.rank.value)}: {tx.organisations.get(d.organisation_id).name}"
-        for d in list_own_delegations(tx, member.id)
+        f"{l10n.name('rank', delegation.rank.value)}: {tx.organisations.get(delegation.organisation_id).name}"
+        for delegation in list_own_delegations(tx, member.id)
     )
     pairs = (
         (l10n.words("Name"), member.name),
@@ -55,13 +56,13 @@ def render_entry(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
         (l10n.words("Email address"), member.mail),
         (l10n.words("Time zone"), member.zone),
         (l10n.words("Voting rights"), ", ".join(dict.fromkeys(mandates))),
-        (l10n.words("Accounts"), ", ".join(accounts) or l10n.words("no account")),
+        (l10n.words("Accounts"), ", ".join(platforms) or l10n.words("no account")),
     )
-    return l10n.fields(((label, words) for label, words in pairs if words))
+    return l10n.fields(((label, text) for label, text in pairs if text))
 
 
 class SamePersonSuspected(Notification):
-    """Asks the secretariat whether two entries with the same mail address are one person."""
+    """Asks the secretariat whether two members with the same email address are one person."""
 
     name = "same-person"
     topic = gettext_noop("Is this the same person?")
@@ -86,8 +87,8 @@ class SamePersonSuspected(Notification):
                 "{person} has the same email address as someone else in the directory.",
                 person=Strong(first.name),
             ),
-            *_list_foreign_workspaces(tx, first, other, l10n),
-            *render_pair(tx, first, other, l10n),
+            *_render_foreign_workspace_notes(tx, first, other, l10n),
+            *render_merge_offer(tx, first, other, l10n),
             l10n.text(
                 "If these profiles belong to different people, you do not need to do anything.", Style.MUTED
             ),
@@ -100,21 +101,23 @@ class SamePersonSuspected(Notification):
         )
 
 
-def _list_foreign_workspaces(
+def _render_foreign_workspace_notes(
     tx: Transaction, first: Member, other: Member, l10n: Localizer
 ) -> Iterator[Text]:
-    """Notes that somebody writes from a workspace of another organisation."""
-    owners = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
-    for owner in filter(None, owners - {first.organisation_id, other.organisation_id}):
+    """Yields a note for each organisation whose workspace `first` uses, although neither person belongs to
+    it.
+    """
+    owner_ids = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
+    for owner_id in filter(None, owner_ids - {first.organisation_id, other.organisation_id}):
         yield l10n.text(
             "{person} uses a workspace that belongs to {organisation}.",
             person=first.name,
-            organisation=Strong(tx.organisations.get(owner).name),
+            organisation=Strong(tx.organisations.get(owner_id).name),
         )
 
 
 class AccountLinkRequested(Notification):
-    """Asks a member whether the account that entered their code is theirs, until the code is gone."""
+    """Asks a member whether the account that entered their linking code is theirs, while that is pending."""
 
     name = "link"
     topic = gettext_noop("Link an account")

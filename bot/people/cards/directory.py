@@ -1,4 +1,4 @@
-"""Cards about organisations and their people. Only the secretariat sees mail addresses."""
+"""Renders the directory of organisations and their people. Only the secretariat sees email addresses."""
 
 from __future__ import annotations
 
@@ -15,18 +15,18 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, Element, Strong, Style, Text, join_sentences
 
-MOST_PEOPLE = 40
+MAX_PEOPLE_SHOWN = 40
 """How many people of an organisation a message shows."""
-MOST_NAMES = 6
+MAX_NAMES_PER_LINE = 6
 
 
-def count_people(count: int, l10n: Localizer) -> str:
+def format_people_count(count: int, l10n: Localizer) -> str:
     return l10n.count_words("{count} person", "{count} people", count)
 
 
-def count_entries(tx: Transaction, l10n: Localizer) -> str:
-    """“96 people of 40 organisations”."""
-    people = count_people(tx.directory.count_people(), l10n)
+def describe_directory_size(tx: Transaction, l10n: Localizer) -> str:
+    """Returns a text such as “96 people from 40 organisations”."""
+    people = format_people_count(tx.directory.count_people(), l10n)
     return l10n.count_words(
         "{people} from {count} organisation",
         "{people} from {count} organisations",
@@ -35,19 +35,22 @@ def count_entries(tx: Transaction, l10n: Localizer) -> str:
     )
 
 
-def name_groups(groups: Iterable[Group], l10n: Localizer) -> str:
+def format_group_names(groups: Iterable[Group], l10n: Localizer) -> str:
     return ", ".join(group.name_in(l10n.language) for group in groups)
 
 
 def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_address: bool) -> str:
-    """A member's mandates, offices and groups."""
+    """Returns a member's ranks, offices, seats and groups on one line, and optionally their email address."""
     roles: dict[Group, list[str]] = {}
     for membership in tx.memberships.of_member(member.id):
-        special = [l10n.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
-        roles.setdefault(tx.groups.get(membership.group_id), []).extend(special)
-    mandates = (held for held in list_own_delegations(tx, member.id) if held.group_id is None)
+        # Multiplying by False empties the list, so the ordinary role of representative is not named.
+        role_names = [l10n.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
+        roles.setdefault(tx.groups.get(membership.group_id), []).extend(role_names)
+    plenary_delegations = (
+        delegation for delegation in list_own_delegations(tx, member.id) if delegation.group_id is None
+    )
     facts = (
-        *dict.fromkeys(l10n.name("rank", held.rank.value) for held in mandates),
+        *dict.fromkeys(l10n.name("rank", delegation.rank.value) for delegation in plenary_delegations),
         *(l10n.name("office", office) for office in sorted(member.community_roles)),
         name_held_seats(tx, member.id, l10n),
         *(
@@ -59,7 +62,8 @@ def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_ad
     return " · ".join(fact for fact in facts if fact)
 
 
-def list_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> Iterator[str]:
+def list_organisation_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> Iterator[str]:
+    """Yields an organisation's category, and its parent and former names if it has any."""
     yield describe_category(tx, organisation, l10n)
     if organisation.parent_id is not None:
         parent = tx.organisations.get(organisation.parent_id)
@@ -71,31 +75,34 @@ def list_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> 
 def render_people(
     tx: Transaction, people: Sequence[Member], l10n: Localizer, *, with_address: bool
 ) -> Iterator[Text]:
-    for member in people[:MOST_PEOPLE]:
-        about = describe_person(tx, member, l10n, with_address=with_address)
+    for member in people[:MAX_PEOPLE_SHOWN]:
+        description = describe_person(tx, member, l10n, with_address=with_address)
         name = member.name if has_organisations(tx) else describe_member(tx, member)
-        yield l10n.paragraph(name, *((" · ", about) if about else ()))
-    yield from l10n.count_more(len(people) - MOST_PEOPLE)
+        yield l10n.paragraph(name, *((" · ", description) if description else ()))
+    yield from l10n.count_more(len(people) - MAX_PEOPLE_SHOWN)
 
 
-def render_entry(tx: Transaction, entry: Entry, l10n: Localizer, *, with_address: bool) -> Iterator[Element]:
-    yield l10n.paragraph(" · ".join(list_facts(tx, entry.organisation, l10n)), style=Style.MUTED)
+def render_organisation_details(
+    tx: Transaction, entry: Entry, l10n: Localizer, *, with_address: bool
+) -> Iterator[Element]:
+    """Renders an organisation's facts, people and groups."""
+    yield l10n.paragraph(" · ".join(list_organisation_facts(tx, entry.organisation, l10n)), style=Style.MUTED)
     yield from render_people(tx, entry.people, l10n, with_address=with_address)
     if not entry.people:
         yield l10n.text("No one from this organisation has joined yet.")
     if entry.groups:
-        yield l10n.fields([(l10n.words("Groups"), name_groups(entry.groups, l10n))])
+        yield l10n.fields([(l10n.words("Groups"), format_group_names(entry.groups, l10n))])
 
 
-def render_line(entry: Entry, l10n: Localizer) -> Text:
-    """An organisation with its first people and its groups."""
-    people = l10n.join_some([member.name for member in entry.people[:MOST_NAMES]], len(entry.people))
-    facts = (fact for fact in (people, name_groups(entry.groups, l10n)) if fact)
+def render_organisation_line(entry: Entry, l10n: Localizer) -> Text:
+    """Renders an organisation on one line, with its first few people and its groups."""
+    people = l10n.join_some([member.name for member in entry.people[:MAX_NAMES_PER_LINE]], len(entry.people))
+    facts = (fact for fact in (people, format_group_names(entry.groups, l10n)) if fact)
     return l10n.paragraph(Strong(entry.organisation.name), *(f" · {fact}" for fact in facts))
 
 
-def build_upkeep_buttons(organisation: Organisation, l10n: Localizer) -> tuple[Button, ...]:
-    """What the secretariat can do with an organisation."""
+def organisation_admin_buttons(organisation: Organisation, l10n: Localizer) -> tuple[Button, ...]:
+    """Returns the buttons with which the secretariat manages an organisation."""
     return (
         l10n.button("Invite a person", "invite", organisation.name, style=Style.PRIMARY),
         l10n.button("Appoint delegate", "delegate", organisation.name),
@@ -104,16 +111,16 @@ def build_upkeep_buttons(organisation: Organisation, l10n: Localizer) -> tuple[B
     )
 
 
-def render_added(
-    tx: Transaction, added: Organisation, delegate: Member, l10n: Localizer
+def render_added_organisation(
+    tx: Transaction, organisation: Organisation, delegate: Member, l10n: Localizer
 ) -> tuple[Text, Button]:
-    """Where a new organisation votes, and who votes for it."""
-    listed = l10n.say(
+    """Confirms that an organisation was added and names its delegate, with a button to appoint another."""
+    added_sentence = l10n.say(
         "{organisation} has been added to the list ({kind}).",
-        organisation=added.name,
-        kind=describe_category(tx, added, l10n),
+        organisation=organisation.name,
+        kind=describe_category(tx, organisation, l10n),
     )
-    named = l10n.say("{person} is the organisation’s delegate.", person=delegate.name)
-    return l10n.paragraph(*join_sentences(listed, named)), l10n.button(
-        "Appoint delegate", "delegate", added.name
+    delegate_sentence = l10n.say("{person} is the organisation’s delegate.", person=delegate.name)
+    return l10n.paragraph(*join_sentences(added_sentence, delegate_sentence)), l10n.button(
+        "Appoint delegate", "delegate", organisation.name
     )

@@ -1,4 +1,4 @@
-"""What people write to the secretariat, and its reply."""
+"""Notifications that carry an enquiry, which is somebody's message to the secretariat, and its reply."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ _TOPIC = gettext_noop("Message to the secretariat")
 
 
 class EnquiryReceived(Notification):
-    """Passes somebody's message on to the secretariat, until one of its people has replied."""
+    """Passes somebody's message on to the secretariat, until a secretary has replied."""
 
     name = "enquiry"
     topic = _TOPIC
@@ -41,17 +41,18 @@ class EnquiryReceived(Notification):
             l10n.paragraph(enquiry.text),
             l10n.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
         )
+        # A text that is typed in answer to this card goes to the command `reply`.
         return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number),))))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         enquiry = ctx.tx.enquiries.get(self.enquiry_id)
-        fate = l10n.text("This message is no longer available.")
+        status = l10n.text("This message is no longer available.")
         if enquiry and enquiry.replied_by:
-            fate = l10n.text(
+            status = l10n.text(
                 "{person} has already replied.", person=ctx.tx.people.member(enquiry.replied_by).name
             )
-        return l10n.card(l10n.words("Message to the secretariat"), fate)
+        return l10n.card(l10n.words("Message to the secretariat"), status)
 
     def find_writer(self, tx: Transaction) -> Member:
         return tx.people.member(expect(tx.enquiries.get(self.enquiry_id)).member_id)

@@ -1,4 +1,8 @@
-"""Tells somebody which offices of the community they hold."""
+"""Cards and notifications about the offices that a member holds in the community.
+
+An office is the role of chair or secretary, which gives permissions. A seat is an elected position. The texts
+call it an "elected office", but the command `office` does not change it.
+"""
 
 from __future__ import annotations
 
@@ -14,17 +18,19 @@ from bot.ports import Transaction
 from bot.views import Actions, Card, Element, Strong
 
 
-def name_offices(member: Member, l10n: Localizer) -> str:
+def format_offices(member: Member, l10n: Localizer) -> str:
     return ", ".join(l10n.name("office", office) for office in OFFICES if office in member.community_roles)
 
 
 def list_seat_fields(tx: Transaction, member: Member, l10n: Localizer) -> list[tuple[str, Cell]]:
+    """Returns the field “Seats” as a (label, value) pair, or no field if the member holds none."""
     seats = name_held_seats(tx, member.id, l10n)
     return [(l10n.words("Seats"), seats)] if seats else []
 
 
 def render_offices(tx: Transaction, member: Member, l10n: Localizer) -> Card:
-    offices = name_offices(member, l10n)
+    """Renders the card that tells a member which offices they hold after a change."""
+    offices = format_offices(member, l10n)
     seats = name_held_seats(tx, member.id, l10n)
     if offices:
         title = l10n.words("You now hold this office: {office}.", office=offices)
@@ -32,12 +38,15 @@ def render_offices(tx: Transaction, member: Member, l10n: Localizer) -> Card:
         title = l10n.words("You no longer have chair or secretary permissions.")
     else:
         title = l10n.words("You no longer hold an office in the community.")
-    kept = l10n.text("Elected offices are not affected: {seats}.", seats=seats) if seats else None
-    return l10n.card(title, kept, l10n.button("Help", "help"), l10n.button("My to-do list", "home"))
+    seats_note = l10n.text("Elected offices are not affected: {seats}.", seats=seats) if seats else None
+    return l10n.card(title, seats_note, l10n.button("Help", "help"), l10n.button("My to-do list", "home"))
 
 
 def render_elected_offices(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[Element]:
-    """Each seat that somebody holds, with the buttons that change it. `office` only changes rights."""
+    """Renders each seat that the member holds, with buttons to reassign or vacate it.
+
+    The seats need their own buttons, because the command `office` only changes permissions.
+    """
     for seat in tx.seats.all():
         if seat.holder_id == member.id:
             yield l10n.text(
@@ -48,7 +57,7 @@ def render_elected_offices(tx: Transaction, member: Member, l10n: Localizer) -> 
 
 
 class OfficeChanged(Notification):
-    """Tells somebody which offices they hold, after they got or lost one."""
+    """Notifies a member of the offices that they hold, after they got or lost one."""
 
     name = "office"
     topic = gettext_noop("Offices")

@@ -1,4 +1,8 @@
-"""Cards about a member's own data and its erasure."""
+"""Cards and notifications about the personal data that is stored about a member, and its erasure.
+
+Personal data is grouped into kinds, such as votes or messages. `tx.community.keep` has the retention period
+of each kind that expires.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ _TITLES: Mapping[PersonalDataKind, str] = {
     PersonalDataKind.ABSENCES: gettext_noop("Your away dates"),
     PersonalDataKind.READS: gettext_noop("Your exports"),
 }
-_WHY: Mapping[PersonalDataKind, str] = {
+_PURPOSES: Mapping[PersonalDataKind, str] = {
     PersonalDataKind.PEOPLE: gettext_noop("To identify you and contact you"),
     PersonalDataKind.ROLES: gettext_noop("To show others who represents an organisation or group"),
     PersonalDataKind.VOTES: gettext_noop(
@@ -46,24 +50,27 @@ _WHY: Mapping[PersonalDataKind, str] = {
 }
 
 
-def name_kind(kept: PersonalDataKind, l10n: Localizer) -> str:
-    return l10n.words(_TITLES[kept])
+def format_kind_title(kind: PersonalDataKind, l10n: Localizer) -> str:
+    return l10n.words(_TITLES[kind])
 
 
-def explain_kind(kept: PersonalDataKind, l10n: Localizer) -> str:
-    return l10n.words(_WHY[kept])
+def describe_purpose(kind: PersonalDataKind, l10n: Localizer) -> str:
+    """Returns why this kind of data is stored."""
+    return l10n.words(_PURPOSES[kind])
 
 
-def describe_period(tx: Transaction, kept: PersonalDataKind, l10n: Localizer) -> Spans:
-    period = tx.community.keep.get(kept)
+def describe_retention(tx: Transaction, kind: PersonalDataKind, l10n: Localizer) -> Spans:
+    """Describes for how long this kind of data is kept."""
+    period = tx.community.keep.get(kind)
     if period is None:
         return (l10n.words("indefinitely, but without your name once your data has been erased"),)
-    if kept is PersonalDataKind.PEOPLE:
-        return l10n.say("for {time} after your last activity", time=write_period(period, l10n))
-    return l10n.say("for {time}", time=write_period(period, l10n))
+    if kind is PersonalDataKind.PEOPLE:
+        return l10n.say("for {time} after your last activity", time=format_retention_period(period, l10n))
+    return l10n.say("for {time}", time=format_retention_period(period, l10n))
 
 
-def write_period(period: timedelta, l10n: Localizer) -> str:
+def format_retention_period(period: timedelta, l10n: Localizer) -> str:
+    """Formats a period in years if it is a whole number of them, and otherwise in days."""
     years, days = divmod(period, YEAR)
     if days:
         return l10n.count_words("{count} day", "{count} days", period.days)
@@ -71,34 +78,42 @@ def write_period(period: timedelta, l10n: Localizer) -> str:
 
 
 def summarise_data(
-    tx: Transaction, member: Member, stored: Mapping[PersonalDataKind, Sequence[StoredRow]], l10n: Localizer
+    tx: Transaction,
+    member: Member,
+    rows_by_kind: Mapping[PersonalDataKind, Sequence[StoredRow]],
+    l10n: Localizer,
 ) -> Fields:
+    """Renders who the member is and, for each kind of data, the number of entries and their retention."""
     organisation = name_organisation(tx, member.organisation_id)
-    known = ", ".join(filter(None, (member.name, organisation, member.mail)))
+    identity = ", ".join(filter(None, (member.name, organisation, member.mail)))
     pairs = (
         (
-            name_kind(kept, l10n),
+            format_kind_title(kind, l10n),
             (
                 *l10n.count("{count} entry", "{count} entries", len(rows)),
                 ", ",
-                *describe_period(tx, kept, l10n),
+                *describe_retention(tx, kind, l10n),
             ),
         )
-        for kept, rows in stored.items()
+        for kind, rows in rows_by_kind.items()
     )
-    return l10n.fields(((l10n.words("You"), known), *pairs))
+    return l10n.fields(((l10n.words("You"), identity), *pairs))
 
 
 def render_exports(tx: Transaction, member: Member, l10n: Localizer) -> Element:
-    reads = tx.vote_exports.of_member(member.id)
-    if not reads:
+    """Renders who has exported the member's votes, and when."""
+    exports = tx.vote_exports.of_member(member.id)
+    if not exports:
         return l10n.text("No one has exported your votes.", Style.MUTED)
-    rows = tuple((Moment(read.at), tx.people.member(read.member_id).name, read.subject) for read in reads)
+    rows = tuple(
+        (Moment(export.at), tx.people.member(export.member_id).name, export.subject) for export in exports
+    )
     header = (l10n.words("When"), l10n.words("Who"), l10n.words("Content"))
     return l10n.table(header, rows)
 
 
 def render_file_consequences(tx: Transaction, member: Member, l10n: Localizer) -> list[Text]:
+    """Explains that an erasure keeps posted files. It renders nothing if the member has no files."""
     if not list_stored_files(tx, member.id):
         return []
     return [
@@ -109,7 +124,8 @@ def render_file_consequences(tx: Transaction, member: Member, l10n: Localizer) -
     ]
 
 
-def render_consequences(l10n: Localizer) -> Fields:
+def render_erasure_consequences(l10n: Localizer) -> Fields:
+    """Renders what an erasure deletes, what it anonymises, and what it cannot reach."""
     pairs = (
         (
             l10n.words("Will be erased"),
@@ -134,7 +150,7 @@ def render_consequences(l10n: Localizer) -> Fields:
 
 
 class ErasurePlanned(Notification):
-    """Warns somebody of an erasure that they did not ask for, unless it is cancelled."""
+    """Warns somebody of an erasure that they did not request, for as long as it is pending."""
 
     name = "to-be-forgotten"
     topic = gettext_noop("Your data was scheduled for erasure")
@@ -146,12 +162,13 @@ class ErasurePlanned(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         erasure = tx.erasures.get(ctx.reader.id)
+        # A different due date means that this message is about an earlier erasure, which was cancelled.
         if erasure is None or erasure.done_at or erasure.due_at != ctx.deadline:
             return None
-        why = (
+        reason = (
             l10n.text(
                 "You have not used Plenary for {time}.",
-                time=write_period(tx.community.keep[PersonalDataKind.PEOPLE], l10n),
+                time=format_retention_period(tx.community.keep[PersonalDataKind.PEOPLE], l10n),
             )
             if erasure.asked_by is None
             else l10n.text("{person} requested the erasure.", person=tx.people.member(erasure.asked_by).name)
@@ -163,11 +180,11 @@ class ErasurePlanned(Notification):
         headline = l10n.text(
             "Your name, accounts and email addresses will be erased on {at}.", at=erasure.due_at
         )
-        offered = () if _is_shut_out(tx, ctx.reader) else buttons
-        return l10n.card(l10n.words("Your data will be erased"), headline, why, *offered)
+        usable_buttons = () if _is_shut_out(tx, ctx.reader) else buttons
+        return l10n.card(l10n.words("Your data will be erased"), headline, reason, *usable_buttons)
 
 
 def _is_shut_out(tx: Transaction, member: Member) -> bool:
-    """Whether all of somebody's accounts are in workspaces that are not admitted."""
+    """Whether all of a member's accounts are in workspaces that are not admitted."""
     actors = [find_actor(tx, account.key, member) for account in tx.accounts.of_member(member.id)]
     return bool(actors) and not any(actor.admitted for actor in actors)

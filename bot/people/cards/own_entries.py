@@ -1,4 +1,7 @@
-"""Says in plain words what a stored row about a member is. The downloads have all its columns."""
+"""Describes a database row about a member in one line, for the page that shows them their own data.
+
+The line has only the readable parts of the row. The downloads have all its columns.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports.people import StoredRow
 from bot.votes.cards.ballots import name_choice
 
-_TABLES = {
+_TABLES_BY_LABEL = {
     gettext_noop("Your profile"): "members",
     gettext_noop("Account"): "identities",
     gettext_noop("Private chat"): "conversations",
@@ -61,13 +64,16 @@ _TABLES = {
     gettext_noop("Command or button press"): "requests clicks",
     gettext_noop("Activity log entry"): "events quotes",
 }
-LABELS: Mapping[str, str] = {table: label for label, tables in _TABLES.items() for table in tables.split()}
-"""By table. A test checks that every table with personal data has one."""
-_WRITTEN = (
+"""Each value has the names of one or more tables, separated by spaces."""
+TABLE_LABELS: Mapping[str, str] = {
+    table: label for label, tables in _TABLES_BY_LABEL.items() for table in tables.split()
+}
+"""The label of each table. A test checks that every table with personal data has one."""
+_TEXT_COLUMNS = (
     "name", "mail", "title", "topic", "text", "request", "reply", "statement", "reason", "report", "url",
 )  # fmt: skip
-"""The columns with words that people have written."""
-_NAMED = {
+"""The columns with text that people have written."""
+_CODED_COLUMNS = {
     "members": ("language", "language"),
     "memberships": ("role", "role"),
     "community_roles": ("role", "office"),
@@ -75,12 +81,15 @@ _NAMED = {
     "sign_ups": ("attendance", "attendance"),
     "marks": ("presence", "presence"),
 }
-"""By table: a column with a code, and the context in which the catalogues name that code."""
+"""By table: a column that holds a code, and the context in which `l10n.name` translates that code."""
 
 
 def describe_entry(row: StoredRow, votes: Mapping[int, Vote], l10n: Localizer) -> str:
-    """`votes` has those in which the member has made a choice."""
-    return " · ".join((l10n.words(LABELS[row.table]), *_list_details(row, votes, l10n)))
+    """Returns the label of a row's table, followed by its readable values.
+
+    `votes` has the votes in which the member has made a choice, by id.
+    """
+    return " · ".join((l10n.words(TABLE_LABELS[row.table]), *_list_details(row, votes, l10n)))
 
 
 def _list_details(row: StoredRow, votes: Mapping[int, Vote], l10n: Localizer) -> Iterator[str]:
@@ -92,10 +101,10 @@ def _list_details(row: StoredRow, votes: Mapping[int, Vote], l10n: Localizer) ->
     vote = votes.get(values["vote_id"]) if values.get("choice") else None
     if vote and vote.rule.kind is not Kind.CONSENSUS:
         yield name_choice(vote.rule, values["choice"], l10n)
-    yield from (values[column] for column in _WRITTEN if values.get(column))
+    yield from (values[column] for column in _TEXT_COLUMNS if values.get(column))
     if row.table == "mailboxes" and values.get("address"):
         yield values["address"]
-    column, context = _NAMED.get(row.table, ("", ""))
+    column, context = _CODED_COLUMNS.get(row.table, ("", ""))
     if values.get(column):
         yield l10n.name(context, values[column])
     if row.table == "members":

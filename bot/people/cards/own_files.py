@@ -1,4 +1,4 @@
-"""A member's files: in their own data, and in the list that the secretariat gets after their erasure."""
+"""Lists a member's files: for the member themselves, and for the secretariat after their erasure."""
 
 from __future__ import annotations
 
@@ -12,43 +12,54 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Element, Text
 
-MOST_OWN = 3
-"""Files in the summary of a member's data. The page has all of them."""
-PAGE = 10
-"""Files of an erased member in one message."""
+MAX_FILES_IN_SUMMARY = 3
+"""How many files the summary of a member's data shows. The web page has all of them."""
+FILES_PER_PAGE = 10
+"""How many files of an erased member one message shows."""
 
 
 def render_own_files(tx: Transaction, member_id: int, l10n: Localizer, url: str) -> list[Text]:
-    """How many files of a member are kept, with links to the latest."""
+    """Renders how many files of a member are stored, with links to the latest ones."""
     files = list_stored_files(tx, member_id)
     if not files:
         return []
-    number = l10n.count_text("You have {count} stored file.", "You have {count} stored files.", len(files))
-    return [number, *render_file_links(files[:MOST_OWN], l10n, url), *l10n.count_more(len(files) - MOST_OWN)]
+    count_line = l10n.count_text(
+        "You have {count} stored file.", "You have {count} stored files.", len(files)
+    )
+    return [
+        count_line,
+        *render_file_links(files[:MAX_FILES_IN_SUMMARY], l10n, url),
+        *l10n.count_more(len(files) - MAX_FILES_IN_SUMMARY),
+    ]
 
 
-def render_left_files(tx: Transaction, member_id: int, l10n: Localizer, url: str, before: int = 0) -> Card:
-    """One page of an erased member's files. It continues below the file with the number `before`."""
+def render_erased_member_files(
+    tx: Transaction, member_id: int, l10n: Localizer, url: str, before_id: int = 0
+) -> Card:
+    """Renders one page of an erased member's files, newest first.
+
+    The page has the files whose id is below `before_id`. With 0, it is the first page.
+    """
     erasure = tx.erasures.get(member_id)
-    kept = list_stored_files(tx, member_id) if erasure and erasure.done_at else []
-    files = [file for file in kept if not before or file.id < before]
+    all_files = list_stored_files(tx, member_id) if erasure and erasure.done_at else []
+    files = [file for file in all_files if not before_id or file.id < before_id]
     if not files:
         return l10n.card(l10n.words("There are no more files from this former member"))
-    shown = files[:PAGE]
-    more = l10n.button("Older files", "left-files", str(member_id), str(shown[-1].id))
+    page = files[:FILES_PER_PAGE]
+    older_button = l10n.button("Older files", "left-files", str(member_id), str(page[-1].id))
     return l10n.card(
         l10n.count_words(
             "{count} file from a former member is still stored",
             "{count} files from a former member are still stored",
-            len(kept),
+            len(all_files),
         ),
         l10n.text("This person’s data has been erased, but their files may still mention or show them."),
-        *(part for file in shown for part in _offer_removal(file, l10n, url)),
-        more if len(files) > PAGE else None,
+        *(part for file in page for part in _render_removable_file(file, l10n, url)),
+        older_button if len(files) > FILES_PER_PAGE else None,
     )
 
 
-def _offer_removal(file: StoredFile, l10n: Localizer, url: str) -> list[Element]:
+def _render_removable_file(file: StoredFile, l10n: Localizer, url: str) -> list[Element]:
     label = l10n.words("Remove file {number}", number=file.id)
     removal = Button(label, "remove file", (str(file.id),), form=True)
     (line,) = render_file_links([file], l10n, url)
@@ -57,7 +68,9 @@ def _offer_removal(file: StoredFile, l10n: Localizer, url: str) -> list[Element]
 
 
 class FilesLeftBehind(Notification):
-    """Lists the posted files of an erased member for the secretariat. No erasure can change their content."""
+    """Lists an erased member's posted files for the secretariat, because an erasure cannot change their
+    content.
+    """
 
     name = "files-left"
     topic = gettext_noop("A former member’s files")
@@ -71,4 +84,4 @@ class FilesLeftBehind(Notification):
         return self.render_expired(ctx)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_left_files(ctx.tx, self.member_id, ctx.l10n, ctx.url)
+        return render_erased_member_files(ctx.tx, self.member_id, ctx.l10n, ctx.url)

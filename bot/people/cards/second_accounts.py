@@ -1,4 +1,8 @@
-"""The secretariat's question whether a Teams account belongs to a member, and its answers to the newcomer."""
+"""Asks the secretariat whether a Teams account belongs to an existing member, and reports the decision.
+
+A `SecondAccount` pairs a newcomer in Teams with a known member who has the same email address. That address
+proves nothing, because a Teams administrator can set any.
+"""
 
 from __future__ import annotations
 
@@ -14,22 +18,24 @@ from bot.views import Actions, Card, Element, Strong, Style, Text
 
 
 def render_question(tx: Transaction, pair: SecondAccount, l10n: Localizer) -> tuple[Element, ...]:
-    """*Same person* shows both entries before it joins them."""
-    newcomer = f"#{pair.newcomer.id}"
-    about = l10n.text(
+    """Renders the question and its buttons. *Same person* shows both profiles before it merges them."""
+    newcomer_reference = f"#{pair.newcomer.id}"
+    description = l10n.text(
         "{person} is using Plenary from {place} with the same email address as {member}, an existing member.",
         person=Strong(pair.newcomer.name),
         place=name_account(tx, pair.account.key),
         member=Strong(describe_member(tx, pair.known)),
     )
-    known = f"#{pair.known.id}"
-    decline = l10n.button("Not the same person", "not-same", newcomer)
+    member_reference = f"#{pair.known.id}"
+    decline = l10n.button("Not the same person", "not-same", newcomer_reference)
     if obstacle := find_merging_obstacle(tx, pair.newcomer, pair.known):
-        return about, l10n.explain(obstacle), Actions((decline,))
-    return about, Actions((l10n.button("Same person", "same", newcomer, "as", known), decline))
+        return description, l10n.explain(obstacle), Actions((decline,))
+    return description, Actions(
+        (l10n.button("Same person", "same", newcomer_reference, "as", member_reference), decline)
+    )
 
 
-def advise_asking(l10n: Localizer) -> Text:
+def render_verification_advice(l10n: Localizer) -> Text:
     return l10n.text(
         "Check with the member first, because a Teams administrator can assign any email "
         "address to an account.",
@@ -38,7 +44,7 @@ def advise_asking(l10n: Localizer) -> Text:
 
 
 class SecondAccountWaiting(Notification):
-    """Asks the secretariat about a Teams account, unless a code by email can settle it."""
+    """Asks the secretariat about a Teams account, unless an emailed code can prove who owns it."""
 
     name = "second-account"
     topic = gettext_noop("Is this the same person?")
@@ -52,18 +58,18 @@ class SecondAccountWaiting(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         pairs = list_undecided_accounts(tx, tx.people.member(self.member_id), mails=ctx.has_mail_server)
-        pair = next((one for one in pairs if one.known.id == self.other_id), None)
+        pair = next((candidate for candidate in pairs if candidate.known.id == self.other_id), None)
         if pair is None:
             return None
         title = l10n.words("Is this the same person?")
-        return l10n.card(title, advise_asking(l10n), *render_question(tx, pair, l10n))
+        return l10n.card(title, render_verification_advice(l10n), *render_question(tx, pair, l10n))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(ctx.l10n.words("No further action is needed"))
 
 
 class AccountsJoined(Notification):
-    """Tells somebody who has waited in Teams that a secretary has joined their accounts."""
+    """Notifies the newcomer in Teams that a secretary has linked their two accounts."""
 
     name = "accounts-joined"
     redraw = Redraw.BUTTONS_ONLY
@@ -80,7 +86,7 @@ class AccountsJoined(Notification):
 
 
 class AccountsKeptApart(Notification):
-    """Tells somebody who has waited in Teams that a secretary has not joined their account to another."""
+    """Notifies the newcomer in Teams that a secretary has decided not to link the accounts."""
 
     name = "accounts-apart"
     audience = Audience(right=Action.HELP)

@@ -1,4 +1,7 @@
-"""Cards about people whom messages do not reach."""
+"""Renders the people whom messages do not reach, and buttons that help to reach them.
+
+People with a delivery problem get a line each. People who simply have not joined yet share one line.
+"""
 
 from __future__ import annotations
 
@@ -12,9 +15,8 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Strong, Text
 
-MOST = 8
-"""How many people to name at the same time."""
-WHY: Mapping[UnreachableReason, str] = {
+MAX_PEOPLE_NAMED = 8
+REASON_TEXTS: Mapping[UnreachableReason, str] = {
     UnreachableReason.CLOSED: gettext_noop("{person}’s account has been closed."),
     UnreachableReason.BLOCKED: gettext_noop("{person} has removed or blocked the app."),
     UnreachableReason.BOUNCED: gettext_noop("Emails to {person} are bouncing."),
@@ -26,67 +28,84 @@ WHY: Mapping[UnreachableReason, str] = {
     UnreachableReason.NEW: gettext_noop("{person} has not joined yet."),
     UnreachableReason.ADDRESSLESS: gettext_noop("{person} has no account or email address."),
 }
-CUT_OFF = (UnreachableReason.CUT, UnreachableReason.UNMAILED)
-"""Their messages wait, and are sent once the connection works."""
-AWAITED = (UnreachableReason.INVITED, UnreachableReason.NEW)
-"""Nothing is wrong with these people. There may be many, so that they share one line."""
-Lost = Sequence[tuple[Member, UnreachableReason]]
-"""People who cannot be reached, and why."""
+CONNECTION_REASONS = (UnreachableReason.CUT, UnreachableReason.UNMAILED)
+"""With these reasons, messages stay in the outbox and are sent once the connection works."""
+NOT_JOINED_REASONS = (UnreachableReason.INVITED, UnreachableReason.NEW)
+"""Nothing is wrong with these people. There may be many of them, so they share one line."""
+UnreachablePeople = Sequence[tuple[Member, UnreachableReason]]
+"""People who cannot be reached, each with the reason."""
 
 
-def list_remedies(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Element]:
-    in_trouble = select_troubled(lost)
-    for member, why in in_trouble[:MOST]:
-        yield _render_line(tx, member, why, l10n)
-        if remedy := _suggest_remedy(tx, member, why, l10n):
-            has_left = l10n.button("{person} has left", "left", f"#{member.id}", person=member.name)
-            may_have_left = why is UnreachableReason.CLOSED and list_secretary_ids(tx) != [member.id]
-            yield Actions((remedy, has_left) if may_have_left else (remedy,))
-    yield from l10n.count_more(len(in_trouble) - MOST)
+def render_remedies(tx: Transaction, people: UnreachablePeople, l10n: Localizer) -> Iterator[Element]:
+    """Renders a line for each person with a delivery problem, and buttons that may solve it."""
+    problems = select_delivery_problems(people)
+    for member, reason in problems[:MAX_PEOPLE_NAMED]:
+        yield _render_line(tx, member, reason, l10n)
+        if remedy := _remedy_button(tx, member, reason, l10n):
+            has_left_button = l10n.button("{person} has left", "left", f"#{member.id}", person=member.name)
+            may_have_left = reason is UnreachableReason.CLOSED and list_secretary_ids(tx) != [member.id]
+            yield Actions((remedy, has_left_button) if may_have_left else (remedy,))
+    yield from l10n.count_more(len(problems) - MAX_PEOPLE_NAMED)
 
 
-def name_unreached(tx: Transaction, lost: Lost, l10n: Localizer) -> list[Text]:
+def render_unreachable(tx: Transaction, people: UnreachablePeople, l10n: Localizer) -> list[Text]:
+    """Renders the people who cannot be reached and why, without buttons."""
     return [
-        *(_render_line(tx, member, why, l10n) for member, why in select_troubled(lost)[:MOST]),
-        *_count_rest(tx, lost, l10n),
+        *(
+            _render_line(tx, member, reason, l10n)
+            for member, reason in select_delivery_problems(people)[:MAX_PEOPLE_NAMED]
+        ),
+        *_render_remaining(tx, people, l10n),
     ]
 
 
-def select_troubled(lost: Lost) -> Lost:
-    return [(member, why) for member, why in lost if why not in AWAITED]
+def select_delivery_problems(people: UnreachablePeople) -> UnreachablePeople:
+    return [(member, reason) for member, reason in people if reason not in NOT_JOINED_REASONS]
 
 
-def select_awaited(lost: Lost) -> list[Member]:
-    return [member for member, why in lost if why in AWAITED]
+def select_not_joined(people: UnreachablePeople) -> list[Member]:
+    return [member for member, reason in people if reason in NOT_JOINED_REASONS]
 
 
-def _count_rest(tx: Transaction, lost: Lost, l10n: Localizer) -> Iterator[Text]:
-    yield from l10n.count_more(len(select_troubled(lost)) - MOST)
-    if absent := select_awaited(lost):
-        names = l10n.join_some([describe_member(tx, member) for member in absent[:MOST]], len(absent))
+def _render_remaining(tx: Transaction, people: UnreachablePeople, l10n: Localizer) -> Iterator[Text]:
+    """Renders the number of delivery problems that are not shown, and the people who have not joined yet."""
+    yield from l10n.count_more(len(select_delivery_problems(people)) - MAX_PEOPLE_NAMED)
+    if not_joined := select_not_joined(people):
+        names = l10n.join_some(
+            [describe_member(tx, member) for member in not_joined[:MAX_PEOPLE_NAMED]], len(not_joined)
+        )
         yield l10n.text("Not joined yet: {names}.", names=names)
 
 
-def _render_line(tx: Transaction, member: Member, why: UnreachableReason, l10n: Localizer) -> Text:
-    return l10n.text(WHY[why], person=Strong(describe_member(tx, member)))
+def _render_line(tx: Transaction, member: Member, reason: UnreachableReason, l10n: Localizer) -> Text:
+    return l10n.text(REASON_TEXTS[reason], person=Strong(describe_member(tx, member)))
 
 
-def _suggest_remedy(
-    tx: Transaction, member: Member, why: UnreachableReason, l10n: Localizer
+def _remedy_button(
+    tx: Transaction, member: Member, reason: UnreachableReason, l10n: Localizer
 ) -> Button | None:
-    """A button that helps. Somebody with a closed account has probably left; others get a new code."""
-    if member.organisation_id is None or why is UnreachableReason.STOPPED:
+    """Returns a button that invites the member again, or None if they are unconfirmed or unsubscribed.
+
+    An organisation's delegate or alternate with a closed account has probably left, so their button replaces
+    them instead.
+    """
+    if member.organisation_id is None or reason is UnreachableReason.STOPPED:
         return None
     if tx.community.is_club:
         return l10n.button("Invite {name}", "invite", f"#{member.id}", name=member.name)
     organisation = tx.organisations.get(member.organisation_id).name
-    if why is UnreachableReason.CLOSED and list_own_delegations(tx, member.id):
+    if reason is UnreachableReason.CLOSED and list_own_delegations(tx, member.id):
         return l10n.button("Replace {name}", "delegate", organisation, name=member.name)
     return l10n.button("Invite {name}", "invite", organisation, f"#{member.id}", name=member.name)
 
 
-def invite_next(tx: Transaction, lost: Lost, l10n: Localizer) -> Button:
-    """Invites the first of these people who has not come yet; otherwise it asks for a name."""
-    coming = (member for member, why in lost if why in (*AWAITED, UnreachableReason.ADDRESSLESS))
-    buttons = (_suggest_remedy(tx, member, UnreachableReason.NEW, l10n) for member in coming)
+def invite_next_button(tx: Transaction, people: UnreachablePeople, l10n: Localizer) -> Button:
+    """Returns a button that invites the first of these people who has not joined yet.
+
+    If there is nobody, the button asks whom to invite.
+    """
+    not_joined = (
+        member for member, reason in people if reason in (*NOT_JOINED_REASONS, UnreachableReason.ADDRESSLESS)
+    )
+    buttons = (_remedy_button(tx, member, UnreachableReason.NEW, l10n) for member in not_joined)
     return next(filter(None, buttons), l10n.button("Invite a person", "invite"))

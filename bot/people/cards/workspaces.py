@@ -1,4 +1,9 @@
-"""Cards about a workspace: it is new, waits to be admitted, is cut off, or its secret expires."""
+"""Cards and notifications about a workspace's installation, admission and connection problems.
+
+A tenant is a Slack workspace or a Teams tenant. The secretariat must admit it (the texts say "connect")
+before its people can take part. A `Connection` is a tenant or the email server, and is "cut" while it accepts
+no messages.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +25,7 @@ from bot.views import Card, Strong, Style, Text
 
 
 class ConnectionCut(Notification):
-    """Tells the secretariat that a connection is cut, until it works again."""
+    """Notifies the secretariat that a connection is broken, until it works again."""
 
     name = "connection-cut"
     topic = gettext_noop("Workspace connection lost")
@@ -32,22 +37,22 @@ class ConnectionCut(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
         connection = self.platform, self.tenant
-        cut = ctx.tx.senders.list_broken().get(connection)
-        if cut is None:
+        outage = ctx.tx.senders.list_broken().get(connection)
+        if outage is None:
             return None
         if connection == EMAIL_CONNECTION:
             title = l10n.words("Emails are not being sent")
             headline = l10n.text(
-                "The email server has not accepted any messages from Plenary since {at}.", at=cut.since
+                "The email server has not accepted any messages from Plenary since {at}.", at=outage.since
             )
         else:
             title = l10n.words("A workspace is disconnected")
             headline = l10n.text(
                 "No one in {workspace} has received messages from Plenary since {at}.",
-                at=cut.since,
-                workspace=Strong(name_workspace(ctx.tx.tenants.get(*connection), connection[0], l10n)),
+                at=outage.since,
+                workspace=Strong(format_workspace_name(ctx.tx.tenants.get(*connection), connection[0], l10n)),
             )
-        return l10n.card(title, headline, *explain_repair(connection, cut, l10n))
+        return l10n.card(title, headline, *explain_repair(connection, outage, l10n))
 
     def dump(self) -> tuple[int, str]:
         return 0, join_key(self.platform.value, self.tenant)
@@ -59,7 +64,9 @@ class ConnectionCut(Notification):
 
 
 class ClientSecretExpiring(Notification):
-    """Warns the secretariat that a client secret expires, until the settings have another date."""
+    """Warns the secretariat that a Microsoft client secret expires, until the settings have a new expiry
+    date.
+    """
 
     name = "secret-expires"
     topic = gettext_noop("Reminder to renew a Microsoft client secret")
@@ -69,7 +76,10 @@ class ClientSecretExpiring(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
-        secret = next((one for one in list_expiring_secrets(ctx.tx) if one.key == self.secret_key), None)
+        secret = next(
+            (candidate for candidate in list_expiring_secrets(ctx.tx) if candidate.key == self.secret_key),
+            None,
+        )
         return l10n.card(describe_expiry(ctx.tx, secret, l10n), explain_renewal(l10n)) if secret else None
 
     def dump(self) -> tuple[int, str]:
@@ -95,14 +105,18 @@ def explain_renewal(l10n: Localizer) -> Text:
     )
 
 
-def name_workspace(tenant: Tenant | None, platform: Platform, l10n: Localizer) -> str:
-    """What a workspace or tenant calls itself. Its id would tell nobody anything."""
+def format_workspace_name(tenant: Tenant | None, platform: Platform, l10n: Localizer) -> str:
+    """Returns a tenant's name, or otherwise a text such as “A Slack workspace”.
+
+    Its id would mean nothing to people.
+    """
     if tenant is not None and tenant.name:
         return tenant.name
     return l10n.words("A {platform} workspace", platform=platform.value.capitalize())
 
 
-def explain_repair(connection: Connection, cut: BrokenConnection, l10n: Localizer) -> tuple[Text, Text]:
+def explain_repair(connection: Connection, outage: BrokenConnection, l10n: Localizer) -> tuple[Text, Text]:
+    """Returns two lines: how to repair the connection, and the error that the platform has reported."""
     if connection == EMAIL_CONNECTION:
         remedy = l10n.text(
             "Ask the operator to check the email settings. Nothing has been lost. "
@@ -113,7 +127,7 @@ def explain_repair(connection: Connection, cut: BrokenConnection, l10n: Localize
             "Ask the operator to reinstall Plenary in the workspace or renew its credentials. Nothing has "
             "been lost. Messages that are still relevant will be sent once the connection is restored."
         )
-    return remedy, l10n.text("Error reported by the platform: {reason}", Style.MUTED, reason=cut.reason)
+    return remedy, l10n.text("Error reported by the platform: {reason}", Style.MUTED, reason=outage.reason)
 
 
 class WorkspaceWaiting(Notification):
@@ -127,10 +141,12 @@ class WorkspaceWaiting(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
-        tenant = next((one for one in ctx.tx.tenants.list_pending() if one.id == self.tenant_id), None)
+        tenant = next(
+            (candidate for candidate in ctx.tx.tenants.list_pending() if candidate.id == self.tenant_id), None
+        )
         if tenant is None:
             return None
-        name = name_workspace(tenant, tenant.platform, l10n)
+        name = format_workspace_name(tenant, tenant.platform, l10n)
         return l10n.card(
             l10n.words("{workspace} is asking to connect", workspace=name),
             l10n.text(
@@ -141,33 +157,33 @@ class WorkspaceWaiting(Notification):
         )
 
 
-def render_greeting(tx: Transaction, workspace: str, *, admitted: bool, l10n: Localizer) -> Card:
-    """Tells the person who installed the app what happens next."""
+def render_greeting(tx: Transaction, workspace: str, *, is_admitted: bool, l10n: Localizer) -> Card:
+    """Renders the card that tells the person who installed the app what happens next."""
     community = choose_name(tx.community.names, l10n.language)
-    done = l10n.text(
+    confirmation = l10n.text(
         "Plenary has been added to {workspace} for {community}.",
         workspace=Strong(workspace),
         community=community,
     )
-    if admitted:
-        after = l10n.text(
+    if is_admitted:
+        next_step = l10n.text(
             "People in your workspace can now take part. Everyone can see their own to-do list here."
         )
         return l10n.card(
             l10n.words("Plenary has been installed"),
-            done,
-            after,
+            confirmation,
+            next_step,
             l10n.button("My to-do list", "home", style=Style.PRIMARY),
         )
-    after = l10n.text(
+    next_step = l10n.text(
         "The secretariat still needs to connect this workspace. "
         "Until then, only the help command is available."
     )
-    return l10n.card(l10n.words("Plenary has been installed"), done, after)
+    return l10n.card(l10n.words("Plenary has been installed"), confirmation, next_step)
 
 
 class WorkspaceAdmitted(Notification):
-    """Tells somebody who had to wait that their workspace is admitted."""
+    """Notifies the people who were waiting that their workspace has been admitted."""
 
     name = "admitted"
     audience = Audience(right=Action.HELP)

@@ -1,4 +1,8 @@
-"""Commands to say that one is away, or back."""
+"""The commands `away` and `back`, with which members begin, plan and end an absence.
+
+An absence is either current or planned, which means that it begins on a later day. The replies say who votes
+for the member's organisation in the meantime.
+"""
 
 from __future__ import annotations
 
@@ -19,8 +23,8 @@ from bot.domain.instants import parse_instant, parse_postponement, to_local
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.people import list_fellow_delegates
-from bot.people.absences import change_absence, plan_absence, write_last_day
-from bot.people.cards.absences import describe_mandates, render_stand_in
+from bot.people.absences import change_absence, format_last_day, plan_absence
+from bot.people.cards.absences import render_alternate, summarise_voting_positions
 from bot.requests import Args, Reply
 from bot.views import Button, Form, Style
 
@@ -28,19 +32,22 @@ router = Router()
 
 
 def _read_absence(ctx: Context) -> StoredValues:
-    """The present absence, or else the planned one."""
+    """Returns the form's initial values: the dates of the current absence, or else of the planned one."""
     ctx.authorise(Action.OWN_SETTINGS)
     zone = ctx.member.zone
     if end := ctx.member.find_absence_end(ctx.now):
-        return StoredValues({"since": "", "until": write_last_day(end, zone)})
-    if planned := _find_plan(ctx):
+        return StoredValues({"since": "", "until": format_last_day(end, zone)})
+    if planned := _find_planned_absence(ctx):
         since = to_local(planned.since, zone).date().isoformat()
-        return StoredValues({"since": since, "until": write_last_day(planned.until, zone)})
+        return StoredValues({"since": since, "until": format_last_day(planned.until, zone)})
     return StoredValues({"since": "", "until": ""})
 
 
 def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """People type the last day with or without “until”. The form has one input for it."""
+    """Builds the form, which has one input for the last day.
+
+    People type that day with or without “until”. Without it, the day arrives in the parameter `answer`.
+    """
     dates = {name: values.get(name, "") for name in ("since", "until")}
     if values.get("answer") and not ctx.is_word_for("choice", "back", values["answer"]):
         dates["until"] = values["answer"]
@@ -79,26 +86,27 @@ def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
     never_asks=True,
 )
 def set_absence(ctx: Context) -> Reply:
-    """Sets or ends an absence. Without a date it shows the current one, or asks for the end."""
-    words = ctx.text("until") or ctx.text("answer")
-    if ctx.is_word_for("choice", "back", words):
+    """Sets or ends an absence. Without a date, it shows the existing absence or opens the form."""
+    # `answer` has whatever follows “away” without a keyword: a date, or “back”.
+    end_text = ctx.text("until") or ctx.text("answer")
+    if ctx.is_word_for("choice", "back", end_text):
         return end_absence(ctx)
-    if words:
-        return _begin_absence(ctx, words)
+    if end_text:
+        return _begin_absence(ctx, end_text)
     if not ctx.text("since"):
         if end := ctx.member.find_absence_end(ctx.now):
             return _show_absence(ctx, end)
-        if planned := _find_plan(ctx):
-            return _show_plan(ctx, planned)
+        if planned := _find_planned_absence(ctx):
+            return _show_planned_absence(ctx, planned)
     return Reply(open_form(ctx, ctx.raw_values))
 
 
-def _begin_absence(ctx: Context, words: str) -> Reply:
+def _begin_absence(ctx: Context, end_text: str) -> Reply:
     """Begins an absence now, or plans it if it has a first day."""
     zone = ctx.member.zone
     since = _read_first_day(ctx)
-    until = _read_last_day(ctx, words, since) if since else parse_instant(words, ctx.now, zone)
-    ctx.pinned_values["until" if ctx.text("until") else "answer"] = write_last_day(until, zone)
+    until = _read_last_day(ctx, end_text, since) if since else parse_instant(end_text, ctx.now, zone)
+    ctx.pinned_values["until" if ctx.text("until") else "answer"] = format_last_day(until, zone)
     ctx.propose(
         ctx.l10n.words("Mark yourself as away?"),
         ctx.l10n.text("You will be away from {since} until {until}.", since=since, until=until)
@@ -107,59 +115,75 @@ def _begin_absence(ctx: Context, words: str) -> Reply:
         yes=ctx.l10n.words("Save away dates"),
     )
     if since:
-        before = _find_plan(ctx)
+        previous_plan = _find_planned_absence(ctx)
         plan_absence(ctx.tx, ctx.member.id, since, until)
-        return _show_plan(ctx, expect(_find_plan(ctx)), before)
+        return _show_planned_absence(ctx, expect(_find_planned_absence(ctx)), previous_plan)
+    # If the form showed a planned absence and the member has moved its start to today, that plan is obsolete.
     if SEEN_DIGESTS_FIELD in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
-        ctx.tx.absences.delete_planned(ctx.member.id)  # the form has shown it, and now it begins today
-    _change(ctx, until)
+        ctx.tx.absences.delete_planned(ctx.member.id)
+    _set_absence_end(ctx, until)
     return _show_absence(ctx, until)
 
 
-def _offer_form(ctx: Context) -> Button:
+def _change_dates_button(ctx: Context) -> Button:
     return ctx.button(
         "Change dates", "away", *Args.from_names({OPEN_FORM_FIELD: "yes"}).to_button(), form=True
     )
 
 
-def _find_plan(ctx: Context) -> Absence | None:
+def _find_planned_absence(ctx: Context) -> Absence | None:
     absences = ctx.tx.absences.list_current_and_planned(ctx.member.id)
     return next((absence for absence in absences if absence.since > ctx.now), None)
 
 
-def _read_last_day(ctx: Context, words: str, since: datetime) -> datetime:
-    """A length counts from the first day, and a weekday is the one after it: “from Monday until Friday”."""
+def _read_last_day(ctx: Context, end_text: str, since: datetime) -> datetime:
+    """Returns the end of a planned absence that begins at `since`.
+
+    A duration counts from the first day, and a weekday is the next one after it: “from Monday until Friday”.
+    """
     zone = ctx.member.zone
-    known = ctx.l10n.vocabulary
-    until = parse_postponement(words, since, ctx.now, zone)
-    later = find_dates(ctx.raw_values.get("until", ""), since, zone, known) if until <= since else ()
-    if later and (meant := parse_instant(later[0], ctx.now, zone)) - since < timedelta(weeks=1):
-        until = meant
+    vocabulary = ctx.l10n.vocabulary
+    until = parse_postponement(end_text, since, ctx.now, zone)
+    # A weekday may have been parsed as a day before the start. Parse the typed text again, counting from the
+    # start.
+    later_dates = (
+        find_dates(ctx.raw_values.get("until", ""), since, zone, vocabulary) if until <= since else ()
+    )
+    if later_dates and (later_end := parse_instant(later_dates[0], ctx.now, zone)) - since < timedelta(
+        weeks=1
+    ):
+        until = later_end
     if until <= since:
         raise Refusal("The end date is before the start date.")
     return until
 
 
 def _read_first_day(ctx: Context) -> datetime | None:
-    """When the absence begins; None if it does at once."""
-    words, zone = ctx.text("since"), ctx.member.zone
-    if not words or (ISO_DATE.match(words) and words <= to_local(ctx.now, zone).date().isoformat()):
+    """Returns when the absence begins, or None if it begins at once."""
+    start_text, zone = ctx.text("since"), ctx.member.zone
+    if not start_text or (
+        ISO_DATE.match(start_text) and start_text <= to_local(ctx.now, zone).date().isoformat()
+    ):
         return None
-    return parse_instant(words, ctx.now, zone, time.min)
+    return parse_instant(start_text, ctx.now, zone, time.min)
 
 
-def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) -> Reply:
+def _show_planned_absence(ctx: Context, absence: Absence, previous_plan: Absence | None = None) -> Reply:
+    """Shows a planned absence, and mentions the `previous_plan` that it replaces."""
     return ctx.done(
         "Away",
         ctx.l10n.text(
             "You will be away from {since} until {until}.", since=absence.since, until=absence.until
         ),
-        ctx.muted("This replaces the away dates you had set from {since}.", since=before.since)
-        if before
+        ctx.muted("This replaces the away dates you had set from {since}.", since=previous_plan.since)
+        if previous_plan
         else None,
-        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
+        *(
+            render_alternate(ctx, mandate)
+            for mandate in summarise_voting_positions(ctx.tx, ctx.member.id, ctx.l10n)
+        ),
         ctx.button("Cancel away dates", "away", "back"),
-        _offer_form(ctx),
+        _change_dates_button(ctx),
     )
 
 
@@ -172,11 +196,12 @@ def _show_plan(ctx: Context, absence: Absence, before: Absence | None = None) ->
     never_asks=True,
 )
 def end_absence(ctx: Context) -> Reply:
+    """Ends the current absence. If there is none, it cancels the planned one."""
     if ctx.member.find_absence_end(ctx.now):
         ctx.propose(ctx.l10n.words("Are you back?"), yes=ctx.l10n.words("I am back"))
-        _change(ctx, None)
-    elif planned := _find_plan(ctx):
-        return _drop_plan(ctx, planned)
+        _set_absence_end(ctx, None)
+    elif planned := _find_planned_absence(ctx):
+        return _cancel_planned_absence(ctx, planned)
     return ctx.done(
         "Welcome back",
         ctx.l10n.text("You will receive reminders again, and your votes will count as usual."),
@@ -184,30 +209,34 @@ def end_absence(ctx: Context) -> Reply:
     )
 
 
-def _drop_plan(ctx: Context, planned: Absence) -> Reply:
-    days = ctx.l10n.text(
+def _cancel_planned_absence(ctx: Context, planned: Absence) -> Reply:
+    dates = ctx.l10n.text(
         "You will be away from {since} until {until}.", since=planned.since, until=planned.until
     )
-    ctx.propose(ctx.l10n.words("Cancel your away dates?"), days, yes=ctx.l10n.words("Cancel away dates"))
+    ctx.propose(ctx.l10n.words("Cancel your away dates?"), dates, yes=ctx.l10n.words("Cancel away dates"))
     ctx.tx.absences.delete_planned(ctx.member.id)
-    return ctx.show(ctx.l10n.words("Your away dates have been cancelled"), days, _offer_form(ctx))
+    return ctx.show(ctx.l10n.words("Your away dates have been cancelled"), dates, _change_dates_button(ctx))
 
 
-def _change(ctx: Context, until: datetime | None) -> None:
+def _set_absence_end(ctx: Context, until: datetime | None) -> None:
+    """Marks the sender as away until this time, or as back if it is None, and reloads `ctx.member`."""
     change_absence(ctx.tx, ctx.member.id, until)
     ctx.member = ctx.tx.people.member(ctx.member.id)
 
 
 def _show_absence(ctx: Context, until: datetime) -> Reply:
-    has_partners = bool(list_fellow_delegates(ctx.tx, ctx.member.id))
+    has_other_voters = bool(list_fellow_delegates(ctx.tx, ctx.member.id))
     return ctx.done(
         "Away",
         ctx.l10n.text("You are away until {at}.", at=until),
-        *(render_stand_in(ctx, mandate) for mandate in describe_mandates(ctx.tx, ctx.member.id, ctx.l10n)),
+        *(
+            render_alternate(ctx, mandate)
+            for mandate in summarise_voting_positions(ctx.tx, ctx.member.id, ctx.l10n)
+        ),
         ctx.muted("You can still vote while you are away. Only the most recent vote will count."),
         ctx.muted("The other people who can vote for your organisation have been notified.")
-        if has_partners
+        if has_other_voters
         else None,
         ctx.button("I am back", "away", "back", style=Style.PRIMARY),
-        _offer_form(ctx),
+        _change_dates_button(ctx),
     )

@@ -1,4 +1,9 @@
-"""The answer that somebody stays although their account is closed (RULES §2, Closed accounts)."""
+"""The command `keep-member`, for a member whose chat account was closed (RULES §2, Closed accounts).
+
+When Slack or Teams closes an account, Plenary asks the secretaries whether its owner has left. This command
+is the answer “No, still a member”. Plenary then *gives up* the closed account: the person counts as somebody
+who does not have it.
+"""
 
 from __future__ import annotations
 
@@ -46,32 +51,36 @@ def _require_closed_account(ctx: Context) -> None:
     never_asks=True,
 )
 def keep_person(ctx: Context) -> Reply:
-    """Invites the person, unless they have another way in."""
+    """Keeps the person as a member. It invites them, unless they can still sign in another way."""
     person = ctx.person()
-    ctx.tx.organisations.lock(expect(person.organisation_id))  # people press twice
+    ctx.tx.organisations.lock(expect(person.organisation_id))  # guards against a double press
     if can_still_sign_in(ctx.tx, person.id):
-        return _end_question(ctx, person)
+        return _keep_without_invitation(ctx, person)
     ctx.propose(ctx.l10n.words("Invite {person}?", person=person.name), yes=ctx.l10n.words("Invite"))
     if ctx.text("mail"):
-        person = _replace_address(ctx, person, check_email_address(ctx.text("mail")))
+        person = _replace_email_address(ctx, person, check_email_address(ctx.text("mail")))
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
-    return issue_invitation(ctx, organisation, person, (person.name, person.mail), is_known=True)
+    return issue_invitation(ctx, organisation, person, (person.name, person.mail), was_registered=True)
 
 
-def _end_question(ctx: Context, person: Member) -> Reply:
+def _keep_without_invitation(ctx: Context, person: Member) -> Reply:
+    """Gives up the closed accounts of a person who can still sign in.
+
+    Refuses a new email address for them.
+    """
     if ctx.text("mail"):
         refusal = Refusal(
             "{person} can still sign in another way and does not need an invitation.", person=person.name
         )
         raise refusal.offer("No, still a member", "keep-member", f"#{person.id}")
-    news = ctx.l10n.words("{person} is still a member", person=person.name)
-    ctx.propose(news, yes=ctx.l10n.words("No, still a member"))
+    title = ctx.l10n.words("{person} is still a member", person=person.name)
+    ctx.propose(title, yes=ctx.l10n.words("No, still a member"))
     ctx.tx.accounts.give_up_closed(person.id)
-    return ctx.show(news, ctx.button("My to-do list", "home"))
+    return ctx.show(title, ctx.button("My to-do list", "home"))
 
 
-def _replace_address(ctx: Context, person: Member, address: str) -> Member:
-    """Forgets the old address, with its links and with the mail that came back from it."""
+def _replace_email_address(ctx: Context, person: Member, address: str) -> Member:
+    """Stores a new email address, and erases the old one with its sign-in links and bounces."""
     ctx.tx.mailboxes.delete(person.id)
     ctx.tx.people.override_profile(person.id, mail=address)
     ctx.tx.codes.revoke("sign-in", lambda payload: payload["member"] == person.id)

@@ -1,4 +1,9 @@
-"""Corrections in the register of people by the secretariat."""
+"""Commands with which the secretariat corrects a person's profile, or merges two profiles.
+
+A profile is called an *entry* in the register of people. A `SecondAccount` is a Teams newcomer who has the
+email address of an existing member. A secretary either merges the two (`same`) or records that they are
+different people (`not-same`).
+"""
 
 from __future__ import annotations
 
@@ -20,8 +25,8 @@ from bot.facts.merging import find_merging_obstacle
 from bot.facts.second_accounts import KEPT_APART_EVENT, SecondAccount, list_second_accounts
 from bot.people.cards import corrections as cards
 from bot.people.cards.second_accounts import AccountsJoined, AccountsKeptApart
-from bot.people.code_mails import move_mail
-from bot.people.merging import join_members
+from bot.people.code_mails import redirect_email
+from bot.people.merging import merge_members
 from bot.requests import Reply
 from bot.views import Strong
 
@@ -29,6 +34,7 @@ router = Router()
 
 
 def _read_entry(ctx: Context) -> StoredValues:
+    """Returns the person's stored profile as the form's initial values."""
     ctx.authorise(Action.ADMINISTER)
     person = ctx.person()
     return StoredValues({"name": person.name, "mail": person.mail, "zone": person.zone})
@@ -50,33 +56,36 @@ def _read_entry(ctx: Context) -> StoredValues:
     stored=_read_entry,
 )
 def correct_entry(ctx: Context) -> Reply:
-    """Changes the given fields. Without any, it opens the entry as a form."""
+    """Changes the given fields of a profile. Without any, it opens the form."""
     person = ctx.person()
-    given = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
-    if not given:
+    raw_fields = {field: ctx.text(field) for field in ("name", "mail", "zone") if ctx.text(field)}
+    if not raw_fields:
         return Reply(open_form(ctx, {"person": f"#{person.id}"}))
-    fields = _check_fields(given)
+    fields = _check_fields(raw_fields)
     changes = {field: value for field, value in fields.items() if value != getattr(person, field)}
     if changes:
         ctx.tx.people.override_profile(person.id, **changes)
         ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed=", ".join(sorted(changes)))
         person = ctx.tx.people.member(person.id)
-    is_moved = "mail" in changes and move_mail(ctx.tx, person)
+    is_email_redirected = "mail" in changes and redirect_email(ctx.tx, person)
     for other in ctx.tx.people.find_by_email(person.mail) if "mail" in changes else ():
-        if other.id != person.id:  # neither of them would get a link to sign in
-            return ctx.done("Is this the same person?", *cards.render_pair(ctx.tx, person, other, ctx.l10n))
+        if other.id != person.id:  # while they share an address, neither gets a sign-in link
+            return ctx.done(
+                "Is this the same person?", *cards.render_merge_offer(ctx.tx, person, other, ctx.l10n)
+            )
     return ctx.done(
         "Directory",
-        cards.render_entry(ctx.tx, person, ctx.l10n),
+        cards.render_profile(ctx.tx, person, ctx.l10n),
         ctx.muted("Emails and sign-in links will now be sent to {address}.", address=person.mail)
-        if is_moved
+        if is_email_redirected
         else None,
     )
 
 
-def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
-    read = {"name": check_name, "mail": check_email_address, "zone": parse_zone}
-    return {field: read[field](words) for field, words in given.items()}
+def _check_fields(raw_fields: Mapping[str, str]) -> dict[str, str]:
+    """Validates the fields, and returns their values as they are stored."""
+    parsers = {"name": check_name, "mail": check_email_address, "zone": parse_zone}
+    return {field: parsers[field](text) for field, text in raw_fields.items()}
 
 
 @router.command(
@@ -93,7 +102,7 @@ def _check_fields(given: Mapping[str, str]) -> dict[str, str]:
     submit="Same person",
 )
 def merge_entries(ctx: Context) -> Reply:
-    """Shows both entries, and merges them after a confirmation. It cannot be undone."""
+    """Shows both profiles, and merges them after a confirmation. It cannot be undone."""
     first, other = ctx.person(), ctx.person("other")
     if first.id == other.id:
         raise Refusal(
@@ -105,25 +114,34 @@ def merge_entries(ctx: Context) -> Reply:
         raise obstacle
     ctx.confirm(
         ctx.l10n.words("Is this the same person?"),
-        *cards.compare_entries(ctx.tx, first, other, ctx.l10n),
+        *cards.render_both_profiles(ctx.tx, first, other, ctx.l10n),
         yes=ctx.l10n.words("Same person"),
         erases=True,
     )
-    pair = _find_pair(ctx, first, other) or _find_pair(ctx, other, first)
-    kept = join_members(ctx.tx, first, other, ctx.member.id)
-    if pair:
-        AccountsJoined(kept.id).send(ctx.tx, [kept.id], key=join_key(AccountsJoined.name, pair.subject))
+    second_account = _find_second_account(ctx, first, other) or _find_second_account(ctx, other, first)
+    merged = merge_members(ctx.tx, first, other, ctx.member.id)
+    if second_account:
+        AccountsJoined(merged.id).send(
+            ctx.tx, [merged.id], key=join_key(AccountsJoined.name, second_account.subject)
+        )
     return ctx.done(
         "Profiles merged",
         ctx.l10n.text(
             "{person} now has a single profile with all their voting rights and votes.",
-            person=Strong(kept.name),
+            person=Strong(merged.name),
         ),
     )
 
 
-def _find_pair(ctx: Context, newcomer: Member, known: Member) -> SecondAccount | None:
-    return next((pair for pair in list_second_accounts(ctx.tx, newcomer) if pair.known.id == known.id), None)
+def _find_second_account(ctx: Context, newcomer: Member, known: Member) -> SecondAccount | None:
+    return next(
+        (
+            second_account
+            for second_account in list_second_accounts(ctx.tx, newcomer)
+            if second_account.known.id == known.id
+        ),
+        None,
+    )
 
 
 def _require_second_account(ctx: Context) -> None:
@@ -143,14 +161,18 @@ def _require_second_account(ctx: Context) -> None:
     hidden=True,
 )
 def keep_apart(ctx: Context) -> Reply:
-    """Ends the task, and tells the newcomer. `same` can still join the two later."""
+    """Records that the two are different people, which ends the secretariat's task, and notifies the
+    newcomer.
+
+    The command `same` can still merge them later.
+    """
     person = ctx.person()
-    pairs = list_second_accounts(ctx.tx, person)
-    news = ctx.l10n.words("The accounts will stay separate")
-    ctx.propose(news, yes=ctx.l10n.words("Not the same person"))
-    for pair in pairs:
-        ctx.log(KEPT_APART_EVENT, pair.subject, member=person.id, other=pair.known.id)
-    key = join_key(AccountsKeptApart.name, pairs[0].subject)
+    second_accounts = list_second_accounts(ctx.tx, person)
+    title = ctx.l10n.words("The accounts will stay separate")
+    ctx.propose(title, yes=ctx.l10n.words("Not the same person"))
+    for second_account in second_accounts:
+        ctx.log(KEPT_APART_EVENT, second_account.subject, member=person.id, other=second_account.known.id)
+    key = join_key(AccountsKeptApart.name, second_accounts[0].subject)
     AccountsKeptApart(person.id).send(ctx.tx, [person.id], key=key)
-    told = ctx.l10n.text("{person} has been notified.", person=Strong(person.name))
-    return ctx.show(news, told, ctx.button("My to-do list", "home"))
+    note = ctx.l10n.text("{person} has been notified.", person=Strong(person.name))
+    return ctx.show(title, note, ctx.button("My to-do list", "home"))

@@ -1,4 +1,8 @@
-"""Lists people and organisations. The secretariat adds, renames and ends organisations."""
+"""Commands to browse people and organisations, and to add, rename or remove an organisation.
+
+The directory has one `Entry` per organisation, with its people. A *hit* of a search is an entry and those of
+its people who match. That list is empty if the organisation matches as a whole.
+"""
 
 from __future__ import annotations
 
@@ -21,15 +25,15 @@ from bot.facts.directory import Entry, read_entry, search_directory
 from bot.facts.organisations import describe_category, has_organisations, list_votes_open_to
 from bot.facts.votes import find_voting_unit
 from bot.people.cards import directory as cards
-from bot.people.leaving import end_organisation, refuse_ending
-from bot.people.organisation_import import load_organisations
+from bot.people.leaving import check_organisation_can_leave, end_organisation
+from bot.people.organisation_import import import_organisations
 from bot.requests import Reply
 from bot.views import Actions, Button, Element, Form, Link, Strong, Style
 
 router = Router()
 
-MOST_LINES, MOST_LINES_IN_CHAT, MOST_IN_MENU = 60, 5, 100
-NAME = Param("name", Takes.LINE, "Name")
+MAX_HITS_ON_PAGE, MAX_HITS_IN_CHAT, MAX_HITS_IN_MENU = 60, 5, 100
+NAME_PARAM = Param("name", Takes.LINE, "Name")
 
 
 @router.command(
@@ -43,41 +47,47 @@ NAME = Param("name", Takes.LINE, "Name")
     submit="Search",
 )
 def list_people(ctx: Context) -> Reply:
-    """All organisations, one of them, or the people and organisations with these words."""
-    words, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
-    if organisation := ctx.tx.organisations.find_by_name(words):
+    """Lists all organisations, shows the one that is named, or lists the people and organisations
+    that match.
+    """
+    query, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
+    if organisation := ctx.tx.organisations.find_by_name(query):
         return _show_organisation(ctx, organisation)
-    hits = list(search_directory(ctx.tx, words, by_email=is_secretary))
-    if words and not hits:
-        raise Refusal("No person or organisation called “{words}” was found.", words=words).offer(
+    hits = list(search_directory(ctx.tx, query, by_email=is_secretary))
+    if query and not hits:
+        raise Refusal("No person or organisation called “{words}” was found.", words=query).offer(
             "People", "people"
         )
-    if words and len(hits) == 1 and not hits[0][1]:
+    # The only hit is an organisation, not some of its people.
+    if query and len(hits) == 1 and not hits[0][1]:
         return _show_organisation(ctx, hits[0][0].organisation)
     return ctx.show(
-        ctx.l10n.words("People matching “{words}”", words=words)
-        if words
-        else cards.count_entries(ctx.tx, ctx.l10n),
-        *_list_hits(ctx, hits),
+        ctx.l10n.words("People matching “{words}”", words=query)
+        if query
+        else cards.describe_directory_size(ctx.tx, ctx.l10n),
+        *_render_hits(ctx, hits),
         ctx.l10n.paragraph(Link(ctx.l10n.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         ctx.button("Add an organisation", "add organisation", form=True)
         if is_secretary and has_organisations(ctx.tx)
         else None,
-        ctx.button("Download list", "web", "people.xlsx") if is_secretary and not words else None,
+        ctx.button("Download list", "web", "people.xlsx") if is_secretary and not query else None,
     )
 
 
-def _list_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iterator[Element]:
-    most, is_secretary = MOST_LINES_IN_CHAT if ctx.in_chat else MOST_LINES, ctx.is_allowed(Action.ADMINISTER)
-    for entry, matching in hits[:most]:
-        if matching:
+def _render_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iterator[Element]:
+    limit, is_secretary = (
+        MAX_HITS_IN_CHAT if ctx.in_chat else MAX_HITS_ON_PAGE,
+        ctx.is_allowed(Action.ADMINISTER),
+    )
+    for entry, matching_people in hits[:limit]:
+        if matching_people:
             yield ctx.l10n.paragraph(Strong(entry.organisation.name))
-            yield from cards.render_people(ctx.tx, matching, ctx.l10n, with_address=is_secretary)
+            yield from cards.render_people(ctx.tx, matching_people, ctx.l10n, with_address=is_secretary)
         else:
-            yield cards.render_line(entry, ctx.l10n)
-    yield from ctx.l10n.count_more(len(hits) - most)
-    if ctx.in_chat and 0 < len(hits) <= MOST_IN_MENU:
+            yield cards.render_organisation_line(entry, ctx.l10n)
+    yield from ctx.l10n.count_more(len(hits) - limit)
+    if ctx.in_chat and 0 < len(hits) <= MAX_HITS_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
         yield Actions(buttons, ctx.l10n.words("View an organisation"))
@@ -88,14 +98,15 @@ def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     return ctx.show(
         organisation.name,
-        *cards.render_entry(ctx.tx, entry, ctx.l10n, with_address=is_secretary),
-        *(cards.build_upkeep_buttons(organisation, ctx.l10n) if is_secretary else ()),
+        *cards.render_organisation_details(ctx.tx, entry, ctx.l10n, with_address=is_secretary),
+        *(cards.organisation_admin_buttons(organisation, ctx.l10n) if is_secretary else ()),
         ctx.button("People", "people", style=Style.MUTED),
     )
 
 
 def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    params = (NAME, CATEGORY_PARAM) if len(ctx.tx.community.kinds) > 1 else (NAME,)
+    """Builds the form, which asks for a class only if the community has several."""
+    params = (NAME_PARAM, CATEGORY_PARAM) if len(ctx.tx.community.kinds) > 1 else (NAME_PARAM,)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
@@ -104,21 +115,21 @@ def _build_adding_form(ctx: Context, values: Mapping[str, str]) -> Form:
     Action.ADMINISTER,
     summary="Add an organisation to the list",
     example="add organisation “Atlas Aid”",
-    params=(NAME, replace(CATEGORY_PARAM, optional=True)),
+    params=(NAME_PARAM, replace(CATEGORY_PARAM, optional=True)),
     title="Add an organisation",
     submit="Add to list",
     form=_build_adding_form,
     is_offered=has_organisations,
 )
 def add_organisation(ctx: Context) -> Reply:
-    """Adds an organisation, or lists one again whose membership had ended."""
+    """Adds an organisation. One whose membership had ended is put back on the list."""
     name = check_organisation_name(ctx.text("name"))
-    if listed := ctx.tx.organisations.find_by_name(name):
-        raise _build_taken_refusal(listed)
+    if existing := ctx.tx.organisations.find_by_name(name):
+        raise _build_name_taken_refusal(existing)
     if not ctx.text("class") and len(ctx.tx.community.kinds) > 1:
         return Reply(open_form(ctx, {"name": name}))
-    kind = read_category(ctx)
-    load_organisations(ctx.tx, [OrganisationRow(name, kind.slug, kind.votes)])
+    organisation_class = read_category(ctx)
+    import_organisations(ctx.tx, [OrganisationRow(name, organisation_class.slug, organisation_class.votes)])
     added = expect(ctx.tx.organisations.find_by_name(name))
     return ctx.show(
         ctx.l10n.words("{organisation} has been added", organisation=name),
@@ -128,7 +139,7 @@ def add_organisation(ctx: Context) -> Reply:
     )
 
 
-def _build_taken_refusal(other: Organisation) -> Refusal:
+def _build_name_taken_refusal(other: Organisation) -> Refusal:
     refusal = Refusal("This name is already used by {organisation}.", organisation=other.name)
     if other.unlisted:
         refusal.remedy = phrase(
@@ -139,13 +150,16 @@ def _build_taken_refusal(other: Organisation) -> Refusal:
 
 
 def _read_organisation(ctx: Context) -> StoredValues:
+    """Returns the organisation's name and class as the form's initial values."""
     ctx.authorise(Action.ADMINISTER)
     organisation = expect(ctx.organisation())
     return StoredValues({"name": organisation.name, "class": organisation.kind})
 
 
 def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    return build_form(ctx, replace(ctx.command, params=(ctx.command.params[0], NAME, CATEGORY_PARAM)), values)
+    return build_form(
+        ctx, replace(ctx.command, params=(ctx.command.params[0], NAME_PARAM, CATEGORY_PARAM)), values
+    )
 
 
 @router.command(
@@ -155,7 +169,7 @@ def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
     example="rename “Blue Ridge Relief” to “Blue Ridge Aid”",
     params=(
         replace(ORGANISATION_PARAM, key=True),
-        replace(NAME, optional=True, keyword="to"),
+        replace(NAME_PARAM, optional=True, keyword="to"),
         replace(CATEGORY_PARAM, optional=True),
     ),
     title="Edit organisation",
@@ -164,25 +178,29 @@ def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_renaming_form,
     is_offered=has_organisations,
 )
-def rename(ctx: Context) -> Reply:
-    """Votes that have opened keep the old name, because their rolls contain it."""
+def edit_organisation(ctx: Context) -> Reply:
+    """Changes an organisation's name or class.
+
+    Votes that have opened keep the old name, because it is stored in their roll (the list of voters).
+    """
     organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
-    if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):  # a button shows no new name
+    # A button always opens the form, because it does not show the new name.
+    if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):
         return Reply(open_form(ctx, {**ctx.raw_values, "organisation": organisation.name}))
     name = check_organisation_name(ctx.text("name") or organisation.name)
     other = organisations.find_by_name(name) or organisations.find_unlisted(name)
     if other and other.id != organisation.id:
-        raise _build_taken_refusal(other)
+        raise _build_name_taken_refusal(other)
     if name != organisation.name:
         organisations.rename(organisation, name)
         ctx.log("organisation-renamed", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
-    if ctx.text("class") and (kind := read_category(ctx)).slug != organisation.kind:
-        organisations.set_class(organisation.id, kind)
-        ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=kind.slug)
+    if ctx.text("class") and (organisation_class := read_category(ctx)).slug != organisation.kind:
+        organisations.set_class(organisation.id, organisation_class)
+        ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=organisation_class.slug)
     return ctx.show(
         name,
         ctx.l10n.paragraph(
-            " · ".join(cards.list_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n))
+            " · ".join(cards.list_organisation_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n))
         ),
         ctx.muted("Open votes, past results and the voting record are not affected."),
         ctx.button("People", "people", name),
@@ -198,10 +216,10 @@ def rename(ctx: Context) -> Reply:
     title="End a membership",
     submit="End membership",
     is_offered=has_organisations,
-    requires=lambda ctx: refuse_ending(ctx.tx, expect(ctx.organisation())),
+    requires=lambda ctx: check_organisation_can_leave(ctx.tx, expect(ctx.organisation())),
 )
 def end_membership(ctx: Context) -> Reply:
-    """Shows what ends, and ends it after a confirmation."""
+    """Shows the consequences, and ends the organisation's membership after a confirmation."""
     organisation = expect(ctx.organisation())
     _confirm_ending(ctx, organisation)
     end_organisation(ctx.tx, organisation, ctx.localizers, ctx.member.id)
@@ -217,7 +235,7 @@ def end_membership(ctx: Context) -> Reply:
 def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
     entry = read_entry(ctx.tx, organisation)
     unit = find_voting_unit(ctx.tx, organisation.id)
-    numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
+    open_vote_numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
     ctx.confirm(
         ctx.l10n.words("End the membership of {organisation}?", organisation=organisation.name),
         ctx.l10n.text(
@@ -228,9 +246,9 @@ def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
         ctx.muted(
             "The organisation will remain on the voter list for these open votes, and any votes it has "
             "cast will still count: {numbers}.",
-            numbers=numbers,
+            numbers=open_vote_numbers,
         )
-        if numbers and organisation.parent_id is None
+        if open_vote_numbers and organisation.parent_id is None
         else None,
         ctx.button("People", "people", organisation.name),
         yes=ctx.l10n.words("Yes, end membership"),

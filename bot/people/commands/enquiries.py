@@ -1,4 +1,4 @@
-"""Commands to write to the secretariat, and to reply."""
+"""Commands with which people write to the secretariat (an *enquiry*), and a secretary replies."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from bot.requests import Reply
 
 router = Router()
 
-MOST_A_DAY = 5
-"""Unanswered messages of one person. People who are not confirmed can write too."""
+MAX_UNANSWERED_PER_DAY = 5
+"""The limit for one person's unanswered messages. People who are not confirmed can write too."""
 
 
 def _require_secretary(ctx: Context) -> None:
@@ -37,21 +37,22 @@ def _require_secretary(ctx: Context) -> None:
     never_asks=True,
     requires=_require_secretary,
 )
-def contact(ctx: Context) -> Reply:
+def contact_secretariat(ctx: Context) -> Reply:
+    """Sends a message to all secretaries, unless it repeats an unanswered one from the last 24 hours."""
     with blame_parameter("text"):
         text = check_text(ctx.text("text"))
-    secretaries = list_secretary_ids(ctx.tx)
+    secretary_ids = list_secretary_ids(ctx.tx)
     recent = ctx.tx.enquiries.list_since(ctx.member.id, ctx.now - timedelta(days=1))
-    waiting = [enquiry.text for enquiry in recent if enquiry.replied_by is None]
-    if text not in waiting:
-        if len(waiting) >= MOST_A_DAY:
+    unanswered_texts = [enquiry.text for enquiry in recent if enquiry.replied_by is None]
+    if text not in unanswered_texts:
+        if len(unanswered_texts) >= MAX_UNANSWERED_PER_DAY:
             raise Refusal(
                 "You have already sent {count} messages today.",
-                count=len(waiting),
+                count=len(unanswered_texts),
                 remedy="Wait for a reply before sending another message.",
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
-        EnquiryReceived(enquiry.id).send(ctx.tx, secretaries, key=Key.ENQUIRY.of(enquiry.id))
+        EnquiryReceived(enquiry.id).send(ctx.tx, secretary_ids, key=Key.ENQUIRY.of(enquiry.id))
         title = ctx.l10n.words("Send this to the secretariat?")
         ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send message"))
     return ctx.show(
@@ -62,8 +63,12 @@ def contact(ctx: Context) -> Reply:
 
 
 def _list_unanswered(ctx: Context) -> list[tuple[str, str]]:
-    waiting = ctx.tx.enquiries.list_unanswered() if ctx.is_allowed(Action.ADMINISTER) else ()
-    return [(str(one.id), f"{one.id} · {ctx.tx.people.member(one.member_id).name}") for one in waiting]
+    """Returns the picker's options as (value, label) pairs."""
+    enquiries = ctx.tx.enquiries.list_unanswered() if ctx.is_allowed(Action.ADMINISTER) else ()
+    return [
+        (str(enquiry.id), f"{enquiry.id} · {ctx.tx.people.member(enquiry.member_id).name}")
+        for enquiry in enquiries
+    ]
 
 
 def _require_unanswered(ctx: Context) -> None:
@@ -88,7 +93,7 @@ def _require_unanswered(ctx: Context) -> None:
     never_asks=True,
     requires=_require_unanswered,
 )
-def reply(ctx: Context) -> Reply:
+def reply_to_enquiry(ctx: Context) -> Reply:
     enquiry = expect(ctx.tx.enquiries.get(ctx.number("message")))
     with blame_parameter("text"):
         text = check_text(ctx.text("text"))

@@ -1,4 +1,8 @@
-"""Shows a member their own data, and erases it if they ask (RULES §2)."""
+"""Commands with which members see their stored data and have it erased (RULES §2).
+
+`forget` only schedules the erasure, and `keep` cancels it until it is due. A secretary can run both for
+somebody else, and can review the files that remain afterwards.
+"""
 
 from __future__ import annotations
 
@@ -15,17 +19,17 @@ from bot.domain.refusal import Refusal
 from bot.facts.own_data import collect_own_data
 from bot.people.cards import leaving
 from bot.people.cards import own_data as cards
-from bot.people.cards.own_files import render_left_files, render_own_files
+from bot.people.cards.own_files import render_erased_member_files, render_own_files
 from bot.people.erasure import cancel_erasure, schedule_erasure
-from bot.people.leaving import offer_forgetting, refuse_last_secretary
+from bot.people.leaving import erasure_buttons, refuse_last_secretary
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Link, Strong, Style
 
 router = Router()
 
-SOMEBODY = replace(PERSON_PARAM, optional=True)
-"""The member themselves, if nobody is named."""
+OPTIONAL_PERSON = replace(PERSON_PARAM, optional=True)
+"""If it is omitted, the command is about the sender."""
 
 
 @router.command(
@@ -37,15 +41,15 @@ SOMEBODY = replace(PERSON_PARAM, optional=True)
 )
 def show_own_data(ctx: Context) -> Reply:
     label = ctx.l10n.words("View and download all your data")
-    on_web = ctx.identity.key.platform is Platform.WEB
+    is_on_web = ctx.identity.key.platform is Platform.WEB
     return ctx.done(
         "Data stored about you",
         cards.summarise_data(ctx.tx, ctx.member, collect_own_data(ctx.tx, ctx.member), ctx.l10n),
         *render_own_files(ctx.tx, ctx.member.id, ctx.l10n, ctx.url),
-        ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if on_web else None,
+        ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if is_on_web else None,
         cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
-        *(() if on_web else (ctx.button("View all my data", "web", "my-data", style=Style.PRIMARY),)),
-        *offer_forgetting(ctx.tx, ctx.member, ctx.l10n),
+        *(() if is_on_web else (ctx.button("View all my data", "web", "my-data", style=Style.PRIMARY),)),
+        *erasure_buttons(ctx.tx, ctx.member, ctx.l10n),
     )
 
 
@@ -79,24 +83,27 @@ def _require_erasable(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Erase your name, accounts and email addresses",
     example="forget",
-    params=(SOMEBODY, CONFIRM_PARAM),
+    params=(OPTIONAL_PERSON, CONFIRM_PARAM),
     title="Erase my data",
     submit="Continue",
     requires=_require_erasable,
 )
-def forget(ctx: Context) -> Reply:
-    """Asks first, and leaves some days to change one's mind. The secretariat can do it for others."""
+def request_erasure(ctx: Context) -> Reply:
+    """Schedules the erasure after a confirmation, with some days to cancel it.
+
+    A repeat keeps the first date.
+    """
     person = _find_person(ctx)
     erasure = ctx.tx.erasures.get(person.id)
     if erasure is None:
         _confirm_erasure(ctx, person)
-    due = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
+    due_at = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
     return ctx.done(
         "Erasure scheduled",
         ctx.l10n.text(
             "{person}’s name, accounts and email addresses will be erased on {at}.",
             person=Strong(person.name),
-            at=due,
+            at=due_at,
         ),
         ctx.l10n.text("You can cancel the erasure at any time before it takes place."),
         ctx.button("Cancel erasure", "keep", f"#{person.id}"),
@@ -104,19 +111,26 @@ def forget(ctx: Context) -> Reply:
 
 
 def _find_person(ctx: Context) -> Member:
-    """The member to erase. Refuses if the person who asks may not decide that."""
+    """Returns the member whose erasure is meant.
+
+    Refuses unless that is the sender, or the sender is a secretary.
+    """
     person = ctx.person() if PERSON_PARAM.name in ctx.values else ctx.member
     ctx.authorise(Action.BASICS if person.id == ctx.member.id else Action.ADMINISTER)
     return person
 
 
 def _confirm_erasure(ctx: Context, person: Member) -> None:
-    ends = leaving.list_endings(ctx.tx, person, ctx.l10n) if person.organisation_id is not None else ()
+    endings = (
+        leaving.list_leaving_consequences(ctx.tx, person, ctx.l10n)
+        if person.organisation_id is not None
+        else ()
+    )
     ctx.confirm(
         ctx.l10n.words("Erase {person}’s data?", person=person.name),
-        cards.render_consequences(ctx.l10n),
+        cards.render_erasure_consequences(ctx.l10n),
         *cards.render_file_consequences(ctx.tx, person, ctx.l10n),
-        ctx.l10n.fields(ends) if ends else None,
+        ctx.l10n.fields(endings) if endings else None,
         ctx.muted(
             "The data will be erased on {at}. You can cancel the erasure until then.",
             at=ctx.now + ERASURE_DELAY,
@@ -133,11 +147,11 @@ def _confirm_erasure(ctx: Context, person: Member) -> None:
     Action.ADMINISTER,
     summary="Cancel a request to erase your data",
     example="keep",
-    params=(SOMEBODY,),
+    params=(OPTIONAL_PERSON,),
     submit="Cancel erasure",
     never_asks=True,
 )
-def keep(ctx: Context) -> Reply:
+def withdraw_erasure_request(ctx: Context) -> Reply:
     was_pending = cancel_erasure(ctx.tx, _find_person(ctx), ctx.member.id)
     return ctx.done(
         gettext_noop("Erasure cancelled") if was_pending else gettext_noop("No erasure was scheduled"),
@@ -158,5 +172,11 @@ def keep(ctx: Context) -> Reply:
         Param("before", Takes.NUMBER, "Number", optional=True, key=True),
     ),
 )
-def show_left_files(ctx: Context) -> Reply:
-    return Reply(render_left_files(ctx.tx, ctx.number("member"), ctx.l10n, ctx.url, ctx.number("before")))
+def show_remaining_files(ctx: Context) -> Reply:
+    """Lists the files that are still stored after a member was erased.
+
+    The argument `before` is the id of the last file on the previous page.
+    """
+    return Reply(
+        render_erased_member_files(ctx.tx, ctx.number("member"), ctx.l10n, ctx.url, ctx.number("before"))
+    )

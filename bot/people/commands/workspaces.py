@@ -1,4 +1,7 @@
-"""Commands to look at a Slack workspace or Teams tenant, and to admit it (RULES §2)."""
+"""Commands to inspect a Slack workspace or Teams tenant, and to admit it to the community (RULES §2).
+
+The code calls both a *tenant*. Messages say “connect” for admitting it.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ from bot.domain.people.people import IdentityKey
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, phrase
 from bot.facts.organisations import has_organisations
-from bot.people.cards.workspaces import name_workspace
+from bot.people.cards.workspaces import format_workspace_name
 from bot.people.workspaces import admit_workspace
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -23,8 +26,8 @@ from bot.views import Form, Strong, Style
 router = Router()
 
 
-MOST_NAMED = 5
-"""How many people of a workspace to name."""
+MAX_NAMES_SHOWN = 5
+"""How many of a workspace's people the reply names."""
 
 
 @router.command(
@@ -44,17 +47,19 @@ def show_workspace(ctx: Context) -> Reply:
             "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",
             tenant=ctx.text("tenant"),
         )
-    accounts = ctx.tx.accounts.list_user_ids(tenant.platform, tenant.key)
-    keys = (IdentityKey(tenant.platform, tenant.key, account) for account in accounts[:MOST_NAMED])
+    account_ids = ctx.tx.accounts.list_user_ids(tenant.platform, tenant.key)
+    keys = (
+        IdentityKey(tenant.platform, tenant.key, account_id) for account_id in account_ids[:MAX_NAMES_SHOWN]
+    )
     people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
     names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
     return ctx.show(
-        name_workspace(tenant, tenant.platform, ctx.l10n),
+        format_workspace_name(tenant, tenant.platform, ctx.l10n),
         ctx.l10n.text("No one from this workspace has messaged Plenary yet.")
         if not people
         else ctx.l10n.text(
             "People who have messaged Plenary from this workspace: {names}.",
-            names=ctx.l10n.join_some(names, len(accounts)),
+            names=ctx.l10n.join_some(names, len(account_ids)),
         ),
         ctx.button("Connect workspace", "admit", tenant.key, style=Style.PRIMARY)
         if tenant.admitted_at is None
@@ -63,7 +68,7 @@ def show_workspace(ctx: Context) -> Reply:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Asks for the workspace's organisation only if the members are organisations."""
+    """Builds the form. It asks who owns the workspace only if the community's members are organisations."""
     params = ctx.command.params if has_organisations(ctx.tx) else ctx.command.params[:1]
     return build_form(ctx, replace(ctx.command, params=params), values)
 
@@ -79,7 +84,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
             Takes.WORD,
             "Workspace or tenant",
             options=lambda ctx: [
-                (t.key, name_workspace(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_pending()
+                (t.key, format_workspace_name(t, t.platform, ctx.l10n)) for t in ctx.tx.tenants.list_pending()
             ],
         ),
         replace(
@@ -93,16 +98,18 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_form,
     submit="Connect workspace",
 )
-def admit(ctx: Context) -> Reply:
-    """Admits a tenant, so that its people can do more than read the help."""
-    wanted = ctx.text("tenant")
-    tenants = [t for t in ctx.tx.tenants.all() if wanted.casefold() in (t.key.casefold(), t.name.casefold())]
+def admit_tenant(ctx: Context) -> Reply:
+    """Admits the tenants with this id or name, so that their people can do more than read the help."""
+    id_or_name = ctx.text("tenant")
+    tenants = [
+        t for t in ctx.tx.tenants.all() if id_or_name.casefold() in (t.key.casefold(), t.name.casefold())
+    ]
     if not tenants:
-        waiting = ctx.tx.tenants.list_pending()
-        names = ", ".join(name_workspace(t, t.platform, ctx.l10n) for t in waiting) or "—"
+        pending = ctx.tx.tenants.list_pending()
+        names = ", ".join(format_workspace_name(t, t.platform, ctx.l10n) for t in pending) or "—"
         raise Refusal(
             "Plenary has not received any messages from a workspace or tenant called “{tenant}”.",
-            tenant=wanted,
+            tenant=id_or_name,
             remedy=phrase("Pending: {names}", names=names),
         )
     owner = ctx.organisation()
@@ -112,6 +119,6 @@ def admit(ctx: Context) -> Reply:
         "Workspace connected",
         ctx.l10n.text(
             "People in {tenant} can now take part.",
-            tenant=Strong(name_workspace(tenants[0], tenants[0].platform, ctx.l10n)),
+            tenant=Strong(format_workspace_name(tenants[0], tenants[0].platform, ctx.l10n)),
         ),
     )

@@ -54,7 +54,10 @@ def _build_menu(l10n: Localizer) -> tuple[Button, ...]:
 
 
 def render_sent(
-    tx: Transaction, arrivals: Collection[DeliveryStatus], lost: unreachable.Lost, l10n: Localizer
+    tx: Transaction,
+    arrivals: Collection[DeliveryStatus],
+    lost: unreachable.UnreachablePeople,
+    l10n: Localizer,
 ) -> Card:
     count, waiting = len(arrivals), sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals)
     body: list[Element] = [
@@ -75,7 +78,7 @@ def render_sent(
     return l10n.card(l10n.words("Reminders sent"), *body)
 
 
-def render_nobody_reached(tx: Transaction, lost: unreachable.Lost, l10n: Localizer) -> Card:
+def render_nobody_reached(tx: Transaction, lost: unreachable.UnreachablePeople, l10n: Localizer) -> Card:
     return l10n.card(
         l10n.words("None of the recipients can be reached"),
         *render_lost(tx, lost, l10n),
@@ -83,13 +86,13 @@ def render_nobody_reached(tx: Transaction, lost: unreachable.Lost, l10n: Localiz
     )
 
 
-def render_lost(tx: Transaction, lost: unreachable.Lost, l10n: Localizer) -> list[Element]:
+def render_lost(tx: Transaction, lost: unreachable.UnreachablePeople, l10n: Localizer) -> list[Element]:
     if not lost:
         return []
     summary = l10n.count_text(
         "{count} person cannot be reached:", "{count} people cannot be reached:", len(lost), Style.NOTICE
     )
-    return [summary, *unreachable.name_unreached(tx, lost, l10n)]
+    return [summary, *unreachable.render_unreachable(tx, lost, l10n)]
 
 
 def render_settings(member: Member, now: datetime, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:

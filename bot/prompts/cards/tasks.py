@@ -35,7 +35,7 @@ from bot.facts.to_do import has_owner
 from bot.facts.versions import find_newer_version
 from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.people.cards import claims, closed_accounts, second_accounts, unreachable, workspaces
-from bot.people.unreachable import list_unreached
+from bot.people.unreachable import list_unreachable
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
@@ -139,7 +139,7 @@ def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
         yield Task(TaskKind.ADMISSION, line, buttons=buttons, more=entries)
     for tenant in tx.tenants.list_pending():
-        name = workspaces.name_workspace(tenant, tenant.platform, l10n)
+        name = workspaces.format_workspace_name(tenant, tenant.platform, l10n)
         admit = l10n.button("Connect {tenant}", "admit", tenant.key, tenant=name)
         who = l10n.button("View workspace", "workspace", tenant.key)
         asks = l10n.words("{tenant} has asked to connect", tenant=name)
@@ -155,14 +155,20 @@ def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> I
         shown = pairs[:MOST_CLAIMS]
         entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
         more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
-        yield Task(TaskKind.ADMISSION, line, second_accounts.advise_asking(l10n).spans, more=more)
+        yield Task(
+            TaskKind.ADMISSION, line, second_accounts.render_verification_advice(l10n).spans, more=more
+        )
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
     if people := list_possible_leavers(tx):
         line = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
-        shown = people[: unreachable.MOST]
-        entries = [part for one in shown for part in closed_accounts.render_entry(tx, one, l10n, mails=mails)]
+        shown = people[: unreachable.MAX_PEOPLE_NAMED]
+        entries = [
+            part
+            for one in shown
+            for part in closed_accounts.render_desk_entry(tx, one, l10n, can_send_email=mails)
+        ]
         yield Task(TaskKind.CLOSED, line, more=(*entries, *l10n.count_more(len(people) - len(shown))))
 
 
@@ -177,7 +183,8 @@ def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             "{count} workspace is disconnected", "{count} workspaces are disconnected", len(cut)
         )
         titles = [
-            workspaces.name_workspace(tx.tenants.get(*workspace), workspace[0], l10n) for workspace in cut
+            workspaces.format_workspace_name(tx.tenants.get(*workspace), workspace[0], l10n)
+            for workspace in cut
         ]
         names = join_names(titles, l10n)
         more = workspaces.explain_repair(*next(iter(cut.items())), l10n)
@@ -199,21 +206,21 @@ def _list_unreached(
     """People who act for others and cannot be reached, or have not come yet."""
     # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
     asked_about = {member.id for member in list_possible_leavers(tx)} if tx.community.is_club else set()
-    lost = [(member, why) for member, why in list_unreached(tx) if member.id not in asked_about]
+    lost = [(member, why) for member, why in list_unreachable(tx) if member.id not in asked_about]
     meeting = tx.meetings.current_or_next()
     ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
     until = min((at for at in ends if at > tx.now), default=None)
-    if troubled := unreachable.select_troubled(lost):
+    if troubled := unreachable.select_delivery_problems(lost):
         line = l10n.count_words(
             "{count} person with a role cannot be reached",
             "{count} people with a role cannot be reached",
             len(troubled),
         )
-        remedies = tuple(unreachable.list_remedies(tx, lost, l10n))
+        remedies = tuple(unreachable.render_remedies(tx, lost, l10n))
         yield Task(TaskKind.UNREACHED, line, until=until, more=remedies)
     are_needed = any(at - MEETING_PREPARATION_PERIOD <= tx.now for at in ends)
     uninvited = [(member, why) for member, why in lost if why is not UnreachableReason.INVITED]
-    if absent := unreachable.select_awaited(lost if are_needed else uninvited):
+    if absent := unreachable.select_not_joined(lost if are_needed else uninvited):
         yield _build_inviting_task(tx, absent, l10n, mails=mails)
 
 

@@ -50,7 +50,7 @@ def invitations(ctx: Context) -> Reply:
     cut = ctx.tx.senders.list_broken().get(EMAIL_CONNECTION)
     trouble = workspaces.explain_repair(EMAIL_CONNECTION, cut, ctx.l10n) if cut and progress.queued else ()
     return ctx.done(
-        "Invite everyone", *mail_cards.render_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
+        "Invite everyone", *mail_cards.render_invitation_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
     )
 
 
@@ -60,7 +60,7 @@ def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
     invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.l10n)
     messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
     ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
-    notes = mail_cards.render_progress(ctx.tx, progress, ctx.l10n)
+    notes = mail_cards.render_invitation_progress(ctx.tx, progress, ctx.l10n)
     previews.confirm_sending(ctx, plain(title), ctx.l10n.words("Send invitations"), messages, ways, notes)
 
 

@@ -15,8 +15,8 @@ from bot.domain.prompts.arrivals import DeliveryStatus
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.facts.votes import list_open_votes
-from bot.people.cards.unreachable import CUT_OFF, Lost
-from bot.people.unreachable import select_unreached
+from bot.people.cards.unreachable import CONNECTION_REASONS, UnreachablePeople
+from bot.people.unreachable import select_unreachable
 from bot.ports.outgoing import PlannedPrompt
 from bot.prompts import previews
 from bot.prompts.arrivals import find_arrivals
@@ -107,14 +107,14 @@ def _calculate_nudge(ctx: Context) -> Nudge:
         member: arrival for member, arrival in _foresee_arrivals(ctx, arriving).items() if not arrival.reason
     }
     others = {expect(prompt.member_id) for prompt in prompts} - reached.keys()
-    lost = select_unreached(ctx.tx, ctx.tx.people.list_by_ids(others))
+    lost = select_unreachable(ctx.tx, ctx.tx.people.list_by_ids(others))
     if not reached:
         return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.l10n)))
     if not ctx.has_confirmed:
         _confirm_reminders(ctx, [prompt for prompt in arriving if prompt.member_id in reached], reached, lost)
     chosen = previews.list_chosen(ctx, reached)
     # People whose connection is cut get their reminders once it works again.
-    reminded = {*chosen, *(member.id for member, why in lost if why in CUT_OFF)}
+    reminded = {*chosen, *(member.id for member, why in lost if why in CONNECTION_REASONS)}
     card = reminders.render_sent(ctx.tx, [reached[reader] for reader in chosen], lost, ctx.l10n)
     return Nudge(Reply(card), [prompt for prompt in arriving if prompt.member_id in reminded], len(chosen))
 
@@ -125,7 +125,7 @@ def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, Deli
 
 
 def _confirm_reminders(
-    ctx: Context, prompts: list[Prompt], reached: Mapping[int, DeliveryStatus], lost: Lost
+    ctx: Context, prompts: list[Prompt], reached: Mapping[int, DeliveryStatus], lost: UnreachablePeople
 ) -> None:
     title = ctx.l10n.count("Remind {count} person?", "Remind {count} people?", len(reached))
     messages = previews.preview_messages(ctx, prompts)

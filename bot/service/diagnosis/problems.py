@@ -17,8 +17,8 @@ from bot.domain.profiles import Secrecy
 from bot.domain.tools.tokens import EXPIRED_DISPLAY_PERIOD
 from bot.domain.votes.votes import VoteState
 from bot.facts.groups import list_outdated_groups
-from bot.people.cards.unreachable import WHY
-from bot.people.unreachable import select_unreached
+from bot.people.cards.unreachable import REASON_TEXTS
+from bot.people.unreachable import select_unreachable
 from bot.ports import Transaction
 from bot.ports.outgoing import RESTORED_REASON, ConnectionQueue
 from bot.ports.votes import Seals
@@ -120,10 +120,10 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
     prompts = tx.deliveries.list_parked()
     parked_counts = Counter(prompt.member_id for prompt in prompts if prompt.member_id is not None)
     unreachable = {
-        member.id: why for member, why in select_unreached(tx, map(tx.people.member, sorted(parked_counts)))
+        member.id: why for member, why in select_unreachable(tx, map(tx.people.member, sorted(parked_counts)))
     }
     for member_id, why in unreachable.items():
-        cause = WHY[why].format(person=tx.people.member(member_id).name)
+        cause = REASON_TEXTS[why].format(person=tx.people.member(member_id).name)
         yield Problem(
             "undeliverable",
             Key.MEMBER.of(member_id),

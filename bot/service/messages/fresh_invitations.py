@@ -15,8 +15,8 @@ from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Position
-from bot.people.cards.code_mails import InvitationMail, add_invitation
-from bot.people.code_mails import issue_link, make_link
+from bot.people.cards.code_mails import InvitationMail, combine_with_invitation
+from bot.people.code_mails import activate_sign_in_link, make_sign_in_link
 from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import Delivery, PromptState
@@ -39,7 +39,7 @@ class FreshInvitation:
     def issue(self, tx: Transaction) -> None:
         """Stores the code so that the link works, unless the email address was corrected in the meantime."""
         if any(member.mail == self.member.mail for member in tx.people.list_by_ids([self.member.id])):
-            issue_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
+            activate_sign_in_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
     def track(self, outgoing: OutgoingMessage, deliveries: Sequence[Delivery]) -> OutgoingMessage:
         """Returns the message with callbacks that also record its outcome as an invitation.
@@ -65,13 +65,13 @@ def build_fresh_invitation(
     tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
 ) -> FreshInvitation:
     """Returns the email for these prompts. It changes nothing, so it can run on a snapshot."""
-    code, link = make_link(url)
+    code, link = make_sign_in_link(url)
     cards = []
     for due_prompt in sorted(prompts, key=_rank_card):
         ctx = RenderContext.from_prompt(tx, due_prompt, member, l10n, f"{link}&to=")
         cards.append(load_notification(due_prompt).render_for_invited(ctx))
     expires_at = tx.now + INVITATION_LIFETIME
-    card = add_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)
+    card = combine_with_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)
     key = join_key(InvitationMail.name, member.id, tx.now)
     prompt = Prompt(key, InvitationMail.name, member.id, tx.now, expires_at, "", member.id)
     return FreshInvitation(member, code, card, prompt)

@@ -18,7 +18,7 @@ from bot.groups.reading import read_reply_to_notice, read_schedule_line
 from bot.home.reading.labels import read_label
 from bot.meetings.reading import read_new_date
 from bot.people.account_codes import find_typed_code
-from bot.people.start_codes import START_LINE
+from bot.people.start_codes import START_COMMAND_PATTERN
 from bot.reading.commands import read_command
 from bot.reading.forms import read_unknown_flag
 from bot.reading.intents import Intent, ParseResult
@@ -39,7 +39,7 @@ from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_vote_or_poll_reply
 
 _CODE_PATTERNS = {
-    "start-code": START_LINE,
+    "start-code": START_COMMAND_PATTERN,
     "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
     "receipt": re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE),
 }

@@ -12,7 +12,7 @@ from functools import partial
 from bot import ports
 from bot.domain.people.people import Identity
 from bot.facts.addresses import build_account_address
-from bot.people.closed_accounts import note_account
+from bot.people.closed_accounts import record_account_status
 from bot.ports.messenger import AccountReader, Connection
 from bot.sending.buckets import TokenBucket
 from bot.sending.rate_limits import find_roster_rate
@@ -112,4 +112,4 @@ def _save_result(tx: ports.Transaction, account: Identity, is_closed: bool | Non
     """Stores the result, and schedules the next check after `wait`. `is_closed` is None if it is unknown."""
     tx.accounts.plan_check(account.id, tx.now + wait)
     if is_closed is not None:
-        note_account(tx, account.key, is_closed=is_closed)
+        record_account_status(tx, account.key, is_closed=is_closed)

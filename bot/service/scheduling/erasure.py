@@ -16,9 +16,9 @@ async def erase_due_people(store: Store, localizers: Localizers) -> None:
 
     It first removes their name from other people's texts, because nobody knows it after the erasure.
     """
-    for member_id in await store.read(erasure.list_due):
+    for member_id in await store.read(erasure.list_due_member_ids):
         # The erasure is cancelled for the last secretary, and for an inactive member who has come back.
-        if await store.run(partial(erasure.spare_if_needed, member_id=member_id)):
+        if await store.run(partial(erasure.cancel_erasure_if_needed, member_id=member_id)):
             continue
         # Number all new entries of the audit log, because only a numbered one can be erased with a proof.
         while await store.run(lambda tx: tx.log.number_events()):

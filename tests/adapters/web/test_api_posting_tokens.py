@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.tools.tokens import MAX_POSTS_PER_DAY, POSTING_WINDOW
-from bot.people.closed_accounts import note_account
+from bot.people.closed_accounts import record_account_status
 from bot.people.erasure import erase_member
 from bot.ports import Transaction
 from tests.adapters.web.api_client import TOOL, Script, create_script, read_json
@@ -91,7 +91,7 @@ def test_a_token_stops_posting_when_its_owners_accounts_are_closed(deputys_scrip
     def close_accounts(tx: Transaction) -> None:
         for account in tx.accounts.of_member(tx.people.find_by_name(DEPUTY)[0].id):
             if account.is_in_chat:
-                note_account(tx, account.key, is_closed=True)
+                record_account_status(tx, account.key, is_closed=True)
 
     deputys_script.site.run(close_accounts)
 

@@ -10,7 +10,7 @@ import pytest
 
 from bot.domain.people.list_choices import build_choice_name
 from bot.domain.people.organisation_columns import build_field_choice_name
-from bot.people.commands.organisation_import import LONGEST_ON_A_PAGE
+from bot.people.commands.organisation_import import MAX_LIST_LENGTH_ON_PAGE
 from bot.ports import Transaction
 from tests.adapters.spreadsheets.writers import xlsx
 from tests.adapters.web.desk_uploads import EDGE, uploads
@@ -91,8 +91,8 @@ def test_a_file_that_is_no_list_is_refused_in_words(
 
 @pytest.mark.slow
 def test_the_longest_list_that_is_shown_can_be_loaded(site: Website, secretary: Browser) -> None:
-    lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(LONGEST_ON_A_PAGE // 20)]
-    content = "\n".join(["name,class", *lines])[:LONGEST_ON_A_PAGE]
+    lines = [f"Étoile №{n} à l’œuvre,ngo" for n in range(MAX_LIST_LENGTH_ON_PAGE // 20)]
+    content = "\n".join(["name,class", *lines])[:MAX_LIST_LENGTH_ON_PAGE]
 
     loaded = secretary.press(uploads(secretary, content.rpartition("\n")[0].encode()), "Import now")
 

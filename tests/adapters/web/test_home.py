@@ -7,7 +7,7 @@ from pathlib import Path
 
 from adapters.mail.render import Writer
 from bot.facts.prompts import replan_prompts
-from bot.people.cards.own_entries import LABELS
+from bot.people.cards.own_entries import TABLE_LABELS
 from bot.ports import Transaction
 from store.schema.inventory import INVENTORY
 from tests.adapters.web.rig import Browser, Website, website
@@ -146,7 +146,7 @@ def test_the_page_of_own_data_has_plain_words_and_the_download_every_column(site
 
 
 def test_every_table_with_personal_data_has_a_label() -> None:
-    assert LABELS.keys() == {table for table, holding in INVENTORY.items() if holding.data_kind}
+    assert TABLE_LABELS.keys() == {table for table, holding in INVENTORY.items() if holding.data_kind}
 
 
 def test_a_former_member_learns_why_a_page_is_closed(site: Website) -> None:

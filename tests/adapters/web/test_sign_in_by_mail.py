@@ -16,7 +16,7 @@ from playwright.sync_api import Browser as Chromium
 
 from bot.domain.people.people import UnreachableReason
 from bot.people.code_mails import send_invitation, send_sign_in_link
-from bot.people.unreachable import find_obstacle
+from bot.people.unreachable import find_unreachable_reason
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from tests.adapters.web.browsers import assert_accessible, context
@@ -293,11 +293,17 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
     assert SOL in invitation["Reply-To"]
     assert link in read_text(invitation)
     assert "You will not be notified about votes" in reader.get(link).text
-    assert mail_site.run(lambda tx: find_obstacle(tx, tx.people.member(number))) is UnreachableReason.INVITED
+    assert (
+        mail_site.run(lambda tx: find_unreachable_reason(tx, tx.people.member(number)))
+        is UnreachableReason.INVITED
+    )
     assert reader.post(f"{link}0", {}).status == 404
     assert reader.get("/mails?reader=99999999999999999999999.%C3%A9").status == 404
     stopped = reader.post(link, {"List-Unsubscribe": "One-Click"})
-    assert mail_site.run(lambda tx: find_obstacle(tx, tx.people.member(number))) is UnreachableReason.STOPPED
+    assert (
+        mail_site.run(lambda tx: find_unreachable_reason(tx, tx.people.member(number)))
+        is UnreachableReason.STOPPED
+    )
     mail_site.run(invite)
     assert len(list_mails()) == 2
     mail_site.run(lambda tx: send_sign_in_link(tx, "ida@example.org"))

@@ -1,0 +1,119 @@
+"""The commands `organisation`, `invite` and `people` for a community of people, such as a club.
+
+There they replace the commands with the same names, and ask for no organisation. Internally, each member has
+a one-person organisation of their own, which `find_or_add_personal_membership` returns.
+"""
+
+from __future__ import annotations
+
+from bot.commands.command import Effect, Param, Takes
+from bot.commands.context import Context
+from bot.commands.params import suggest_example
+from bot.commands.registry import Router
+from bot.domain.people.organisations import UnlistedReason
+from bot.domain.people.people import Member, check_name
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.domain.spelling import fold_text
+from bot.facts.directory import search_directory
+from bot.people.cards.directory import format_people_count, render_people
+from bot.people.commands.claims import make_claim
+from bot.people.commands.invitations import issue_invitation, read_name_and_address
+from bot.people.enrolment import enrol, find_or_add_personal_membership
+from bot.requests import Reply
+from bot.votes.cards.channel_people import build_add_people_button
+
+router = Router(for_people=True)
+
+
+@router.command("organisation", Action.HELP, summary="Ask to join", example="organisation", never_asks=True)
+def ask_to_join(ctx: Context) -> Reply:
+    """Asks the secretariat to admit the sender.
+
+    Anybody may ask, because a person needs no admitted workspace.
+    """
+    if ctx.member.organisation_id is not None:
+        return ctx.done("You are already a member.", ctx.button("See groups", "groups"))
+    return Reply(make_claim(ctx, find_or_add_personal_membership(ctx.tx, ctx.member, UnlistedReason.NAMED)))
+
+
+@router.command(
+    "invite",
+    Action.ADMINISTER,
+    summary="Create an invitation code for someone",
+    example="invite Ana Reyes ana@example.org",
+    params=(Param("name", Takes.LINE, "Name, optionally followed by an email address"),),
+    title="Invite a person",
+    submit="Invite",
+    never_asks=True,
+)
+def invite_person(ctx: Context) -> Reply:
+    """Makes a person a member, and issues the code with which they sign in."""
+    members = ctx.tx.people.list_all_confirmed()
+    # A button gives a member's id instead of a name: “#12”.
+    selected = next((member for member in members if ctx.text("name").strip() == f"#{member.id}"), None)
+    name, email = (
+        (selected.name, selected.mail) if selected else read_name_and_address(ctx, ctx.text("name").strip())
+    )
+    if not name:
+        raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
+    email_line = ctx.l10n.paragraph(email) if email else None
+    ctx.propose(ctx.l10n.words("Invite {person}?", person=name), email_line, yes=ctx.l10n.words("Invite"))
+    ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # guards against a double press
+    existing = selected or _find_registered(ctx, name, email)
+    member = enrol(ctx.tx, existing or _add_person(ctx, name, email))
+    own_organisation = find_or_add_personal_membership(ctx.tx, member, None)
+    return issue_invitation(ctx, own_organisation, member, (name, email), was_registered=existing is not None)
+
+
+def _find_registered(ctx: Context, name: str, email: str) -> Member | None:
+    """Returns the registered person with this email address or name, or None.
+
+    A name only matches a person who has no account yet, because different people can have the same name.
+    """
+    without_account = ctx.tx.people.list_without_account()
+    by_name = (
+        member
+        for member in without_account
+        if fold_text(member.name) == fold_text(name) and not (email and member.mail)
+    )
+    by_address = ctx.tx.people.find_by_email(email) if email else ()
+    return next(iter(by_address), None) or next(by_name, None)
+
+
+def _add_person(ctx: Context, name: str, email: str) -> Member:
+    community = ctx.tx.community
+    member = ctx.tx.people.add(check_name(name), community.languages[0], community.zone)
+    ctx.tx.people.override_profile(member.id, name=member.name, **({"mail": email} if email else {}))
+    return ctx.tx.people.member(member.id)
+
+
+@router.command(
+    "people",
+    Action.SEE,
+    effect=Effect.READS,
+    summary="Browse members and their groups",
+    example="people Ana",
+    params=(Param("about", Takes.LINE, "Name", optional=True),),
+    title="People",
+    submit="Search",
+)
+def list_members(ctx: Context) -> Reply:
+    query = ctx.text("about")
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
+    hits = search_directory(ctx.tx, query, by_email=is_secretary)
+    people = [member for entry, _ in hits for member in entry.people]
+    if query and not people:
+        raise Refusal("No one called “{words}” was found.", words=query).offer("People", "people")
+    # The holders of elected seats come first, because a long list is cut off.
+    seat_holder_ids = {seat.holder_id for seat in ctx.tx.seats.all()}
+    people.sort(key=lambda member: (member.id not in seat_holder_ids, fold_text(member.name)))
+    return ctx.show(
+        ctx.l10n.words("People matching “{words}”", words=query)
+        if query
+        else format_people_count(len(people), ctx.l10n),
+        *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
+        ctx.button("Invite a person", "invite") if is_secretary else None,
+        build_add_people_button(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not query else None,
+        ctx.button("Download list", "web", "people.xlsx") if is_secretary and not query else None,
+    )

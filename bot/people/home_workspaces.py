@@ -1,0 +1,86 @@
+"""Finds the right account for a Slack sender, who may belong to another workspace than the channel.
+
+In a shared channel, a request names the workspace in which Plenary received it. Only the sender's profile
+says to which workspaces they belong: their `homes`. Slack gives a person the same user id in all of them, so
+accounts with the same id are one person.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from bot.domain.people.people import Identity, IdentityKey
+from bot.domain.refusal import Refusal
+from bot.facts.people import find_account, find_tenant
+from bot.people.merging import merge_members
+from bot.ports import Transaction
+from bot.ports.people import NotIntroduced
+from bot.requests import Hints, Request
+
+
+def resolve_sender_account(tx: Transaction, request: Request, homes: Sequence[str]) -> Request:
+    """Returns the request with `identity` corrected to the sender's account.
+
+    Unless that account is in one of their `homes`, they count as a possible guest, and their email address is
+    ignored. `homes` is empty if the profile was not fetched, and then nothing is stored. Raises
+    `NotIntroduced` if something must be stored but the transaction is a read-only snapshot.
+    """
+    request_key = request.identity
+    stored_account = find_account(tx, request_key)
+    if homes:
+        key = _choose_account(tx, request_key, homes, stored_account)
+        if stored_account:
+            _unite_accounts(tx, stored_account, key, homes)
+    else:
+        key = stored_account.key if stored_account else request_key
+    hints = request.hints if key.tenant in homes else replace(request.hints, may_be_guest=True, mail="")
+    return replace(request, identity=key, hints=hints, homes=None)
+
+
+def _choose_account(
+    tx: Transaction, request_key: IdentityKey, homes: Sequence[str], stored_account: Identity | None
+) -> IdentityKey:
+    """Returns the key of the account that the sender should use.
+
+    A profile is only exact about the workspace that received the request. So a sender from elsewhere keeps
+    their stored account if it is in another workspace, or if they are in the community. Otherwise they get an
+    account in one of their `homes`, preferably an admitted one.
+    """
+    if request_key.tenant in homes:
+        return request_key
+    if stored_account and (stored_account.key != request_key or _is_owner_in_community(tx, stored_account)):
+        return stored_account.key
+    keys = [replace(request_key, tenant=home) for home in homes]
+    return next((key for key in keys if _is_workspace_admitted(tx, key)), keys[0])
+
+
+def _unite_accounts(
+    tx: Transaction, stored_account: Identity, key: IdentityKey, homes: Sequence[str]
+) -> None:
+    """Makes sure that the account `key`, and all others with the same user id, belong to one member."""
+    account = tx.accounts.get(key)
+    accounts = tx.accounts.list_by_user_id(key.platform, key.user)
+    duplicate_ids = {other.member_id for other in accounts} - {stored_account.member_id}
+    if account and not duplicate_ids:
+        return
+    if tx.is_snapshot:
+        raise NotIntroduced
+    if account is None and (stored_account.key.tenant in homes or _is_owner_in_community(tx, stored_account)):
+        tx.accounts.add(key, stored_account.member_id, Hints())
+    elif account is None:  # its workspace was stored without a profile, so correct it
+        tx.accounts.set_tenant(stored_account, key.tenant)
+    survivor = tx.people.member(stored_account.member_id)
+    for duplicate_id in sorted(duplicate_ids):
+        with suppress(Refusal):  # both are voters in an open vote; a later request tries again
+            survivor = merge_members(tx, tx.people.member(duplicate_id), survivor, survivor.id)
+
+
+def _is_owner_in_community(tx: Transaction, account: Identity) -> bool:
+    return tx.people.member(account.member_id).is_in_community
+
+
+def _is_workspace_admitted(tx: Transaction, key: IdentityKey) -> bool:
+    tenant = find_tenant(tx, key)
+    return tenant is not None and tenant.admitted_at is not None
