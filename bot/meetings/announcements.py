@@ -30,7 +30,7 @@ from bot.meetings.cards.announcements import count_days
 from bot.meetings.cards.fates import say_meeting_fate
 from bot.meetings.cards.routine import PublishMinutesNotice
 from bot.meetings.sign_up_reminders import SignUpLastCall
-from bot.minutes.cards.minutes import render_published
+from bot.minutes.cards.minutes import render_minutes_published
 from bot.notifications.audience import Recipient, list_community_member_ids, list_recipients
 from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, Timing
@@ -287,4 +287,4 @@ class MinutesPublished(Reminder):
         if minutes is None or minutes.published_at is None:
             return None
         read = ctx.l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
-        return render_published(ctx.tx, minutes, ctx.l10n, read)
+        return render_minutes_published(ctx.tx, minutes, ctx.l10n, read)

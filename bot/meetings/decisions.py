@@ -6,7 +6,7 @@ from bot.domain.keys import Key
 from bot.domain.meetings.decisions import Entry, EntryKind
 from bot.domain.meetings.hands import HandCount, Headcount
 from bot.facts.channels import show_to_community
-from bot.minutes.versions import follow_changed_entry
+from bot.minutes.versions import recheck_automatic_publishing
 from bot.ports import Transaction
 
 
@@ -32,7 +32,7 @@ def correct_entry(tx: Transaction, before: Entry, text: str, count: HandCount | 
 
 
 def _follow_entry(tx: Transaction, entry: Entry, event: str, subject: str, by: int) -> None:
-    follow_changed_entry(tx, entry.meeting_id)
+    recheck_automatic_publishing(tx, entry.meeting_id)
     facts = {"number": entry.reference, "text": tx.log.store_quote(entry.text, by)}
     if entry.count and not entry.is_withdrawn:
         facts["hands"] = entry.count.to_json()

@@ -22,7 +22,7 @@ from bot.facts.hall import find_show_of_hands_profile
 from bot.facts.quorum import take_headcount
 from bot.facts.votes import list_plenary_units
 from bot.meetings.cards.decisions import render_room
-from bot.minutes.cards.decisions import say_headcount, say_needed
+from bot.minutes.cards.decisions import describe_headcount, describe_votes_needed
 from bot.ports import Transaction
 from bot.views import Element, Form, Style, join_sentences
 from bot.votes.two_thirds import TWO_THIRDS_PARAM, apply_two_thirds
@@ -170,12 +170,12 @@ def warn_of_quorum(ctx: Context, decision: Entry) -> None:
     if headcount and headcount.lacks_quorum:
         title = l10n.words("Record this decision without a quorum?")
         reason = join_sentences(
-            say_headcount(ctx.tx, headcount, l10n),
+            describe_headcount(ctx.tx, headcount, l10n),
             l10n.say("If someone is missing from the attendance list, correct the list first."),
         )
     elif count and count.result is Result.NO_QUORUM:
         title = l10n.words("Record this result even though too few people voted?")
-        reason = say_needed(count.needed, l10n)
+        reason = describe_votes_needed(count.needed, l10n)
     else:
         return
     if count:

@@ -12,7 +12,7 @@ from bot.facts.meeting_quorum import read_current_quorum_rule
 from bot.facts.routine import replan_routine_steps
 from bot.groups.standing import plan_standing
 from bot.meetings.agenda import plan_agenda
-from bot.minutes.versions import plan_minutes
+from bot.minutes.versions import schedule_minutes_draft
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
@@ -21,7 +21,7 @@ def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
     """Plans what is due for a meeting. It can run again, and has to when the date changes."""
     plan_standing(tx, meeting)
     plan_agenda(tx, meeting)
-    plan_minutes(tx, meeting)
+    schedule_minutes_draft(tx, meeting)
     _plan_day(tx, meeting)
     reschedule_nominations(tx, meeting)
     replan_routine_steps(tx)

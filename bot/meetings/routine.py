@@ -19,7 +19,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, replan_routine_steps
 from bot.facts.votes import lock_vote
 from bot.meetings.cards.routine import MOST_RESULTS, FinalResultsNotice, PublishMinutesNotice
-from bot.minutes.versions import ask_secretariat, draft_minutes, publish_minutes
+from bot.minutes.versions import draft_minutes, publish_minutes, request_minutes_step
 from bot.notifications.notification import Notification
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -78,7 +78,7 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
         if notice.routine is Routine.FINAL:
             remind_to_certify(tx, notice.subject_id)
         else:
-            ask_secretariat(tx, notice.subject_id, join_key("left", notice.announced_at))
+            request_minutes_step(tx, notice.subject_id, join_key("left", notice.announced_at))
 
 
 def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
@@ -160,7 +160,7 @@ def _draft(due: DueTimer) -> None:
     if _is_due(due.tx, Routine.DRAFT, due.subject_id):
         draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.localizers, None)
         due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.DRAFT.value})
-        ask_secretariat(due.tx, due.subject_id, "drafted")
+        request_minutes_step(due.tx, due.subject_id, "drafted")
 
 
 def _publish(due: DueTimer) -> None:

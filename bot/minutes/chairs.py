@@ -1,4 +1,8 @@
-"""Finds who chaired a meeting for which nobody has entered a chair (RULES §3)."""
+"""Finds who chaired a meeting for which nobody has entered a chair (RULES §3).
+
+There are two clues: who held the office of chair or president on that day, and who ran the agenda by starting
+its items. A club is a community whose members are people, not organisations.
+"""
 
 from __future__ import annotations
 
@@ -11,48 +15,56 @@ from bot.domain.meetings.attendance import list_people_present, list_present
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.facts.hall import list_marks_with_voters
-from bot.minutes.name_grammar import CHAIR_WORDS
+from bot.minutes.name_grammar import CHAIR_TITLE_PATTERN
 from bot.ports import Transaction
 
 
 def infer_chair(tx: Transaction, meeting: Meeting) -> int | None:
-    """The member who held the office and was present. In a club without one, the member who led the agenda.
+    """Returns the member id of the meeting's chair, or None if the clues do not point to exactly one person.
 
-    None if that is not exactly one person.
+    The chair is the office holder who was present. In a club where no office holder was present, it is the
+    member who ran the agenda.
     """
     people = tx.days.list_people(meeting.id)
-    leaders, appointed = _read_log(tx, meeting)
-    led = leaders & {member_id for member_id, _, _ in people}  # the log keeps the ids of merged members
-    officers = {member_id for member_id, _, role in people if role == "chair"}
-    officers |= _list_presidents(tx, meeting)
-    is_called = bool(tx.attendance.of_meeting(meeting.id))
-    present = officers & (led | _list_attendees(tx, meeting))
-    if present:
+    logged_leader_ids, appointed_keys = _read_leaders_and_appointees(tx, meeting)
+    leader_ids = logged_leader_ids & {
+        member_id for member_id, _, _ in people
+    }  # the log keeps the ids of merged members
+    officer_ids = {member_id for member_id, _, role in people if role == "chair"}
+    officer_ids |= _list_presidents(tx, meeting)
+    was_attendance_taken = bool(tx.attendance.of_meeting(meeting.id))
+    present_officer_ids = officer_ids & (leader_ids | _list_attendees(tx, meeting))
+    if present_officer_ids:
         # Somebody who got the office during the meeting may only have been elected there.
-        earlier = {one for one in present if Key.MEMBER.of(one) not in appointed}
-        return _find_only(present & led or earlier)
-    is_absence_known = is_called or not officers
-    return _find_only(led) if tx.community.is_club and is_absence_known else None
+        incumbent_ids = {
+            officer_id
+            for officer_id in present_officer_ids
+            if Key.MEMBER.of(officer_id) not in appointed_keys
+        }
+        return _find_only(present_officer_ids & leader_ids or incumbent_ids)
+    is_absence_known = was_attendance_taken or not officer_ids
+    return _find_only(leader_ids) if tx.community.is_club and is_absence_known else None
 
 
 def _find_only(member_ids: Collection[int]) -> int | None:
+    """Returns the only id, or None if there are none or several."""
     return next(iter(member_ids)) if len(member_ids) == 1 else None
 
 
-def _read_log(tx: Transaction, meeting: Meeting) -> tuple[set[int], set[str]]:
-    """The ids of those who began the meeting's items, and the keys of those made chair since it began."""
-    leaders = set()
-    appointed = set()
+def _read_leaders_and_appointees(tx: Transaction, meeting: Meeting) -> tuple[set[int], set[str]]:
+    """Returns the ids of those who started agenda items, and the keys of those made chair in the meeting."""
+    leader_ids = set()
+    appointed_keys = set()
     for event in tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun", "office-given"):
         if event.payload.get("meeting") == meeting.id and event.actor_id:
-            leaders.add(event.actor_id)
+            leader_ids.add(event.actor_id)
         elif event.payload.get("office") == "chair" and meeting.starts_at < event.at <= meeting.ends_at:
-            appointed.add(event.subject)
-    return leaders, appointed
+            appointed_keys.add(event.subject)
+    return leader_ids, appointed_keys
 
 
 def _list_presidents(tx: Transaction, meeting: Meeting) -> set[int]:
-    """The members who held the plenary's chair, or an office such as “President”, when the meeting began."""
+    """Returns the ids of the plenary's chairs or presidents at the start of the meeting."""
     seats = {entry.slug for entry in tx.seats.list_entries() if _is_presidency(entry)}
     return {
         term.member_id
@@ -62,13 +74,19 @@ def _list_presidents(tx: Transaction, meeting: Meeting) -> set[int]:
 
 
 def _is_presidency(entry: SeatEntry) -> bool:
-    return entry.chair or any(re.fullmatch(CHAIR_WORDS, name, re.IGNORECASE) for _, name in entry.names)
+    return entry.chair or any(
+        re.fullmatch(CHAIR_TITLE_PATTERN, name, re.IGNORECASE) for _, name in entry.names
+    )
 
 
 def _list_attendees(tx: Transaction, meeting: Meeting) -> set[int]:
-    """A roll-call of an organisation does not say which of its people came."""
+    """Returns the ids of the members who are known to have attended.
+
+    A roll-call of an organisation does not say which of its people came, so it only counts for an
+    organisation that represents a single person.
+    """
     marks = list_marks_with_voters(tx, meeting)
     organisations = tx.organisations.by_id()
-    called = (organisations[one].person_id for one in list_present(marks))
-    attendees = set(filter(None, called))
+    person_ids = (organisations[organisation_id].person_id for organisation_id in list_present(marks))
+    attendees = set(filter(None, person_ids))
     return attendees if tx.community.is_club else attendees | list_people_present(marks)

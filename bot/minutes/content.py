@@ -1,4 +1,9 @@
-"""What a version of the minutes contains, and how it is stored."""
+"""The content of one version of the minutes, and its conversion to and from the stored JSON.
+
+Stored versions keep their text, so `Content` also reads the formats of earlier releases. The first versions
+have no `outcomes`. Later ones have `outcomes` without item numbers. Versions of earlier releases can also
+have `corrections`, which are applied when a part is read.
+"""
 
 from __future__ import annotations
 
@@ -9,9 +14,9 @@ from dataclasses import dataclass
 from bot.domain.meetings.corrections import Correction, CorrectionKind
 from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.spelling import canonical_json
-from bot.minutes.cards.parts import ORDER
+from bot.minutes.cards.parts import PART_ORDER
 from bot.minutes.cards.summary import read_summary
-from bot.minutes.earlier_versions import apply_correction, replace_words, strikes_words
+from bot.minutes.legacy_corrections import apply_correction, removes_words, replace_part_text
 from bot.reply_json import from_json, to_json
 from bot.views import Card, Language
 
@@ -20,23 +25,33 @@ from bot.views import Card, Language
 class Content:
     """The content of a version: its parts in each language.
 
-    It is stored as text, so that later versions of the software cannot change it. People are stored by id.
+    It is stored as text, so that later releases of Plenary cannot change it. People are stored by id.
     """
 
     parts: Mapping[MinutesPart, Sequence[Card]]
+    """For each part, one card per language."""
     corrections: Mapping[tuple[MinutesPart, Language], str]
-    """only in versions of earlier releases"""
+    """Plain texts that replace the text of a part in one language. Only earlier releases stored these."""
     outcomes: Sequence[Card] = ()
-    """a summary and what was decided, in each language. Early versions have none, and keep their layout"""
+    """One card per language, which encodes the `Summary` of what was decided.
+
+    Early versions have none, and keep their layout.
+    """
     results: Sequence[str] | None = None
+    """One line per result and filled seat, to detect later changes. None in early versions."""
     overturns: int | None = None
+    """The id of the consensus call whose agreement is void, because the minutes were corrected after it."""
     entries: Sequence[str] | None = None
+    """One line per decision and note, which identifies its version. None in early versions."""
     typed_names: Mapping[str, Sequence[str]] | Sequence[str] | None = None
-    """the names that visitors must not read, by label; releases stored a list. None if nothing is hidden"""
+    """The names in the texts that the public must not read, by the label that replaces them.
+
+    Earlier releases stored a plain list of names. None if nothing has to be hidden.
+    """
     replaced: frozenset[tuple[MinutesPart, Language]] = frozenset()
-    """the parts that the secretariat has replaced as a whole"""
+    """The parts, each with a language, whose whole text the secretariat has replaced."""
     changes: Sequence[Correction] = ()
-    """the corrections with which it was sent to the voters"""
+    """The corrections with which this version was sent to the voters."""
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -53,49 +68,59 @@ class Content:
         if self.replaced:
             stored["replaced"] = sorted(self.replaced)
         if self.changes:
-            stored["changes"] = [[one.change, one.item] for one in self.changes]
+            stored["changes"] = [[correction.change, correction.item] for correction in self.changes]
         if self.overturns:
             stored["overturns"] = self.overturns
         return canonical_json(stored)
 
     def find_outcomes(self, language: Language) -> Card | None:
+        """Returns the summary's card in this language, or else in the first one.
+
+        None for an early version.
+        """
         return _choose_card(self.outcomes, language) if self.outcomes else None
 
     def list_parts(self, language: Language) -> list[tuple[MinutesPart, Card]]:
-        """The parts that are not empty, in their order."""
-        parts = ((which, self.part(which, language)) for which in (ORDER if self.outcomes else MinutesPart))
-        return [(which, card) for which, card in parts if card.body]
+        """Returns the parts that are not empty, each with its card, in the order of this version's layout."""
+        parts = (
+            (part, self.render_part(part, language))
+            for part in (PART_ORDER if self.outcomes else MinutesPart)
+        )
+        return [(part, card) for part, card in parts if card.body]
 
     @property
     def has_earlier_layout(self) -> bool:
-        """Whether it prints every item with its purpose, as earlier releases did."""
+        """Whether it lacks a `Summary`, as in earlier releases, which printed every item with its purpose."""
         return not any(map(read_summary, self.outcomes))
 
     @property
-    def hides_words(self) -> bool:
-        """Whether the stored text has typed names, or words that a correction has taken out."""
+    def has_hidden_text(self) -> bool:
+        """Whether the stored text has typed names, or words that a correction has removed."""
         return self.typed_names is not None or any(
-            strikes_words(self.find_drafted(*key), text) for key, text in self.corrections.items()
+            removes_words(self.get_drafted_part(*key), text) for key, text in self.corrections.items()
         )
 
-    def find_drafted(self, which: MinutesPart, language: Language) -> Card:
-        return _choose_card(self.parts[which], language)
+    def get_drafted_part(self, part: MinutesPart, language: Language) -> Card:
+        """Returns a part without `corrections`, in this language or else in the first one."""
+        return _choose_card(self.parts[part], language)
 
-    def part(self, which: MinutesPart, language: Language) -> Card:
-        """A part in a language, or in the first one available. A correction replaces its text."""
-        card = self.find_drafted(which, language)
-        correction = self.corrections.get((which, card.language))
+    def render_part(self, part: MinutesPart, language: Language) -> Card:
+        """Returns a part in this language, or else in the first one, with any of `corrections` applied."""
+        card = self.get_drafted_part(part, language)
+        correction = self.corrections.get((part, card.language))
         if correction is None:
             return card
-        return apply_correction(card, correction) if self.outcomes else replace_words(card, correction)
+        return apply_correction(card, correction) if self.outcomes else replace_part_text(card, correction)
 
 
 def _choose_card(cards: Sequence[Card], language: Language) -> Card:
+    """Returns the card in this language, or else the first card."""
     return next((card for card in cards if card.language == language), cards[0])
 
 
-def read_content(content: str) -> Content:
-    stored = json.loads(content)
+def parse_content(content_json: str) -> Content:
+    """Parses the JSON that `Content.to_json` has written, in this or an earlier release."""
+    stored = json.loads(content_json)
     return Content(
         {MinutesPart(part): from_json(cards) for part, cards in stored["parts"].items()},
         {(MinutesPart(part), language): text for part, language, text in stored["corrections"]},

@@ -1,4 +1,10 @@
-"""Writes into a stored version that its results are final, and who has taken the seats."""
+"""Updates a stored version of the minutes once its results are final.
+
+The voters have read that version, so it is edited in place and not drafted again. Caveats such as “Not final
+yet.” are removed, “Passed” becomes “Endorsed” for an endorsement, and the winners of elections are entered in
+their seats. A stored vote or election is identified by its heading, such as “Vote 3”, which is its "name"
+here.
+"""
 
 from __future__ import annotations
 
@@ -13,9 +19,14 @@ from bot.domain.votes.endorsements import gives_endorsement
 from bot.domain.votes.votes import Vote
 from bot.elections.cards.elections import name_election
 from bot.facts.minutes import list_minuted_elections, list_results
-from bot.minutes.cards.elections import is_provisional_result, is_waiting_seat, render_seats, say_elected
+from bot.minutes.cards.elections import (
+    describe_election_result,
+    is_provisional_result,
+    is_undecided_seat,
+    render_seats,
+)
 from bot.minutes.cards.summary import Outcome, Summary, read_summary, replace_summary
-from bot.minutes.cards.votes import list_plain_votes, say_tally
+from bot.minutes.cards.votes import describe_tally, list_non_election_votes
 from bot.minutes.content import Content
 from bot.minutes.sections import Section, join_sections, read_heading, split_sections
 from bot.phrases import Localizer, Localizers
@@ -23,10 +34,15 @@ from bot.ports import Transaction
 from bot.views import Card, Link, Person, Span, Spans, Strong, Table, Text, plain
 
 
-def mark_final(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
-    """All results of the meeting must be final. The other words stay as they are stored."""
+def mark_results_final(
+    tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers
+) -> Content:
+    """Returns the content with its results marked as final. All other text stays as it is stored.
+
+    All results of the meeting must be final.
+    """
     editors = {
-        card.language: _Editor(tx, meeting, expect(read_summary(card)), localizers(card.language))
+        card.language: _ResultEditor(tx, meeting, expect(read_summary(card)), localizers(card.language))
         for card in content.outcomes
     }
     parts = dict(content.parts)
@@ -35,13 +51,13 @@ def mark_final(tx: Transaction, meeting: Meeting, content: Content, localizers: 
         parts[part] = [editors[card.language].edit_part(card) for card in parts[part]]
         for language, editor in editors.items():
             if text := corrections.get((part, language)):
-                corrections[part, language] = editor.edit_text(text)
+                corrections[part, language] = editor.remove_caveats(text)
     outcomes = [replace_summary(card, editors[card.language].edit_summary()) for card in content.outcomes]
     results = list_results(tx, meeting)
     return replace(content, parts=parts, corrections=corrections, outcomes=outcomes, results=results)
 
 
-class _Editor:
+class _ResultEditor:
     """Edits the results in one language."""
 
     def __init__(self, tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer) -> None:
@@ -53,79 +69,101 @@ class _Editor:
             l10n.minutes.words("The result is challenged."),
         )
         self._endorsed = dict(_list_endorsed(tx, meeting, summary))
-        self._elections = _find_elections(tx, meeting, summary, l10n.minutes)
+        self._elections = _list_named_elections(tx, meeting, summary, l10n.minutes)
 
-    def edit_text(self, text: str) -> str:
+    def remove_caveats(self, text: str) -> str:
+        """Removes the caveats from a plain-text correction of an earlier release."""
         for caveat in self._caveats:
             text = text.replace(f" {caveat}", "")
         return text
 
     def edit_part(self, card: Card) -> Card:
-        waiting = [*self._elections]
+        """Returns the part with the votes or the elections, with final results and filled seats."""
+        remaining_elections = [*self._elections]
         sections = []
         for section in split_sections(card):
             name = read_heading(section)
             edited: Section = [
-                replace(one, spans=self._edit_result(name, one.spans)) if isinstance(one, Text) else one
-                for one in section
+                replace(element, spans=self._edit_result(name, element.spans))
+                if isinstance(element, Text)
+                else element
+                for element in section
             ]
-            if named := next((pair for pair in waiting if pair[0] == name), None):
-                waiting.remove(named)  # two elections can have the same name
-                edited = self._fill_seats(edited, named[1])
+            if named_election := next((pair for pair in remaining_elections if pair[0] == name), None):
+                remaining_elections.remove(named_election)  # two elections can have the same name
+                edited = self._fill_seats(edited, named_election[1])
             sections.append(edited)
         return join_sections(card, sections)
 
     def edit_summary(self) -> Summary:
-        votes = {name: self._edit_vote(name, one) for name, one in self._summary.votes.items()}
+        votes = {name: self._edit_vote(name, outcome) for name, outcome in self._summary.votes.items()}
         return replace(self._summary, votes=votes, elections=self._edit_elections())
 
     def _edit_result(self, name: str, spans: Spans) -> Spans:
-        kept: list[Span] = []
+        """Removes each caveat with the space before it. For an endorsement, “Passed” becomes “Endorsed”."""
+        edited: list[Span] = []
         for span in spans:
-            if span in self._caveats and kept[-1:] == [" "]:
-                kept.pop()
+            if span in self._caveats and edited[-1:] == [" "]:
+                edited.pop()
             elif name in self._endorsed and span == Strong(self._l10n.minutes.words("Passed")):
-                kept.append(Strong(self._l10n.minutes.words("Endorsed")))
+                edited.append(Strong(self._l10n.minutes.words("Endorsed")))
             else:
-                kept.append(span)
-        return tuple(kept)
+                edited.append(span)
+        return tuple(edited)
 
     def _edit_vote(self, name: str, outcome: Outcome) -> Outcome:
+        """Returns a vote's final outcome, with “The meeting endorsed X” for “Endorsement of X”."""
         result = self._edit_result(name, outcome.result)
-        lead = self._l10n.minutes.words("Endorsement of {subject}", subject="")
+        prefix = self._l10n.minutes.words("Endorsement of {subject}", subject="")
         topic = plain(outcome.statement)
-        if name not in self._endorsed or not topic.startswith(lead):
+        if name not in self._endorsed or not topic.startswith(prefix):
             return replace(outcome, result=result)
         statement = self._l10n.minutes.say(
-            "The meeting endorsed {subject}.", subject=topic.removeprefix(lead)
+            "The meeting endorsed {subject}.", subject=topic.removeprefix(prefix)
         )
-        tally = say_tally(self._tx, self._endorsed[name], self._l10n)
+        tally = describe_tally(self._tx, self._endorsed[name], self._l10n)
         return replace(outcome, result=tally or result, statement=statement)
 
     def _edit_elections(self) -> Mapping[str, Outcome]:
+        """Returns the outcomes of the elections.
+
+        A result is replaced only if its label or its number of winners has changed.
+        """
         outcomes = dict(self._summary.elections)
         for name, election in dict(self._elections).items():
             stored = outcomes[name].result
-            elected = say_elected(self._tx, election, self._l10n)
+            elected = describe_election_result(self._tx, election, self._l10n)
             if stored[:1] != elected[:1] or _count_people(stored) != _count_people(elected):
                 outcomes[name] = replace(outcomes[name], result=elected)
         return outcomes
 
     def _fill_seats(self, section: Section, election: Election) -> Section:
+        """Updates the table of seats in an election's section, and removes the provisional result.
+
+        The section stays as it is if it has no table with the current number of seats.
+        """
         seats = render_seats(self._tx, election, self._l10n)
         match section:
             case [heading, Table() as stored, *rest] if len(stored.rows) == len(seats.rows):
                 rows = tuple(
-                    (seat, self._choose_holder(holder, taken))
-                    for (seat, holder), (_, taken) in zip(stored.rows, seats.rows, strict=True)
+                    (seat, self._choose_holder(stored_holder, current_holder))
+                    for (seat, stored_holder), (_, current_holder) in zip(
+                        stored.rows, seats.rows, strict=True
+                    )
                 )
-                kept = (one for one in rest if not is_provisional_result(one, self._l10n))
-                return [heading, replace(stored, rows=rows), *kept]
+                other_elements = (
+                    element for element in rest if not is_provisional_result(element, self._l10n)
+                )
+                return [heading, replace(stored, rows=rows), *other_elements]
             case _:
                 return section
 
-    def _choose_holder(self, stored: Spans, present: Spans) -> Spans:
-        return present if is_waiting_seat(stored, self._l10n) else max(stored, present, key=_count_people)
+    def _choose_holder(self, stored: Spans, current: Spans) -> Spans:
+        """Returns the cell for a seat's holder.
+
+        The stored one stays, unless it was undecided or names fewer people.
+        """
+        return current if is_undecided_seat(stored, self._l10n) else max(stored, current, key=_count_people)
 
 
 def _count_people(spans: Spans) -> int:
@@ -133,18 +171,24 @@ def _count_people(spans: Spans) -> int:
 
 
 def _list_endorsed(tx: Transaction, meeting: Meeting, summary: Summary) -> Iterator[tuple[str, Vote]]:
-    """The votes that have endorsed something, with their stored names."""
-    votes = {f"/votes/{vote.id}": vote for vote in list_plain_votes(tx, meeting)}
+    """Yields the votes that have endorsed something, each after its stored name.
+
+    The summary has no vote ids, so a vote is recognised by the URL of its link.
+    """
+    votes = {f"/votes/{vote.id}": vote for vote in list_non_election_votes(tx, meeting)}
     for name, outcome in summary.votes.items():
         for link in outcome.link:
             if isinstance(link, Link) and link.url in votes and gives_endorsement(votes[link.url]):
                 yield name, votes[link.url]
 
 
-def _find_elections(
+def _list_named_elections(
     tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer
 ) -> list[tuple[str, Election]]:
-    """The elections with their stored names. Their order decides if it can, because names can change."""
+    """Returns the elections, each after its stored name.
+
+    Names can change, so the elections are matched by their order if their number is unchanged.
+    """
     elections = list_minuted_elections(tx, meeting)
     if len(elections) == len(summary.elections):
         return list(zip(summary.elections, elections, strict=True))

@@ -1,7 +1,8 @@
-"""Keeps updates and the names of guests out of the public edition of the minutes.
+"""Keeps members' updates and the names of guests out of the public edition of the minutes.
 
-Earlier versions of Plenary printed updates in the minutes, and copied them into reports. A stored version
-never changes, so its public edition is made each time it is read.
+Earlier releases printed updates in the minutes, and copied them into reports. A stored version never changes,
+so its public edition is derived each time it is read. In a version, a report or an update is followed by its
+signature: a line such as “Reported by …” that names a person.
 """
 
 from __future__ import annotations
@@ -14,47 +15,56 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.groups.report_drafts import list_copied_updates, read_sent_report
 from bot.minutes.content import Content
-from bot.minutes.earlier_versions import drop_from_correction
-from bot.minutes.replaced_parts import WITH_REPORTS, drop_reports
-from bot.minutes.texts import Kind, Texts
+from bot.minutes.legacy_corrections import drop_from_correction
+from bot.minutes.replaced_parts import PARTS_WITH_REPORTS, drop_copied_reports
+from bot.minutes.texts import MinutesTexts, TextKind
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Fields, Person, Prose, Style, Text
 
 
 def select_edition(
-    tx: Transaction, meeting_id: int, content: Content, which: Edition, l10n: Localizer
+    tx: Transaction, meeting_id: int, content: Content, edition: Edition, l10n: Localizer
 ) -> Content:
-    """What the readers of an edition get. It equals `content` if that has no update and no guest."""
-    if which is Edition.MEMBERS:
+    """Returns the content that the readers of an edition may see.
+
+    For the public edition, it equals `content` if that has no update and no guest.
+    """
+    if edition is Edition.MEMBERS:
         return content
     if not content.outcomes:  # in early versions, this part has all updates and nothing else
         emptied = tuple(replace(card, body=()) for card in content.parts[MinutesPart.UPDATES])
-        others = {key: text for key, text in content.corrections.items() if key[0] is not MinutesPart.UPDATES}
-        return replace(content, parts={**content.parts, MinutesPart.UPDATES: emptied}, corrections=others)
-    texts = Texts(tx, meeting_id)
+        other_corrections = {
+            key: text for key, text in content.corrections.items() if key[0] is not MinutesPart.UPDATES
+        }
+        return replace(
+            content, parts={**content.parts, MinutesPart.UPDATES: emptied}, corrections=other_corrections
+        )
+    texts = MinutesTexts(tx, meeting_id)
     reports = tx.updates.list_reports(meeting_id)
-    private = [report for report in reports if not _is_public(tx, report)]
-    public = set(_list_wordings(texts, (report for report in reports if report not in private), l10n))
+    private_reports = [report for report in reports if not _is_public(tx, report)]
+    public_texts = set(
+        _list_wordings(texts, (report for report in reports if report not in private_reports), l10n)
+    )
     parts = dict(content.parts)
     corrections = dict(content.corrections)
-    for part in WITH_REPORTS:
+    for part in PARTS_WITH_REPORTS:
         parts[part] = tuple(
-            drop_reports(texts, card, private, l10n)
+            drop_copied_reports(texts, card, private_reports, l10n)
             if (part, card.language) in content.replaced
-            else _keep_public(card, part, public)
+            else _keep_public(card, part, public_texts)
             for card in content.parts[part]
         )
-        for whole, shown in zip(content.parts[part], parts[part], strict=True):
-            if shown != whole and (correction := corrections.get((part, whole.language))):
-                dropped = (element for element in whole.body if element not in shown.body)
-                corrections[part, whole.language] = drop_from_correction(correction, whole, dropped)
+        for full_card, public_card in zip(content.parts[part], parts[part], strict=True):
+            if public_card != full_card and (correction := corrections.get((part, full_card.language))):
+                dropped = (element for element in full_card.body if element not in public_card.body)
+                corrections[part, full_card.language] = drop_from_correction(correction, full_card, dropped)
     parts[MinutesPart.MEETING] = tuple(map(_drop_guests, content.parts[MinutesPart.MEETING]))
     return replace(content, parts=parts, corrections=corrections)
 
 
 def _drop_guests(card: Card) -> Card:
-    """A chair who is no member is stored by name."""
+    """Removes the fields that name a guest. A chair who is not a member is stored by name, not by id."""
     return replace(card, body=tuple(element for element in card.body if not _names_guest(element)))
 
 
@@ -64,34 +74,49 @@ def _names_guest(element: Element) -> bool:
 
 
 def _is_public(tx: Transaction, report: Update) -> bool:
-    """Whether a report repeats no update. A report without a state was posted as an update."""
+    """Whether a report was sent, is not withdrawn, and repeats no update.
+
+    A report without a state was posted as an update.
+    """
     is_sent = report.is_report and report.state is not None and report.withdrawn_at is None
     return is_sent and not list_copied_updates(tx, report.group_id, read_sent_report(tx, report))
 
 
-def _list_wordings(texts: Texts, reports: Iterable[Update], l10n: Localizer) -> Iterator[str]:
-    """The words of each report as its group has sent it, as minuted, and as translated."""
+def _list_wordings(texts: MinutesTexts, reports: Iterable[Update], l10n: Localizer) -> Iterator[str]:
+    """Yields the text of each report: as its group sent it, as reworded, and as translated."""
     for report in reports:
-        minuted = (row.text or "" for row in texts.list_rows(Kind.REPORT.of(report.id)))
-        yield from (reduce_to_words(l10n.prose(text).words) for text in (report.markdown, *minuted))
+        minuted_texts = (row.text or "" for row in texts.list_rows(TextKind.REPORT.of(report.id)))
+        yield from (reduce_to_words(l10n.prose(text).words) for text in (report.markdown, *minuted_texts))
 
 
-def _keep_public(card: Card, part: MinutesPart, public: Collection[str]) -> Card:
-    """What a member has signed stays only if it is a public text. The secretariat's notes are not signed."""
+def _keep_public(card: Card, part: MinutesPart, public_texts: Collection[str]) -> Card:
+    """Returns the part without the signed texts that are not among `public_texts`.
+
+    The secretariat's notes are not signed, so they stay.
+    """
     body: list[Element] = []
     for passage in _split_passages(card.body):
-        kept = [e for e in passage if not isinstance(e, Prose) or reduce_to_words(e.words) in public]
+        public_elements = [
+            item
+            for item in passage
+            if not isinstance(item, Prose) or reduce_to_words(item.words) in public_texts
+        ]
         if not is_signature(passage[-1]):
             body += passage
-        elif len(kept) > 1 or len(kept) == len(passage):
-            body += kept
+        # A signature is dropped if all the text above it was removed.
+        elif len(public_elements) > 1 or len(public_elements) == len(passage):
+            body += public_elements
     if part is MinutesPart.UPDATES and len(body) < len(card.body):
-        body = [e for e, after in zip(body, [*body[1:], None], strict=False) if not _is_bare_name(e, after)]
+        body = [
+            item
+            for item, next_element in zip(body, [*body[1:], None], strict=False)
+            if not _is_empty_group_heading(item, next_element)
+        ]
     return replace(card, body=tuple(body))
 
 
 def _split_passages(body: Sequence[Element]) -> Iterator[Sequence[Element]]:
-    """Each passage ends with a heading, with a signature, or with the part."""
+    """Splits a part after each heading and after each signature."""
     start = 0
     for end, element in enumerate(body, 1):
         if _is_heading(element) or is_signature(element) or end == len(body):
@@ -104,11 +129,12 @@ def _is_heading(element: Element) -> bool:
 
 
 def is_signature(element: Element) -> bool:
+    """Whether it is a line that names a person, such as “Reported by …”, and not a heading."""
     spans = element.spans if isinstance(element, Text) and not _is_heading(element) else ()
     return any(isinstance(span, Person) for span in spans)
 
 
-def _is_bare_name(element: Element, after: Element | None) -> bool:
-    """Whether it is a group's heading without a state, and nothing is left below it."""
+def _is_empty_group_heading(element: Element, next_element: Element | None) -> bool:
+    """Whether it is a group's heading that has no state and nothing left below it."""
     is_name = isinstance(element, Text) and _is_heading(element) and len(element.spans) == 1
-    return is_name and (after is None or _is_heading(after))
+    return is_name and (next_element is None or _is_heading(next_element))

@@ -1,4 +1,8 @@
-"""Which versions of the minutes a member reads (RULES §3). Secretaries and the chair read everything."""
+"""Decides which versions of the minutes ordinary members may read (RULES §3).
+
+Secretaries and the chair may read all of them. A review round is a consensus call about the minutes, or a
+motion that follows from one.
+"""
 
 from __future__ import annotations
 
@@ -11,48 +15,56 @@ from bot.domain.meetings.search import split_for_index
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Vote
 from bot.facts.minutes import read_minutes_state
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.ports import Transaction
 from bot.views import to_plain_text
 
 
-def is_for_members(tx: Transaction, minutes: Minutes, version: MinutesVersion) -> bool:
-    """Whether a version was sent round, and nobody has struck words from it since."""
+def can_members_read(tx: Transaction, minutes: Minutes, version: MinutesVersion) -> bool:
+    """Whether a version was sent for review, and nobody has removed words from it since."""
     if version == minutes.latest and read_minutes_state(tx, minutes) is not MinutesState.DRAFT:
         return True
-    was_sent = any(_is_about(tx, vote, minutes, version) for vote in list_rounds(tx, minutes))
-    return was_sent and not _has_struck_words(tx, minutes, version)
+    was_sent = any(_was_under_review(tx, vote, minutes, version) for vote in list_review_rounds(tx, minutes))
+    return was_sent and not _has_lost_words(tx, minutes, version)
 
 
 def find_members_version(tx: Transaction, minutes: Minutes) -> MinutesVersion | None:
-    """The latest version that members read."""
-    return next((one for one in reversed(minutes.versions) if is_for_members(tx, minutes, one)), None)
+    """Returns the latest version that members may read, or None if there is none."""
+    return next(
+        (version for version in reversed(minutes.versions) if can_members_read(tx, minutes, version)), None
+    )
 
 
-def list_rounds(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
-    """Every consensus call about the minutes, and the motions that have followed."""
-    for call in minutes.calls:
-        number: int | None = call
-        while number is not None:
-            yield expect(tx.votes.get(number))
-            number = tx.vote_history.find_rerun_id(number)
+def list_review_rounds(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
+    """Yields every consensus call about the minutes, each with the motions that have followed it."""
+    for call_id in minutes.calls:
+        vote_id: int | None = call_id
+        while vote_id is not None:
+            yield expect(tx.votes.get(vote_id))
+            vote_id = tx.vote_history.find_rerun_id(vote_id)
 
 
-def _is_about(tx: Transaction, vote: Vote, minutes: Minutes, version: MinutesVersion) -> bool:
+def _was_under_review(tx: Transaction, vote: Vote, minutes: Minutes, version: MinutesVersion) -> bool:
     """Whether a version was the latest at some time while the vote was open."""
-    cancelled = (step.at for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.VOIDED)
-    if vote.opened_at is None or min([vote.ended_at, *cancelled]) <= version.at:
+    cancellation_times = (step.at for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.VOIDED)
+    if vote.opened_at is None or min([vote.ended_at, *cancellation_times]) <= version.at:
         return False
+    # Versions are numbered from 1, so this slice has the later ones.
     return all(vote.opened_at < later.at for later in minutes.versions[version.number :])
 
 
-def _has_struck_words(tx: Transaction, minutes: Minutes, version: MinutesVersion) -> bool:
-    """Plenary's own versions strike nothing. They only bring the facts up to date."""
-    later = [one for one in minutes.versions[version.number :] if one.member_id is not None]
-    return bool(later and _count_words(tx, version) - _count_words(tx, later[-1]))
+def _has_lost_words(tx: Transaction, minutes: Minutes, version: MinutesVersion) -> bool:
+    """Whether the last version that a person has stored since lacks any word of this one.
+
+    Automatic versions do not count, because they only bring the facts up to date.
+    """
+    later_versions = [other for other in minutes.versions[version.number :] if other.member_id is not None]
+    return bool(later_versions and _count_words(tx, version) - _count_words(tx, later_versions[-1]))
 
 
 def _count_words(tx: Transaction, version: MinutesVersion) -> Counter[str]:
-    content = read_content(version.content)
-    cards = (content.part(part, language) for part in MinutesPart for language in tx.community.languages)
+    content = parse_content(version.content)
+    cards = (
+        content.render_part(part, language) for part in MinutesPart for language in tx.community.languages
+    )
     return Counter(word for card in cards for word in split_for_index(to_plain_text(card.body)))

@@ -1,4 +1,9 @@
-"""Whole parts of the minutes as one text, which the command `correct` replaces. Results and tables stay."""
+"""Converts a whole part of the minutes to Markdown, and builds a part from the text that replaces it.
+
+With the command `correct`, the secretariat can replace the text of a part, such as the agenda. The part then
+stops following the notes and reports, but keeps its tables and results. `drafted` is always the part as
+Plenary renders it without such a replacement.
+"""
 
 from __future__ import annotations
 
@@ -9,31 +14,41 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.prose import Lines, ProseLine, Run, normalise_lines, split_into_lines, write_markdown
 from bot.domain.titled_links import spell_out_lines
-from bot.minutes.cards.parts import render_remark
+from bot.minutes.cards.parts import render_untranslated_notice
 from bot.minutes.cards.persons import hide_persons
-from bot.minutes.texts import Kind, Original, Texts
+from bot.minutes.texts import MinutesTexts, Original, TextKind
 from bot.phrases import Localizer
 from bot.views import Card, Element, Link, Prose, Span, Strong, Style, Text, plain
 
-WITH_REPORTS = (MinutesPart.AGENDA, MinutesPart.UPDATES)
-_SHOWN_BY_LINE = (MinutesPart.MEETING, MinutesPart.DECISIONS)
-"""The sheet makes sentences and rows of these, so they cannot have lists."""
+PARTS_WITH_REPORTS = (MinutesPart.AGENDA, MinutesPart.UPDATES)
+_LINE_BASED_PARTS = (MinutesPart.MEETING, MinutesPart.DECISIONS)
+"""`Sheet` turns the lines of these parts into sentences and table rows, so they cannot contain lists."""
 
 
-def list_fixed(part: MinutesPart, drafted: Card) -> list[Element]:
-    """What no text replaces: tables and results. A vote keeps an empty place for its question."""
+def list_fixed_elements(part: MinutesPart, drafted: Card) -> list[Element]:
+    """Returns the elements that no text can replace: tables and results.
+
+    A vote's question, which follows its heading, is replaced with an empty paragraph.
+    """
     if part is MinutesPart.ELECTIONS:
         return [*drafted.body]
     if part is MinutesPart.VOTES:
         pairs = zip((None, *drafted.body), drafted.body, strict=False)
-        return [Text((), drafted.language) if _is_heading(before) else one for before, one in pairs]
+        return [
+            Text((), drafted.language) if _is_heading(previous) else current for previous, current in pairs
+        ]
     return [element for element in drafted.body if not isinstance(element, Text | Prose)]
 
 
-def write_part(part: MinutesPart, drafted: Card, l10n: Localizer, shown: Card | None = None) -> str:
-    """The Markdown of a part, without results, tables and names. `shown` is the part after a correction."""
-    left_out = (*list_fixed(part, drafted), render_remark(l10n))
-    elements = hide_persons(element for element in (shown or drafted).body if element not in left_out)
+def format_part_markdown(
+    part: MinutesPart, drafted: Card, l10n: Localizer, corrected: Card | None = None
+) -> str:
+    """Returns the Markdown of a part, without results, tables and people's names.
+
+    If `corrected` is given, the text comes from that card: the part after a correction.
+    """
+    left_out = (*list_fixed_elements(part, drafted), render_untranslated_notice(l10n))
+    elements = hide_persons(element for element in (corrected or drafted).body if element not in left_out)
     return "\n\n".join(filter(None, (write_markdown(_list_lines(element)) for element in elements)))
 
 
@@ -57,42 +72,51 @@ def _make_run(span: Span) -> Run:
     return Run(plain((span,)), bold=isinstance(span, Strong), url=span.url if isinstance(span, Link) else "")
 
 
-def find_part_text(texts: Texts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Original:
-    """The original of a part: the secretariat's text, or else the drafted one."""
-    return texts.find_part(part) or Original(Kind.PART, part, write_part(part, drafted, l10n), "")
+def get_part_original(texts: MinutesTexts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Original:
+    """Returns the untranslated text of a part: the secretariat's replacement, or else the drafted text."""
+    return texts.find_part(part) or Original(
+        TextKind.PART, part, format_part_markdown(part, drafted, l10n), ""
+    )
 
 
-def find_replacement(texts: Texts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Card | None:
-    """The part in the secretariat's words; None if this language reads the drafted one."""
-    if not texts.list_rows(Kind.PART.of(part)):
+def find_replacement(texts: MinutesTexts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Card | None:
+    """Returns the part with the secretariat's text, or None if this language gets the drafted one."""
+    if not texts.list_rows(TextKind.PART.of(part)):
         return None
-    original = find_part_text(texts, part, drafted, l10n)
+    original = get_part_original(texts, part, drafted, l10n)
+    # The original is Plenary's own text, and has no up-to-date translation into this language.
     if not (original.language or texts.is_translated(original, l10n.language)):
         return None
     prose = l10n.prose(texts.read(original, l10n.language))
-    words: list[Element] = [prose] if prose.lines else []
-    if part in _SHOWN_BY_LINE:
-        words = [l10n.paragraph(line) for line in spell_out_lines(prose.lines).splitlines()]
+    elements: list[Element] = [prose] if prose.lines else []
+    if part in _LINE_BASED_PARTS:
+        elements = [l10n.paragraph(line) for line in spell_out_lines(prose.lines).splitlines()]
     if texts.lacks_translation(original, l10n.language):
-        words.append(render_remark(l10n))
-    return replace(drafted, body=(*words, *list_fixed(part, drafted)))
+        elements.append(render_untranslated_notice(l10n))
+    return replace(drafted, body=(*elements, *list_fixed_elements(part, drafted)))
 
 
-def drop_reports(texts: Texts, replaced: Card, reports: Sequence[Update], l10n: Localizer) -> Card:
-    """A replaced part without the lines that it has copied from these reports."""
+def drop_copied_reports(texts: MinutesTexts, card: Card, reports: Sequence[Update], l10n: Localizer) -> Card:
+    """Returns a replaced part without the lines that were copied into it from these reports."""
     wordings = (wording for report in reports for wording in _list_wordings(texts, report))
-    copied = {line.plain_text for wording in wordings for line in l10n.prose(wording).lines}
+    copied_lines = {line.plain_text for wording in wordings for line in l10n.prose(wording).lines}
 
-    def drop(lines: Iterable[ProseLine]) -> Lines:  # a request follows its label
+    def drop(lines: Iterable[ProseLine]) -> Lines:  # a group's request follows a label and ": "
         return tuple(
-            line for line in lines if copied.isdisjoint((line.plain_text, line.plain_text.partition(": ")[2]))
+            line
+            for line in lines
+            if copied_lines.isdisjoint((line.plain_text, line.plain_text.partition(": ")[2]))
         )
 
-    body = (replace(one, lines=drop(one.lines)) if isinstance(one, Prose) else one for one in replaced.body)
-    return replace(replaced, body=tuple(body))
+    body = (
+        replace(element, lines=drop(element.lines)) if isinstance(element, Prose) else element
+        for element in card.body
+    )
+    return replace(card, body=tuple(body))
 
 
-def _list_wordings(texts: Texts, report: Update) -> Iterator[str]:
+def _list_wordings(texts: MinutesTexts, report: Update) -> Iterator[str]:
+    """Yields a report's text and its request to the meeting: as sent, as reworded, and as translated."""
     for original in (texts.find_report(report), texts.find_request(report)):
         yield original.recorded
         yield from (row.text or "" for row in texts.list_rows(original.key))

@@ -7,32 +7,41 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes
 from bot.domain.meetings.search import PieceKind
 from bot.minutes.cards.minutes import render_edition
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import to_plain_text
 
-EDITIONS = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Edition.PUBLIC}
+EDITION_BY_PIECE_KIND = {PieceKind.MINUTES: Edition.MEMBERS, PieceKind.PUBLIC_MINUTES: Edition.PUBLIC}
+"""The edition of the minutes that each kind of entry in the search index contains."""
 
 
-def write_edition(tx: Transaction, minutes: Minutes, kind: PieceKind, l10n: Localizer) -> str:
-    content = read_content(minutes.latest.content)
-    card = render_edition(tx, minutes, content, minutes.latest, EDITIONS[kind], l10n)
+def format_searchable_minutes(tx: Transaction, minutes: Minutes, kind: PieceKind, l10n: Localizer) -> str:
+    """Returns the plain text of the latest version, in the edition that belongs to `kind`."""
+    content = parse_content(minutes.latest.content)
+    card = render_edition(tx, minutes, content, minutes.latest, EDITION_BY_PIECE_KIND[kind], l10n)
     return f"{to_plain_text(card.body)}\n{card.title}"
 
 
 def index_minutes(tx: Transaction, minutes: Minutes, localizers: Localizers) -> None:
-    at = expect(minutes.published_at)
-    for kind in EDITIONS:
-        texts = (write_edition(tx, minutes, kind, localizers(code)) for code in tx.community.languages)
+    """Indexes both editions. Each entry has the lines of all languages, without duplicates."""
+    published_at = expect(minutes.published_at)
+    for kind in EDITION_BY_PIECE_KIND:
+        texts = (
+            format_searchable_minutes(tx, minutes, kind, localizers(code)) for code in tx.community.languages
+        )
         lines = dict.fromkeys(line for text in texts for line in text.splitlines())
         tx.archive.add_or_update(
-            kind, minutes.meeting_id, "\n".join(lines), at, meeting_id=minutes.meeting_id
+            kind, minutes.meeting_id, "\n".join(lines), published_at, meeting_id=minutes.meeting_id
         )
 
 
 def _index_when_due(due: DueTimer) -> None:
+    """Indexes the published minutes of one meeting that are missing from the index.
+
+    Each has its own timer.
+    """
     for meeting_id in due.tx.minutes.list_unindexed_meeting_ids()[:1]:
         index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.localizers)
 

@@ -1,4 +1,4 @@
-"""Takes the stored parts of the minutes apart at their headings, so that one section can change alone."""
+"""Splits a stored part of the minutes at its headings, so that one section can be changed on its own."""
 
 from __future__ import annotations
 
@@ -22,14 +22,16 @@ def split_sections(card: Card) -> list[Section]:
 
 
 def join_sections(card: Card, sections: Iterable[Section]) -> Card:
+    """Returns `card` with these sections as its body."""
     return replace(card, body=tuple(element for section in sections for element in section))
 
 
 def read_heading(section: Section) -> str:
+    """Returns the text of a section's heading, or "" if it has none."""
     first = section[0]
     return plain(first.spans) if isinstance(first, Text) and first.style is Style.SUBHEADING else ""
 
 
-def read_number(section: Section) -> int:
-    """The number of its item; 0 if it has none."""
+def read_section_number(section: Section) -> int:
+    """Returns the number of the section's agenda item, or 0 if it has none."""
     return int(read_item_number((read_heading(section),)) or 0)

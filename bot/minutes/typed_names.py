@@ -1,7 +1,10 @@
-"""Keeps the names and mail addresses that people have typed out of the public edition of the minutes.
+"""Hides the names and email addresses in typed texts from the public edition of the minutes.
 
-Visitors read a label in place of a name: “a representative of Cedar Shelter”, “the chair” or the like. A
-version stores its names with their labels, so that published minutes read the same when members change.
+Where Plenary itself mentions a person, it stores their id. A name that somebody has typed into a note or a
+report has to be searched for. The public reads a label in its place: “a representative of Cedar Shelter”,
+“the chair” or the like. A label is stored as the name of an organisation, or as a key of `_ROLE_PHRASES`.
+
+A version stores its names with their labels, so that published minutes read the same when members change.
 """
 
 from __future__ import annotations
@@ -18,7 +21,7 @@ from bot.domain.prose import ProseLine
 from bot.facts.meetings import find_named_chair, read_meeting
 from bot.minutes.content import Content
 from bot.minutes.name_grammar import (
-    CHAIR_WORDS,
+    CHAIR_TITLE_PATTERN,
     drop_organisation,
     drop_repetitions,
     drop_titles,
@@ -43,63 +46,85 @@ from bot.views import (
     Text,
 )
 
-Change = Callable[[str], str]
+TextTransform = Callable[[str], str]
 
-_MAIL = re.compile(r"(?<![\w.+%\0-])(?:[\w.+%\0-]|\b['’]\b){1,200}(?:@|%40)(?:[\w\0-]+\.)+[^\W\d_][\w\0]+")
+_EMAIL_ADDRESS = re.compile(
+    r"(?<![\w.+%\0-])(?:[\w.+%\0-]|\b['’]\b){1,200}(?:@|%40)(?:[\w\0-]+\.)+[^\W\d_][\w\0]+"
+)
+"""Also matches “%40” for “@”, as in a URL, and an address that has a `RUN_SEPARATOR` (character 0) in it."""
 _WORD = re.compile(r"[^\W\d_]{3,}")
+"""A word of at least three letters."""
 _CHAIR = "the chair"
 _SECRETARIAT = "the secretariat"
 _MEMBER = "a member"
 _GUEST = "a guest"
-_PHRASES = {
+_ROLE_PHRASES = {
     _CHAIR: minutes_noop("The chair"),
     _SECRETARIAT: minutes_noop("The secretariat"),
     _MEMBER: minutes_noop("A member"),
     _GUEST: minutes_noop("A guest"),
 }
-"""The words for the labels that are no organisation. Versions store the keys."""
+"""The texts of the labels that are not an organisation. Versions store the keys."""
 _FIRST_MARK = 0x100000
-"""Unicode leaves the characters from here on to private use."""
+"""The first code point for the marks that temporarily replace names. Unicode reserves it for private use."""
 
 
-def note_typed_names(tx: Transaction, meeting_id: int, content: Content) -> Content:
-    """The content with the full names that it contains. A name stays noted after a member has changed it."""
+def record_typed_names(tx: Transaction, meeting_id: int, content: Content) -> Content:
+    """Returns the content with `typed_names` set to the full names that occur in its texts.
+
+    A name stays in the list after a member has changed their name. `typed_names` is None if the texts have
+    neither a name nor an email address.
+    """
     cards = (*content.outcomes, *(card for part in content.parts.values() for card in part))
     texts = {*content.corrections.values(), *(text for card in cards for text in _list_texts(card.body))}
     labels = _read_labels(content.typed_names or {}) | _label_people(tx, meeting_id)
-    names = NameListMatcher(labels, _list_other_names(tx, meeting_id))
-    found: dict[str, list[str]] = {}
+    names = NameListMatcher(labels, _list_public_names(tx, meeting_id))
+    names_by_label: dict[str, list[str]] = {}
     for name in sorted({name for text in texts for name in names.find(text)}):
-        found.setdefault(labels[name], []).append(name)
-    return replace(content, typed_names=found if found or any(map(_MAIL.search, texts)) else None)
+        names_by_label.setdefault(labels[name], []).append(name)
+    return replace(
+        content,
+        typed_names=names_by_label if names_by_label or any(map(_EMAIL_ADDRESS.search, texts)) else None,
+    )
 
 
 def hide_typed_names(
     tx: Transaction, minutes: Minutes, content: Content, elements: Iterable[Element], l10n: Localizer
 ) -> list[Element]:
-    """The elements with labels in place of names, and with “[mail address]” in place of these."""
+    """Returns the elements with labels in place of names, and “[mail address]” in place of email addresses.
+
+    Published minutes use the names that their version has stored. Others are searched again.
+    """
     if minutes.number is None:
-        content = note_typed_names(tx, minutes.meeting_id, content)
+        content = record_typed_names(tx, minutes.meeting_id, content)
     if content.typed_names is None:
         return [*elements]
     labels = _read_labels(content.typed_names)
-    reader = _Visitor(tx, minutes.meeting_id, labels, l10n, says_representative=minutes.says_representative)
-    is_released = not isinstance(content.typed_names, Mapping)  # published minutes read as they did
+    anonymiser = _Anonymiser(
+        tx, minutes.meeting_id, labels, l10n, says_representative=minutes.says_representative
+    )
+    # Earlier releases stored a list of names without labels. Minutes published with one keep reading
+    # “[name]”.
+    is_legacy_format = not isinstance(content.typed_names, Mapping)
     return [
-        _change_element(one, reader.blank_names if is_released else reader.label_names) for one in elements
+        _transform_element(element, anonymiser.redact_names if is_legacy_format else anonymiser.label_names)
+        for element in elements
     ]
 
 
 def render_for_visitors(
     tx: Transaction, meeting_id: int, texts: Iterable[str], l10n: Localizer
 ) -> list[Element]:
-    """Markdown texts as the public edition would show them."""
-    reader = _Visitor(tx, meeting_id, _label_people(tx, meeting_id), l10n)
-    return [_change_element(l10n.prose(markdown), reader.label_names) for markdown in texts]
+    """Renders Markdown texts as the public edition would show them."""
+    anonymiser = _Anonymiser(tx, meeting_id, _label_people(tx, meeting_id), l10n)
+    return [_transform_element(l10n.prose(markdown), anonymiser.label_names) for markdown in texts]
 
 
-class _Visitor:
-    """Writes texts as a visitor reads them."""
+class _Anonymiser:
+    """Rewrites texts for the public edition. `labels` has the label of each name.
+
+    Without `says_representative`, a person is replaced with the bare name of their organisation.
+    """
 
     def __init__(
         self,
@@ -112,16 +137,21 @@ class _Visitor:
     ) -> None:
         self._says_representative = says_representative
         self._labels = labels
-        self._others = _list_other_names(tx, meeting_id)
+        self._others = _list_public_names(tx, meeting_id)
         self._names = NameListMatcher(labels, self._others)
         self._l10n = l10n
 
-    def blank_names(self, text: str) -> str:
-        return self._names.replace(self._blank_addresses(text), self._l10n.minutes.words("[name]"))
+    def redact_names(self, text: str) -> str:
+        """Replaces each name with “[name]”, and hides email addresses."""
+        return self._names.replace(self._redact_email_addresses(text), self._l10n.minutes.words("[name]"))
 
     def label_names(self, text: str) -> str:
-        """Each label first gets a character as its mark, so that its places differ from typed words."""
-        text = self._blank_addresses(text)
+        """Replaces each name with its label, and hides email addresses.
+
+        A name first becomes a mark, a character that is unique to its label. That keeps it apart from any
+        words of the label that were typed.
+        """
+        text = self._redact_email_addresses(text)
         marks: dict[str, str] = {}
         for name in self._names.find(text):
             mark = marks.setdefault(self._labels[name], chr(_FIRST_MARK + len(marks)))
@@ -132,56 +162,67 @@ class _Visitor:
         return text
 
     def _fit_label(self, text: str, mark: str, label: str) -> str:
-        if label not in _PHRASES and self._says_representative:
-            one = self._l10n.minutes.words("a representative of {organisation}", organisation=label)
-            several = self._l10n.minutes.words("representatives of {organisation}", organisation=label)
-            return insert_representatives(text, mark, label, one, several)
-        if label not in _PHRASES:
+        """Replaces a mark with its label, and adjusts the words around it."""
+        if label not in _ROLE_PHRASES and self._says_representative:
+            singular = self._l10n.minutes.words("a representative of {organisation}", organisation=label)
+            plural = self._l10n.minutes.words("representatives of {organisation}", organisation=label)
+            return insert_representatives(text, mark, label, singular, plural)
+        if label not in _ROLE_PHRASES:
             text = drop_repetitions(drop_organisation(text, mark, label), mark, re.escape(label))
             return insert_label(text, mark, label, label)
         if label == _CHAIR:  # “the chair of Cordillera” would be somebody else
             for name in (name for name in self._others if name.split()[0] in text):
                 text = drop_organisation(text, mark, name)
-            text = drop_repetitions(text, mark, CHAIR_WORDS)
-        words = self._l10n.minutes.words(_PHRASES[label])
-        return insert_label(text, mark, words, words.lower())
+            text = drop_repetitions(text, mark, CHAIR_TITLE_PATTERN)
+        role = self._l10n.minutes.words(_ROLE_PHRASES[label])
+        return insert_label(text, mark, role, role.lower())
 
-    def _blank_addresses(self, text: str) -> str:
-        blank = self._l10n.minutes.words("[mail address]")
-        return _MAIL.sub(lambda found: blank + RUN_SEPARATOR * found[0].count(RUN_SEPARATOR), text)
+    def _redact_email_addresses(self, text: str) -> str:
+        placeholder = self._l10n.minutes.words("[mail address]")
+        return _EMAIL_ADDRESS.sub(
+            lambda match: placeholder + RUN_SEPARATOR * match[0].count(RUN_SEPARATOR), text
+        )
 
 
 def _label_people(tx: Transaction, meeting_id: int) -> dict[str, str]:
-    """What visitors read for each name, by the facts of the meeting's day."""
+    """Returns the label for each member's and guest's name, by their role and organisation on that day."""
     meeting = read_meeting(tx, meeting_id)
-    named = find_named_chair(tx, meeting)
+    named_chair = find_named_chair(tx, meeting)
     organisations = tx.days.list_organisations(meeting_id)
-    choices: dict[int, list[str]] = defaultdict(list)
+    labels_by_member: dict[int, list[str]] = defaultdict(list)
     for member_id, organisation_id, role in tx.days.list_people(meeting_id):
-        if (named and named.id == member_id) or (role == "chair" and not meeting.chair):
-            choices[member_id].append(_CHAIR)
+        if (named_chair and named_chair.id == member_id) or (role == "chair" and not meeting.chair):
+            labels_by_member[member_id].append(_CHAIR)
         elif role == "secretary" and organisation_id is None:
-            choices[member_id].append(_SECRETARIAT)
+            labels_by_member[member_id].append(_SECRETARIAT)
         else:
-            choices[member_id].append(organisations.get(organisation_id or 0) or _MEMBER)
-    pairs = [(name, max(choices[member_id], key=_rank_label)) for member_id, name in tx.erasures.list_names()]
+            labels_by_member[member_id].append(organisations.get(organisation_id or 0) or _MEMBER)
+    pairs = [
+        (name, max(labels_by_member[member_id], key=_rank_label))
+        for member_id, name in tx.erasures.list_names()
+    ]
     guests = (guest.name.partition(" (")[0] for guest in tx.guests.of_meeting(meeting_id))
     pairs += [(name, _GUEST) for name in guests if name and name != meeting.chair]
-    return _settle_namesakes(pair for pair in (*pairs, (meeting.chair, _CHAIR)) if "@" not in pair[0])
+    # A name with “@” is an email address, which is hidden separately.
+    return _resolve_namesakes(pair for pair in (*pairs, (meeting.chair, _CHAIR)) if "@" not in pair[0])
 
 
 def _rank_label(label: str) -> tuple[bool, bool]:
+    """The sort key for a person's several labels: “the chair” ranks highest, and “a member” lowest."""
     return label == _CHAIR, label != _MEMBER
 
 
 def _read_labels(typed_names: Mapping[str, Sequence[str]] | Sequence[str]) -> dict[str, str]:
-    """The label of each name in a version. An erasure can have given two people the same name."""
+    """Returns the label of each name that a version has stored.
+
+    An erasure can have given two people the same name.
+    """
     by_label = typed_names if isinstance(typed_names, Mapping) else {_MEMBER: typed_names}
-    return _settle_namesakes((name, label) for label, names in by_label.items() for name in names)
+    return _resolve_namesakes((name, label) for label, names in by_label.items() for name in names)
 
 
-def _settle_namesakes(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
-    """The label of each name. If people with one name have different ones, the name means “a member”."""
+def _resolve_namesakes(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
+    """Turns (name, label) pairs into a dict. A name that has different labels gets the label “a member”."""
     keys: dict[str, tuple[str, ...]] = {}
     labels: dict[tuple[str, ...], str] = {}
     for name, label in pairs:
@@ -191,27 +232,38 @@ def _settle_namesakes(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
 
 
 def list_possible_names(tx: Transaction, meeting_id: int, elements: Iterable[Element]) -> list[str]:
-    """The words that are part of somebody's name, as “May” is. Only a reader can tell what they mean."""
+    """Returns the capitalised words that are also part of somebody's name, such as “May”.
+
+    The preview lists them, because only a person can tell whether they are names.
+    """
     text = "\n".join(_list_texts(elements)).replace(RUN_SEPARATOR, "")
-    parts = {word.casefold() for name in _label_people(tx, meeting_id) for word in _WORD.findall(name)}
-    words = (word for word in _WORD.finditer(text) if not word[0].islower() and word[0].casefold() in parts)
-    return sorted(set(_drop_words_of_names(text, words, set(_list_other_names(tx, meeting_id)))))
+    name_words = {word.casefold() for name in _label_people(tx, meeting_id) for word in _WORD.findall(name)}
+    words = (
+        word for word in _WORD.finditer(text) if not word[0].islower() and word[0].casefold() in name_words
+    )
+    return sorted(set(_drop_words_of_names(text, words, set(_list_public_names(tx, meeting_id)))))
 
 
 def _drop_words_of_names(text: str, words: Iterable[re.Match[str]], names: set[str]) -> Iterator[str]:
-    """The words of a text that are not inside one of these names."""
+    """Yields those of the `words` that are not inside one of these names where they occur in `text`."""
+    # For each word of a name: how many characters of the name come before it, and how many after it.
     surroundings: dict[str, set[tuple[int, int]]] = defaultdict(set)
     for name in names:
         for word in _WORD.finditer(name):
             surroundings[word[0]].add((word.start(), len(name) - word.end()))
     for word in words:
-        around = (text[word.start() - before : word.end() + after] for before, after in surroundings[word[0]])
-        if names.isdisjoint(around):
+        excerpts = (
+            text[word.start() - before : word.end() + after] for before, after in surroundings[word[0]]
+        )
+        if names.isdisjoint(excerpts):
             yield word[0]
 
 
-def _list_other_names(tx: Transaction, meeting_id: int) -> list[str]:
-    """These stay, also if a person's name is in them: “Ana Reyes Foundation”."""
+def _list_public_names(tx: Transaction, meeting_id: int) -> list[str]:
+    """Returns the names of the organisations and of the community.
+
+    These are not hidden, even if they contain a person's name, as “Ana Reyes Foundation” does.
+    """
     return [
         *filter(None, tx.days.list_organisations(meeting_id).values()),
         *(name for _, name in tx.community.names),
@@ -219,58 +271,69 @@ def _list_other_names(tx: Transaction, meeting_id: int) -> list[str]:
 
 
 def _list_texts(elements: Iterable[Element]) -> list[str]:
+    """Returns every string in the elements that could contain a name."""
     texts: list[str] = []
 
-    def note(text: str) -> str:
+    def collect(text: str) -> str:
         texts.append(text)
         return text
 
     for element in elements:
-        _change_element(element, note)
+        _transform_element(element, collect)
     return texts
 
 
-def _change_element(element: Element, change: Change) -> Element:
+def _transform_element(element: Element, transform: TextTransform) -> Element:
+    """Returns the element with `transform` applied to each of its strings."""
+
     def change_all(spans: Spans) -> Spans:
-        return tuple(_change_span(span, change) for span in spans)
+        return tuple(_transform_span(span, transform) for span in spans)
 
     match element:
         case Text(spans=spans):
             return replace(element, spans=change_all(spans))
         case Prose(lines=lines):
-            return replace(element, lines=tuple(_change_line(line, change) for line in lines))
+            return replace(element, lines=tuple(_transform_line(line, transform) for line in lines))
         case Fields(pairs=pairs):
-            return replace(element, pairs=tuple((change(label), change_all(spans)) for label, spans in pairs))
+            return replace(
+                element, pairs=tuple((transform(label), change_all(spans)) for label, spans in pairs)
+            )
         case Table(header=header, rows=rows):
             cells = tuple(tuple(map(change_all, row)) for row in rows)
-            return replace(element, header=tuple(map(change, header)), rows=cells)
+            return replace(element, header=tuple(map(transform, header)), rows=cells)
         case Chart(title=title, bars=bars):
-            return replace(element, title=change(title), bars=tuple((change(bar), n) for bar, n in bars))
+            return replace(
+                element, title=transform(title), bars=tuple((transform(bar), value) for bar, value in bars)
+            )
         case Divider() | Actions() | OptionRows():
             return element
         case _:
             assert_never(element)
 
 
-def _change_span(span: Span, change: Change) -> Span:
+def _transform_span(span: Span, transform: TextTransform) -> Span:
+    """Applies `transform` to a span. A link becomes plain text if its URL would change."""
     match span:
         case str():
-            return change(span)
+            return transform(span)
         case Strong(text=text):
-            return Strong(change(text))
+            return Strong(transform(text))
         case Link(text=text, url=url):
-            return replace(span, text=change(text)) if change(url) == url else change(text or url)
+            return replace(span, text=transform(text)) if transform(url) == url else transform(text or url)
         case _:
             return span
 
 
-def _change_line(line: ProseLine, change: Change) -> ProseLine:
-    """A name may be bold only in part. A link is dropped if its address would change."""
-    texts = change(RUN_SEPARATOR.join(run.text.replace(RUN_SEPARATOR, "") for run in line.runs)).split(
+def _transform_line(line: ProseLine, transform: TextTransform) -> ProseLine:
+    """Applies `transform` to a line as a whole, because only a part of a name may be bold.
+
+    A link is dropped if its URL would change.
+    """
+    texts = transform(RUN_SEPARATOR.join(run.text.replace(RUN_SEPARATOR, "") for run in line.runs)).split(
         RUN_SEPARATOR
     )
     runs = (
-        replace(run, text=text, url=run.url if change(run.url) == run.url else "")
+        replace(run, text=text, url=run.url if transform(run.url) == run.url else "")
         for run, text in zip(line.runs, texts, strict=False)
         if text
     )

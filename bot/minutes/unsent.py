@@ -1,4 +1,8 @@
-"""Names the unsent corrections of minutes that were sent round."""
+"""Finds what has been corrected in the minutes since they were sent for review, and where.
+
+Each fact that differs from the latest version is classified by its part, its kind of change and its agenda
+item. Messages list these corrections, and `sent_content.py` drafts only the affected parts again.
+"""
 
 from __future__ import annotations
 
@@ -13,19 +17,20 @@ from bot.facts.corrections import Difference, list_differences
 from bot.facts.meetings import read_meeting
 from bot.facts.minutes import has_changed_result
 from bot.minutes.cards.parts import list_minuted_items, number_items
-from bot.minutes.texts import Kind
+from bot.minutes.texts import TextKind
 from bot.ports import Transaction
 
-_Found = tuple[MinutesPart, CorrectionKind, int | None]
-"""A changed part, what has changed in it, and the id of the item."""
-_OF_MEETING: Mapping[FactKind, _Found] = {
+_LocatedChange = tuple[MinutesPart, CorrectionKind, int | None]
+"""A changed part, what has changed in it, and the id of the agenda item or None."""
+_CHANGE_BY_FACT_KIND: Mapping[FactKind, _LocatedChange] = {
     FactKind.CHAIR: (MinutesPart.MEETING, CorrectionKind.CHAIR, None),
     FactKind.PLACE: (MinutesPart.MEETING, CorrectionKind.MEETING, None),
     FactKind.ATTENDANCE: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),
     FactKind.APOLOGY: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),
     FactKind.GUEST: (MinutesPart.ATTENDANCE, CorrectionKind.ATTENDANCE, None),
 }
-_OF_PART = {
+"""The facts that concern the whole meeting, and no agenda item."""
+_CHANGE_BY_PART = {
     MinutesPart.MEETING: CorrectionKind.MEETING,
     MinutesPart.ATTENDANCE: CorrectionKind.ATTENDANCE,
     MinutesPart.AGENDA: CorrectionKind.DISCUSSION,
@@ -35,77 +40,83 @@ _OF_PART = {
     MinutesPart.ELECTIONS: CorrectionKind.RESULTS,
     MinutesPart.ACTIONS: CorrectionKind.ACTION,
 }
+"""The kind of change that it is to replace the whole text of a part."""
 
 
 @dataclass(frozen=True, slots=True)
-class Unsent:
+class UnsentCorrections:
     corrections: list[Correction]
-    """in the order of the agenda"""
-    places: Collection[tuple[MinutesPart, int]]
-    """each corrected part with the number of the item, or with 0"""
+    """In the order of the agenda. Those without an item come last."""
+    locations: Collection[tuple[MinutesPart, int]]
+    """Each corrected part with the number of the agenda item, or with 0 if there is none."""
 
 
-def find_unsent(tx: Transaction, minutes: Minutes) -> Unsent:
+def find_unsent_corrections(tx: Transaction, minutes: Minutes) -> UnsentCorrections:
     meeting = read_meeting(tx, minutes.meeting_id)
-    found = [_name_difference(tx, meeting, one) for one in list_differences(tx, minutes)]
+    changes = [_classify_difference(tx, meeting, difference) for difference in list_differences(tx, minutes)]
     if has_changed_result(tx, minutes):
-        found += [(part, CorrectionKind.RESULTS, None) for part in (MinutesPart.VOTES, MinutesPart.ELECTIONS)]
+        changes += [
+            (part, CorrectionKind.RESULTS, None) for part in (MinutesPart.VOTES, MinutesPart.ELECTIONS)
+        ]
     numbers = number_items(tx, meeting)
-    numbered = [(part, Correction(change, int(numbers.get(item, 0)))) for part, change, item in found]
-    corrections = sorted({correction for _, correction in numbered}, key=_rank)
-    return Unsent(corrections, {(part, correction.item) for part, correction in numbered})
+    numbered = [(part, Correction(change, int(numbers.get(item_id, 0)))) for part, change, item_id in changes]
+    corrections = sorted({correction for _, correction in numbered}, key=_sort_key)
+    return UnsentCorrections(corrections, {(part, correction.item) for part, correction in numbered})
 
 
-def _rank(correction: Correction) -> tuple[bool, int, int]:
+def _sort_key(correction: Correction) -> tuple[bool, int, int]:
     return not correction.item, correction.item, list(CorrectionKind).index(correction.change)
 
 
-def _name_difference(tx: Transaction, meeting: Meeting, difference: Difference) -> _Found:
+def _classify_difference(tx: Transaction, meeting: Meeting, difference: Difference) -> _LocatedChange:
     fact = difference.fact
-    if fact.kind in _OF_MEETING:
-        return _OF_MEETING[fact.kind]
+    if fact.kind in _CHANGE_BY_FACT_KIND:
+        return _CHANGE_BY_FACT_KIND[fact.kind]
     if fact.kind is FactKind.TEXT:
+        # The fact's key is the text's key and its language, such as "report-7 fr".
         kind, _, subject = fact.key.split()[0].partition("-")
-        return _name_text(tx, meeting, Kind(kind), subject)
+        return _classify_text(tx, meeting, TextKind(kind), subject)
     if fact.kind is FactKind.ACTION:
-        change = _choose(
+        change = _choose_change(
             difference, CorrectionKind.NEW_ACTION, CorrectionKind.ACTION, CorrectionKind.WITHDRAWN_ACTION
         )
         return MinutesPart.ACTIONS, change, expect(tx.actions.get_including_withdrawn(int(fact.key))).item_id
     entry = expect(tx.decisions.get_by_id(int(fact.key)))
     if not entry.is_decision:
         return MinutesPart.AGENDA, CorrectionKind.DISCUSSION, entry.item_id
-    change = _choose(
+    change = _choose_change(
         difference, CorrectionKind.NEW_DECISION, CorrectionKind.DECISION, CorrectionKind.WITHDRAWN_DECISION
     )
     return MinutesPart.DECISIONS, change, entry.item_id
 
 
-def _choose(
+def _choose_change(
     difference: Difference, new: CorrectionKind, changed: CorrectionKind, withdrawn: CorrectionKind
 ) -> CorrectionKind:
+    """Returns `new` for an added fact, `changed` for a changed one, and `withdrawn` for a removed one."""
     if difference.before is None:
         return new
     return changed if difference.after else withdrawn
 
 
-def _name_text(tx: Transaction, meeting: Meeting, kind: Kind, subject: str) -> _Found:
+def _classify_text(tx: Transaction, meeting: Meeting, kind: TextKind, subject: str) -> _LocatedChange:
+    """Classifies a changed rewording or translation. `kind` and `subject` are the two halves of its key."""
     match kind:
-        case Kind.PART:
-            return MinutesPart(subject), _OF_PART[MinutesPart(subject)], None
-        case Kind.TITLE | Kind.DISCUSSION:
+        case TextKind.PART:
+            return MinutesPart(subject), _CHANGE_BY_PART[MinutesPart(subject)], None
+        case TextKind.TITLE | TextKind.DISCUSSION:
             return MinutesPart.AGENDA, CorrectionKind(kind.value), int(subject)
-        case Kind.ACTION:
+        case TextKind.ACTION:
             return (
                 MinutesPart.ACTIONS,
                 CorrectionKind.ACTION,
                 expect(tx.actions.get_including_withdrawn(int(subject))).item_id,
             )
-        case Kind.DECISION:
+        case TextKind.DECISION:
             decisions = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision)
             item_ids = {entry.reference: entry.item_id for entry in decisions}
             return MinutesPart.DECISIONS, CorrectionKind.DECISION, item_ids.get(subject)
-        case Kind.REPORT | Kind.REQUEST:
+        case TextKind.REPORT | TextKind.REQUEST:
             for minuted in list_minuted_items(tx, meeting):
                 if any(report.id == int(subject) for report in minuted.reports):
                     return MinutesPart.AGENDA, CorrectionKind.REPORT, minuted.item.id

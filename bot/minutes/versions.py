@@ -1,4 +1,12 @@
-"""Drafts and stores versions of the minutes, for commands, timers and the end of a consensus call."""
+"""Stores and publishes versions of the minutes, and notifies the people concerned.
+
+Minutes are drafted, sent for review in a consensus call (a vote that passes unless somebody objects), agreed
+and published. Changes after they were sent are collected, until the secretariat sends them as corrections. In
+some communities Plenary takes routine steps, such as publishing, by itself.
+
+Commands, timers and the end of a vote call these functions. `by` is the id of the acting member, or None if
+Plenary acts.
+"""
 
 from __future__ import annotations
 
@@ -32,14 +40,14 @@ from bot.facts.minutes import (
 )
 from bot.facts.routine import find_notice, is_step_automatic, replan_routine_steps
 from bot.minutes.cards.actions import ActionAssigned, ActionUnassigned
-from bot.minutes.cards.minutes import MinutesCorrected, write_number
+from bot.minutes.cards.minutes import MinutesCorrected, format_minutes_number
 from bot.minutes.cards.steps import MinutesStepDue
-from bot.minutes.content import Content, read_content
+from bot.minutes.content import Content, parse_content
 from bot.minutes.drafts import draft_content
-from bot.minutes.earlier_drafts import list_earlier_texts
+from bot.minutes.legacy_drafts import convert_legacy_corrections
 from bot.minutes.search import index_minutes
-from bot.minutes.sent_content import correct_content, update_content
-from bot.minutes.typed_names import note_typed_names
+from bot.minutes.sent_content import apply_automatic_changes, apply_unsent_corrections
+from bot.minutes.typed_names import record_typed_names
 from bot.phrases import Localizers
 from bot.ports import Transaction
 from bot.ports.outgoing import PromptState
@@ -49,12 +57,15 @@ from bot.votes.officers import list_certifiers
 
 
 def draft_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
-    """Stores a version of unsent minutes from today's facts, if anything has changed."""
-    before = tx.minutes.get(meeting.id)
-    if before:
-        _keep_earlier_texts(tx, before, localizers, by)
-    spoken = map(localizers, tx.community.languages)
-    content = note_typed_names(tx, meeting.id, draft_content(tx, meeting, before, spoken))
+    """Stores a new version from the current data, if anything has changed.
+
+    It is for minutes that are still a draft.
+    """
+    existing = tx.minutes.get(meeting.id)
+    if existing:
+        _store_legacy_corrections(tx, existing, localizers, by)
+    all_localizers = map(localizers, tx.community.languages)
+    content = record_typed_names(tx, meeting.id, draft_content(tx, meeting, existing, all_localizers))
     save_current_facts(tx, meeting.id)
     return _store_version(tx, meeting, content, by)
 
@@ -62,34 +73,39 @@ def draft_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by:
 def send_corrections(
     tx: Transaction, before: Minutes, localizers: Localizers, by: int, answered: Collection[Step] = ()
 ) -> Minutes:
-    """Stores the corrected version, and tells the voters of an open call. Agreed minutes become a draft.
+    """Stores the corrected version, and notifies the voters of an open call. Agreed minutes become a draft.
 
-    The authors of the `answered` objections are asked whether it settles them.
+    The authors of the `answered` objections are asked whether the corrections resolve them.
     """
     meeting = read_meeting(tx, before.meeting_id)
-    content = correct_content(tx, meeting, before, [localizers(code) for code in tx.community.languages])
-    _keep_earlier_texts(tx, before, localizers, by)
-    _tell_owners(tx, before, by)
+    content = apply_unsent_corrections(
+        tx, meeting, before, [localizers(code) for code in tx.community.languages]
+    )
+    _store_legacy_corrections(tx, before, localizers, by)
+    _notify_action_owners(tx, before, by)
     save_current_facts(tx, meeting.id)
-    minutes = _store_version(tx, meeting, note_typed_names(tx, meeting.id, content), by)
+    minutes = _store_version(tx, meeting, record_typed_names(tx, meeting.id, content), by)
     vote = list_minutes_calls(tx, minutes)[-1]
     if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
         _circulate_again(tx, minutes, vote, by, answered)
-    follow_changed_entry(tx, meeting.id)
+    recheck_automatic_publishing(tx, meeting.id)
     return minutes
 
 
-def _keep_earlier_texts(tx: Transaction, minutes: Minutes, localizers: Localizers, by: int | None) -> None:
+def _store_legacy_corrections(
+    tx: Transaction, minutes: Minutes, localizers: Localizers, by: int | None
+) -> None:
     """Stores the corrections of an earlier release as texts, because the next version may lack them."""
-    for earlier in list_earlier_texts(tx, minutes, localizers(tx.community.languages[0])):
-        tx.minute_texts.add(minutes.meeting_id, earlier, by)
+    for text in convert_legacy_corrections(tx, minutes, localizers(tx.community.languages[0])):
+        tx.minute_texts.add(minutes.meeting_id, text, by)
 
 
 def _store_version(tx: Transaction, meeting: Meeting, content: Content, by: int | None) -> Minutes:
-    before = tx.minutes.get(meeting.id)
+    """Adds a version, unless its content equals that of the latest one."""
+    existing = tx.minutes.get(meeting.id)
     text = content.to_json()
-    if before and before.latest.content == text:
-        return before
+    if existing and existing.latest.content == text:
+        return existing
     minutes = tx.minutes.add_version(meeting.id, text, by)
     tx.log.append(
         "note-drafted",
@@ -103,7 +119,7 @@ def _store_version(tx: Transaction, meeting: Meeting, content: Content, by: int 
 def _circulate_again(
     tx: Transaction, minutes: Minutes, vote: Vote, by: int, answered: Collection[Step]
 ) -> None:
-    """Gives everybody at least 48 hours to object to a correction, as after an objection."""
+    """Notifies the voters of a correction. They get at least 48 hours to object, as after an objection."""
     call = vote_facts.read_consensus_call(tx, vote)
     if not call.objections and call.closes_at < tx.now + MIN_TIME_LEFT:
         tx.votes.set_deadline(vote.id, tx.now + MIN_TIME_LEFT)
@@ -114,10 +130,12 @@ def _circulate_again(
     MinutesCorrected(minutes.meeting_id, minutes.latest.number).send(tx, readers, key=key)
 
 
-def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
-    """Tells people about the actions that the unsent corrections have given them, changed or taken."""
-    corrected = (one for one in list_differences(tx, minutes) if one.fact.kind is FactKind.ACTION)
-    for difference in corrected:
+def _notify_action_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
+    """Notifies the owners of action items that the unsent corrections assign, change or withdraw."""
+    differences = (
+        candidate for candidate in list_differences(tx, minutes) if candidate.fact.kind is FactKind.ACTION
+    )
+    for difference in differences:
         action = expect(tx.actions.get_including_withdrawn(int(difference.fact.key)))
         if action.done_at:
             continue
@@ -125,24 +143,24 @@ def _tell_owners(tx: Transaction, minutes: Minutes, by: int | None) -> None:
         owners = {action.member_id} if difference.after else set()
         ActionAssigned(action.id).send(tx, owners - {by}, key=key, deadline=action.due_at)
         if difference.before:
-            former = {difference.before.member_id or action.member_id, action.member_id}
-            ActionUnassigned(action.id).send(tx, former - owners - {by}, key=join_key(key, "taken"))
+            former_owners = {difference.before.member_id or action.member_id, action.member_id}
+            ActionUnassigned(action.id).send(tx, former_owners - owners - {by}, key=join_key(key, "taken"))
 
 
 def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
-    """Publishes the agreed version. The caller has asked `find_obstacle`."""
+    """Publishes the agreed version. The caller must have checked `find_obstacle`."""
     minutes = expect(tx.minutes.get(meeting.id))
-    _tell_owners(tx, minutes, by)  # an action that stays out of the minutes still has to be done
-    agreed = read_content(minutes.latest.content)
+    _notify_action_owners(tx, minutes, by)  # an action that stays out of the minutes still has to be done
+    agreed = parse_content(minutes.latest.content)
     if agreed.has_earlier_layout:  # it has members' updates, and results that cannot be marked as final
         draft_minutes(tx, meeting, localizers, None)
     else:
-        content = update_content(tx, meeting, agreed, localizers)
+        content = apply_automatic_changes(tx, meeting, agreed, localizers)
         _store_version(tx, meeting, _hide_new_names(tx, meeting, content), None)
     tx.minutes.set_facts(meeting.id, ())
     published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
     key = Key.MINUTES.of(meeting.id)
-    facts = {"number": write_number(tx, published), "hash": published.latest.hash}
+    facts = {"number": format_minutes_number(tx, published), "hash": published.latest.hash}
     tx.log.append("note-published", key, facts, by)
     index_minutes(tx, published, localizers)
     show_to_community(tx, key)
@@ -151,34 +169,40 @@ def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, b
 
 
 def _hide_new_names(tx: Transaction, meeting: Meeting, agreed: Content) -> Content:
-    """Also hides the names of people who have joined since. The other names keep their agreed labels."""
-    noted = note_typed_names(tx, meeting.id, agreed)
-    if not (isinstance(agreed.typed_names, Mapping) and isinstance(noted.typed_names, Mapping)):
-        return noted
-    labels = {name: label for label, names in agreed.typed_names.items() for name in names}
+    """Adds the names of people who have joined since the agreement to `typed_names`.
+
+    The other names keep their agreed labels.
+    """
+    updated = record_typed_names(tx, meeting.id, agreed)
+    if not (isinstance(agreed.typed_names, Mapping) and isinstance(updated.typed_names, Mapping)):
+        return updated
+    agreed_labels = {name: label for label, names in agreed.typed_names.items() for name in names}
     merged: dict[str, list[str]] = {}
-    for label, names in noted.typed_names.items():
+    for label, names in updated.typed_names.items():
         for name in names:
-            merged.setdefault(labels.get(name, label), []).append(name)
-    return replace(noted, typed_names=merged)
+            merged.setdefault(agreed_labels.get(name, label), []).append(name)
+    return replace(updated, typed_names=merged)
 
 
-def follow_changed_entry(tx: Transaction, meeting_id: int) -> None:
-    """Takes back the notice that Plenary will publish the minutes, after a correction."""
+def recheck_automatic_publishing(tx: Transaction, meeting_id: int) -> None:
+    """Lets Plenary withdraw its notice that it will publish the minutes. Call it after any correction."""
     if find_notice(tx, Routine.PUBLISH, meeting_id):
         replan_routine_steps(tx)
 
 
-def follow_changed_list(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int) -> None:
-    """Brings changed apologies or guests into a draft. In sent minutes they are a correction."""
+def handle_changed_participants(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int) -> None:
+    """Updates a draft after apologies or guests have changed.
+
+    In minutes that were sent, the change is a correction.
+    """
     if not are_minutes_unsent(tx, meeting.id):
-        follow_changed_entry(tx, meeting.id)
+        recheck_automatic_publishing(tx, meeting.id)
     elif tx.minutes.get(meeting.id) and meeting.has_begun(tx.now):
         draft_minutes(tx, meeting, localizers, by)
 
 
-def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
-    """Plans when the minutes are drafted, unless somebody does it earlier. It can run again without harm."""
+def schedule_minutes_draft(tx: Transaction, meeting: Meeting) -> None:
+    """Sets the timer that drafts the minutes, unless somebody does it earlier. It is idempotent."""
     due = find_phases(tx, meeting)[Phase.RECORD]
     # Each time has its own key, because a timer that has fired cannot be set again.
     tx.timers.set(
@@ -189,34 +213,42 @@ def plan_minutes(tx: Transaction, meeting: Meeting) -> None:
     )
 
 
-def draft_when_due(tx: Transaction, meeting_id: int, due_at: datetime, localizers: Localizers) -> None:
+def draft_minutes_when_due(
+    tx: Transaction, meeting_id: int, due_at: datetime, localizers: Localizers
+) -> None:
     """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
         return
     if tx.minutes.get(meeting_id) is None:
         draft_minutes(tx, meeting, localizers, None)
-        ask_secretariat(tx, meeting_id, "drafted")
+        request_minutes_step(tx, meeting_id, "drafted")
 
 
-def ask_next_step(tx: Transaction, vote: Vote) -> None:
+def request_minutes_step_after_vote(tx: Transaction, vote: Vote) -> None:
     """Asks the secretariat for the next step after a vote that the minutes have waited for."""
     if minutes := find_minutes_of(tx, vote):
-        ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
+        request_minutes_step(tx, minutes.meeting_id, f"vote-{vote.id}")
     elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)):
         if can_publish(tx, minutes):
-            ask_secretariat(tx, minutes.meeting_id, f"vote-{vote.id}")
-        elif tx.community.runs_itself and _can_go_round_first_time(tx, minutes):
-            ask_secretariat(tx, minutes.meeting_id, "counted")
+            request_minutes_step(tx, minutes.meeting_id, f"vote-{vote.id}")
+        elif tx.community.runs_itself and _is_ready_for_first_review(tx, minutes):
+            request_minutes_step(tx, minutes.meeting_id, "counted")
 
 
-def _can_go_round_first_time(tx: Transaction, minutes: Minutes) -> bool:
-    """Plenary drafts the minutes while votes are still open, so it asks again when a result is final."""
+def _is_ready_for_first_review(tx: Transaction, minutes: Minutes) -> bool:
+    """Whether the minutes were never sent for review, and every vote of the meeting has a result.
+
+    Plenary drafts the minutes while votes are still open, so it asks again when a result is final.
+    """
     return not minutes.calls and not list_awaited_votes(tx, read_meeting(tx, minutes.meeting_id))
 
 
-def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
-    """Asks the secretariat for the next step, once for each occasion, unless Plenary takes it."""
+def request_minutes_step(tx: Transaction, meeting_id: int, occasion: str) -> None:
+    """Asks the secretariat to take the next step with the minutes, unless Plenary takes it by itself.
+
+    `occasion` becomes part of the message's key, so that they are asked once for each occasion.
+    """
     minutes = tx.minutes.get(meeting_id)
     if (
         minutes
@@ -225,8 +257,10 @@ def ask_secretariat(tx: Transaction, meeting_id: int, occasion: str) -> None:
         and not needs_new_version(tx, minutes)
     ):
         return
-    planned = tx.deliveries.list_about(MinutesStepDue.list_names(), meeting_id)
+    deliveries = tx.deliveries.list_about(MinutesStepDue.list_names(), meeting_id)
     # A message that is still to be sent will show this step too.
-    waiting = {one.prompt.member_id for one in planned if one.state is PromptState.NEW}
-    readers = (member.id for member in list_certifiers(tx) if member.id not in waiting)
+    pending_reader_ids = {
+        delivery.prompt.member_id for delivery in deliveries if delivery.state is PromptState.NEW
+    }
+    readers = (member.id for member in list_certifiers(tx) if member.id not in pending_reader_ids)
     MinutesStepDue(meeting_id).send(tx, readers, key=Key.MINUTES.of(meeting_id, occasion))

@@ -1,4 +1,8 @@
-"""Takes the reports out of a stored version that were withdrawn or hidden after it was stored."""
+"""Removes the reports from a stored version that were withdrawn or hidden after it was stored.
+
+In a version, a group's report is in a section of its own, between the heading and a signature (“Reported by
+…”). A withdrawn report is replaced with the notice “The report was withdrawn.”
+"""
 
 from __future__ import annotations
 
@@ -9,37 +13,41 @@ from bot.domain.groups.updates import Update
 from bot.domain.meetings.meetings import Meeting
 from bot.minutes.cards.parts import list_minuted_items
 from bot.minutes.content import Content
-from bot.minutes.earlier_versions import drop_from_correction
+from bot.minutes.legacy_corrections import drop_from_correction
 from bot.minutes.public import is_signature
-from bot.minutes.replaced_parts import WITH_REPORTS, drop_reports
-from bot.minutes.sections import Section, join_sections, read_heading, read_number, split_sections
-from bot.minutes.texts import Texts
+from bot.minutes.replaced_parts import PARTS_WITH_REPORTS, drop_copied_reports
+from bot.minutes.sections import Section, join_sections, read_heading, read_section_number, split_sections
+from bot.minutes.texts import MinutesTexts
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Person, Style, Text, to_plain_text
 
 
-def drop_withdrawn(tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers) -> Content:
+def drop_withdrawn_reports(
+    tx: Transaction, meeting: Meeting, content: Content, localizers: Localizers
+) -> Content:
     reports = [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
     withdrawn = [report for report in reports if report.withdrawn_at]
     if not withdrawn:
         return content
     parts = dict(content.parts)
     corrections = dict(content.corrections)
-    for part in WITH_REPORTS:
+    for part in PARTS_WITH_REPORTS:
         cards = []
         for card in content.parts[part]:
             l10n = localizers(card.language)
             key = (part, card.language)
             if key in content.replaced:
-                kept = drop_reports(Texts(tx, meeting.id), card, withdrawn, l10n)
+                cleaned = drop_copied_reports(MinutesTexts(tx, meeting.id), card, withdrawn, l10n)
             else:
-                sections = (_drop_report(tx, meeting, one, reports, l10n) for one in split_sections(card))
-                kept = join_sections(card, sections)
-            if key in corrections and kept != card:
-                dropped = (one for one in card.body if one not in kept.body and not read_heading([one]))
+                sections = (_drop_report(tx, meeting, item, reports, l10n) for item in split_sections(card))
+                cleaned = join_sections(card, sections)
+            if key in corrections and cleaned != card:
+                dropped = (
+                    item for item in card.body if item not in cleaned.body and not read_heading([item])
+                )
                 corrections[key] = drop_from_correction(corrections[key], card, dropped)
-            cards.append(kept)
+            cards.append(cleaned)
         parts[part] = cards
     return replace(content, parts=parts, corrections=corrections)
 
@@ -47,36 +55,48 @@ def drop_withdrawn(tx: Transaction, meeting: Meeting, content: Content, localize
 def _drop_report(
     tx: Transaction, meeting: Meeting, section: Section, reports: Sequence[Update], l10n: Localizer
 ) -> Section:
-    """A section has a notice for each report that was already withdrawn, and at most one signed report."""
-    end = next((place for place, element in enumerate(section, 1) if is_signature(element)), None)
+    """Returns the section with a notice in place of its report, if that was withdrawn.
+
+    A section has a notice for each report that was already withdrawn, and at most one signed report. So that
+    report was withdrawn if its group has more withdrawn reports than the section has notices.
+    """
+    report_end = next(
+        (position for position, element in enumerate(section, 1) if is_signature(element)), None
+    )
     heading = section[0]
-    if end is None or not isinstance(heading, Text):
+    if report_end is None or not isinstance(heading, Text):
         return section
-    group_id = _find_group(tx, meeting, section[:end], reports, l10n)
+    group_id = _guess_group_id(tx, meeting, section[:report_end], reports, l10n)
     notice = l10n.minutes.text("The report was withdrawn.", Style.MUTED)
     withdrawn = [report for report in reports if report.group_id == group_id and report.withdrawn_at]
     if len(withdrawn) <= section.count(notice):
         return section
     if heading.spans[-2:-1] == (" — ",):  # the group's state comes from its report
         heading = replace(heading, spans=heading.spans[:-2])
-    earlier = (element for element in section[:end] if element == notice)
-    return [heading, *earlier, notice, *section[end:]]
+    earlier_notices = (element for element in section[:report_end] if element == notice)
+    return [heading, *earlier_notices, notice, *section[report_end:]]
 
 
-def _find_group(
-    tx: Transaction, meeting: Meeting, signed: Section, reports: Sequence[Update], l10n: Localizer
+def _guess_group_id(
+    tx: Transaction, meeting: Meeting, section: Section, reports: Sequence[Update], l10n: Localizer
 ) -> int:
-    """A version has no ids of reports. Any one clue can have changed since, so the best match wins."""
-    numbers = {report.id: one.number for one in list_minuted_items(tx, meeting) for report in one.reports}
-    spans = (span for element in signed if isinstance(element, Text) for span in element.spans)
+    """Returns the id of the group whose report is in a section.
+
+    A version has no ids of reports. The author, the item's number, the group's name and the text are clues.
+    Any of them can have changed since, so the report that matches the most wins.
+    """
+    item_numbers = {
+        report.id: minuted.number for minuted in list_minuted_items(tx, meeting) for report in minuted.reports
+    }
+    spans = (span for element in section if isinstance(element, Text) for span in element.spans)
     authors = {span.member_id for span in spans if isinstance(span, Person)}
 
     def count_clues(report: Update) -> int:
         clues = (
             report.member_id in authors,
-            numbers.get(report.id, 0) == read_number(signed),
-            tx.groups.get(report.group_id).name_in(l10n.language) in read_heading(signed),
-            bool(report.text) and l10n.prose(report.markdown).words in to_plain_text(signed),
+            item_numbers.get(report.id, 0) == read_section_number(section),
+            tx.groups.get(report.group_id).name_in(l10n.language) in read_heading(section),
+            bool(report.text) and l10n.prose(report.markdown).words in to_plain_text(section),
         )
         return clues.count(True)
 

@@ -11,7 +11,7 @@ from bot.elections.recounts import strike_withdrawn
 from bot.elections.results import apply_election_result, handle_no_result, store_secret_winners
 from bot.facts.routine import replan_routine_steps
 from bot.groups.lifecycle import end_group_if_ready
-from bot.minutes.versions import ask_next_step
+from bot.minutes.versions import request_minutes_step_after_vote
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 
@@ -24,7 +24,7 @@ def _on_vote_ended(tx: Transaction, vote: Vote) -> None:
 
 def _on_result_final(tx: Transaction, vote: Vote, _: Seals) -> None:
     """Asks the secretariat for the next step, if a meeting's minutes have waited for this result."""
-    ask_next_step(tx, vote)
+    request_minutes_step_after_vote(tx, vote)
 
 
 AFTER_VOTE_HOOKS = AfterVote(

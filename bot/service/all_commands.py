@@ -82,8 +82,8 @@ from bot.meetings.commands import (
     sign_ups,
     sites,
 )
-from bot.minutes.commands import corrections as minutes_corrections
 from bot.minutes.commands import minutes
+from bot.minutes.commands import part_corrections as minutes_corrections
 from bot.minutes.commands import texts as minutes_texts
 from bot.people.commands import (
     absences,

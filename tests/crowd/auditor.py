@@ -31,7 +31,7 @@ from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
 from bot.facts.votes import find_shown_figures
 from bot.groups.commands.call_attendance import MAX_CALLS_IN_CHAT
-from bot.minutes.readers import is_for_members
+from bot.minutes.readers import can_members_read
 from bot.ports import Transaction
 from bot.requests import Args, Request
 from tests.crowd.browser import Browser
@@ -179,7 +179,7 @@ class _Auditor:
         if not first or changed_at >= first:
             return ""
         minutes = self.read(lambda tx: tx.minutes.get(meeting_id))
-        if not self.read(lambda tx: is_for_members(tx, minutes, minutes.latest)):
+        if not self.read(lambda tx: can_members_read(tx, minutes, minutes.latest)):
             return ""
         return re.sub(r"\*\*|\\", "", self.fetch(f"/notes/{meeting_id}/{latest}/members.en.md"))
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 
 from bot.domain.meetings.minutes import MinutesPart, MinutesVersion
 from bot.facts.minutes import list_minutes_calls
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.ports import Transaction
 from bot.views import Card, to_plain_text
 from tests.rigs.office import WORDS
@@ -50,7 +50,7 @@ def list_additions(tx: Transaction) -> Iterator[tuple[str, list[str]]]:
 
 
 def _read_cards(version: MinutesVersion) -> dict[tuple[str, str], Card]:
-    content = read_content(version.content)
+    content = parse_content(version.content)
     parts = {**content.parts, _SUMMARY: content.outcomes}
     return {(part, card.language): card for part, cards in parts.items() for card in cards}
 

@@ -335,7 +335,7 @@ def publish_fresh_draft(patch: pytest.MonkeyPatch) -> None:
     def draft_again(tx: Any, meeting: Any, _: Any, localizers: Any) -> Any:
         return drafts.draft_content(tx, meeting, None, map(localizers, tx.community.languages))
 
-    patch.setattr(versions, "update_content", draft_again)
+    patch.setattr(versions, "apply_automatic_changes", draft_again)
 
 
 FAULTS: list[tuple[int, Scene, Fault]] = [

@@ -12,9 +12,9 @@ from adapters.encryption.signer import Signer
 from adapters.formats.record import files
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Result, Vote
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.minutes.drafts import draft_content
-from bot.minutes.final_results import mark_final
+from bot.minutes.final_results import mark_results_final
 from bot.ports import Transaction
 from manifest import verify
 from tests.elections.electing import HARBOUR, Founded, Harbour, read_edits, send_editable
@@ -276,7 +276,7 @@ def test_stored_minutes_get_the_seats_once_the_result_is_final(certifying: Harbo
     assert "not filled" not in sent
     make_final(harbour, vote)
 
-    final = harbour.do(lambda tx: mark_final(tx, meeting, read_content(sent), WORDS)).to_json()
+    final = harbour.do(lambda tx: mark_results_final(tx, meeting, parse_content(sent), WORDS)).to_json()
 
     assert "Not final yet" not in final
     assert final == harbour.do(draft)

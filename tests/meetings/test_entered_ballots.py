@@ -14,7 +14,7 @@ from bot.domain.meetings.minutes import Edition
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import find_counted_ballots, list_open_votes, read_vote
 from bot.minutes.cards.minutes import render_edition
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.ports import Transaction
 from bot.requests import Args, split_command
 from bot.views import Card, Choice, Form
@@ -87,7 +87,7 @@ def read_minutes(club: Makers) -> str:
 
     def render(tx: Transaction) -> Card:
         minutes = expect(tx.minutes.get(1))
-        content = read_content(minutes.latest.content)
+        content = parse_content(minutes.latest.content)
         return render_edition(tx, minutes, content, minutes.latest, Edition.MEMBERS, WORDS("en"))
 
     return read_view(club.do(render))

@@ -16,9 +16,9 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, ErasureScope, MinutesPart, MinutesState
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.minutes.texts import digest_text
-from bot.minutes.versions import ask_next_step, draft_minutes
+from bot.minutes.versions import draft_minutes, request_minutes_step_after_vote
 from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Button, Form, Paragraph
@@ -165,10 +165,10 @@ def test_a_correction_takes_the_place_of_words_and_outlives_another_draft(minute
 def test_a_correction_of_minutes_from_before_the_summary_replaces_the_words_and_keeps_the_table(
     minuted: HeldMeeting,
 ) -> None:
-    drafted = read_content(minuted.note().latest.content)
+    drafted = parse_content(minuted.note().latest.content)
     early = replace(drafted, outcomes=(), corrections={(MinutesPart.ATTENDANCE, "en"): "Everybody came."})
 
-    attendance = read(early.part(MinutesPart.ATTENDANCE, "en"))
+    attendance = read(early.render_part(MinutesPart.ATTENDANCE, "en"))
 
     assert "Everybody came." in attendance
     assert "In the room | Alba Aid" in attendance
@@ -392,7 +392,7 @@ def test_a_motion_that_passes_agrees_the_note_once_it_is_certified(held: HeldMee
     assert state(held) is MinutesState.CIRCULATED
 
     held.office.do(lambda tx: tx.votes.set_state(motion, VoteState.CERTIFIED))
-    held.office.do(lambda tx: ask_next_step(tx, tx.votes.get(motion)))  # type: ignore[arg-type]
+    held.office.do(lambda tx: request_minutes_step_after_vote(tx, tx.votes.get(motion)))  # type: ignore[arg-type]
 
     assert state(held) is MinutesState.AGREED
     assert held.told("note") == {"clerk"}

@@ -14,7 +14,7 @@ from bot.domain.votes.votes import Result
 from bot.facts.agenda import list_agenda_items
 from bot.facts.minutes import can_publish, read_minutes_state
 from bot.facts.votes import read_vote
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.minutes.drafts import draft_content
 from bot.ports import Transaction
 from tests.crowd.publishing import list_additions
@@ -85,7 +85,7 @@ def test_discarding_restores_what_was_sent_round(held: HeldMeeting) -> None:
     fresh = held.office.do(
         lambda tx: draft_content(tx, tx.meetings.get(1), sent, map(WORDS, tx.community.languages))
     )
-    assert read_content(fresh.to_json()).parts == read_content(sent.latest.content).parts
+    assert parse_content(fresh.to_json()).parts == parse_content(sent.latest.content).parts
     assert "no unsent corrections" in held.says("clerk", "discard-corrections 1")
     assert "Nothing has changed" in held.says("clerk", "note 1 draft")
     assert "lawyers" not in held.says("Cora", "actions")

@@ -15,7 +15,7 @@ from bot.domain.meetings.sessions import Sitting
 from bot.facts.meetings import read_meeting
 from bot.meetings.planning import plan_meeting
 from bot.minutes.cards.minutes import render_edition
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from tests.meetings.noting import HeldMeeting, read, read_answer
@@ -235,7 +235,7 @@ def test_visitors_read_the_hours_and_the_quorum_but_no_name(evening: Evening) ->
     def read_public(tx: Transaction) -> str:
         (minutes,) = tx.minutes.list_latest()
         assert "Sam" not in minutes.latest.content
-        content = read_content(minutes.latest.content)
+        content = parse_content(minutes.latest.content)
         return read(render_edition(tx, minutes, content, minutes.latest, Edition.PUBLIC, WORDS("en")))
 
     public = evening.do(read_public)

@@ -11,7 +11,7 @@ import pytest
 from adapters.formats.community import read_stored
 from bot.domain.profiles import MAJORITY, Base, Share, Threshold
 from bot.domain.votes.rule import draft_rule
-from bot.minutes.cards.quorum import say_majority
+from bot.minutes.cards.quorum import describe_required_majority
 from bot.views import plain
 from tests.rigs.club import CLUB
 from tests.rigs.office import WORDS
@@ -44,4 +44,4 @@ def test_a_majority_is_named_with_all_its_conditions(threshold: Threshold, words
     usual = read_stored(Path(CLUB).read_text("utf-8")).plenary_profiles[0]
     rule = replace(draft_rule(usual, (("en", "Change rule 4?"),), ()), threshold=threshold)
 
-    assert plain(say_majority(rule, WORDS("en").minutes)) == words
+    assert plain(describe_required_majority(rule, WORDS("en").minutes)) == words

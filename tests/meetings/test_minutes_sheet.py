@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.minutes.cards.minutes import render_edition
-from bot.minutes.content import read_content
+from bot.minutes.content import parse_content
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.finding import find_in
 from tests.rigs.office import WORDS, Office
@@ -92,7 +92,7 @@ def test_outcomes_stay_if_corrections_remove_their_item_and_their_text(fuel: Hel
 
 def test_links_lead_to_the_arithmetic_and_the_hash_if_there_is_an_address(fuel: HeldMeeting) -> None:
     note = fuel.note()
-    content, l10n = read_content(note.latest.content), WORDS("en")
+    content, l10n = parse_content(note.latest.content), WORDS("en")
 
     linked = fuel.office.do(
         lambda tx: render_edition(tx, note, content, note.latest, Edition.PUBLIC, l10n, url="https://x.test")

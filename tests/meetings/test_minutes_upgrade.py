@@ -8,8 +8,8 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.meetings.minutes import MinutesPart
-from bot.minutes.content import Content, read_content
-from bot.minutes.earlier_versions import write_plain_part
+from bot.minutes.content import Content, parse_content
+from bot.minutes.legacy_corrections import format_plain_part
 from bot.views import Style
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import WORDS
@@ -25,7 +25,8 @@ def store(
 ) -> None:
     """Stores a version with corrections, each of which replaces some words of a part."""
     corrections = {
-        key: write_plain_part(content.find_drafted(*key)).replace(*change) for key, change in changes.items()
+        key: format_plain_part(content.get_drafted_part(*key)).replace(*change)
+        for key, change in changes.items()
     }
     held.office.do(
         lambda tx: tx.minutes.add_version(1, replace(content, corrections=corrections).to_json(), None)
@@ -34,7 +35,7 @@ def store(
 
 def read_unmarked(held: HeldMeeting) -> Content:
     """Release 271ebfa had no remarks about missing translations."""
-    content = read_content(held.note().latest.content)
+    content = parse_content(held.note().latest.content)
     parts = {
         part: [replace(cards[0], language=one.language) for one in cards]
         for part, cards in content.parts.items()
@@ -86,7 +87,7 @@ def store_dc8d765(held: HeldMeeting, part: MinutesPart, old: str, new: str) -> N
         l10n.paragraph("2. Adopt the plan? — for decision", style=Style.SUBHEADING),
         l10n.paragraph("3. Any other business — for discussion", style=Style.SUBHEADING),
     )
-    content = read_content(held.note().latest.content)
+    content = parse_content(held.note().latest.content)
     outcomes = [l10n.card("Decided", l10n.paragraph("3 organisations"))]
     released = replace(
         content, parts={**content.parts, MinutesPart.AGENDA: [agenda]}, outcomes=outcomes, entries=None

@@ -13,7 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
 from bot.minutes.cards.minutes import render_edition
 from bot.minutes.drafts import draft_content
-from bot.minutes.final_results import mark_final
+from bot.minutes.final_results import mark_results_final
 from bot.phrases import Catalogue, Localizer
 from bot.ports import Transaction
 from tests import texts
@@ -57,7 +57,7 @@ def render_minutes(tx: Transaction, l10n: Localizer) -> list[object]:
     meeting = expect(tx.meetings.get(1))
     minutes = expect(tx.minutes.get(1))
     drafted = draft_content(tx, meeting, minutes, [l10n])
-    final = mark_final(tx, meeting, drafted, lambda _: l10n)
+    final = mark_results_final(tx, meeting, drafted, lambda _: l10n)
     cards = [
         render_edition(tx, minutes, final, minutes.latest, edition, l10n, url=url)
         for edition in Edition

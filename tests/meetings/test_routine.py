@@ -16,7 +16,7 @@ from bot.domain.votes.votes import VoteState
 from bot.facts.agenda import build_timetable, list_agenda_items
 from bot.facts.meetings import read_meeting
 from bot.meetings.cards.tasks import list_meeting_tasks
-from bot.minutes.cards.steps import MinutesStepDue, find_next_step
+from bot.minutes.cards.steps import MinutesStepDue, find_next_minutes_step
 from bot.people.founding import load_community
 from bot.ports import Transaction
 from bot.prompts.kinds import render_afterwards
@@ -262,7 +262,7 @@ def read_tasks(held: HeldMeeting) -> str:
 def read_step(held: HeldMeeting) -> str:
     """The title of the next step, as the page of the minutes shows it."""
     l10n = WORDS("en")
-    return expect(held.office.do(lambda tx: find_next_step(tx, read_meeting(tx, 1), l10n))).title
+    return expect(held.office.do(lambda tx: find_next_minutes_step(tx, read_meeting(tx, 1), l10n))).title
 
 
 def test_the_minutes_do_not_ask_for_a_result_that_plenary_makes_final(closed: HeldMeeting) -> None:

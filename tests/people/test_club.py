@@ -21,7 +21,7 @@ from bot.facts.meetings import is_signed_up
 from bot.facts.missing import find_meeting_gaps
 from bot.facts.organisations import has_organisations
 from bot.home.listed_commands import is_listed
-from bot.minutes.cards.persons import mark_spans
+from bot.minutes.cards.persons import replace_labels_with_persons
 from bot.minutes.content import Content
 from bot.minutes.typed_names import hide_typed_names
 from bot.ports import Transaction
@@ -157,7 +157,11 @@ def test_public_minutes_hide_a_typed_name_although_it_is_also_that_of_a_membersh
 def test_the_minutes_find_a_short_name_only_as_a_whole_word() -> None:
     person = Person("a member", member_id=1)
 
-    assert mark_spans(("All votes go to Al.",), {"Al": person}) == ("All votes go to ", person, ".")
+    assert replace_labels_with_persons(("All votes go to Al.",), {"Al": person}) == (
+        "All votes go to ",
+        person,
+        ".",
+    )
 
 
 def test_a_lead_asks_a_quick_poll_where_there_are_no_straw_polls(club: Club) -> None:

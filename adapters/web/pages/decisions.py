@@ -26,7 +26,7 @@ from bot.facts.usage import uses_outputs
 from bot.groups.output_files import offer_version_file
 from bot.home.cards import search
 from bot.minutes.cards import minutes
-from bot.minutes.search import EDITIONS
+from bot.minutes.search import EDITION_BY_PIECE_KIND
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card
@@ -119,7 +119,7 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Cont
         ],
         "groups": [(group.slug, group.title_in(l10n.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, l10n),
-        "records": minutes.link_published(tx, l10n, HERE) if query == Query() else (),
+        "records": minutes.link_published_minutes(tx, l10n, HERE) if query == Query() else (),
         "older": query.link_to(query.page + 1) if has_more else "",
         "wider": Query(query.q).link_to(1),
     }
@@ -155,7 +155,9 @@ def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Sea
         return replace(wanted, kinds=(*DECISION_KINDS, PieceKind.OUTPUT))
     if query.kind:
         kind = PieceKind(query.kind)
-        wanted = replace(wanted, kinds=tuple(EDITIONS) if kind in EDITIONS else (kind,))
+        wanted = replace(
+            wanted, kinds=tuple(EDITION_BY_PIECE_KIND) if kind in EDITION_BY_PIECE_KIND else (kind,)
+        )
     if group := tx.groups.find_by_slug(query.group):
         room = (NO_GROUP,) if group.kind is GroupKind.PLENARY else ()
         wanted = replace(wanted, groups=(group.id, *room))

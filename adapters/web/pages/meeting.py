@@ -289,7 +289,7 @@ def _name_minutes(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """The title of the meeting's minutes, if the reader may see them. Visitors only see published minutes."""
     minutes = tx.minutes.get(meeting.id)
     if minutes and (minutes.number or visit.leads or (visit.sees and find_members_version(tx, minutes))):
-        return minutes_cards.write_title(tx, minutes, visit.l10n)
+        return minutes_cards.format_minutes_title(tx, minutes, visit.l10n)
     return ""
 
 

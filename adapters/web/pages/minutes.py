@@ -22,9 +22,9 @@ from bot.facts.minutes import has_unsent_corrections, read_minutes_state
 from bot.facts.people import name_in_document
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import minutes as cards
-from bot.minutes.cards.steps import render_unsent
+from bot.minutes.cards.steps import render_unreadable_version
 from bot.minutes.cards.summary import read_summary
-from bot.minutes.readers import find_members_version, is_for_members
+from bot.minutes.readers import can_members_read, find_members_version
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Code, Link, Moment, Spans, Style, Table, Text, plain
@@ -112,8 +112,8 @@ def _find_minutes(
         return MinutesPage(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)
     if visit.sees:
         version = version or find_members_version(tx, minutes)
-        if version is None or not is_for_members(tx, minutes, version):
-            return _Unsent(render_unsent(tx, minutes, visit.l10n, HERE), bool(minutes.versions))
+        if version is None or not can_members_read(tx, minutes, version):
+            return _Unsent(render_unreadable_version(tx, minutes, visit.l10n, HERE), bool(minutes.versions))
         return MinutesPage(meeting, minutes, state, version, tuple(Edition))
     is_public = state is MinutesState.PUBLISHED and version is minutes.latest and site.board == "public"
     return MinutesPage(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
@@ -123,11 +123,11 @@ def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Au
     l10n = visit.l10n
     return {
         "minutes": wanted,
-        "title": cards.write_title(tx, wanted.minutes, l10n),
+        "title": cards.format_minutes_title(tx, wanted.minutes, l10n),
         "editions": [(edition.value, cards.name_edition(edition, l10n)) for edition in wanted.editions],
         "languages": [(code, site.localizers(code).name("language", code)) for code in visit.languages],
         "formats": _FORMATS,
-        "erasure": cards.render_erasure(wanted.minutes, wanted.version, wanted.editions[0], l10n),
+        "erasure": cards.render_erasure_notice(wanted.minutes, wanted.version, wanted.editions[0], l10n),
         "gives_content": wanted.gives_content(tx, l10n),
         "versions": _list_versions(tx, wanted, l10n) if visit.sees and wanted.minutes.versions else None,
     }
@@ -137,7 +137,7 @@ def _list_versions(tx: Transaction, wanted: MinutesPage, l10n: Localizer) -> Tab
     minutes = wanted.minutes
     rows: list[tuple[Spans, ...]] = []
     for version in (
-        one for one in minutes.versions if wanted.reads_drafts or is_for_members(tx, minutes, one)
+        one for one in minutes.versions if wanted.reads_drafts or can_members_read(tx, minutes, one)
     ):
         member = tx.people.member(version.member_id) if version.member_id is not None else None
         by = name_in_document(member, l10n) if member else "Plenary"
@@ -157,7 +157,7 @@ def _find_file(
 ) -> _Download | None:
     ending = f"v{wanted.version.number}-{name}" if wanted.version else f"draft-{name}"
     if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.l10n):
-        title = cards.write_title(tx, wanted.minutes, visit.l10n)
+        title = cards.format_minutes_title(tx, wanted.minutes, visit.l10n)
         return _Download(name_file(title, ending), wanted.version.content.encode())
     for edition in wanted.editions:
         for language in tx.community.languages:
@@ -185,8 +185,8 @@ def _build_document(
     document = Document(card, wanted.meeting.zone, at, author, card.title, font_notice=say_missing_font(l10n))
     if read_summary(content.find_outcomes(l10n.language)) is None:
         return replace(document, annex=_find_annex(card, content, l10n))
-    title = cards.write_title(tx, minutes, l10n, has_number=False)
-    number = cards.write_number(tx, minutes)
+    title = cards.format_minutes_title(tx, minutes, l10n, has_number=False)
+    number = cards.format_minutes_number(tx, minutes)
     return replace(document, card=replace(card, title=title), number=number, logo=tx.community.logo)
 
 

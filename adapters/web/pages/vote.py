@@ -21,7 +21,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
 from bot.files.cards import render_files
-from bot.minutes.cards.persons import hide_persons, keep_voters
+from bot.minutes.cards.persons import anonymise_voters, hide_persons
 from bot.ports import Transaction
 from bot.views import Card, Element, Style, Text, plain
 from bot.votes.cards import (
@@ -93,7 +93,7 @@ def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | 
     files = render_files(tx.backgrounds.get(BackgroundSubject.VOTE, vote.id).files, visit.l10n, HERE)
     body = hide_members_files(tx, vote, result.body, visit.l10n, HERE)
     public = tuple(element for element in body if element not in files)
-    nameless = hide_persons(keep_voters(public, visit.l10n))
+    nameless = hide_persons(anonymise_voters(public, visit.l10n))
     counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
     return _build_closed_page(tx, vote, counted, visit)
 

@@ -34,7 +34,7 @@ from bot.meetings.cards.course import build_next_buttons, name_arrival
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.minutes.cards.actions import render_action
-from bot.minutes.cards.decisions import name_badge, say_with_hands
+from bot.minutes.cards.decisions import build_decision_badge, describe_decision_with_hands
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element
@@ -136,8 +136,8 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
 
     rows: list[Row] = [
         (
-            *name_badge(decision, l10n),
-            l10n.paragraph(*say_with_hands(decision, l10n)),
+            *build_decision_badge(decision, l10n),
+            l10n.paragraph(*describe_decision_with_hands(decision, l10n)),
             change("decide", decision.reference),
         )
         for decision in proceedings.decisions

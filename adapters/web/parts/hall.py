@@ -26,7 +26,7 @@ from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
 from bot.meetings.cards.briefing import Topic, build_report
 from bot.meetings.cards.participants import FEW
-from bot.minutes.cards.decisions import say_result
+from bot.minutes.cards.decisions import describe_decision_result
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -56,7 +56,7 @@ def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decide
 
 def _describe_decision(decision: Entry, visit: Visit) -> Decided:
     if decision.count or decision.lacks_quorum:
-        return say_result(decision, visit.l10n), (decision.text,), 0
+        return describe_decision_result(decision, visit.l10n), (decision.text,), 0
     return visit.l10n.say("Decided in the room, without a vote"), (decision.text,), 0
 
 

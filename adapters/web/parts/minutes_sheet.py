@@ -16,8 +16,8 @@ from bot.facts.usage import shows_verification_codes
 from bot.groups.cards.reports import name_report_state
 from bot.minutes import content as minutes_versions
 from bot.minutes.cards import minutes as cards
-from bot.minutes.cards.editors import render_replaced
-from bot.minutes.cards.steps import find_next_step
+from bot.minutes.cards.editors import render_replaced_part_warnings
+from bot.minutes.cards.steps import find_next_minutes_step
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.public import select_edition
 from bot.minutes.references import read_item_number
@@ -34,7 +34,7 @@ _STATES = {
     MinutesState.PUBLISHED: (gettext_noop("Published"), "good"),
 }
 
-_read_stored = lru_cache(1)(minutes_versions.read_content)
+_read_stored = lru_cache(1)(minutes_versions.parse_content)
 """All languages and editions begin with the same text. It is the key, so an erasure in it counts at once."""
 
 
@@ -69,7 +69,7 @@ class MinutesPage:
         if self.version is None:
             return False
         content = self.read_content(tx, l10n)
-        if Edition.MEMBERS not in self.editions and content.hides_words:
+        if Edition.MEMBERS not in self.editions and content.has_hidden_text:
             return False
         is_published = self.minutes.number and self.version == self.minutes.latest
         if content.corrections and not (self.reads_drafts or is_published):
@@ -117,16 +117,16 @@ def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str)
         "fingerprint": wanted.version and wanted.version.hash,
         "is_published": bool(minutes.number),
         "title": card.title,
-        "heading": cards.write_title(tx, minutes, l10n, has_number=False),
-        "number": cards.write_number(tx, minutes),
+        "heading": cards.format_minutes_title(tx, minutes, l10n, has_number=False),
+        "number": cards.format_minutes_number(tx, minutes),
         "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(l10n.language))),
         "badge": (l10n.words(word), tone),
         "sections": sections,
         "rendered": {},
         "editors": {str(one.passage.number): one for one in editors},
         "other_editors": [one for one in editors if str(one.passage.number) not in printed],
-        "replaced": render_replaced(content, l10n) if edits else (),
-        "step": find_next_step(tx, wanted.meeting, l10n) if runs else None,
+        "replaced": render_replaced_part_warnings(content, l10n) if edits else (),
+        "step": find_next_minutes_step(tx, wanted.meeting, l10n) if runs else None,
         "is_sent": wanted.state is not MinutesState.DRAFT,
         "comments": cards.render_comments(tx, minutes, l10n) if visit.sees and not is_preview else (),
         "is_preview": is_preview,

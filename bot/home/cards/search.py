@@ -31,9 +31,9 @@ from bot.facts.endorsements import filter_endorsed_versions, find_endorsement, i
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls, updates
 from bot.meetings.cards import decisions
-from bot.minutes.cards.decisions import label_with_outcome, say_hands
-from bot.minutes.cards.minutes import name_minutes, write_number
-from bot.minutes.search import EDITIONS, write_edition
+from bot.minutes.cards.decisions import describe_show_of_hands, label_with_outcome
+from bot.minutes.cards.minutes import format_minutes_number, name_minutes
+from bot.minutes.search import EDITION_BY_PIECE_KIND, format_searchable_minutes
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
 from bot.views import Card, Spans, Strong, join_sentences, plain
@@ -57,7 +57,7 @@ class Hit:
 
     @property
     def path(self) -> str:
-        kind = PieceKind.MINUTES if self.piece.kind in EDITIONS else self.piece.kind
+        kind = PieceKind.MINUTES if self.piece.kind in EDITION_BY_PIECE_KIND else self.piece.kind
         return f"/{kind}s/{self.piece.number}"
 
 
@@ -161,7 +161,7 @@ def _describe_decision(
 ) -> Hit:
     meeting = read_meeting(tx, entry.meeting_id)
     name = l10n.words("Decision {number}", number=entry.reference)
-    hands = say_hands(entry.count, l10n) if entry.count else ()
+    hands = describe_show_of_hands(entry.count, l10n) if entry.count else ()
     worth = join_sentences(hands, decisions.render_worth([entry], l10n).spans)
     excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT_LENGTH), l10n)
     return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth)
@@ -195,9 +195,9 @@ def _describe_update(
 
 def _describe_minutes(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:
     minutes = expect(tx.minutes.get(piece.number))
-    name = f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}"
+    name = f"{name_minutes(tx, l10n)} {format_minutes_number(tx, minutes)}"
     meeting = l10n.title(read_meeting(tx, piece.number))
-    excerpt = _mark_matches(write_edition(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH)
+    excerpt = _mark_matches(format_searchable_minutes(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH)
     return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
 
 

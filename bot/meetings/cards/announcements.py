@@ -21,7 +21,7 @@ from bot.meetings.cards.fates import say_session_fate
 from bot.meetings.cards.sessions import name_session
 from bot.meetings.cards.whereabouts import name_place
 from bot.meetings.online import can_join_online
-from bot.minutes.cards.decisions import label_with_outcome, name_outcome
+from bot.minutes.cards.decisions import format_decision_outcome, label_with_outcome
 from bot.minutes.cards.item_names import name_item
 from bot.notifications.overtaken import mark_outdated
 from bot.phrases import Localizer, gettext_noop
@@ -193,7 +193,7 @@ def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
 
 
 def _describe_decision(decision: Entry, l10n: Localizer) -> Text:
-    if name_outcome(decision, l10n):
+    if format_decision_outcome(decision, l10n):
         return l10n.paragraph(*label_with_outcome(decision, (decision.text,), l10n))
     return l10n.paragraph(Strong(l10n.words("Agreed:")), " ", decision.text)
 

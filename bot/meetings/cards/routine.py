@@ -12,7 +12,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.routine import is_announced
 from bot.facts.votes import read_vote
 from bot.minutes.cards.minutes import link_public_edition
-from bot.minutes.cards.steps import render_minutes_over
+from bot.minutes.cards.steps import render_publication_status
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
 from bot.phrases import Localizer
@@ -117,7 +117,7 @@ class PublishMinutesNotice(Notification):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_minutes_over(ctx.tx, self.meeting_id, ctx.l10n)
+        return render_publication_status(ctx.tx, self.meeting_id, ctx.l10n)
 
     def dump(self) -> tuple[int, str]:
         """The stored format repeats the id, as that of `FinalResultsNotice` does."""

@@ -27,7 +27,7 @@ from bot.facts.routine import find_vote_item, is_step_automatic
 from bot.facts.tasks import Task, join_names
 from bot.facts.votes import find_draft_command
 from bot.minutes.cards.item_names import name_item
-from bot.minutes.cards.steps import find_next_step
+from bot.minutes.cards.steps import find_next_minutes_step
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Button, plain
@@ -236,7 +236,7 @@ def _build_leading_task(meeting: Meeting, l10n: Localizer) -> Task:
 
 def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
-    step = find_next_step(tx, meeting, l10n)
+    step = find_next_minutes_step(tx, meeting, l10n)
     if step is None or step.is_routine:
         return
     about = (l10n.title(meeting), ". ", *step.text)

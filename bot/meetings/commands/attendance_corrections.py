@@ -32,7 +32,7 @@ from bot.meetings.attendance_form import (
 from bot.meetings.commands.attendance import list_begun_sessions
 from bot.meetings.commands.marking import describe_marks, follow_marks, mark_guests, refuse_entered
 from bot.meetings.online import drop_online
-from bot.minutes.commands.minutes import MEETING, find_minuted_meeting
+from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minuted_meeting
 from bot.minutes.commands.saving import open_editing, require_editable
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -46,7 +46,7 @@ _UNKNOWN_PLACE = gettext_noop("“{word}” is not an attendance status.")
 def _require_ended_meeting(ctx: Context) -> None:
     """While the meeting runs, a mark also decides whom *Ask the room* asks."""
     require_editable(ctx)
-    meeting = find_minuted_meeting(ctx)
+    meeting = require_minuted_meeting(ctx)
     if is_under_way(meeting, ctx.now):
         refusal = Refusal("You can correct the attendance once the meeting has ended.")
         raise refusal.offer("Take attendance", "attendance", str(meeting.id))
@@ -58,7 +58,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return replace(choice, submit=ctx.l10n.words("Continue"))
     ctx.authorise_command()
     editing = open_editing(ctx)
-    intro = editing.render_round()
+    intro = editing.render_sending_hint()
     if not ctx.tx.attendance.of_meeting(editing.meeting.id):
         warning = ctx.l10n.text(
             "No one is marked as present yet. "
@@ -85,7 +85,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Correct attendance",
     example="correct-attendance 1 “Ana Reyes” online",
     params=(
-        replace(MEETING, key=True),
+        replace(MINUTES_MEETING_PARAM, key=True),
         Param("person", Takes.PERSON, "Person", optional=True),
         Param(
             "where",

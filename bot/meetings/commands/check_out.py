@@ -18,7 +18,7 @@ from bot.facts.meetings import find_session_number
 from bot.facts.places import read_parties
 from bot.meetings.leaving import list_sessions_to_leave, mark_person_as_left
 from bot.meetings.meeting_choice import MEETING, find_meeting
-from bot.minutes.versions import follow_changed_entry
+from bot.minutes.versions import recheck_automatic_publishing
 from bot.requests import Reply
 
 router = Router()
@@ -111,7 +111,7 @@ def cancel_check_in(ctx: Context) -> Reply:
         ctx.tx.attendance.mark(session.id, organisation_id, absent, ctx.member.id, member_id=ctx.member.id)
         facts = {"organisation": organisation_id, "session": session.id}
         ctx.log("checked-in", Key.MEETING.of(meeting.id), how=absent.value, **facts)
-    follow_changed_entry(ctx.tx, meeting.id)
+    recheck_automatic_publishing(ctx.tx, meeting.id)
     return ctx.show(
         ctx.l10n.words("Check-in cancelled"),
         ctx.button("View meeting", "meeting", str(meeting.id)),

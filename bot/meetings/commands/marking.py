@@ -24,7 +24,7 @@ from bot.meetings.cards.meetings import MOST_NAMED
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
 from bot.meetings.leaving import mark_person_as_left
-from bot.minutes.versions import follow_changed_entry
+from bot.minutes.versions import recheck_automatic_publishing
 from bot.views import Strong, Text
 
 _ROLL_CALL = "roll-call"
@@ -53,7 +53,7 @@ def mark_entries(
             session=session.id,
             how=how.value,
         )
-    follow_changed_entry(ctx.tx, meeting.id)
+    recheck_automatic_publishing(ctx.tx, meeting.id)
     organisations = list(dict.fromkeys(entry.organisation for entry in entries))
     lines = [describe_marks(ctx, [entry.full_name for entry in entries], how)]
     changed = follow_marks(ctx, meeting, organisations, how)
@@ -109,7 +109,7 @@ def mark_guests(ctx: Context, meeting: Meeting, guests: Mapping[Guest, bool], pl
         ctx.tx.guests.set_presence(guest.id, how)
     if marked:
         ctx.log("guests-marked", Key.MEETING.of(meeting.id), count=len(marked))
-        follow_changed_entry(ctx.tx, meeting.id)
+        recheck_automatic_publishing(ctx.tx, meeting.id)
     lines = []
     for how in dict.fromkeys(marked.values()):
         names = [guest.name or ctx.l10n.words("a guest") for guest in marked if marked[guest] is how]

@@ -21,7 +21,7 @@ from bot.facts.meetings import read_meeting
 from bot.meetings.cards.meetings import render_details
 from bot.meetings.meeting_choice import ANY_MEETING, find_coming_meeting, find_held_meeting
 from bot.meetings.rescheduling import announce_changes
-from bot.minutes.versions import follow_changed_entry
+from bot.minutes.versions import recheck_automatic_publishing
 from bot.requests import Reply
 from bot.views import Form, Strong
 
@@ -73,7 +73,7 @@ def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> 
         if "chair" in changed:
             store.set_chair(meeting.id, changed["chair"])
             ctx.log("meeting-chaired", subject, chair=ctx.quote_for_log(changed["chair"]))
-        follow_changed_entry(ctx.tx, meeting.id)
+        recheck_automatic_publishing(ctx.tx, meeting.id)
     return read_meeting(ctx.tx, meeting.id)
 
 

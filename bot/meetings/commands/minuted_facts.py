@@ -20,9 +20,9 @@ from bot.facts.minutes import has_unsent_corrections
 from bot.facts.routine import replan_routine_steps
 from bot.meetings.commands.actions import PARAMS, give_action, restore_action, take_back_action
 from bot.meetings.decisions import correct_entry
-from bot.minutes.commands.minutes import MEETING, find_minuted_meeting, find_minutes
+from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minuted_meeting, require_minutes
 from bot.minutes.commands.saving import require_editable
-from bot.minutes.unsent import find_unsent
+from bot.minutes.unsent import find_unsent_corrections
 from bot.requests import Reply
 from bot.votes.cards.minutes_news import describe_corrections
 
@@ -35,18 +35,18 @@ router = Router()
     hidden=True,
     summary="Assign action item",
     example="minute-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
-    params=(replace(MEETING, key=True), *PARAMS),
+    params=(replace(MINUTES_MEETING_PARAM, key=True), *PARAMS),
     submit="Assign",
     requires=require_editable,
 )
 def minute_action(ctx: Context) -> Reply:
     """Adds an action that belongs to no item."""
-    return give_action(ctx, find_minuted_meeting(ctx).id, None)
+    return give_action(ctx, require_minuted_meeting(ctx).id, None)
 
 
 def _require_corrections(ctx: Context) -> None:
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
-    minutes = find_minutes(ctx)
+    minutes = require_minutes(ctx)
     if not has_unsent_corrections(ctx.tx, minutes):
         refusal = Refusal("The minutes have no unsent corrections.")
         raise refusal.offer("Read the minutes", "note", str(minutes.meeting_id))
@@ -58,13 +58,15 @@ def _require_corrections(ctx: Context) -> None:
     hidden=True,
     summary="Discard corrections",
     example="discard-corrections 1",
-    params=(MEETING,),
+    params=(MINUTES_MEETING_PARAM,),
     requires=_require_corrections,
 )
 def discard_corrections(ctx: Context) -> Reply:
-    minutes = find_minutes(ctx)
+    minutes = require_minutes(ctx)
     corrections = [
-        one for one in find_unsent(ctx.tx, minutes).corrections if one.change is not CorrectionKind.RESULTS
+        one
+        for one in find_unsent_corrections(ctx.tx, minutes).corrections
+        if one.change is not CorrectionKind.RESULTS
     ]
     for difference in list_differences(ctx.tx, minutes):
         _restore(ctx, minutes.meeting_id, difference)

@@ -32,9 +32,9 @@ from bot.meetings.meeting_choice import (
 )
 from bot.meetings.online import drop_online
 from bot.meetings.sign_up_reminders import AnswerEntered
-from bot.minutes.commands.minutes import offer_sending
-from bot.minutes.commands.refusals import refuse_settled
-from bot.minutes.versions import follow_changed_list
+from bot.minutes.commands.minutes import render_unsent_corrections_notice
+from bot.minutes.commands.refusals import refuse_if_frozen
+from bot.minutes.versions import handle_changed_participants
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Button, Element, Form
@@ -162,7 +162,7 @@ def split_off_way(ctx: Context, name: str, context: str, ways: Iterable[str]) ->
 def require_open_list(ctx: Context) -> None:
     """Refuses if the meeting is cancelled, or if its minutes can no longer change."""
     if minutes := ctx.tx.minutes.get(find_held_meeting(ctx).id):
-        refuse_settled(ctx, minutes)
+        refuse_if_frozen(ctx, minutes)
 
 
 @router.command(
@@ -287,11 +287,11 @@ def _say_who_is_told(ctx: Context, people: Sequence[Member]) -> Element | None:
 
 def show_changed_list(ctx: Context, meeting: Meeting, title: str, *body: Element | Button | None) -> Reply:
     """Brings the change into the minutes, and builds the receipt."""
-    follow_changed_list(ctx.tx, meeting, ctx.localizers, ctx.member.id)
+    handle_changed_participants(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     return ctx.show(
         title,
         render_line(meeting, ctx.l10n),
         *body,
-        *offer_sending(ctx, meeting.id),
+        *render_unsent_corrections_notice(ctx, meeting.id),
         ctx.button("Participants", "participants", str(meeting.id)),
     )

@@ -37,7 +37,7 @@ from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, require_plann
 from bot.meetings.rescheduling import announce_changes, follow_sessions
 from bot.meetings.room_questions import RoomQuestion, preview_question
 from bot.minutes.cards.item_names import name_item
-from bot.minutes.item_notes import write_notes
+from bot.minutes.item_notes import save_item_notes
 from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning
@@ -110,7 +110,7 @@ def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) ->
     """A page saves every few seconds, so only the first save and later corrections leave a trace."""
     is_over = not is_under_way(read_meeting(ctx.tx, item.meeting_id), ctx.now)
     has_paused = all(ctx.now - (entry.saved_at or entry.at) > PAUSE for entry in notes)
-    write_notes(ctx.tx, item, text, ctx.member.id, is_correction=is_over and has_paused)
+    save_item_notes(ctx.tx, item, text, ctx.member.id, is_correction=is_over and has_paused)
 
 
 def _build_decision_form(ctx: Context, values: Mapping[str, str]) -> Form:

@@ -1,1 +1,1 @@
-"""What the minutes look like."""
+"""Renders the parts of the minutes, lays them out for readers, and builds the messages about them."""

@@ -1,4 +1,7 @@
-"""Cards about actions and their owners (RULES §3)."""
+"""Renders action items, and the messages and reminders for their owners (RULES §3).
+
+An action item (`ActionPoint`) is a task with a deadline. Its owner is the member to whom it is assigned.
+"""
 
 from __future__ import annotations
 
@@ -18,25 +21,26 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Card, Person, Spans, Strong, Style, Text
 
-IN_TITLE = 60
-"""Characters of an action that the title of its message shows."""
+MAX_TITLE_EXCERPT_LENGTH = 60
+"""How many characters of an action item the title of its message shows."""
 
 
-def name_action(action: ActionPoint, l10n: Localizer, text: str) -> Spans:
+def format_numbered_action(action: ActionPoint, l10n: Localizer, text: str) -> Spans:
     return l10n.say("Action item {number}: {text}", number=action.id, text=text)
 
 
 def render_action(tx: Transaction, action: ActionPoint, l10n: Localizer, *, numbered: bool = True) -> Text:
-    facts: Spans = l10n.say("{owner}, due {at}", owner=_name_owner(tx, action, l10n), at=action.due_at)
+    """Renders one line with the action item, its owner, its deadline and whether it is done or overdue."""
+    facts: Spans = l10n.say("{owner}, due {at}", owner=_describe_owner(tx, action, l10n), at=action.due_at)
     if action.done_at is not None:
         facts = (*facts, " — ", *l10n.say("completed {at}", at=action.done_at))
     elif action.is_overdue(tx.now):
         facts = (*facts, " — ", Strong(l10n.words("overdue")))
-    name = name_action(action, l10n, action.text) if numbered else (action.text,)
+    name = format_numbered_action(action, l10n, action.text) if numbered else (action.text,)
     return l10n.paragraph(*name, " — ", *facts)
 
 
-def _name_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
+def _describe_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     person = Person(tx.people.member(action.member_id).name)
     if action.done_at is None and not has_owner(tx, action):
         if not tx.erasures.is_existing_member(action.member_id):
@@ -59,7 +63,7 @@ def build_reassign_button(action: ActionPoint, l10n: Localizer) -> Button:
 
 
 class OwnActionMessage(Notification):
-    """Shows an action to its owner, until it is done or somebody else has it."""
+    """Shows an action item to its owner, until it is done or assigned to somebody else."""
 
     topic = gettext_noop("Action item assigned to you")
 
@@ -77,35 +81,39 @@ class OwnActionMessage(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         action = ctx.tx.actions.get_including_withdrawn(self.action_id)
-        return mark_outdated(_render_own_action(ctx, action), _say_fate(action, ctx.l10n)) if action else None
+        return (
+            mark_outdated(_render_own_action(ctx, action), _describe_why_closed(action, ctx.l10n))
+            if action
+            else None
+        )
 
 
 def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:
     l10n = ctx.l10n
-    task = l10n.excerpt(action.text, IN_TITLE)
+    task = l10n.excerpt(action.text, MAX_TITLE_EXCERPT_LENGTH)
     title = l10n.words("Your action item: {task}", task=task)
-    when = l10n.text("Due {at}.", at=action.due_at)
+    deadline_line = l10n.text("Due {at}.", at=action.due_at)
     if action.due_at <= ctx.sent_at:
         title = l10n.words("Your action item is overdue: {task}", task=task)
-        when = l10n.text("This action item was due on {at}.", Style.NOTICE, at=action.due_at)
+        deadline_line = l10n.text("This action item was due on {at}.", Style.NOTICE, at=action.due_at)
     meeting = ctx.tx.meetings.get(action.meeting_id) if action.meeting_id else None
     return l10n.card(
         title,
         l10n.paragraph(action.text) if task != action.text else None,
         l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
-        when,
+        deadline_line,
         l10n.button("Done", "done", str(action.id)),
     )
 
 
 class ActionAssigned(OwnActionMessage):
-    """Tells somebody that an action is now theirs, or that it has changed."""
+    """Notifies a member that an action item is assigned to them, or that it has changed."""
 
     name = "action-given"
 
 
 class ActionReminder(OwnActionMessage, Reminder):
-    """Reminds the owner of an open action before it is due."""
+    """Reminds the owner of an open action item before it is due."""
 
     name = "action-due"
     reason = gettext_noop("You received this reminder because an action item assigned to you was still open.")
@@ -120,17 +128,20 @@ class ActionReminder(OwnActionMessage, Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
-        """The message that gives somebody an action replaces the reminders until a day after it."""
+        """Yields the owner, who is not reminded within a day of the message that assigned the action item."""
         tx = ctx.tx
         action = tx.actions.get(ctx.deadline.subject_id)
         if action and action.done_at is None and has_owner(tx, action):
-            given = tx.deliveries.list_about(ActionAssigned.list_names(), action.id)
-            told_at = max((one.prompt.due_at for one in given), default=BEGINNING_OF_TIME)
-            yield Recipient(tx.people.member(action.member_id), since=told_at + timedelta(days=1))
+            assignments = tx.deliveries.list_about(ActionAssigned.list_names(), action.id)
+            notified_at = max((delivery.prompt.due_at for delivery in assignments), default=BEGINNING_OF_TIME)
+            yield Recipient(tx.people.member(action.member_id), since=notified_at + timedelta(days=1))
 
 
 class ActionUnassigned(Notification):
-    """Tells the former owner, because a mail cannot be edited and an edit in a chat goes unnoticed."""
+    """Notifies the former owner that an action item was reassigned or withdrawn.
+
+    It is a new message, because an email cannot be edited and an edit in a chat goes unnoticed.
+    """
 
     name = "action-taken"
     topic = OwnActionMessage.topic
@@ -146,12 +157,12 @@ class ActionUnassigned(Notification):
         return l10n.card(
             l10n.words("Your action item"),
             l10n.paragraph(action.text),
-            l10n.paragraph(*_say_fate(action, l10n)),
+            l10n.paragraph(*_describe_why_closed(action, l10n)),
         )
 
 
-def _say_fate(action: ActionPoint, l10n: Localizer) -> Spans:
-    """Says that an action is done, or that it is no longer the reader's."""
+def _describe_why_closed(action: ActionPoint, l10n: Localizer) -> Spans:
+    """Returns a sentence saying that the action item is done, or else that it is no longer the reader's."""
     if action.done_at:
         return l10n.say("This action item was completed on {at}.", at=action.done_at)
     return l10n.say("This action item is no longer assigned to you.")

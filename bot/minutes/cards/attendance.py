@@ -1,4 +1,11 @@
-"""Who took part in a meeting, for its minutes."""
+"""Renders the attendance of a meeting for its minutes.
+
+A version stores the attendance as a table with people's ids (`render_attendance`). When the minutes are read,
+`render_participants` turns that table into one line per list, such as “In the room: …”.
+
+Attendance is counted by organisation. In a community of people, each member is an organisation with a
+`person_id`. A roll-call marks a whole organisation, without saying which of its people came.
+"""
 
 from __future__ import annotations
 
@@ -11,13 +18,13 @@ from bot.domain.meetings.minutes import Edition
 from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
-from bot.minutes.cards.persons import keep_for_members, list_names
+from bot.minutes.cards.persons import build_members_only_span, join_current_names
 from bot.phrases import Cell, Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import Element, Person, Spans, Strong, Table, Text, join_list, plain
 
 _PRESENT = (Presence.IN, Presence.ONLINE)
-_LISTS: Mapping[Presence | None, str] = {
+_PRESENCE_LABELS: Mapping[Presence | None, str] = {
     Presence.IN: minutes_noop("in the room"),
     Presence.ONLINE: minutes_noop("online"),
     Presence.ABSENT: minutes_noop("did not take part"),
@@ -26,36 +33,49 @@ _LISTS: Mapping[Presence | None, str] = {
 
 
 def _find_present(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence]:
+    """Returns the presence of each organisation that took part, by its id."""
     presences = find_minuted_presences(tx, meeting)
-    return {unit: how for unit, how in presences.items() if how is not None and how in _PRESENT}
+    return {
+        organisation_id: presence
+        for organisation_id, presence in presences.items()
+        if presence is not None and presence in _PRESENT
+    }
 
 
-def _group_by_place(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presence | None, list[int]]]:
-    """The people of each organisation that came or was expected. A roll-call gives a place without names."""
+def _group_by_presence(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presence | None, list[int]]]:
+    """Returns the member ids of each organisation that came or was expected, by organisation id and presence.
+
+    A list is empty if no names are known, as after a roll-call. The presence None means signed up, but not
+    marked.
+    """
     presences = find_minuted_presences(tx, meeting)
     if not tx.attendance.of_meeting(meeting.id):
-        return {organisation: {how: []} for organisation, how in presences.items()}
+        return {organisation_id: {presence: []} for organisation_id, presence in presences.items()}
     parties = read_parties(tx, meeting)
     places = find_person_presences(parties)
     grouped: dict[int, dict[Presence | None, list[int]]] = {}
-    for organisation, how in presences.items():
-        people = places.get(organisation, {})
-        person_id = tx.organisations.get(organisation).person_id
+    for organisation_id, presence in presences.items():
+        people = places.get(organisation_id, {})
+        person_id = tx.organisations.get(organisation_id).person_id
         if person_id or not people:
-            grouped[organisation] = {people.get(person_id or 0, how): []}
+            grouped[organisation_id] = {people.get(person_id or 0, presence): []}
             continue
-        is_called = how in parties[organisation].find_roll_calls().values()
-        grouped[organisation] = {how: []} if is_called else {}
-        for member_id, place in sorted(people.items()):
-            grouped[organisation].setdefault(place, []).append(member_id)
+        was_in_roll_call = presence in parties[organisation_id].find_roll_calls().values()
+        grouped[organisation_id] = {presence: []} if was_in_roll_call else {}
+        for member_id, own_presence in sorted(people.items()):
+            grouped[organisation_id].setdefault(own_presence, []).append(member_id)
     return grouped
 
 
 def was_anybody_online(tx: Transaction, meeting: Meeting) -> bool:
-    return any(Presence.ONLINE in places for places in _group_by_place(tx, meeting).values())
+    return any(Presence.ONLINE in places for places in _group_by_presence(tx, meeting).values())
 
 
-def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+def describe_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+    """Returns a sentence such as “12 of 20 organisations took part”, or nothing if none did.
+
+    If nobody took attendance, it counts the sign-ups.
+    """
     present = _find_present(tx, meeting)
     if not present:
         return ()
@@ -76,24 +96,38 @@ def say_participation(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spa
 
 
 def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """A table with a row for each organisation and each place of its people, for `render_participants`.
+    """Renders the table that a version stores, with the columns attendance, organisation and people.
 
-    An apology or a guest has a row of its own without an organisation, so the public edition only counts it.
+    An organisation has a row for each way in which its people attended. An apology or a guest has a row of
+    its own without an organisation, so the public edition only counts it.
     """
-    presences = _group_by_place(tx, meeting)
+    presences = _group_by_presence(tx, meeting)
     participants = list_participants(tx, meeting)
     excused = [row for row in participants if row.is_excused]
     excused_ids = {row.member_id for row in excused}
     names = tx.days.list_organisations(meeting.id)
-    named = (replace(one, name=names.get(one.id) or one.name) for one in map(tx.organisations.get, presences))
-    listed = (one for one in named if one.person_id not in excused_ids)
-    organisations = sorted(listed, key=lambda one: (one.name.casefold(), one.id))
+    with_names_of_day = (
+        replace(organisation, name=names.get(organisation.id) or organisation.name)
+        for organisation in map(tx.organisations.get, presences)
+    )
+    listed = (organisation for organisation in with_names_of_day if organisation.person_id not in excused_ids)
+    organisations = sorted(listed, key=lambda organisation: (organisation.name.casefold(), organisation.id))
     rows: list[tuple[Cell, ...]] = []
-    for how in _LISTS:
-        label = l10n.minutes.words(_LISTS[how]).capitalize()
-        for one in (one for one in organisations if how in presences[one.id]):
-            ids = [one.person_id] if one.person_id else presences[one.id][how]
-            rows.append((label, "" if one.is_person else one.name, tuple(map(keep_for_members, ids))))
+    for presence in _PRESENCE_LABELS:
+        label = l10n.minutes.words(_PRESENCE_LABELS[presence]).capitalize()
+        for organisation in (
+            organisation for organisation in organisations if presence in presences[organisation.id]
+        ):
+            member_ids = (
+                [organisation.person_id] if organisation.person_id else presences[organisation.id][presence]
+            )
+            rows.append(
+                (
+                    label,
+                    "" if organisation.is_person else organisation.name,
+                    tuple(map(build_members_only_span, member_ids)),
+                )
+            )
     rows += [
         (l10n.minutes.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),))
         for row in excused
@@ -116,22 +150,28 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     ]
 
 
-def render_participants(tx: Transaction, table: Table, which: Edition, l10n: Localizer) -> Iterator[Text]:
-    """“In the room: Harbour Aid (Tomas Reyes), …”. Without names, a community of people gets a number."""
+def render_participants(tx: Transaction, table: Table, edition: Edition, l10n: Localizer) -> Iterator[Text]:
+    """Yields a line for each label in the stored table, such as “In the room: Harbour Aid (Tomas Reyes), …”.
+
+    Rows that have nothing to show in this edition are counted, so a community of people gets just a number in
+    the public edition.
+    """
     for label in dict.fromkeys(plain(row[0]) for row in table.rows):
         rows = [row for row in table.rows if plain(row[0]) == label]
-        entries = [_say_participant(tx, row, which) for row in rows]
+        entries = [_describe_participant(tx, row, edition) for row in rows]
         listed = join_list(filter(None, entries))
-        if unnamed := entries.count(()):
-            more = l10n.minutes.say("{names} and {number} more", names=listed, number=unnamed)
-            listed = more if listed else (str(unnamed),)
+        if unnamed_count := entries.count(()):
+            more = l10n.minutes.say("{names} and {number} more", names=listed, number=unnamed_count)
+            listed = more if listed else (str(unnamed_count),)
         yield l10n.minutes.text("{label}: {text}", label=Strong(label), text=listed)
 
 
-def _say_participant(tx: Transaction, row: Sequence[Spans], which: Edition) -> Spans:
+def _describe_participant(tx: Transaction, row: Sequence[Spans], edition: Edition) -> Spans:
+    """Returns the text for one row of the stored table, or nothing if this edition can name nobody in it."""
     _, organisation, people = row
-    names = list_names(tx, people) if which is Edition.MEMBERS else ()
+    names = join_current_names(tx, people) if edition is Edition.MEMBERS else ()
     if not plain(organisation):
-        home = "".join(person.name for person in people if isinstance(person, Person))  # only of an apology
-        return (*names, f" ({home})") if names and home else names
+        # Only in an apology does a `Person` have a name, which is that of their organisation.
+        own_organisation = "".join(person.name for person in people if isinstance(person, Person))
+        return (*names, f" ({own_organisation})") if names and own_organisation else names
     return (*organisation, " (", *names, ")") if names else organisation

@@ -1,4 +1,8 @@
-"""The outcome of a decision of the room in words, for the minutes and wherever else it is shown."""
+"""Describes the outcome of a decision that was taken at a meeting, for the minutes, pages and messages.
+
+Such a decision is recorded without a formal vote. It can have a `count`, the result of a show of hands, and a
+`headcount`, the number of voters who were present. Without a `count`, the room simply agreed.
+"""
 
 from __future__ import annotations
 
@@ -9,42 +13,42 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Spans, Strong, join_facts, join_sentences
 
-_OUTCOMES = {
+_OUTCOME_LABELS = {
     Result.PASSED: gettext_noop("Passed"),
     Result.NOT_PASSED: gettext_noop("Rejected"),
     Result.NO_QUORUM: gettext_noop("Not decided"),
 }
 
 
-def name_outcome(decision: Entry, l10n: Localizer) -> str:
-    """Such as “Rejected”. It is empty if the room simply agreed, so that the text can stand alone."""
+def format_decision_outcome(decision: Entry, l10n: Localizer) -> str:
+    """Returns a label such as “Rejected”, or "" if the room simply agreed and the text needs none."""
     if decision.count:
-        return l10n.words(_OUTCOMES[decision.count.result])
+        return l10n.words(_OUTCOME_LABELS[decision.count.result])
     return l10n.words("Agreed without a quorum") if decision.lacks_quorum else ""
 
 
-def name_badge(decision: Entry, l10n: Localizer) -> tuple[str, str]:
-    """The label and the tone of a decision's badge on a page."""
+def build_decision_badge(decision: Entry, l10n: Localizer) -> tuple[str, str]:
+    """Returns the label and the tone (the style) of a decision's badge on a web page."""
     is_carried = decision.count.result is Result.PASSED if decision.count else not decision.lacks_quorum
-    return name_outcome(decision, l10n) or l10n.words("Decided"), "good" if is_carried else ""
+    return format_decision_outcome(decision, l10n) or l10n.words("Decided"), "good" if is_carried else ""
 
 
 def label_with_outcome(decision: Entry, text: Spans, l10n: Localizer) -> Spans:
-    """“Rejected: We go on tour”. `text` is the decision's text or a part of it."""
-    outcome = name_outcome(decision, l10n)
+    """Puts the outcome, if any, before the decision's text or a part of it: “Rejected: We go on tour”."""
+    outcome = format_decision_outcome(decision, l10n)
     return l10n.say("{label}: {text}", label=Strong(outcome), text=text) if outcome else text
 
 
-def say_with_hands(decision: Entry, l10n: Localizer) -> Spans:
-    """The text and the hands, for a row whose badge names the outcome."""
+def describe_decision_with_hands(decision: Entry, l10n: Localizer) -> Spans:
+    """Returns the decision's text and any show of hands, for a row whose badge names the outcome."""
     if decision.count is None:
         return (decision.text,)
-    return join_facts((decision.text,), say_hands(decision.count, l10n))
+    return join_facts((decision.text,), describe_show_of_hands(decision.count, l10n))
 
 
-def say_result(decision: Entry, l10n: Localizer) -> Spans:
-    """The outcome with its hands, for a list in which the text is elsewhere."""
-    outcome = name_outcome(decision, l10n)
+def describe_decision_result(decision: Entry, l10n: Localizer) -> Spans:
+    """Returns the outcome and any show of hands, for a list that has the decision's text elsewhere."""
+    outcome = format_decision_outcome(decision, l10n)
     if decision.count is None:
         return (outcome,) if outcome else l10n.say("Agreed at the meeting")
     hands = decision.count.hands
@@ -55,23 +59,24 @@ def say_result(decision: Entry, l10n: Localizer) -> Spans:
         no=hands.no,
         abstain=hands.abstain,
     )
-    return join_sentences(result, _say_majority(hands, l10n))
+    return join_sentences(result, _describe_majority(hands, l10n))
 
 
-def say_numbers(tx: Transaction, decision: Entry, l10n: Localizer) -> Spans:
-    """The hands, those present and the quorum, as far as they were stored."""
+def describe_decision_numbers(tx: Transaction, decision: Entry, l10n: Localizer) -> Spans:
+    """Describes the show of hands, the headcount and the quorum, as far as they were stored."""
     count = decision.count
     headcount = decision.headcount
-    sentences = [say_hands(count, l10n)] if count else []
+    sentences = [describe_show_of_hands(count, l10n)] if count else []
     if headcount:
-        sentences.append(say_headcount(tx, headcount, l10n))
+        sentences.append(describe_headcount(tx, headcount, l10n))
     if count and count.needed and not decision.lacks_quorum:
+        # The votes needed are stated if no quorum was stated above, or if too few votes were cast.
         has_own_quorum = not (headcount and headcount.quorum) or count.result is Result.NO_QUORUM
-        sentences.append(say_needed(count.needed, l10n) if has_own_quorum else ())
+        sentences.append(describe_votes_needed(count.needed, l10n) if has_own_quorum else ())
     return join_sentences(*sentences)
 
 
-def say_hands(count: HandCount, l10n: Localizer) -> Spans:
+def describe_show_of_hands(count: HandCount, l10n: Localizer) -> Spans:
     hands = count.hands
     numbers = l10n.say(
         "Vote by show of hands: {yes} for, {no} against, {abstain} abstained.",
@@ -79,21 +84,22 @@ def say_hands(count: HandCount, l10n: Localizer) -> Spans:
         no=hands.no,
         abstain=hands.abstain,
     )
-    return join_sentences(numbers, _say_majority(hands, l10n))
+    return join_sentences(numbers, _describe_majority(hands, l10n))
 
 
-def _say_majority(hands: RaisedHands, l10n: Localizer) -> Spans:
+def _describe_majority(hands: RaisedHands, l10n: Localizer) -> Spans:
     return l10n.say("A two-thirds majority was required.") if hands.needs_two_thirds else ()
 
 
-def say_needed(needed: int, l10n: Localizer) -> Spans:
+def describe_votes_needed(needed: int, l10n: Localizer) -> Spans:
     return l10n.count(
         "At least {count} vote was needed in total.", "At least {count} votes were needed in total.", needed
     )
 
 
-def say_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
-    present = say_presence(tx, headcount, l10n)
+def describe_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
+    """Describes how many were present, and the quorum if there is one."""
+    present = describe_number_present(tx, headcount, l10n)
     if headcount.lacks_quorum:
         return join_sentences(
             present, l10n.say("The quorum of {number} was not met.", number=headcount.quorum)
@@ -102,8 +108,12 @@ def say_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spa
     return join_sentences(present, quorum)
 
 
-def say_presence(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
-    """After the meeting, Plenary only knows who attended, and not who was there for this decision."""
+def describe_number_present(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
+    """Describes how many were present, as in “12 members were present”.
+
+    For a decision recorded after the meeting, Plenary only knows who attended, and not who was there for this
+    decision.
+    """
     count = headcount.present
     if tx.community.is_club and headcount.is_late:
         return l10n.count(

@@ -1,6 +1,6 @@
-"""The list of files that ends the members' edition of the minutes.
+"""Renders the list of files at the end of the members' edition of the minutes.
 
-It is made each time the minutes are read. No version and no search index stores it, so a file that is
+The list is built each time the minutes are read. No version and no search index stores it, so a file that is
 removed later leaves no name behind.
 """
 
@@ -19,15 +19,18 @@ from bot.facts.reports import list_attached_updates
 from bot.facts.votes import read_vote
 from bot.files.cards import render_file_links
 from bot.minutes.cards.item_names import name_item
-from bot.minutes.cards.parts import list_minuted_items, list_other_reports
+from bot.minutes.cards.parts import list_minuted_items, list_reports_without_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Link, Strong, Style, Text, plain
 from bot.votes.cards.questions import describe_question
 from bot.votes.cards.version_files import render_version_file
 
-MOST_OF_UPDATES = 10
-"""Files of the updates that are attached to one report. The report's page has all of them."""
+MAX_UPDATE_FILES_PER_REPORT = 10
+"""How many files are listed from the updates that are attached to one report.
+
+The report's page has all of them.
+"""
 
 
 def render_meeting_files(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
@@ -44,36 +47,53 @@ def render_meeting_files(tx: Transaction, meeting: Meeting, l10n: Localizer, url
 def _list_topics(
     tx: Transaction, meeting: Meeting, l10n: Localizer, url: str
 ) -> Iterator[tuple[str, list[Text]]]:
-    """The briefing's opening words, the items, and then the votes and reports that have no item."""
+    """Yields titles, each with the links to its files.
+
+    The briefing's introduction comes first, then the agenda items, and then the votes and reports that have
+    no item.
+    """
 
     def link_files(about: BackgroundSubject, subject_id: int) -> list[Text]:
-        own = render_file_links(tx.files.list_attached(about.build_key(subject_id)), l10n, url)
-        voted = read_vote(tx, subject_id).rule.subject if about is BackgroundSubject.VOTE else ""
-        return [*render_version_file(tx, EndorsementSubject.parse(voted), l10n, url), *own] if voted else own
+        """Links to the attached files.
+
+        For a vote about a version of a document, that version's file comes first.
+        """
+        attachments = render_file_links(tx.files.list_attached(about.build_key(subject_id)), l10n, url)
+        vote_subject = read_vote(tx, subject_id).rule.subject if about is BackgroundSubject.VOTE else ""
+        return (
+            [*render_version_file(tx, EndorsementSubject.parse(vote_subject), l10n, url), *attachments]
+            if vote_subject
+            else attachments
+        )
 
     yield l10n.minutes.words("From the secretariat"), link_files(BackgroundSubject.MEETING, meeting.id)
     items = list_minuted_items(tx, meeting)
     for minuted in items:
-        reported = (line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url))
-        yield name_item(tx, minuted.item, l10n), [*link_files(*locate_background(minuted.item)), *reported]
+        report_links = (
+            line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url)
+        )
+        yield (
+            name_item(tx, minuted.item, l10n),
+            [*link_files(*locate_background(minuted.item)), *report_links],
+        )
     listed = {locate_background(minuted.item) for minuted in items}
     for vote in list_minuted_votes(tx, meeting):
         if (BackgroundSubject.VOTE, vote.id) not in listed:
             yield plain(describe_question(vote.rule, l10n)), link_files(BackgroundSubject.VOTE, vote.id)
-    for report in list_other_reports(tx, meeting):
+    for report in list_reports_without_item(tx, meeting):
         title = l10n.minutes.words("Report of {group}", group=tx.groups.get(report.group_id))
         yield title, _link_report_files(tx, report, l10n, url)
 
 
 def _link_report_files(tx: Transaction, report: Update, l10n: Localizer, url: str) -> list[Text]:
-    """The report's own files, and then those of its latest updates."""
+    """Returns links to the report's own files, and then to those of its latest updates."""
     if report.withdrawn_at is not None:
         return []
-    own = render_file_links(tx.files.list_attached(Key.UPDATE.of(report.id)), l10n, url)
+    report_links = render_file_links(tx.files.list_attached(Key.UPDATE.of(report.id)), l10n, url)
     subjects = (Key.UPDATE.of(update.id) for update in list_attached_updates(tx, report))
     files = (file for subject in subjects for file in tx.files.list_attached(subject))
-    attached = render_file_links(files, l10n, url)
-    if len(attached) <= MOST_OF_UPDATES:
-        return [*own, *attached]
-    more = l10n.paragraph(Link(l10n.minutes.words("Older updates"), f"{url}/updates/{report.id}"))
-    return [*own, *attached[:MOST_OF_UPDATES], more]
+    update_links = render_file_links(files, l10n, url)
+    if len(update_links) <= MAX_UPDATE_FILES_PER_REPORT:
+        return [*report_links, *update_links]
+    more_link = l10n.paragraph(Link(l10n.minutes.words("Older updates"), f"{url}/updates/{report.id}"))
+    return [*report_links, *update_links[:MAX_UPDATE_FILES_PER_REPORT], more_link]

@@ -1,4 +1,8 @@
-"""When a meeting began and ended, for its minutes. A time that Plenary has not seen is called scheduled."""
+"""Describes when a meeting began and ended, for its minutes.
+
+The actual times are known if the chair started the first item and ended the meeting in Plenary. Otherwise the
+minutes give the scheduled times, and say so.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from bot.ports import Transaction
 from bot.views import Spans, join_sentences
 
 
-def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+def describe_meeting_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
     sessions = tx.sessions.of_meeting(meeting.id)
     if not sessions:
         return ()
@@ -25,30 +29,33 @@ def say_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
     start = began_at or first.starts_at
     end = ended_at or last.ends_at
     if len(sessions) == 1 and _is_same_day(start, end, first.sitting.zone):
-        begins = f"{to_local(start, first.sitting.zone):%H:%M}"
-        ends = l10n.hour(to_local(end, first.sitting.zone), first.sitting.zone)
+        start_text = f"{to_local(start, first.sitting.zone):%H:%M}"
+        end_text = l10n.hour(to_local(end, first.sitting.zone), first.sitting.zone)
     else:
-        begins = l10n.day_and_hour(start, first.sitting.zone)
-        ends = l10n.day_and_hour(end, last.sitting.zone)
+        start_text = l10n.day_and_hour(start, first.sitting.zone)
+        end_text = l10n.day_and_hour(end, last.sitting.zone)
     if len(sessions) > 1:  # the timetable has the scheduled hours
-        timetable = " · ".join(_write_session(session, l10n) for session in sessions)
+        timetable = " · ".join(_format_session(session, l10n) for session in sessions)
         return join_sentences(
             l10n.minutes.say("Timetable: {sessions}.", sessions=timetable),
-            l10n.minutes.say("Start: {at}.", at=begins) if began_at else (),
-            l10n.minutes.say("End: {at}.", at=ends) if ended_at else (),
+            l10n.minutes.say("Start: {at}.", at=start_text) if began_at else (),
+            l10n.minutes.say("End: {at}.", at=end_text) if ended_at else (),
         )
     return join_sentences(
-        l10n.minutes.say("Start: {at}.", at=begins)
+        l10n.minutes.say("Start: {at}.", at=start_text)
         if began_at
-        else l10n.minutes.say("Scheduled start: {at}.", at=begins),
-        l10n.minutes.say("End: {at}.", at=ends)
+        else l10n.minutes.say("Scheduled start: {at}.", at=start_text),
+        l10n.minutes.say("End: {at}.", at=end_text)
         if ended_at
-        else l10n.minutes.say("Scheduled end: {at}.", at=ends),
+        else l10n.minutes.say("Scheduled end: {at}.", at=end_text),
     )
 
 
 def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime | None:
-    """When the first item began. None if the chair only began to follow the agenda at a later item."""
+    """Returns when the first item began.
+
+    None if the chair only began to follow the agenda at a later item, or outside the first session.
+    """
     items = [item for item in list_agenda_items(tx, meeting) if not item.is_pending]
     if not items or items[0].begun_at is None:
         return None
@@ -57,7 +64,10 @@ def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime |
 
 
 def _find_end(meeting: Meeting, last: Session) -> datetime | None:
-    """None if nobody ended the meeting, or only did so long after its last session."""
+    """Returns when the meeting was ended.
+
+    None if nobody ended it, or only did so long after its last session.
+    """
     ended_at = meeting.adjourned_at
     return ended_at if ended_at and ended_at <= last.ends_at + MAX_OVERRUN else None
 
@@ -66,11 +76,11 @@ def _is_same_day(start: datetime, end: datetime, zone: str) -> bool:
     return to_local(start, zone).date() == to_local(end, zone).date()
 
 
-def _write_session(session: Session, l10n: Localizer) -> str:
+def _format_session(session: Session, l10n: Localizer) -> str:
     zone = session.sitting.zone
     start = to_local(session.starts_at, zone)
     if _is_same_day(session.starts_at, session.ends_at, zone):
-        ends = l10n.hour(to_local(session.ends_at, zone), zone)
+        end_text = l10n.hour(to_local(session.ends_at, zone), zone)
     else:
-        ends = l10n.day_and_hour(session.ends_at, zone)
-    return f"{l10n.weekday(start.date())}, {start:%H:%M}–{ends}"
+        end_text = l10n.day_and_hour(session.ends_at, zone)
+    return f"{l10n.weekday(start.date())}, {start:%H:%M}–{end_text}"

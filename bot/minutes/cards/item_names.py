@@ -12,6 +12,7 @@ from bot.votes.cards import questions
 
 
 def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
+    """Returns the item's own title, or else a name for its source, such as a vote's question."""
     if item.title or item.source is None:
         return item.title
     match item.source.kind:

@@ -1,4 +1,9 @@
-"""Cards about the minutes as a whole: their title, their state and their editions (RULES §3)."""
+"""Renders the minutes as a whole: their title, state and full text, and messages about them (RULES §3).
+
+A version is one stored text of the minutes, and its fingerprint is the hash of that text. Where `version` is
+None, the content is a preview that is not stored. An edition is the text for one audience: members or the
+public. A call is the consensus call in which the voters review the minutes.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +30,13 @@ from bot.facts.minutes import (
 )
 from bot.facts.usage import shows_verification_codes, uses_mandates
 from bot.minutes.cards.files import render_meeting_files
-from bot.minutes.cards.head import say_days
-from bot.minutes.cards.persons import show_persons
+from bot.minutes.cards.head import describe_meeting_days
+from bot.minutes.cards.persons import resolve_persons
 from bot.minutes.cards.sheet import Sheet
 from bot.minutes.cards.summary import read_summary
 from bot.minutes.content import Content
 from bot.minutes.public import select_edition
-from bot.minutes.readers import list_rounds
+from bot.minutes.readers import list_review_rounds
 from bot.minutes.typed_names import hide_typed_names
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Redraw
@@ -45,48 +50,51 @@ from bot.votes.cards.remarks import render_discussion
 
 
 def name_minutes(tx: Transaction, l10n: Localizer) -> str:
+    """Returns what the community calls its minutes; by default “Minutes”."""
     names = tx.community.record.names if tx.community.record else ()
     return choose_name(names, l10n.language) if names else l10n.minutes.words("Minutes")
 
 
-def write_number(tx: Transaction, minutes: Minutes) -> str:
-    """The number of published minutes; "" before."""
+def format_minutes_number(tx: Transaction, minutes: Minutes) -> str:
+    """Returns the number of published minutes, such as “NFR 2027/1”, or "" if they are not published."""
     record = tx.community.record
     return minutes.number.to_text(record.series if record else "NFR") if minutes.number else ""
 
 
-def write_title(tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True) -> str:
+def format_minutes_title(
+    tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True
+) -> str:
     name = name_minutes(tx, l10n)
     if minutes.number and not tx.community.record and minutes.latest.results is None:
         name = l10n.minutes.words("Note for the Record")  # the name under which early minutes were published
     if has_number:
-        name = f"{name} {write_number(tx, minutes)}".strip()
+        name = f"{name} {format_minutes_number(tx, minutes)}".strip()
     return l10n.minutes.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
 
 
-_STATES = {
+_STATE_LABELS = {
     MinutesState.DRAFT: gettext_noop("draft, not agreed yet"),
     MinutesState.CIRCULATED: gettext_noop("under review, not agreed yet"),
     MinutesState.AGREED: gettext_noop("agreed, not published yet"),
     MinutesState.PUBLISHED: gettext_noop("published"),
 }
-_EDITIONS = {
+_EDITION_LABELS = {
     Edition.MEMBERS: gettext_noop("for members"),
     Edition.PUBLIC: gettext_noop("for the public"),
 }
 
 
-def name_edition(which: Edition, l10n: Localizer) -> str:
-    return l10n.words(_EDITIONS[which])
+def name_edition(edition: Edition, l10n: Localizer) -> str:
+    return l10n.words(_EDITION_LABELS[edition])
 
 
-def render_erasure(
-    minutes: Minutes, version: MinutesVersion | None, which: Edition, l10n: Localizer
+def render_erasure_notice(
+    minutes: Minutes, version: MinutesVersion | None, edition: Edition, l10n: Localizer
 ) -> list[Text]:
-    """The notice in an edition of the published version that an erasure has changed."""
+    """Renders the notice that a name was erased after publication, if that affects this edition."""
     if minutes.erased is None or version != minutes.latest:
         return []
-    if minutes.erased is ErasureScope.PERSON and which is Edition.PUBLIC:
+    if minutes.erased is ErasureScope.PERSON and edition is Edition.PUBLIC:
         return []
     spans = l10n.say("A name was erased from these minutes after they were published.")
     if minutes.erased is ErasureScope.TEXT:
@@ -97,13 +105,13 @@ def render_erasure(
     return [l10n.paragraph(*spans, style=Style.NOTICE)]
 
 
-def _list_facts(
+def _list_version_fields(
     tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
 ) -> list[tuple[str, Spans]]:
-    """Reference and state; for a stored version also its number and hash."""
-    reference, state = write_number(tx, minutes), read_minutes_state(tx, minutes)
+    """Returns the reference and the state, and for a stored version also its number and hash."""
+    reference, state = format_minutes_number(tx, minutes), read_minutes_state(tx, minutes)
     pairs: list[tuple[str, Spans]] = [(l10n.minutes.words("Reference"), (reference,))] if reference else []
-    pairs.append((l10n.minutes.words("State"), (l10n.words(_STATES[state]),)))
+    pairs.append((l10n.minutes.words("State"), (l10n.words(_STATE_LABELS[state]),)))
     if version:
         dated = l10n.minutes.say("{number}, of {at}", number=version.number, at=version.at)
         pairs += [
@@ -118,20 +126,23 @@ def render_edition(
     minutes: Minutes,
     content: Content,
     version: MinutesVersion | None,
-    which: Edition,
+    edition: Edition,
     l10n: Localizer,
     *,
     url: str | None = None,
 ) -> Card:
-    """The whole minutes, for the page and the files. Without a `url`, they have no links to us."""
+    """Renders the full text of the minutes, for the web page and for downloads.
+
+    Without a `url`, it has no links to Plenary's pages.
+    """
     l10n = l10n.minutes
-    content = select_edition(tx, minutes.meeting_id, content, which, l10n)
-    body = _render_sheet(tx, minutes, content, version, which, l10n, url=url)
-    if which is Edition.PUBLIC:
+    content = select_edition(tx, minutes.meeting_id, content, edition, l10n)
+    body = _render_sheet(tx, minutes, content, version, edition, l10n, url=url)
+    if edition is Edition.PUBLIC:
         body = hide_typed_names(tx, minutes, content, body, l10n)
     elif url is not None and not content.has_earlier_layout:
         body += render_meeting_files(tx, read_meeting(tx, minutes.meeting_id), l10n, url)
-    return l10n.card(write_title(tx, minutes, l10n), *body)
+    return l10n.card(format_minutes_title(tx, minutes, l10n), *body)
 
 
 def _render_sheet(
@@ -139,26 +150,37 @@ def _render_sheet(
     minutes: Minutes,
     content: Content,
     version: MinutesVersion | None,
-    which: Edition,
+    edition: Edition,
     l10n: Localizer,
     *,
     url: str | None,
 ) -> list[Element]:
+    """Renders the body of the minutes: by agenda item, or by part if the version has no `Summary`."""
     summary = read_summary(content.find_outcomes(l10n.language))
     if summary is None:
-        return _render_by_part(tx, minutes, content, version, which, l10n)
-    parts = {part: content.part(part, l10n.language) for part in MinutesPart}
+        return _render_by_part(tx, minutes, content, version, edition, l10n)
+    parts = {part: content.render_part(part, l10n.language) for part in MinutesPart}
     is_replaced = (MinutesPart.AGENDA, parts[MinutesPart.AGENDA].language) in content.replaced
-    sheet = Sheet(tx, parts, summary, which, l10n, url, is_replaced)
-    head = sheet.render_head(_say_state(tx, minutes, version, l10n))
-    erasure = render_erasure(minutes, version, which, l10n)
-    fingerprint = _say_fingerprint(minutes, version, l10n, url)
-    closing = join_sentences(sheet.say_numbering(), _say_worth(tx, l10n), fingerprint)
-    end = [l10n.paragraph(*closing, style=Style.MUTED)] if closing else []
-    return [*head, *_render_later_news(tx, minutes, version, l10n), *erasure, *sheet.render_body(), *end]
+    sheet = Sheet(tx, parts, summary, edition, l10n, url, is_replaced)
+    head = sheet.render_head(_describe_state(tx, minutes, version, l10n))
+    erasure = render_erasure_notice(minutes, version, edition, l10n)
+    fingerprint = _describe_fingerprint(minutes, version, l10n, url)
+    closing = join_sentences(
+        sheet.describe_numbering_gaps(), _describe_status_of_reports(tx, l10n), fingerprint
+    )
+    footer = [l10n.paragraph(*closing, style=Style.MUTED)] if closing else []
+    return [
+        *head,
+        *_render_later_changes(tx, minutes, version, l10n),
+        *erasure,
+        *sheet.render_body(),
+        *footer,
+    ]
 
 
-def _say_state(tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer) -> Spans:
+def _describe_state(
+    tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
+) -> Spans:
     state = read_minutes_state(tx, minutes)
     if state is MinutesState.DRAFT:
         return l10n.minutes.say("This is a draft.")
@@ -173,26 +195,33 @@ def _say_state(tx: Transaction, minutes: Minutes, version: MinutesVersion | None
     return l10n.minutes.say("Agreed on {day}.", day=days[-1]) if days else ()
 
 
-def _render_later_news(
+def _render_later_changes(
     tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
 ) -> list[Text]:
-    """Says what has happened since a version that waits to be published, because its text cannot change."""
-    is_waiting = read_minutes_state(tx, minutes) in (MinutesState.CIRCULATED, MinutesState.AGREED)
-    if version is None or not is_waiting or version != minutes.latest:
+    """Renders a notice of what has changed since the latest version, while that is sent but not published.
+
+    The version's own text cannot change.
+    """
+    is_pending = read_minutes_state(tx, minutes) in (MinutesState.CIRCULATED, MinutesState.AGREED)
+    if version is None or not is_pending or version != minutes.latest:
         return []
-    news: list[Spans] = []
+    changes: list[Spans] = []
     if votes := list_votes_final_since(tx, read_meeting(tx, minutes.meeting_id), version):
         names = join_list((questions.name_vote(vote, l10n),) for vote in votes)
-        news.append(l10n.minutes.say("Final since then: {votes}.", votes=names))
+        changes.append(l10n.minutes.say("Final since then: {votes}.", votes=names))
     if has_changed_record(tx, minutes):
-        news.append(l10n.minutes.say("A result, a decision or a note has changed since then."))
-    if not news:
+        changes.append(l10n.minutes.say("A result, a decision or a note has changed since then."))
+    if not changes:
         return []
     dated = l10n.minutes.say("This text is from {at}.", at=version.at)
-    return [l10n.paragraph(*join_sentences(dated, *news), style=Style.NOTICE)]
+    return [l10n.paragraph(*join_sentences(dated, *changes), style=Style.NOTICE)]
 
 
-def _say_worth(tx: Transaction, l10n: Localizer) -> Spans:
+def _describe_status_of_reports(tx: Transaction, l10n: Localizer) -> Spans:
+    """Explains that the minutes do not endorse the reports.
+
+    It is empty if the community uses no endorsements.
+    """
     if not uses_mandates(tx):
         return ()
     return l10n.minutes.say(
@@ -200,7 +229,7 @@ def _say_worth(tx: Transaction, l10n: Localizer) -> Spans:
     )
 
 
-def _say_fingerprint(
+def _describe_fingerprint(
     minutes: Minutes, version: MinutesVersion | None, l10n: Localizer, url: str | None
 ) -> Spans:
     if version is None:
@@ -212,8 +241,8 @@ def _say_fingerprint(
             number=version.number,
             hash=Code(version.hash[:16]),
         )
-    address = f"{url}/notes/{minutes.meeting_id}/{version.number}"
-    link = Link(address.partition("://")[2] or address, f"{address}#fingerprint")
+    page_url = f"{url}/notes/{minutes.meeting_id}/{version.number}"
+    link = Link(page_url.partition("://")[2] or page_url, f"{page_url}#fingerprint")
     return l10n.minutes.say(
         "Version {number}; its fingerprint is at {link}.", number=version.number, link=link
     )
@@ -224,68 +253,77 @@ def _render_by_part(
     minutes: Minutes,
     content: Content,
     version: MinutesVersion | None,
-    which: Edition,
+    edition: Edition,
     l10n: Localizer,
 ) -> list[Element]:
-    """A version that was drafted without item numbers keeps its layout, and ends with facts about itself."""
-    days = say_days(read_meeting(tx, minutes.meeting_id), l10n)
+    """Renders a version that an earlier release drafted without item numbers.
+
+    It keeps its layout, one part after the other, and ends with facts about the version.
+    """
+    days = describe_meeting_days(read_meeting(tx, minutes.meeting_id), l10n)
     state = read_minutes_state(tx, minutes)
-    body: list[Element] = [l10n.paragraph(*days, " · ", l10n.words(_STATES[state]), style=Style.MUTED)]
-    body += render_erasure(minutes, version, which, l10n)
+    body: list[Element] = [l10n.paragraph(*days, " · ", l10n.words(_STATE_LABELS[state]), style=Style.MUTED)]
+    body += render_erasure_notice(minutes, version, edition, l10n)
     if outcomes := content.find_outcomes(l10n.language):
-        figures, *decided = show_persons(tx, outcomes.body, which)
+        figures, *decided = resolve_persons(tx, outcomes.body, edition)
         body += [figures, *([_render_heading(outcomes), *decided] if decided else ())]
     for _, card in content.list_parts(l10n.language):
-        body += [_render_heading(card), *show_persons(tx, card.body, which)]
-    about = _list_facts(tx, minutes, version, l10n)
-    about.append((l10n.minutes.words("Edition"), (name_edition(which, l10n),)))
-    return [*body, l10n.minutes.text("About this version", Style.HEADING), l10n.fields(about)]
+        body += [_render_heading(card), *resolve_persons(tx, card.body, edition)]
+    version_fields = _list_version_fields(tx, minutes, version, l10n)
+    version_fields.append((l10n.minutes.words("Edition"), (name_edition(edition, l10n),)))
+    return [*body, l10n.minutes.text("About this version", Style.HEADING), l10n.fields(version_fields)]
 
 
 def _render_heading(card: Card) -> Text:
     return Text((card.title,), card.language, Style.HEADING)
 
 
-def render_published(tx: Transaction, minutes: Minutes, l10n: Localizer, *way: Element | Button) -> Card:
-    """The news that the minutes are published, followed by the `way` to them."""
+def render_minutes_published(
+    tx: Transaction, minutes: Minutes, l10n: Localizer, *links: Element | Button
+) -> Card:
+    """Renders the announcement that the minutes are published.
+
+    `links` are the links or buttons that lead to them.
+    """
     return l10n.card(
         l10n.words(
             "The minutes of {meeting} have been published", meeting=read_meeting(tx, minutes.meeting_id)
         ),
-        l10n.paragraph(f"{name_minutes(tx, l10n)} {write_number(tx, minutes)}", style=Style.MUTED),
-        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
-        *way,
+        l10n.paragraph(f"{name_minutes(tx, l10n)} {format_minutes_number(tx, minutes)}", style=Style.MUTED),
+        *render_erasure_notice(minutes, minutes.latest, Edition.PUBLIC, l10n),
+        *links,
     )
 
 
-def render_notice(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
-    """The message in the community's channels."""
-    return render_published(
+def render_channel_announcement(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
+    """Renders the announcement of published minutes for the community's channels."""
+    return render_minutes_published(
         tx, minutes, l10n, endorsements.render_minutes_link(minutes.meeting_id, l10n, url)
     )
 
 
-def render_summary(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
+def render_minutes_overview(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
+    """Renders a short card with the version, the state, and links to the review and the full text."""
     state = read_minutes_state(tx, minutes)
     opened = [vote for vote in list_minutes_calls(tx, minutes) if vote.opened_at]  # a draft has no page
     call_link = (
-        l10n.paragraph(Link(_name_call_link(tx, vote, l10n), f"{url}/votes/{vote.id}"))
+        l10n.paragraph(Link(_format_call_link_label(tx, vote, l10n), f"{url}/votes/{vote.id}"))
         for vote in opened[-1:]
     )
     fingerprint = (l10n.words("Fingerprint"), (Code(minutes.latest.hash),))
     return l10n.card(
-        write_title(tx, minutes, l10n),
+        format_minutes_title(tx, minutes, l10n),
         l10n.text(
-            "Version {number}: {state}.", number=minutes.latest.number, state=l10n.words(_STATES[state])
+            "Version {number}: {state}.", number=minutes.latest.number, state=l10n.words(_STATE_LABELS[state])
         ),
         l10n.fields([fingerprint]) if minutes.number and shows_verification_codes(tx) else None,
-        *render_erasure(minutes, minutes.latest, Edition.PUBLIC, l10n),
+        *render_erasure_notice(minutes, minutes.latest, Edition.PUBLIC, l10n),
         *call_link,
         endorsements.render_minutes_link(minutes.meeting_id, l10n, url),
     )
 
 
-def _name_call_link(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+def _format_call_link_label(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     if vote.rule.kind is not Kind.CONSENSUS:
         return l10n.words("View vote")
     if vote_facts.is_open(tx, vote):
@@ -297,16 +335,17 @@ def link_public_edition(meeting_id: int, l10n: Localizer, url: str) -> Text:
     return l10n.paragraph(Link(l10n.words("Check public version"), f"{url}/notes/{meeting_id}/public"))
 
 
-def link_published(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
-    """Links to the published minutes, the latest first."""
+def link_published_minutes(tx: Transaction, l10n: Localizer, url: str) -> list[Element]:
+    """Returns links to all published minutes, the latest first."""
     return [
-        l10n.paragraph(Link(write_title(tx, minutes, l10n), f"{url}/notes/{minutes.meeting_id}"))
+        l10n.paragraph(Link(format_minutes_title(tx, minutes, l10n), f"{url}/notes/{minutes.meeting_id}"))
         for minutes in tx.minutes.list_latest()
         if minutes.number
     ]
 
 
-def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
+def format_review_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
+    """Returns the question of the consensus call about the minutes."""
     name = name_minutes(tx, l10n)
     meeting = read_meeting(tx, minutes.meeting_id)
     if name == l10n.minutes.words("Minutes"):
@@ -315,19 +354,20 @@ def write_question(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Spans:
 
 
 def render_comments(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[tuple[Element, ...]]:
-    """The comments of all rounds, the newest first. Only members may read them."""
-    votes = reversed([*list_rounds(tx, minutes)])
+    """Renders the comments from all review rounds, the newest first. Only members may read them."""
+    votes = reversed([*list_review_rounds(tx, minutes)])
     return [remark for vote in votes for remark in render_discussion(tx, vote, l10n)]
 
 
 class MinutesCorrected(Notification):
-    """Tells the people who are asked about the minutes that a corrected version has been sent round."""
+    """Notifies the voters who review the minutes that a corrected version has been sent."""
 
     name = "note-corrected"
     redraw = Redraw.BUTTONS_ONLY
 
     meeting_id: int
     version: int | None
+    """The number of the corrected version, whose changes the message lists."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -340,11 +380,12 @@ class MinutesCorrected(Notification):
             "The minutes of {meeting} have been corrected", meeting=read_meeting(tx, minutes.meeting_id)
         )
         card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, ctx.reader, l10n)
-        if vote_facts.read_consensus_call(
-            tx, calls[0]
-        ).objections:  # the notice keeps its words, and objections end
+        # A redraw changes only the buttons, so the text must not mention objections, which can end.
+        if vote_facts.read_consensus_call(tx, calls[0]).objections:
             card = l10n.card(title, *card.buttons)
-        changes = next((one.changes for one in minutes.versions if one.number == self.version), [])
+        changes = next(
+            (version.changes for version in minutes.versions if version.number == self.version), []
+        )
         return add_corrections(card, read_meeting(tx, minutes.meeting_id), changes, l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:

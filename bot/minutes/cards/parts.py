@@ -1,6 +1,8 @@
-"""The parts of the minutes, drafted from the facts and from the secretariat's texts.
+"""Drafts each part of the minutes from the meeting's records and the secretariat's texts.
 
-`sheet` puts the votes, decisions and actions under their items when the minutes are read.
+A version stores these cards. Votes, decisions and action items are in parts of their own, and `sheet.py` puts
+them under their agenda items when the minutes are read. `texts` supplies the secretariat's rewordings and
+translations; an `Original` is such a text before translation.
 """
 
 from __future__ import annotations
@@ -22,17 +24,17 @@ from bot.facts.minutes import list_minuted_elections, list_minuted_votes
 from bot.facts.proceedings import Proceedings, read_proceedings
 from bot.groups.cards.reports import name_report_state, render_text_and_links
 from bot.minutes.cards.attendance import render_attendance
-from bot.minutes.cards.elections import list_candidate_labels, list_election_votes, render_elections
-from bot.minutes.cards.head import render_meeting
+from bot.minutes.cards.elections import list_election_votes, map_candidate_labels, render_elections
+from bot.minutes.cards.head import render_minutes_head
 from bot.minutes.cards.item_names import name_item
-from bot.minutes.cards.persons import keep_person, mark_spans
-from bot.minutes.cards.votes import name_topic, render_votes, write_question
-from bot.minutes.texts import Original, Texts
+from bot.minutes.cards.persons import build_person_span, replace_labels_with_persons
+from bot.minutes.cards.votes import describe_vote_topic, format_plain_question, render_votes
+from bot.minutes.texts import MinutesTexts, Original
 from bot.phrases import Localizer, minutes_noop
 from bot.ports import Transaction
 from bot.views import Card, Element, Spans, Strong, Style, Text
 
-TITLES = {
+PART_TITLES = {
     MinutesPart.MEETING: minutes_noop("The meeting"),
     MinutesPart.ATTENDANCE: minutes_noop("Attendance"),
     MinutesPart.AGENDA: minutes_noop("Agenda and discussion"),
@@ -42,7 +44,7 @@ TITLES = {
     MinutesPart.ELECTIONS: minutes_noop("Elections"),
     MinutesPart.ACTIONS: minutes_noop("Actions"),
 }
-ORDER = (
+PART_ORDER = (
     MinutesPart.AGENDA,
     MinutesPart.UPDATES,
     MinutesPart.DECISIONS,
@@ -54,18 +56,23 @@ ORDER = (
 )
 """The order of the parts in a form, and in versions that were drafted without item numbers."""
 NO_ITEM = "–"
+"""Printed in place of an item number, for something that belongs to no agenda item."""
 
 
 def render_minutes_part(
-    tx: Transaction, meeting: Meeting, which: MinutesPart, texts: Texts, l10n: Localizer
+    tx: Transaction, meeting: Meeting, part: MinutesPart, texts: MinutesTexts, l10n: Localizer
 ) -> Card:
-    """A part of the minutes from current data; it may be empty. People are stored by id."""
+    """Renders a part of the minutes from the current data. Its body may be empty. People are stored by id."""
     l10n = l10n.minutes
-    body = _WORDED[which](tx, meeting, texts, l10n) if which in _WORDED else _FIXED[which](tx, meeting, l10n)
-    return l10n.card(l10n.minutes.words(TITLES[which]), *body)
+    body = (
+        _RENDERERS_WITH_TEXTS[part](tx, meeting, texts, l10n)
+        if part in _RENDERERS_WITH_TEXTS
+        else _RENDERERS_WITHOUT_TEXTS[part](tx, meeting, l10n)
+    )
+    return l10n.card(l10n.minutes.words(PART_TITLES[part]), *body)
 
 
-def render_remark(l10n: Localizer) -> Text:
+def render_untranslated_notice(l10n: Localizer) -> Text:
     return l10n.minutes.text(
         "You read the original here, because it has no up-to-date translation.", Style.MUTED
     )
@@ -73,20 +80,29 @@ def render_remark(l10n: Localizer) -> Text:
 
 @dataclass(frozen=True, slots=True)
 class MinutedItem:
+    """An agenda item with everything that the minutes report about it."""
+
     item: Item
     number: int
-    """its place on the agenda; 0 if it was taken off"""
+    """Its position on the agenda, from 1, or 0 if it was removed."""
     reports: Sequence[Update]
     proceedings: Proceedings
+    """Its notes, decisions, votes and action items."""
 
     @property
     def is_empty(self) -> bool:
-        held = self.proceedings
-        return not (self.reports or held.discussion or held.decisions or held.votes or held.actions)
+        proceedings = self.proceedings
+        return not (
+            self.reports
+            or proceedings.discussion
+            or proceedings.decisions
+            or proceedings.votes
+            or proceedings.actions
+        )
 
 
 def list_minuted_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
-    """All items of the agenda, also the empty ones, which the minutes leave out."""
+    """Returns all items of the agenda, including the empty ones, which the minutes leave out."""
     proceedings = read_proceedings(tx, meeting)
     reports = _list_minuted_reports(tx, meeting)
     return [
@@ -101,52 +117,66 @@ def list_minuted_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
 
 
 def list_dropped_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
-    """The items that have notes and are no longer on the agenda."""
+    """Returns the items that have notes but were removed from the agenda."""
+    # The key None has everything that belongs to no item on the agenda.
     notes = read_proceedings(tx, meeting)[None].discussion
     return [
-        MinutedItem(item, 0, (), Proceedings(own, (), (), ()))
+        MinutedItem(item, 0, (), Proceedings(item_notes, (), (), ()))
         for item in tx.agenda.of_meeting(meeting.id)
-        if (own := [entry for entry in notes if entry.item_id == item.id])
+        if (item_notes := [entry for entry in notes if entry.item_id == item.id])
     ]
 
 
-def list_other_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
-    """The reports that have no item on the agenda, by group."""
+def list_reports_without_item(tx: Transaction, meeting: Meeting) -> list[Update]:
+    """Returns the reports that have no item on the agenda, sorted by group."""
     on_agenda = {report.id for minuted in list_minuted_items(tx, meeting) for report in minuted.reports}
     others = (report for report in _list_minuted_reports(tx, meeting) if report.id not in on_agenda)
     return sorted(others, key=attrgetter("group_id"))
 
 
 def number_items(tx: Transaction, meeting: Meeting) -> Mapping[int | None, str]:
-    """The number of each item on the agenda, by its id."""
+    """Returns the number of each item on the agenda, by its id."""
     return {item.id: str(number) for number, item in enumerate(list_agenda_items(tx, meeting), 1)}
 
 
 def find_item_title(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> Original:
+    """Returns the untranslated title of an item in the minutes.
+
+    If the item is named after the question of one of its votes, the vote's topic replaces that, such as
+    “Endorsement of …”.
+    """
     l10n = l10n.minutes
     title = name_item(tx, minuted.item, l10n)
-    topics = {write_question(vote, l10n): name_topic(tx, vote, l10n) for vote in minuted.proceedings.votes}
-    return Texts(tx, minuted.item.meeting_id).find_title(minuted.item, topics.get(title, title))
+    topics = {
+        format_plain_question(vote, l10n): describe_vote_topic(tx, vote, l10n)
+        for vote in minuted.proceedings.votes
+    }
+    return MinutesTexts(tx, minuted.item.meeting_id).find_title(minuted.item, topics.get(title, title))
 
 
-def write_item_heading(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> str:
-    title = Texts(tx, minuted.item.meeting_id).read(find_item_title(tx, minuted, l10n), l10n.language)
+def format_item_heading(tx: Transaction, minuted: MinutedItem, l10n: Localizer) -> str:
+    """Returns an item's heading in the reader's language, such as “3. Budget”."""
+    title = MinutesTexts(tx, minuted.item.meeting_id).read(find_item_title(tx, minuted, l10n), l10n.language)
     return f"{minuted.number}. {title}" if minuted.number else title
 
 
 def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
-    """The groups' reports. Minutes print no update, not even in place of a missing report."""
+    """Returns the groups' reports. Minutes print no update, not even in place of a missing report."""
     return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
 
 
-def _render_agenda(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> Iterator[Element]:
+def _render_agenda(
+    tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: Localizer
+) -> Iterator[Element]:
     for minuted in (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting)):
         if _is_printed(tx, meeting, minuted):
             yield from _render_item(tx, minuted, texts, l10n)
 
 
-def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Localizer) -> Iterator[Element]:
-    heading = keep_heading(tx, minuted.item, write_item_heading(tx, minuted, l10n), l10n)
+def _render_item(
+    tx: Transaction, minuted: MinutedItem, texts: MinutesTexts, l10n: Localizer
+) -> Iterator[Element]:
+    heading = build_heading_spans(tx, minuted.item, format_item_heading(tx, minuted, l10n), l10n)
     yield from _render_reports(tx, heading, minuted.reports, texts, l10n)
     discussion = texts.find_discussion(minuted.item.id, minuted.proceedings.discussion)
     if minuted.reports and discussion.text:
@@ -154,89 +184,116 @@ def _render_item(tx: Transaction, minuted: MinutedItem, texts: Texts, l10n: Loca
     if discussion.text:
         yield l10n.prose(texts.read(discussion, l10n.language))
     originals = (find_item_title(tx, minuted, l10n), *texts.list_report_texts(minuted.reports), discussion)
-    yield from _remark_on(originals, texts, l10n)
+    yield from _render_notice_if_untranslated(originals, texts, l10n)
 
 
-def _remark_on(originals: Iterable[Original], texts: Texts, l10n: Localizer) -> Iterator[Text]:
+def _render_notice_if_untranslated(
+    originals: Iterable[Original], texts: MinutesTexts, l10n: Localizer
+) -> Iterator[Text]:
+    """Yields one notice if any of these texts lacks an up-to-date translation."""
     if any(texts.lacks_translation(original, l10n.language) for original in originals):
-        yield render_remark(l10n)
+        yield render_untranslated_notice(l10n)
 
 
 def _is_printed(tx: Transaction, meeting: Meeting, minuted: MinutedItem) -> bool:
-    """An election is printed once, under its first vote or else its item. A vote on these minutes is not."""
-    held = minuted.proceedings
-    if minuted.reports or held.discussion or held.decisions or held.actions:
+    """Whether the minutes have anything to print under an item.
+
+    An election is printed once: under its first vote, or under its own item if it had no vote. A vote about
+    these minutes is not printed.
+    """
+    proceedings = minuted.proceedings
+    if minuted.reports or proceedings.discussion or proceedings.decisions or proceedings.actions:
         return True
-    printed = {vote.id for vote in list_minuted_votes(tx, meeting)}
+    printed_vote_ids = {vote.id for vote in list_minuted_votes(tx, meeting)}
     for election in list_minuted_elections(tx, meeting):
         votes = list_election_votes(tx, meeting, election)
         if not votes and election.item_id == minuted.item.id:
             return True
-        printed -= {vote.id for vote in votes[1:]}
-    return any(vote.id in printed for vote in held.votes)
+        printed_vote_ids -= {vote.id for vote in votes[1:]}
+    return any(vote.id in printed_vote_ids for vote in proceedings.votes)
 
 
-def keep_heading(tx: Transaction, item: Item, heading: str, l10n: Localizer) -> Spans:
-    """The question of an election can name a candidate, who must be stored by id."""
+def build_heading_spans(tx: Transaction, item: Item, heading: str, l10n: Localizer) -> Spans:
+    """Returns an item's heading as a version stores it.
+
+    The question of an election can name a candidate, who must be stored by id.
+    """
     is_vote = item.source is not None and item.source.kind is SourceKind.VOTE
     election = tx.elections.of_vote(item.source.id) if item.source and is_vote else None
-    return mark_spans((heading,), list_candidate_labels(tx, election, l10n)) if election else (heading,)
+    return (
+        replace_labels_with_persons((heading,), map_candidate_labels(tx, election, l10n))
+        if election
+        else (heading,)
+    )
 
 
 def _render_other_reports(
-    tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer
+    tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: Localizer
 ) -> Iterator[Element]:
-    for group_id, (*reports,) in groupby(list_other_reports(tx, meeting), attrgetter("group_id")):
+    for group_id, (*reports,) in groupby(list_reports_without_item(tx, meeting), attrgetter("group_id")):
         name = tx.groups.get(group_id).name_in(l10n.language)
         yield from _render_reports(tx, (name,), reports, texts, l10n)
-        yield from _remark_on(texts.list_report_texts(reports), texts, l10n)
+        yield from _render_notice_if_untranslated(texts.list_report_texts(reports), texts, l10n)
 
 
 def _render_reports(
-    tx: Transaction, heading: Spans, reports: Sequence[Update], texts: Texts, l10n: Localizer
+    tx: Transaction, heading: Spans, reports: Sequence[Update], texts: MinutesTexts, l10n: Localizer
 ) -> Iterator[Element]:
-    """A heading that ends with the group's state, and the reports below it."""
+    """Yields a heading that ends with the group's state, and the reports below it."""
     states = (report.state for report in reports if report.withdrawn_at is None)
-    remark = next((name_report_state(state, l10n) for state in states if state), "")
-    yield l10n.paragraph(*heading, *((" — ", remark) if remark else ()), style=Style.SUBHEADING)
+    state_label = next((name_report_state(state, l10n) for state in states if state), "")
+    yield l10n.paragraph(*heading, *((" — ", state_label) if state_label else ()), style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:
             yield l10n.minutes.text("The report was withdrawn.", Style.MUTED)
             continue
         yield from render_text_and_links(_reword_report(report, texts, l10n), l10n)
-        who = keep_person(tx, report.member_id, report.author_organisation_id, l10n, report.meeting_id)
-        yield l10n.minutes.text("Reported by {who}", Style.MUTED, who=who)
+        person = build_person_span(
+            tx, report.member_id, report.author_organisation_id, l10n, report.meeting_id
+        )
+        yield l10n.minutes.text("Reported by {who}", Style.MUTED, who=person)
 
 
-def _reword_report(report: Update, texts: Texts, l10n: Localizer) -> Update:
-    """The report as minuted. A reworded text includes the links."""
+def _reword_report(report: Update, texts: MinutesTexts, l10n: Localizer) -> Update:
+    """Returns a copy of the report with the secretariat's rewording or translation.
+
+    A reworded text includes the links, so the copy then has no separate ones.
+    """
     original = texts.find_report(report)
     text = texts.read(original, l10n.language)
     minuted = replace(report, request=texts.read(texts.find_request(report), l10n.language))
     return minuted if text == original.recorded else replace(minuted, text=text, markdown_from=1, links=())
 
 
-def _write_outcome(original: Original, texts: Texts, l10n: Localizer) -> str:
-    """A decision or an action has its own remark, because it also appears in a list."""
+def _format_outcome(original: Original, texts: MinutesTexts, l10n: Localizer) -> str:
+    """Returns the text of a decision or an action item in the reader's language.
+
+    It has its own “not translated” remark, because it also appears in a list.
+    """
     text = texts.read(original, l10n.language)
-    is_missing = texts.lacks_translation(original, l10n.language)
-    return l10n.minutes.words("{text} (not translated)", text=text) if is_missing else text
+    is_untranslated = texts.lacks_translation(original, l10n.language)
+    return l10n.minutes.words("{text} (not translated)", text=text) if is_untranslated else text
 
 
-def _render_decisions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> Iterator[Element]:
-    """Each decision begins with its reference, by which the sheet finds its item."""
+def _render_decisions(
+    tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: Localizer
+) -> Iterator[Element]:
+    """Yields a paragraph per decision.
+
+    It begins with the reference, by which `Sheet` finds the decision's item.
+    """
     for decision in list_decisions(tx, meeting):
-        text = _write_outcome(texts.find_decision(decision), texts, l10n)
+        text = _format_outcome(texts.find_decision(decision), texts, l10n)
         yield l10n.paragraph(Strong(decision.reference), ". ", text)
 
 
-def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Localizer) -> list[Element]:
+def _render_actions(tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: Localizer) -> list[Element]:
     numbers = number_items(tx, meeting)
     rows = tuple(
         (
             numbers.get(action.item_id, NO_ITEM),
-            _write_outcome(texts.find_action(action), texts, l10n),
-            _say_owner(tx, action, l10n),
+            _format_outcome(texts.find_action(action), texts, l10n),
+            _describe_owner_and_deadline(tx, action, l10n),
         )
         for action in tx.days.list_actions(meeting.id)
     )
@@ -244,20 +301,25 @@ def _render_actions(tx: Transaction, meeting: Meeting, texts: Texts, l10n: Local
     return [l10n.table(header, rows)] if rows else []
 
 
-def _say_owner(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
-    who = keep_person(tx, action.member_id, action.organisation_id, l10n, action.meeting_id)
+def _describe_owner_and_deadline(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
+    person = build_person_span(tx, action.member_id, action.organisation_id, l10n, action.meeting_id)
     day = to_local(action.due_at, tx.people.member(action.giver_id).zone).date()
-    return l10n.minutes.say("{who}, by {day}", who=who, day=day)
+    return l10n.minutes.say("{who}, by {day}", who=person, day=day)
 
 
-_WORDED: Mapping[MinutesPart, Callable[[Transaction, Meeting, Texts, Localizer], Iterable[Element]]] = {
+_RENDERERS_WITH_TEXTS: Mapping[
+    MinutesPart, Callable[[Transaction, Meeting, MinutesTexts, Localizer], Iterable[Element]]
+] = {
     MinutesPart.AGENDA: _render_agenda,
     MinutesPart.UPDATES: _render_other_reports,
     MinutesPart.DECISIONS: _render_decisions,
     MinutesPart.ACTIONS: _render_actions,
 }
-_FIXED: Mapping[MinutesPart, Callable[[Transaction, Meeting, Localizer], Iterable[Element]]] = {
-    MinutesPart.MEETING: render_meeting,
+"""The parts that contain texts which the secretariat can reword or translate."""
+_RENDERERS_WITHOUT_TEXTS: Mapping[
+    MinutesPart, Callable[[Transaction, Meeting, Localizer], Iterable[Element]]
+] = {
+    MinutesPart.MEETING: render_minutes_head,
     MinutesPart.ATTENDANCE: render_attendance,
     MinutesPart.VOTES: render_votes,
     MinutesPart.ELECTIONS: render_elections,

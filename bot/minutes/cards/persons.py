@@ -1,4 +1,9 @@
-"""People in the minutes: they are stored by id, and only the members' edition shows their names."""
+"""Stores the people in the minutes by id, and fills in their names for the members' edition only.
+
+In a stored version, the `name` of a member's `Person` span is not their name. It is the label that the public
+reads, usually their organisation, or "" if only members may see the person at all. So members read “Ana Reyes
+(Cordillera)” where the public reads “Cordillera”.
+"""
 
 from __future__ import annotations
 
@@ -29,17 +34,17 @@ from bot.views import (
     join_list,
 )
 
-Change = Callable[[Span], Spans]
+SpanTransform = Callable[[Span], Spans]
 
 
-def keep_person(
+def build_person_span(
     tx: Transaction,
     member_id: int,
     organisation_id: int | None,
     l10n: Localizer,
     meeting_id: int | None = None,
 ) -> Person:
-    """A person in a stored text, with what readers see who may not see names: usually the organisation."""
+    """Returns the span that stores a member by id, with their public label: usually their organisation."""
     if organisation_id is None:
         return Person(l10n.minutes.words("the secretariat"), member_id=member_id)
     name = tx.days.list_organisations(meeting_id).get(organisation_id)
@@ -48,48 +53,61 @@ def keep_person(
     )
 
 
-def keep_for_members(member_id: int) -> Person:
-    """A person in a stored list of names. Readers who may not see names do not get that list."""
+def build_members_only_span(member_id: int) -> Person:
+    """Returns the span that stores a member in a list of names. The public does not get that list."""
     return Person("", member_id=member_id)
 
 
-def keep_voters(elements: Iterable[Element], l10n: Localizer) -> tuple[Element, ...]:
-    """The elements of a vote without the names of people who have objected or vetoed."""
+def anonymise_voters(elements: Iterable[Element], l10n: Localizer) -> tuple[Element, ...]:
+    """Returns the elements of a vote with “a member” in place of the names of those who objected or vetoed.
 
-    def keep(span: Span) -> Spans:
+    Their ids stay, so the members' edition can still name them.
+    """
+
+    def anonymise(span: Span) -> Spans:
         if isinstance(span, Person) and span.member_id is not None:
             return (replace(span, name=l10n.minutes.words("a member")),)
         return (span,)
 
-    return tuple(_change_spans(element, keep) for element in elements)
+    return tuple(_transform_spans(element, anonymise) for element in elements)
 
 
 def hide_persons(elements: Iterable[Element]) -> tuple[Element, ...]:
-    """The elements with organisations instead of people, and without lists of people."""
+    """Returns the elements with people's public labels, and without the tables that are for members only."""
 
-    def show(span: Span) -> Spans:
+    def replace_with_label(span: Span) -> Spans:
         return (span.name,) if isinstance(span, Person) else (span,)
 
-    return tuple(_change_spans(element, show) for element in elements if not _is_for_members(element))
+    return tuple(
+        _transform_spans(element, replace_with_label) for element in elements if not _is_for_members(element)
+    )
 
 
 def _is_for_members(element: Element) -> bool:
+    """Whether it is a table with a person who has no public label."""
     rows = element.rows if isinstance(element, Table) else ()
     return any(isinstance(span, Person) and not span.name for row in rows for cell in row for span in cell)
 
 
-def name_persons(tx: Transaction, elements: Iterable[Element]) -> tuple[Element, ...]:
-    """The elements with the current names of people. Somebody who is no longer registered stays unnamed."""
-    return tuple(_change_spans(element, partial(_name_person, tx)) for element in elements)
+def fill_in_names(tx: Transaction, elements: Iterable[Element]) -> tuple[Element, ...]:
+    """Returns the elements with people's current names.
+
+    A person who is no longer registered stays unnamed.
+    """
+    return tuple(_transform_spans(element, partial(_fill_in_name, tx)) for element in elements)
 
 
-def list_names(tx: Transaction, people: Spans) -> Spans:
-    """The names with commas between them. People without a name are left out."""
-    named = (new for person in people for new in _name_person(tx, person))
+def join_current_names(tx: Transaction, people: Spans) -> Spans:
+    """Returns people's current names with commas between them. People without a name are left out."""
+    named = (new for person in people for new in _fill_in_name(tx, person))
     return join_list((span,) for span in named if isinstance(span, Person))
 
 
-def _name_person(tx: Transaction, span: Span) -> Spans:
+def _fill_in_name(tx: Transaction, span: Span) -> Spans:
+    """Returns a stored person's current name, followed by their label in a community of organisations.
+
+    If the name is unknown, it returns the label or a dash as plain text. Other spans stay as they are.
+    """
     if isinstance(span, Person) and span.guest_id is not None:
         name = tx.guests.list_names().get(span.guest_id, "")
         return (Person(name) if name else "—",)
@@ -107,38 +125,42 @@ def _name_person(tx: Transaction, span: Span) -> Spans:
     return Person(name), f" ({span.name})"
 
 
-def mark_spans(spans: Spans, labels: Mapping[str, Person]) -> Spans:
-    """The spans with people wherever one of the labels appears, such as "Ana Reyes (Cordillera)"."""
-    return tuple(new for span in spans for new in _mark_span(labels, span))
+def replace_labels_with_persons(spans: Spans, labels: Mapping[str, Person]) -> Spans:
+    """Replaces each of the `labels` in the spans, such as “Ana Reyes (Cordillera)”, with its `Person`."""
+    return tuple(new for span in spans for new in _replace_labels_in_span(labels, span))
 
 
-def _mark_span(labels: Mapping[str, Person], span: Span) -> Spans:
+def _replace_labels_in_span(labels: Mapping[str, Person], span: Span) -> Spans:
     match span:
         case str():
             return tuple(_split_at_labels(span, labels))
         case Strong(text=text):
             return tuple(
-                Strong(p) if isinstance(p, str) and p != ", " else p for p in _split_at_labels(text, labels)
+                Strong(piece) if isinstance(piece, str) and piece != ", " else piece
+                for piece in _split_at_labels(text, labels)
             )
         case _:
             return (span,)
 
 
 def _split_at_labels(text: str, labels: Mapping[str, Person]) -> Iterator[str | Person]:
-    """Splits a text at the labels, the longest first. A short name inside another word is none."""
+    """Yields the pieces of a text, with a `Person` for each label.
+
+    Longer labels are tried first, and a label inside another word does not count.
+    """
     for label in sorted((label for label in labels if label in text), key=len, reverse=True):
-        if found := re.search(rf"(?<!\w){re.escape(label)}(?!\w)", text):
-            yield from _split_at_labels(text[: found.start()], labels)
+        if match := re.search(rf"(?<!\w){re.escape(label)}(?!\w)", text):
+            yield from _split_at_labels(text[: match.start()], labels)
             yield labels[label]
-            yield from _split_at_labels(text[found.end() :], labels)
+            yield from _split_at_labels(text[match.end() :], labels)
             return
     if text:
         yield text
 
 
-def _change_spans(element: Element, change: Change) -> Element:
+def _transform_spans(element: Element, transform: SpanTransform) -> Element:
     def change_all(spans: Spans) -> Spans:
-        return tuple(new for span in spans for new in change(span))
+        return tuple(new for span in spans for new in transform(span))
 
     match element:
         case Text(spans=spans):
@@ -153,5 +175,6 @@ def _change_spans(element: Element, change: Change) -> Element:
             assert_never(element)
 
 
-def show_persons(tx: Transaction, elements: Iterable[Element], which: Edition) -> tuple[Element, ...]:
-    return name_persons(tx, elements) if which is Edition.MEMBERS else hide_persons(elements)
+def resolve_persons(tx: Transaction, elements: Iterable[Element], edition: Edition) -> tuple[Element, ...]:
+    """Returns the elements with people's names for members, or with their labels for the public."""
+    return fill_in_names(tx, elements) if edition is Edition.MEMBERS else hide_persons(elements)

@@ -1,4 +1,7 @@
-"""The quorum of a club's meeting or of a vote, and special majorities, for the minutes."""
+"""Describes the quorum of a meeting or a vote, and any special majority, for the minutes.
+
+Only a club, a community whose members are people, has a quorum for the meeting itself.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +17,8 @@ from bot.views import Spans, join_sentences
 from bot.votes.cards.rule_descriptions import THRESHOLD_BASE_PHRASES, describe_conditions, name_share
 
 
-def say_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
-    """“Quorum: 8 of 15 members. It was met, with 9 present.” Nothing if Plenary does not know."""
+def describe_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Spans:
+    """Returns “Quorum: 8 of 15 members. It was met, with 9 present.”, or nothing if Plenary does not know."""
     quorum = count_quorum(tx, meeting)
     if quorum is None:
         return ()
@@ -25,23 +28,24 @@ def say_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Sp
         l10n.minutes.say("Quorum: {needed} of {all} members.", needed=quorum.needed, all=quorum.eligible)
     ]
     for number, session in enumerate(quorum.sessions, 1):
-        said = _say_session(session, quorum.needed, l10n)
+        sentence = _describe_session(session, quorum.needed, l10n)
         if len(quorum.sessions) > 1:
-            said = l10n.minutes.say(
-                "{label}: {text}", label=l10n.minutes.words("Session {number}", number=number), text=said
+            sentence = l10n.minutes.say(
+                "{label}: {text}", label=l10n.minutes.words("Session {number}", number=number), text=sentence
             )
-        sentences.append(said)
+        sentences.append(sentence)
     return join_sentences(*sentences)
 
 
-def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
+def _describe_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
+    """Describes whether a session met the quorum, and whether it lost it because people left early."""
     if session is None:
         return l10n.minutes.say("Attendance was not taken.")
     if session.present < needed:
         return l10n.minutes.count(
             "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
         )
-    met = _say_met(session, l10n)
+    met = _describe_quorum_met(session, l10n)
     lost = l10n.minutes.count(
         "After some had left early, only {count} was present.",
         "After some had left early, only {count} were present.",
@@ -50,8 +54,11 @@ def _say_session(session: SessionCount | None, needed: int, l10n: Localizer) -> 
     return join_sentences(met if session.peak >= needed else (), lost if session.remaining < needed else ())
 
 
-def _say_met(session: SessionCount, l10n: Localizer) -> Spans:
-    """Fewer than all who took part were there together if some left before others came."""
+def _describe_quorum_met(session: SessionCount, l10n: Localizer) -> Spans:
+    """Gives the number who were there at the same time.
+
+    It is below the total if some left before others came.
+    """
     if session.peak < session.present:
         return l10n.minutes.count(
             "It was met, with {count} present at the same time.",
@@ -63,8 +70,8 @@ def _say_met(session: SessionCount, l10n: Localizer) -> Spans:
     )
 
 
-def say_vote_quorum(vote: Vote, eligible: int, l10n: Localizer) -> Spans:
-    """For a vote that was counted."""
+def describe_vote_quorum(vote: Vote, eligible: int, l10n: Localizer) -> Spans:
+    """Describes whether a counted vote met its quorum. It is empty for a straw poll, or without a quorum."""
     needed = count_needed(vote.rule.quorum, eligible)
     if not needed or vote.rule.straw:
         return ()
@@ -73,8 +80,11 @@ def say_vote_quorum(vote: Vote, eligible: int, l10n: Localizer) -> Spans:
     return l10n.minutes.say("The vote’s quorum of {needed} was met.", needed=needed)
 
 
-def say_majority(rule: Rule, l10n: Localizer) -> Spans:
-    """Nothing if a motion only needs more votes for than against."""
+def describe_required_majority(rule: Rule, l10n: Localizer) -> Spans:
+    """Describes the majority that a motion needs.
+
+    It is empty for a simple majority, and for other kinds of vote.
+    """
     threshold = rule.threshold
     if rule.kind is not Kind.MOTION or rule.straw or threshold == MAJORITY:
         return ()

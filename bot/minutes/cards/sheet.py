@@ -1,6 +1,9 @@
-"""Lays out the parts of the minutes as one sheet, with each outcome under its item.
+"""Lays out the stored parts of the minutes as one document, with each outcome under its agenda item.
 
-The lists at the top are made from the same words as the items, so the two never disagree.
+A version stores votes, elections, decisions and action items in separate parts, and its `Summary` says to
+which item each vote, election and decision belongs. The document has the head, the tables of decisions and
+action items, the agenda items, the other reports and the attendance. The tables are made from the same texts
+as the items, so the two never disagree.
 """
 
 from __future__ import annotations
@@ -15,9 +18,9 @@ from bot.domain.prose import ProseLine, Run
 from bot.minutes.cards.attendance import render_participants
 from bot.minutes.cards.course import Day
 from bot.minutes.cards.parts import NO_ITEM
-from bot.minutes.cards.persons import list_names, show_persons
+from bot.minutes.cards.persons import join_current_names, resolve_persons
 from bot.minutes.cards.summary import Outcome, Summary
-from bot.minutes.references import read_decisions, read_item_number
+from bot.minutes.references import parse_decisions, read_item_number
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import (
@@ -39,8 +42,8 @@ from bot.views import (
 
 
 @dataclass(slots=True)
-class _Passage:
-    """A heading with everything up to the next one. The first passage of a part may have no heading."""
+class _Section:
+    """A heading with everything up to the next one. The first section of a part may have no heading."""
 
     heading: Spans
     body: list[Element] = field(default_factory=list)
@@ -48,67 +51,87 @@ class _Passage:
 
 @dataclass(frozen=True, slots=True)
 class _Matter:
-    """A vote, an election, a decision or an action."""
+    """A vote, an election, a decision or an action item, ready to be printed."""
 
     item: str
+    """The number of its agenda item, or `NO_ITEM`."""
     body: Sequence[Element]
-    """what is printed under its item"""
+    """What is printed under its item."""
     question: Spans = ()
+    """What was to be decided: a vote's question, an election's name or a decision's text."""
     result: Spans = ()
-    """without it, the matter is not in the list of decisions"""
+    """Its result in the table of decisions. If it is empty, the matter is not in that table."""
     name: str = ""
-    """of a vote, whose question is printed unless it is the title of its item"""
+    """For a vote, its name, such as “Vote 3”.
+
+    It is printed with the question, unless that is the item's title.
+    """
     statement: Spans = ()
+    """If set, it replaces the question in the table of decisions."""
     title: str = ""
-    """of an election, which is printed unless it is the title of its item"""
+    """For an election, its name. It is printed unless it is the item's title."""
 
 
 @dataclass(frozen=True, slots=True)
 class Sheet:
+    """Renders one version of the minutes, in one language and one edition."""
+
     tx: Transaction
     parts: Mapping[MinutesPart, Card]
     summary: Summary
     edition: Edition
     l10n: Localizer
     url: str | None
-    """the address of Plenary's pages; None if the reader cannot reach them"""
+    """The base URL of Plenary's pages, or None if the reader cannot reach them."""
     has_replaced_agenda: bool = False
-    """whether one text replaces all items. The outcomes then come before it"""
+    """Whether one text of the secretariat replaces all items. The outcomes then come before it."""
 
     def render_head(self, state: Spans) -> list[Element]:
+        """Renders the two paragraphs at the top.
+
+        The first has the time, the place and, for members, the chair and the minute takers. The second has
+        the participation and `state`, a sentence such as “This is a draft.”
+        """
         stored = self.parts[MinutesPart.MEETING].body
         sentences = [element.spans for element in stored if isinstance(element, Text)]
         if self.edition is Edition.MEMBERS:
             offices = (pair for element in stored if isinstance(element, Fields) for pair in element.pairs)
-            named = ((office, list_names(self.tx, people)) for office, people in offices)
-            sentences += [(*self._say_labelled(office, names), ".") for office, names in named if names]
+            named = ((office, join_current_names(self.tx, people)) for office, people in offices)
+            sentences += [(*self._format_labelled(office, names), ".") for office, names in named if names]
         lines = (join_sentences(*sentences), join_sentences(self.summary.participation, state))
-        return [*show_persons(self.tx, (self.l10n.paragraph(*line) for line in lines), self.edition)]
+        return [*resolve_persons(self.tx, (self.l10n.paragraph(*line) for line in lines), self.edition)]
 
     def render_body(self) -> list[Element]:
         decided = [*self._list_votes(), *self._list_elections(), *self._list_decisions()]
         body = (
-            *self._render_decisions(decided),
+            *self._render_decision_table(decided),
             *self._render_part(self.parts[MinutesPart.ACTIONS]),
-            *(self._render_one_text(decided) if self.has_replaced_agenda else self._render_items(decided)),
+            *(
+                self._render_replaced_agenda(decided)
+                if self.has_replaced_agenda
+                else self._render_items(decided)
+            ),
             *self._render_unreached(),
             *self._render_part(self.parts[MinutesPart.UPDATES]),
         )
-        counts = show_persons(self.tx, self._render_counts(), self.edition)
-        return [*show_persons(self.tx, body, self.edition), *self._render_participants(), *counts]
+        counts = resolve_persons(self.tx, self._render_counts(), self.edition)
+        return [*resolve_persons(self.tx, body, self.edition), *self._render_participants(), *counts]
 
-    def say_numbering(self) -> Spans:
-        """Explains a gap between the numbers of the items."""
-        headings = (passage.heading for passage in _split_passages(self.parts[MinutesPart.AGENDA].body))
+    def describe_numbering_gaps(self) -> Spans:
+        """Returns a sentence that explains gaps in the item numbers, or nothing if there are none."""
+        headings = (section.heading for section in _split_sections(self.parts[MinutesPart.AGENDA].body))
         numbers = {*filter(None, map(read_item_number, headings)), *self.summary.course.unreached}
-        if all(str(place + 1) in numbers for place in range(len(numbers))):
+        if all(str(index + 1) in numbers for index in range(len(numbers))):
             return ()
         return self.l10n.minutes.say("Items keep their numbers from the agenda; empty ones are left out.")
 
-    def _render_decisions(self, matters: Sequence[_Matter]) -> list[Element]:
+    def _render_decision_table(self, matters: Sequence[_Matter]) -> list[Element]:
+        # Item numbers are strings, so they are padded to sort as numbers. Matters without an item come last.
         ordered = sorted(matters, key=lambda matter: (matter.item == NO_ITEM, matter.item.zfill(9)))
         rows = [
-            (one.item, one.statement or one.question or one.name, one.result) for one in ordered if one.result
+            (entry.item, entry.statement or entry.question or entry.name, entry.result)
+            for entry in ordered
+            if entry.result
         ]
         header = (
             self.l10n.minutes.words("Item"),
@@ -125,45 +148,47 @@ class Sheet:
     def _render_heading(self, spans: Spans) -> Text:
         return self.l10n.paragraph(*spans, style=Style.HEADING)
 
-    def _render_one_text(self, decided: Sequence[_Matter]) -> list[Element]:
+    def _render_replaced_agenda(self, decided: Sequence[_Matter]) -> list[Element]:
         outcomes = (element for matter in decided for element in self._render_matter(matter, ""))
-        first = self.l10n.card(self.l10n.minutes.words("Votes and decisions"), *outcomes)
-        return [*self._render_part(first), *self._render_part(self.parts[MinutesPart.AGENDA])]
+        outcomes_card = self.l10n.card(self.l10n.minutes.words("Votes and decisions"), *outcomes)
+        return [*self._render_part(outcomes_card), *self._render_part(self.parts[MinutesPart.AGENDA])]
 
     def _render_items(self, decided: Sequence[_Matter]) -> Iterator[Element]:
+        """Yields each agenda item with its matters, and then the votes and decisions that are left over."""
         agenda = self.parts[MinutesPart.AGENDA]
-        waiting = [*decided, *self._list_actions()]
-        for beginning, passage in self._order_by_day(_split_passages(agenda.body)):
-            yield from beginning
-            number = read_item_number(passage.heading)
-            own = [matter for matter in waiting if matter.item == number]
-            waiting = [matter for matter in waiting if matter.item != number]
-            yield self._render_heading(passage.heading or (agenda.title,))
+        remaining = [*decided, *self._list_actions()]
+        for day_header, section in self._order_by_day(_split_sections(agenda.body)):
+            yield from day_header
+            number = read_item_number(section.heading)
+            item_matters = [matter for matter in remaining if matter.item == number]
+            remaining = [matter for matter in remaining if matter.item != number]
+            yield self._render_heading(section.heading or (agenda.title,))
             if number in self.summary.course.unreached:
                 yield self.l10n.minutes.text("This item was not reached.")
-            yield from _run_in_leads(passage.body)
-            for matter in own:
-                yield from self._render_matter(matter, plain(passage.heading))
-        if others := [matter for matter in waiting if matter in decided]:
+            yield from _merge_bold_labels(section.body)
+            for matter in item_matters:
+                yield from self._render_matter(matter, plain(section.heading))
+        if others := [matter for matter in remaining if matter in decided]:
             yield self.l10n.minutes.text("Other votes and decisions", Style.HEADING)
             for matter in others:
                 yield from self._render_matter(matter, "")
 
-    def _order_by_day(self, passages: Sequence[_Passage]) -> Iterator[tuple[list[Element], _Passage]]:
-        """Each passage with the line that begins its day, if there are several days.
+    def _order_by_day(self, sections: Sequence[_Section]) -> Iterator[tuple[list[Element], _Section]]:
+        """Yields the sections sorted by day, each after the elements that are printed before it.
 
-        A passage without a day stays after the one before it.
+        These are a divider and the day's title for the first section of a day, if there are several days. A
+        section without a day stays after the one before it.
         """
-        days: dict[date, tuple[Day, list[_Passage]]] = {}
+        days: dict[date, tuple[Day, list[_Section]]] = {}
         day = Day(date.min, "")
-        for passage in passages:
-            day = self.summary.course.days.get(read_item_number(passage.heading), day)
-            days.setdefault(day.date, (day, []))[1].append(passage)
-        has_several = len(days.keys() - {date.min}) > 1
+        for section in sections:
+            day = self.summary.course.days.get(read_item_number(section.heading), day)
+            days.setdefault(day.date, (day, []))[1].append(section)
+        has_several_days = len(days.keys() - {date.min}) > 1
         for _, (day, (first, *others)) in sorted(days.items()):
-            line: list[Element] = [Divider(), self.l10n.paragraph(Strong(day.title))]
-            yield line if has_several and day.title else [], first
-            yield from (([], passage) for passage in others)
+            day_header: list[Element] = [Divider(), self.l10n.paragraph(Strong(day.title))]
+            yield day_header if has_several_days and day.title else [], first
+            yield from (([], section) for section in others)
 
     def _render_unreached(self) -> Iterator[Element]:
         if headings := self.summary.course.unreached.values():
@@ -171,61 +196,71 @@ class Sheet:
             yield from (self.l10n.paragraph(*heading) for heading in headings)
 
     def _render_matter(self, matter: _Matter, heading: str) -> Iterator[Element]:
+        """Yields a matter's body, after its question or title unless the item's `heading` has that."""
         if matter.name and not heading.endswith(f". {plain(matter.question)}"):
-            yield self.l10n.paragraph(*self._say_labelled(Strong(matter.name), matter.question))
+            yield self.l10n.paragraph(*self._format_labelled(Strong(matter.name), matter.question))
         if matter.title and not heading.endswith(f". {matter.title}"):
             yield self.l10n.paragraph(Strong(matter.title))
         yield from matter.body
 
-    def _say_labelled(self, label: str | Strong, text: Spans) -> Spans:
+    def _format_labelled(self, label: str | Strong, text: Spans) -> Spans:
         return self.l10n.minutes.say("{label}: {text}", label=label, text=text) if text else (label,)
 
     def _list_votes(self) -> Iterator[_Matter]:
-        for passage, outcome in _pair_passages(self.parts[MinutesPart.VOTES], self.summary.votes):
-            name = plain(passage.heading)
-            match passage.body:
+        for section, outcome in _pair_with_outcomes(self.parts[MinutesPart.VOTES], self.summary.votes):
+            name = plain(section.heading)
+            match section.body:
                 case _ if outcome is None:
-                    yield _Matter(NO_ITEM, passage.body, name=name)
+                    yield _Matter(NO_ITEM, section.body, name=name)
+                # As drafted, a vote's section begins with its question and its result. A correction can
+                # change that.
                 case [Text(spans=question), Text() as result, *rest]:
-                    body = (*self._add_proof(result, outcome), *rest)
+                    body = (*self._add_count_links(result, outcome), *rest)
                     yield _Matter(outcome.item, body, question, outcome.result, name, outcome.statement)
                 case _:
-                    counted = self._add_proof(self.l10n.paragraph(*outcome.result), outcome)
-                    yield _Matter(outcome.item, (*passage.body, *counted), (), outcome.result, name)
+                    counted = self._add_count_links(self.l10n.paragraph(*outcome.result), outcome)
+                    yield _Matter(outcome.item, (*section.body, *counted), (), outcome.result, name)
 
     def _list_elections(self) -> Iterator[_Matter]:
-        for passage, outcome in _pair_passages(self.parts[MinutesPart.ELECTIONS], self.summary.elections):
-            title = plain(passage.heading)
+        for section, outcome in _pair_with_outcomes(
+            self.parts[MinutesPart.ELECTIONS], self.summary.elections
+        ):
+            title = plain(section.heading)
             if outcome:
-                body = (*passage.body, *self._add_proof(self.l10n.paragraph(), outcome))
-                yield _Matter(outcome.item, body, passage.heading, outcome.result, title=title)
-            elif title != self._name_counts():
-                yield _Matter(NO_ITEM, passage.body, title=title)
+                body = (*section.body, *self._add_count_links(self.l10n.paragraph(), outcome))
+                yield _Matter(outcome.item, body, section.heading, outcome.result, title=title)
+            elif title != self._get_counts_heading():
+                yield _Matter(NO_ITEM, section.body, title=title)
 
-    def _name_counts(self) -> str:
+    def _get_counts_heading(self) -> str:
         return self.l10n.minutes.words("How the elections were counted")
 
     def _render_counts(self) -> Iterator[Element]:
-        """Versions up to release 0.3.0 end with the arithmetic of their elections."""
-        for passage in _split_passages(self.parts[MinutesPart.ELECTIONS].body):
-            if plain(passage.heading) == self._name_counts():
-                yield self._render_heading(passage.heading)
-                yield from passage.body
+        """Yields the section on how elections were counted. Only versions up to release 0.3.0 have one."""
+        for section in _split_sections(self.parts[MinutesPart.ELECTIONS].body):
+            if plain(section.heading) == self._get_counts_heading():
+                yield self._render_heading(section.heading)
+                yield from section.body
 
-    def _add_proof(self, result: Text, outcome: Outcome) -> list[Text]:
-        """The result with a link to its arithmetic, if the reader can follow one."""
+    def _add_count_links(self, result: Text, outcome: Outcome) -> list[Text]:
+        """Returns the result with links to its count, if the reader can follow them.
+
+        The list is empty if there is neither.
+        """
         links = [
-            Link(one.text, self.url + one.url) for one in outcome.link if self.url and isinstance(one, Link)
+            Link(span.text, self.url + span.url)
+            for span in outcome.link
+            if self.url and isinstance(span, Link)
         ]
         spans = join_sentences(result.spans, join_facts(*((link,) for link in links)))
         return [replace(result, spans=spans)] if spans else []
 
     def _list_decisions(self) -> Iterator[_Matter]:
-        added = Outcome(NO_ITEM, self.l10n.minutes.say("Agreed in the room"))
-        for reference, text in read_decisions(self.parts[MinutesPart.DECISIONS]):
-            outcome = self.summary.decisions.get(reference, added)
+        default_outcome = Outcome(NO_ITEM, self.l10n.minutes.say("Agreed in the room"))
+        for reference, text in parse_decisions(self.parts[MinutesPart.DECISIONS]):
+            outcome = self.summary.decisions.get(reference, default_outcome)
             label = Strong(outcome.label or self.l10n.minutes.words("Decision"))
-            lines = filter(None, (self._say_labelled(label, (text,)), outcome.numbers))
+            lines = filter(None, (self._format_labelled(label, (text,)), outcome.numbers))
             body = [self.l10n.paragraph(*line) for line in lines]
             yield _Matter(outcome.item, body, (text,), outcome.result)
 
@@ -235,7 +270,7 @@ class Sheet:
             element for element in self.parts[MinutesPart.ACTIONS].body if isinstance(element, Table)
         ):
             for item, text, owner in table.rows:
-                line = self.l10n.paragraph(*self._say_labelled(label, (*text, " — ", *owner)))
+                line = self.l10n.paragraph(*self._format_labelled(label, (*text, " — ", *owner)))
                 yield _Matter(plain(item), (line,))
 
     def _render_participants(self) -> Iterator[Element]:
@@ -249,39 +284,48 @@ class Sheet:
                 yield element
 
 
-def _split_passages(body: Sequence[Element]) -> list[_Passage]:
-    passages = [_Passage(())]
+def _split_sections(body: Sequence[Element]) -> list[_Section]:
+    sections = [_Section(())]
     for element in body:
         if isinstance(element, Text) and element.style is Style.SUBHEADING:
-            passages.append(_Passage(element.spans))
+            sections.append(_Section(element.spans))
         else:
-            passages[-1].body.append(element)
-    return [passage for passage in passages if passage.heading or passage.body]
+            sections[-1].body.append(element)
+    return [section for section in sections if section.heading or section.body]
 
 
-def _pair_passages(card: Card, outcomes: Mapping[str, Outcome]) -> Iterator[tuple[_Passage, Outcome | None]]:
-    """Each passage with its outcome. A result stays in the minutes if a correction removes its passage."""
-    missing = dict(outcomes)
-    for passage in _split_passages(card.body):
-        yield passage, missing.pop(plain(passage.heading), None)
-    for name, outcome in missing.items():
-        yield _Passage((name,)), outcome
+def _pair_with_outcomes(
+    card: Card, outcomes: Mapping[str, Outcome]
+) -> Iterator[tuple[_Section, Outcome | None]]:
+    """Yields each section with the outcome that its heading names, or with None.
+
+    Outcomes without a section follow, so that a result stays in the minutes if a correction removes its
+    section.
+    """
+    unpaired = dict(outcomes)
+    for section in _split_sections(card.body):
+        yield section, unpaired.pop(plain(section.heading), None)
+    for name, outcome in unpaired.items():
+        yield _Section((name,)), outcome
 
 
-def _run_in_leads(body: Sequence[Element]) -> list[Element]:
+def _merge_bold_labels(body: Sequence[Element]) -> list[Element]:
     """Puts a bold line such as “Discussion.” at the beginning of the paragraph below it."""
     joined: list[Element] = []
     for element in body:
         match joined[-1:], element:
-            case [Text(spans=(Strong(text=lead),))], Prose(lines=(first, *rest)) if _is_plain(first):
-                line = replace(first, runs=(Run(lead, bold=True), Run(" "), *first.runs))
+            case [Text(spans=(Strong(text=label),))], Prose(lines=(first, *rest)) if _can_take_label(first):
+                line = replace(first, runs=(Run(label, bold=True), Run(" "), *first.runs))
                 joined[-1] = replace(element, lines=(line, *rest))
             case _:
                 joined.append(element)
     return joined
 
 
-def _is_plain(line: ProseLine) -> bool:
-    """A bold line would also give its direction to a paragraph that runs from right to left."""
-    is_leftwards = bidirectional((line.plain_text or " ")[0]) in ("R", "AL")
-    return not (line.marker or line.is_heading or line.is_row or is_leftwards)
+def _can_take_label(line: ProseLine) -> bool:
+    """Whether a bold label can begin this line: it is an ordinary line that runs from left to right.
+
+    The label would give its own direction to a paragraph that runs from right to left.
+    """
+    is_right_to_left = bidirectional((line.plain_text or " ")[0]) in ("R", "AL")
+    return not (line.marker or line.is_heading or line.is_row or is_right_to_left)

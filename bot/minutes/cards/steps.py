@@ -1,4 +1,8 @@
-"""The secretariat's next step with the minutes: draft them, send them round, publish them (RULES §3)."""
+"""Finds the secretariat's next step with the minutes: draft, send for review, or publish (RULES §3).
+
+The review is a consensus call: a vote that passes unless somebody objects. The command `note` takes each
+step. Its step `DRAFT` also sends the corrections to minutes that are already under review or agreed.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +21,9 @@ from bot.facts.meetings import read_meeting
 from bot.facts.minutes import list_minutes_calls, read_minutes_state
 from bot.facts.routine import is_step_automatic, waits_for_certifier
 from bot.facts.votes import read_consensus_call
-from bot.minutes.cards.minutes import write_title
+from bot.minutes.cards.minutes import format_minutes_title
 from bot.minutes.readers import find_members_version
-from bot.minutes.unsent import find_unsent
+from bot.minutes.unsent import find_unsent_corrections
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
@@ -39,15 +43,15 @@ class NextStep:
     text: Spans
     button: Button | None = None
     is_routine: bool = False
-    """Plenary takes the step; the button is for somebody who does not want to wait"""
+    """Whether Plenary takes the step by itself. The button is then for somebody who does not want to wait."""
     fails_at: datetime | None = None
-    """when the minutes are not agreed, if an objection is still left"""
+    """When the review fails unless the objections are resolved. None if no objection blocks it."""
     others: tuple[Button, ...] = ()
-    """what the secretariat can do instead"""
+    """Buttons for what the secretariat can do instead."""
 
 
-def find_next_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep | None:
-    """None before the meeting, and once its minutes are published."""
+def find_next_minutes_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep | None:
+    """Returns the next step, or None before the meeting and once its minutes are published."""
     minutes = tx.minutes.get(meeting.id)
     if not meeting.has_begun(tx.now) or (minutes and minutes.number):
         return None
@@ -63,13 +67,13 @@ def find_next_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextSt
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
         return _build_publishing_step(tx, meeting, l10n)
     if obstacle.vote:
-        return _find_step_of_vote(tx, obstacle.vote, l10n)
+        return _build_blocking_vote_step(tx, obstacle.vote, l10n)
     if read_minutes_state(tx, minutes) is MinutesState.DRAFT:
-        return _find_step_of_draft(tx, meeting, l10n)
-    return _find_step_of_call(tx, minutes, l10n)
+        return _build_sending_step(tx, meeting, l10n)
+    return _build_review_step(tx, minutes, l10n)
 
 
-def build_sending_button(meeting_id: int, l10n: Localizer) -> Button:
+def send_corrections_button(meeting_id: int, l10n: Localizer) -> Button:
     return l10n.button("Send corrections", "note", str(meeting_id), MinutesStep.DRAFT.value)
 
 
@@ -79,15 +83,17 @@ def _build_correcting_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -
         if facts.has_changed_result(tx, minutes)
         else l10n.words("The corrections have not been sent yet")
     )
-    names = describe_corrections(find_unsent(tx, minutes).corrections, l10n)
+    description = describe_corrections(find_unsent_corrections(tx, minutes).corrections, l10n)
     discard = l10n.button("Discard corrections", "discard-corrections", str(minutes.meeting_id))
     others = (discard,) if facts.has_unsent_corrections(tx, minutes) else ()
-    return NextStep(title, names, build_sending_button(minutes.meeting_id, l10n), others=others)
+    return NextStep(title, description, send_corrections_button(minutes.meeting_id, l10n), others=others)
 
 
-def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
+def _build_review_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -> NextStep:
+    """Describes how the review of the minutes is going. This step has no button."""
     vote = list_minutes_calls(tx, minutes)[-1]
     title = l10n.words("The minutes are under review")
+    # It is not a consensus call, but the motion that follows an objection.
     if vote.id not in minutes.calls:
         return NextStep(title, (questions.name_vote(vote, l10n),))
     call = read_consensus_call(tx, vote)
@@ -100,10 +106,10 @@ def _find_step_of_call(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
         *consensus.render_unreached_objectors(tx, vote, call, l10n),
         consensus.render_paused_countdown(call, l10n),
     )
-    about = join_sentences(*(text.spans for text in texts))
+    description = join_sentences(*(text.spans for text in texts))
     if not call.blocking:
-        return NextStep(l10n.words("The corrections have been sent"), about)
-    return NextStep(l10n.words("Someone has objected to the minutes"), about, fails_at=call.ends_at)
+        return NextStep(l10n.words("The corrections have been sent"), description)
+    return NextStep(l10n.words("Someone has objected to the minutes"), description, fails_at=call.ends_at)
 
 
 def _build_drafting_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
@@ -129,35 +135,37 @@ def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -
     return NextStep(l10n.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
 
 
-def _find_step_of_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> NextStep:
+def _build_blocking_vote_step(tx: Transaction, vote: Vote, l10n: Localizer) -> NextStep:
+    """Returns the step for minutes that wait for a vote, which is still open or not final yet."""
     if vote.result is None:
-        closes = l10n.say(
+        explanation = l10n.say(
             "The minutes are on hold because vote {number} is still open. It closes on {at}.",
             number=vote.id,
             at=vote.closes_at,
         )
-        return NextStep(l10n.words("A vote is still open"), closes)
-    waits = l10n.say("The minutes are on hold until the result of vote {number} is final.", number=vote.id)
+        return NextStep(l10n.words("A vote is still open"), explanation)
+    on_hold = l10n.say("The minutes are on hold until the result of vote {number} is final.", number=vote.id)
     if waits_for_certifier(tx, vote):
         certify = l10n.button("Make result final", "certify", str(vote.id))
-        return NextStep(l10n.words("Make vote {number} final", number=vote.id), waits, certify)
-    return NextStep(l10n.words("A vote’s result is not final yet"), waits)
+        return NextStep(l10n.words("Make vote {number} final", number=vote.id), on_hold, certify)
+    return NextStep(l10n.words("A vote’s result is not final yet"), on_hold)
 
 
-def _find_step_of_draft(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
+def _build_sending_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep:
+    """Returns the step that sends a draft for review, or one that should come before that."""
     signed_up = build_plenary_roll(tx.sign_ups.registrations(meeting.id), tx.organisations.by_id())
     if tx.community.needs_sign_up and not signed_up:
-        why = l10n.say("Only organisations that signed up for the meeting can vote.")
+        reason = l10n.say("Only organisations that signed up for the meeting can vote.")
         remedy = l10n.say("Take attendance, then select “Send for review”.")
-        mark = l10n.button("Take attendance", "attendance", str(meeting.id))
+        attendance_button = l10n.button("Take attendance", "attendance", str(meeting.id))
         title = l10n.words("No one is eligible to vote on the minutes")
-        return NextStep(title, join_sentences(why, remedy), mark)
+        return NextStep(title, join_sentences(reason, remedy), attendance_button)
     for vote in facts.list_minuted_votes(tx, meeting):
         if waits_for_certifier(tx, vote):
-            then = l10n.say("Once the result is final, you can send the minutes for review.")
+            next_action = l10n.say("Once the result is final, you can send the minutes for review.")
             return NextStep(
                 l10n.words("Make vote {number} final", number=vote.id),
-                then,
+                next_action,
                 l10n.button("Make result final", "certify", str(vote.id)),
             )
     circulate = l10n.button("Send for review", "note", str(meeting.id), MinutesStep.CIRCULATE.value)
@@ -168,30 +176,31 @@ def _find_step_of_draft(tx: Transaction, meeting: Meeting, l10n: Localizer) -> N
 
 
 def build_step_buttons(tx: Transaction, minutes: Minutes, l10n: Localizer) -> list[Button]:
-    """The buttons to correct the minutes and to take their next step."""
-    meeting = str(minutes.meeting_id)
+    """Returns the buttons to correct the minutes and to take their next step."""
+    meeting_id = str(minutes.meeting_id)
     state = read_minutes_state(tx, minutes)
     may_change = facts.can_be_corrected(tx, minutes)
-    buttons = [l10n.button("Correct minutes", "edit-minutes", meeting)] if may_change else []
-    step = find_next_step(tx, read_meeting(tx, minutes.meeting_id), l10n)
+    buttons = [l10n.button("Correct minutes", "edit-minutes", meeting_id)] if may_change else []
+    step = find_next_minutes_step(tx, read_meeting(tx, minutes.meeting_id), l10n)
     is_draft = state is MinutesState.DRAFT
-    if is_draft and step and step.button and step.button.command == "certify":  # they need not wait for that
-        buttons.append(l10n.button("Send for review", "note", meeting, MinutesStep.CIRCULATE.value))
+    # A draft can be sent for review before a vote's result is made final.
+    if is_draft and step and step.button and step.button.command == "certify":
+        buttons.append(l10n.button("Send for review", "note", meeting_id, MinutesStep.CIRCULATE.value))
     if step and step.button:
         buttons.append(step.button if step.is_routine else replace(step.button, style=Style.PRIMARY))
         buttons += step.others
     return buttons
 
 
-def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
-    """The answer to a member who asks for a draft, or for a version that members do not read."""
-    title = write_title(tx, minutes, l10n)
+def render_unreadable_version(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
+    """Renders the reply to a member who asks for a draft, or for a version that members may not read."""
+    title = format_minutes_title(tx, minutes, l10n)
     if find_members_version(tx, minutes):
-        why = l10n.text(
+        reason = l10n.text(
             "Only the secretariat and the chair can read this version, because it was not sent for review "
             "or some of its text was later removed."
         )
-        return l10n.card(title, why, render_minutes_link(minutes.meeting_id, l10n, url))
+        return l10n.card(title, reason, render_minutes_link(minutes.meeting_id, l10n, url))
     return l10n.card(
         title,
         l10n.text("The minutes are still a draft. You can read them once they have been sent for review."),
@@ -199,7 +208,7 @@ def render_unsent(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) 
     )
 
 
-_NEWS = {
+_MESSAGE_TITLES = {
     MinutesState.DRAFT: gettext_noop("Minutes to correct: {meeting}"),
     MinutesState.AGREED: gettext_noop("Minutes to publish: {meeting}"),
 }
@@ -219,23 +228,24 @@ class MinutesStepDue(Notification):
         minutes = tx.minutes.get(self.meeting_id)
         meeting = tx.meetings.get(self.meeting_id)
         state = read_minutes_state(tx, minutes) if minutes else None
-        step = find_next_step(tx, meeting, l10n) if meeting else None
-        if minutes is None or meeting is None or step is None or state not in _NEWS:
+        step = find_next_minutes_step(tx, meeting, l10n) if meeting else None
+        if minutes is None or meeting is None or step is None or state not in _MESSAGE_TITLES:
             return None
         if facts.has_unsent_corrections(tx, minutes):
             state = MinutesState.DRAFT
         return l10n.card(
-            l10n.words(_NEWS[state], meeting=meeting),
+            l10n.words(_MESSAGE_TITLES[state], meeting=meeting),
             l10n.paragraph(f"{step.title}. ", *step.text),
             l10n.button("Read the minutes", "note", str(minutes.meeting_id)),
             *build_step_buttons(tx, minutes, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        return render_minutes_over(ctx.tx, self.meeting_id, ctx.l10n)
+        return render_publication_status(ctx.tx, self.meeting_id, ctx.l10n)
 
 
-def render_minutes_over(tx: Transaction, meeting_id: int, l10n: Localizer) -> Card:
+def render_publication_status(tx: Transaction, meeting_id: int, l10n: Localizer) -> Card:
+    """Renders what replaces an expired message about the minutes: whether they have been published."""
     minutes = tx.minutes.get(meeting_id)
     is_published = minutes is not None and minutes.number is not None
     return l10n.card(

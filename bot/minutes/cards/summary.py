@@ -1,7 +1,11 @@
-"""What a version of the minutes stores next to its parts, and what no correction changes.
+"""Builds, encodes and decodes the summary that a version of the minutes stores next to its parts.
 
-That is how many took part, the quorum, and for each vote, election and decision its item, its result and
-its proof. It also has the day of each item, and the items that were not reached.
+The summary has the facts that no rewording changes: how many took part, the quorum, and for each vote,
+election and decision its agenda item, its result and the link to its count. It also has the day of each item,
+and the items that were not reached.
+
+Versions store only cards, so the summary is encoded as a card that is never shown: a `Text` with the
+participation, and then one `Fields` each for the votes, elections, decisions, days and unreached items.
 """
 
 from __future__ import annotations
@@ -19,12 +23,17 @@ from bot.elections.cards.elections import name_election
 from bot.facts.decisions import list_decisions
 from bot.facts.minutes import list_minuted_elections
 from bot.minutes.cards import decisions as decision_words
-from bot.minutes.cards.attendance import say_participation
-from bot.minutes.cards.course import Course, Day, read_course
-from bot.minutes.cards.elections import list_election_votes, say_elected
+from bot.minutes.cards.attendance import describe_participation
+from bot.minutes.cards.course import AgendaProgress, Day, read_agenda_progress
+from bot.minutes.cards.elections import describe_election_result, list_election_votes
 from bot.minutes.cards.parts import NO_ITEM, list_minuted_items, number_items
-from bot.minutes.cards.quorum import say_meeting_quorum
-from bot.minutes.cards.votes import list_plain_votes, say_endorsement, say_result, say_tally
+from bot.minutes.cards.quorum import describe_meeting_quorum
+from bot.minutes.cards.votes import (
+    describe_endorsement,
+    describe_tally,
+    describe_vote_result,
+    list_non_election_votes,
+)
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Element, Fields, Language, Link, Spans, Text, join_sentences, plain
@@ -33,86 +42,99 @@ from bot.votes.cards.questions import name_vote
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
+    """The summary of one vote, election or decision."""
+
     item: str
-    """the number of its item, or `NO_ITEM`"""
+    """The number of its agenda item, or `NO_ITEM`."""
     result: Spans = ()
-    """empty if it decides nothing, as a straw poll"""
+    """Empty if it decides nothing, as a straw poll does."""
     link: Spans = ()
-    """leads to the arithmetic"""
+    """Links to the counts. Their URLs are relative, such as “/votes/3”."""
     statement: Spans = ()
-    """replaces the question in the list of decisions"""
+    """If set, it replaces the question in the table of decisions: “The meeting endorsed …”."""
     label: str = ""
-    """of a decision of the room, such as “Rejected”. It replaces the word “Decision” under the item"""
+    """For a decision, a label such as “Rejected”. It replaces the word “Decision” under the item."""
     numbers: Spans = ()
-    """of a decision of the room: its hands, those present and the quorum"""
+    """For a decision, the show of hands, the number present and the quorum."""
 
 
 @dataclass(frozen=True, slots=True)
 class Summary:
-    """The outcomes by the words with which they begin in their part: “Vote 3”, or “1.2” for a decision."""
+    """The facts of a version.
+
+    The key of an outcome is the text with which it begins in its part: “Vote 3”, or “1.2” for a decision.
+    """
 
     participation: Spans
+    """The sentences on how many took part, and on the meeting's quorum."""
     votes: Mapping[str, Outcome]
     elections: Mapping[str, Outcome]
     decisions: Mapping[str, Outcome]
-    course: Course
+    course: AgendaProgress
 
 
-def render_outcomes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
-    """The summary as a card, which is how versions store it. `read_summary` reads it."""
+def build_summary_card(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
+    """Builds the summary from the current data, and encodes it as a card. `read_summary` decodes it."""
     l10n = l10n.minutes
-    items = {
+    item_by_vote_id = {
         vote.id: str(minuted.number)
         for minuted in list_minuted_items(tx, meeting)
         for vote in minuted.proceedings.votes
     }
     votes = {
-        name_vote(vote, l10n): _sum_up_vote(tx, vote, items.get(vote.id, NO_ITEM), l10n)
-        for vote in list_plain_votes(tx, meeting)
+        name_vote(vote, l10n): _summarise_vote(tx, vote, item_by_vote_id.get(vote.id, NO_ITEM), l10n)
+        for vote in list_non_election_votes(tx, meeting)
     }
-    numbers = number_items(tx, meeting)
+    item_numbers = number_items(tx, meeting)
     elections = {
-        name_election(tx, election, l10n): _sum_up_election(
-            tx, meeting, election, items, numbers.get(election.item_id, NO_ITEM), l10n
+        name_election(tx, election, l10n): _summarise_election(
+            tx, meeting, election, item_by_vote_id, item_numbers.get(election.item_id, NO_ITEM), l10n
         )
         for election in list_minuted_elections(tx, meeting)
     }
     decisions = {
-        entry.reference: _sum_up_decision(tx, entry, numbers.get(entry.item_id, NO_ITEM), l10n)
+        entry.reference: _summarise_decision(tx, entry, item_numbers.get(entry.item_id, NO_ITEM), l10n)
         for entry in list_decisions(tx, meeting)
     }
     participation = join_sentences(
-        say_participation(tx, meeting, l10n), say_meeting_quorum(tx, meeting, l10n)
+        describe_participation(tx, meeting, l10n), describe_meeting_quorum(tx, meeting, l10n)
     )
-    summary = Summary(participation, votes, elections, decisions, read_course(tx, meeting, l10n))
-    return l10n.card(l10n.minutes.words("Decided"), *_write_summary(summary, l10n.language))
+    summary = Summary(participation, votes, elections, decisions, read_agenda_progress(tx, meeting, l10n))
+    return l10n.card(l10n.minutes.words("Decided"), *_encode_summary(summary, l10n.language))
 
 
 def replace_summary(card: Card, summary: Summary) -> Card:
-    """An unchanged summary keeps its stored form, so that the hash of its version stays."""
+    """Returns the card with another summary.
+
+    An unchanged summary keeps its stored form, so that the hash of its version stays the same.
+    """
     if summary == read_summary(card):
         return card
-    return replace(card, body=_write_summary(summary, card.language))
+    return replace(card, body=_encode_summary(summary, card.language))
 
 
-def _write_summary(summary: Summary, language: Language) -> tuple[Element, ...]:
-    outcomes = map(_write_pairs, (summary.votes, summary.elections, summary.decisions))
+def _encode_summary(summary: Summary, language: Language) -> tuple[Element, ...]:
+    outcomes = map(_encode_outcomes, (summary.votes, summary.elections, summary.decisions))
     days = ((number, (day.date.isoformat(), day.title)) for number, day in summary.course.days.items())
     lists = (Fields(tuple(pairs), language) for pairs in (*outcomes, days, summary.course.unreached.items()))
     return Text(summary.participation, language), *lists
 
 
-def _read_course(stored: Sequence[Element]) -> Course:
-    """Earlier versions have none."""
+def _decode_agenda_progress(stored: Sequence[Element]) -> AgendaProgress:
+    """Decodes the days and the unreached items.
+
+    Both are empty for earlier versions, which did not store them.
+    """
     match stored:
         case (Fields(pairs=pairs), Fields(pairs=unreached)):
             days = {key: Day(date.fromisoformat(plain(day[:1])), plain(day[1:])) for key, day in pairs}
-            return Course(days, dict(unreached))
+            return AgendaProgress(days, dict(unreached))
         case _:
-            return Course({}, {})
+            return AgendaProgress({}, {})
 
 
-def _write_pairs(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]:
+def _encode_outcomes(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]:
+    """Yields the fields of all outcomes as one flat list. The key "name" begins each outcome."""
     for name, outcome in outcomes.items():
         yield "name", (name,)
         yield "item", (outcome.item,)
@@ -125,69 +147,83 @@ def _write_pairs(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spans]]
 
 
 def read_summary(card: Card | None) -> Summary | None:
-    """None for a version that was drafted without item numbers."""
+    """Decodes a summary's card. Returns None for a version that was drafted without item numbers."""
     match card.body if card else ():
-        case (Text(spans=participation), Fields() as votes, Fields() as elections, Fields() as agreed, *more):
-            outcomes = (_read_pairs(votes), _read_pairs(elections), _read_pairs(agreed))
-            return Summary(participation, *outcomes, _read_course(more))
+        case (
+            Text(spans=participation),
+            Fields() as votes,
+            Fields() as elections,
+            Fields() as decisions,
+            *rest,
+        ):
+            outcomes = (_decode_outcomes(votes), _decode_outcomes(elections), _decode_outcomes(decisions))
+            return Summary(participation, *outcomes, _decode_agenda_progress(rest))
         case _:
             return None
 
 
-def _read_pairs(fields: Fields) -> dict[str, Outcome]:
+def _decode_outcomes(fields: Fields) -> dict[str, Outcome]:
     entries: list[dict[str, Spans]] = []
     for key, value in fields.pairs:
         if key == "name":
             entries.append({})
         entries[-1][key] = value
     return {
-        plain(e["name"]): Outcome(
-            plain(e["item"]),
-            e["result"],
-            e["link"],
-            e.get("statement", ()),
-            plain(e.get("label", ())),
-            e.get("numbers", ()),
+        plain(entry["name"]): Outcome(
+            plain(entry["item"]),
+            entry["result"],
+            entry["link"],
+            entry.get("statement", ()),
+            plain(entry.get("label", ())),
+            entry.get("numbers", ()),
         )
-        for e in entries
+        for entry in entries
     }
 
 
-def _sum_up_decision(tx: Transaction, decision: Entry, item: str, l10n: Localizer) -> Outcome:
-    result = decision_words.say_result(decision, l10n)
-    label = decision_words.name_outcome(decision, l10n)
-    return Outcome(item, result, label=label, numbers=decision_words.say_numbers(tx, decision, l10n))
+def _summarise_decision(tx: Transaction, decision: Entry, item: str, l10n: Localizer) -> Outcome:
+    result = decision_words.describe_decision_result(decision, l10n)
+    label = decision_words.format_decision_outcome(decision, l10n)
+    return Outcome(
+        item, result, label=label, numbers=decision_words.describe_decision_numbers(tx, decision, l10n)
+    )
 
 
-def _sum_up_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Outcome:
-    decides = not vote.rule.straw and vote.state is not VoteState.VOID
-    result = say_result(tx, vote, l10n) if decides else ()
+def _summarise_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> Outcome:
+    is_deciding = not vote.rule.straw and vote.state is not VoteState.VOID
+    result = describe_vote_result(tx, vote, l10n) if is_deciding else ()
     if vote.state not in COUNTED_STATES:
         return Outcome(item, result)
-    statement = say_endorsement(tx, vote, l10n)
+    statement = describe_endorsement(tx, vote, l10n)
     if statement and gives_endorsement(vote):
-        result = say_tally(tx, vote, l10n) or result
+        result = describe_tally(tx, vote, l10n) or result
     return Outcome(
         item, result, (Link(l10n.minutes.words("Check this result"), f"/votes/{vote.id}"),), statement
     )
 
 
-def _sum_up_election(
+def _summarise_election(
     tx: Transaction,
     meeting: Meeting,
     election: Election,
-    items: Mapping[int, str],
+    item_by_vote_id: Mapping[int, str],
     own_item: str,
     l10n: Localizer,
 ) -> Outcome:
+    """Returns an election's outcome.
+
+    It belongs to the item of its first vote, or to `own_item` if it had no vote.
+    """
     votes = list_election_votes(tx, meeting, election)
-    item = items.get(votes[0].id, NO_ITEM) if votes else own_item
-    result = say_elected(tx, election, l10n)
+    item = item_by_vote_id.get(votes[0].id, NO_ITEM) if votes else own_item
+    result = describe_election_result(tx, election, l10n)
     counted = [vote for vote in votes if vote.state in COUNTED_STATES]
     if len(counted) == 1:
         return Outcome(item, result, (Link(l10n.minutes.words("See the count"), f"/votes/{counted[0].id}"),))
     links = (
-        Link(l10n.minutes.words("Count of vote {number}", number=one.id), f"/votes/{one.id}")
-        for one in counted
+        Link(
+            l10n.minutes.words("Count of vote {number}", number=counted_vote.id), f"/votes/{counted_vote.id}"
+        )
+        for counted_vote in counted
     )
     return Outcome(item, result, tuple(links))

@@ -1,4 +1,8 @@
-"""Votes in the minutes: the question, then the result in one sentence."""
+"""Renders the votes in the minutes: each with its name, its question and its result.
+
+A vote can endorse a subject, such as a group's mandate or a version of a document. It is then called
+“Endorsement of …”, and its result reads “Endorsed” once it is final.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +16,8 @@ from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, Vot
 from bot.elections.cards import elections
 from bot.facts.minutes import list_minuted_votes
 from bot.facts.votes import find_disclosure, find_shown_figures
-from bot.minutes.cards.persons import keep_voters
-from bot.minutes.cards.quorum import say_majority, say_vote_quorum
+from bot.minutes.cards.persons import anonymise_voters
+from bot.minutes.cards.quorum import describe_required_majority, describe_vote_quorum
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, Text, join_sentences, plain
@@ -21,41 +25,46 @@ from bot.votes.cards import consensus, endorsements, history, results
 from bot.votes.cards.questions import describe_question, name_vote
 
 
-def list_plain_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The votes in the minutes that belong to no election."""
+def list_non_election_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the votes in the minutes that belong to no election."""
     return [vote for vote in list_minuted_votes(tx, meeting) if tx.elections.of_vote(vote.id) is None]
 
 
 def render_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     body: list[Element] = []
-    for vote in list_plain_votes(tx, meeting):
+    for vote in list_non_election_votes(tx, meeting):
         body.append(l10n.paragraph(Strong(name_vote(vote, l10n)), style=Style.SUBHEADING))
-        body.append(l10n.paragraph(_write_motion(tx, vote, l10n)))
+        body.append(l10n.paragraph(_format_motion(tx, vote, l10n)))
         body += _render_result(tx, vote, l10n)
     return body
 
 
-def write_question(vote: Vote, l10n: Localizer) -> str:
+def format_plain_question(vote: Vote, l10n: Localizer) -> str:
     return plain(describe_question(vote.rule, l10n))
 
 
-def name_topic(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
-    """“Endorsement of …”, the name of an election, or the question of any other vote."""
+def describe_vote_topic(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    """Returns “Endorsement of …”, the name of the vote's election, or the question of any other vote."""
     if election := tx.elections.of_vote(vote.id):
         return elections.name_election(tx, election, l10n)
     if not _seeks_endorsement(vote):
-        return write_question(vote, l10n)
+        return format_plain_question(vote, l10n)
     return l10n.minutes.words("Endorsement of {subject}", subject=_name_subject(tx, vote, l10n))
 
 
-def _write_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
-    """A question that somebody has typed stays, because it can contain conditions."""
-    question = write_question(vote, l10n)
+def _format_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
+    """Returns the question to print. The standard question of an endorsement becomes “Endorsement of …”.
+
+    A question that somebody has typed stays, because it can contain conditions.
+    """
+    question = format_plain_question(vote, l10n)
     if not _seeks_endorsement(vote):
         return question
-    usual = endorsements.list_generated_questions(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
-    is_usual = dict(vote.rule.question).get(l10n.language) in usual
-    return name_topic(tx, vote, l10n) if is_usual else question
+    standard_questions = endorsements.list_generated_questions(
+        tx, EndorsementSubject.parse(vote.rule.subject), l10n
+    )
+    is_standard = dict(vote.rule.question).get(l10n.language) in standard_questions
+    return describe_vote_topic(tx, vote, l10n) if is_standard else question
 
 
 def _seeks_endorsement(vote: Vote) -> bool:
@@ -70,18 +79,23 @@ def _name_subject(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
     return l10n.minutes.words("“{title}”, version {version}", title=name, version=subject.version)
 
 
-def say_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """“The meeting endorsed …” once that is final, otherwise “Endorsement of …”. Nothing for other votes."""
+def describe_endorsement(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Returns “The meeting endorsed …” once that is final, and otherwise “Endorsement of …”.
+
+    It is empty for a vote that is not about an endorsement.
+    """
     if not _seeks_endorsement(vote):
         return ()
     if not gives_endorsement(vote):
-        return (name_topic(tx, vote, l10n),)
+        return (describe_vote_topic(tx, vote, l10n),)
     return l10n.minutes.say("The meeting endorsed {subject}.", subject=_name_subject(tx, vote, l10n))
 
 
 def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Element, ...]:
     sentences = join_sentences(
-        say_result(tx, vote, l10n), _say_turnout(tx, vote, l10n), _say_quorum(tx, vote, l10n)
+        describe_vote_result(tx, vote, l10n),
+        _describe_turnout(tx, vote, l10n),
+        _describe_quorum(tx, vote, l10n),
     )
     body: list[Element] = [l10n.paragraph(*sentences)]
     if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
@@ -94,29 +108,34 @@ def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Elemen
         subject = endorsements.describe_subject(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
         body.append(l10n.paragraph(*subject, style=Style.MUTED))
     render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
-    return keep_voters((*body, *render_history(tx, vote, l10n)), l10n)
+    return anonymise_voters((*body, *render_history(tx, vote, l10n)), l10n)
 
 
 def _render_options(vote: Vote, contest: Contest, l10n: Localizer) -> Text:
-    """All options with their numbers, because the result only names the winner."""
+    """Lists all options with their numbers, because the result only names the winner."""
     chart = results.render_chart(vote.rule, contest, l10n)
     numbers = " · ".join(f"{option} ({number})" for option, number in chart.bars)
     return l10n.minutes.text("{label}: {text}", label=chart.title, text=numbers)
 
 
-def say_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """“Endorsed, with 21 for, 4 against and 2 abstained.” A result that can still change says so."""
+def describe_vote_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Describes the result, as in “Endorsed, with 21 for, 4 against and 2 abstained”.
+
+    A result that can still change says so.
+    """
     if vote.state is VoteState.VOID:
         return (Strong(l10n.minutes.words("Cancelled.")),)
     if vote.result is None:
         return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
     return join_sentences(
-        _say_outcome(tx, vote, l10n), say_majority(vote.rule, l10n), _say_finality(vote, l10n)
+        _describe_outcome(tx, vote, l10n),
+        describe_required_majority(vote.rule, l10n),
+        _describe_finality(vote, l10n),
     )
 
 
-def say_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """The numbers without the outcome; nothing if the vote keeps them secret."""
+def describe_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Returns the numbers for, against and abstaining, or nothing if there are none or they are secret."""
     tally = find_shown_figures(tx, vote)
     if not isinstance(tally, Tally):
         return ()
@@ -125,18 +144,18 @@ def say_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     )
 
 
-def _say_finality(vote: Vote, l10n: Localizer) -> Spans:
+def _describe_finality(vote: Vote, l10n: Localizer) -> Spans:
     return () if is_final(vote) else l10n.minutes.say("Not final yet.")
 
 
-def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    word = _name_outcome(vote, l10n)
+def _describe_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    label = _name_outcome(vote, l10n)
     figures = find_shown_figures(tx, vote)
-    if not word or figures is None or isinstance(figures, Contest):
+    if not label or figures is None or isinstance(figures, Contest):
         return results.describe_outcome(tx, vote, l10n)
     outcome = l10n.minutes.say(
         "{outcome}, with {yes} for, {no} against and {abstain} abstained.",
-        outcome=Strong(word),
+        outcome=Strong(label),
         yes=figures.yes,
         no=figures.no,
         abstain=figures.abstain,
@@ -145,22 +164,22 @@ def _say_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 
 def _name_outcome(vote: Vote, l10n: Localizer) -> str:
-    """The word for a motion that has passed or was rejected; "" for any other result."""
+    """Returns “Endorsed”, “Passed” or “Rejected”, or "" for any other result."""
     endorses = vote.rule.endorses and not vote.rule.withdraws and vote.state is VoteState.CERTIFIED
     if vote.result is Result.PASSED:
         return l10n.minutes.words("Endorsed") if endorses else l10n.minutes.words("Passed")
     return l10n.minutes.words("Rejected") if vote.result is Result.NOT_PASSED else ""
 
 
-def _say_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def _describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     figures = find_shown_figures(tx, vote) if _has_count(vote) else None
     return join_sentences(*results.describe_turnout_sentences(figures, l10n)) if figures else ()
 
 
-def _say_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def _describe_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if not _has_count(vote) or find_disclosure(tx, vote) is Disclosure.NOTHING:
         return ()
-    return say_vote_quorum(vote, tx.ballots.count_turnout(vote.id).eligible, l10n)
+    return describe_vote_quorum(vote, tx.ballots.count_turnout(vote.id).eligible, l10n)
 
 
 def _has_count(vote: Vote) -> bool:

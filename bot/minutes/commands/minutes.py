@@ -1,4 +1,11 @@
-"""Drafts, circulates and publishes the minutes of a meeting (RULES §3)."""
+"""The commands that show the minutes, draft them, send them for review and publish them (RULES §3).
+
+`note MEETING` shows the state of the minutes, and `note MEETING STEP` takes a step. To circulate them is to
+open their review: a consensus call, which is a vote that passes unless somebody objects.
+
+A step makes its changes first, and then calls `ctx.confirm` or `ctx.propose`. If the sender has to be asked,
+the transaction is rolled back, and the command runs again after their answer.
+"""
 
 from __future__ import annotations
 
@@ -32,20 +39,25 @@ from bot.facts.minutes import (
 )
 from bot.facts.votes import is_open, read_consensus_call, read_vote
 from bot.minutes.cards import minutes as cards
-from bot.minutes.cards.editors import render_replaced
-from bot.minutes.cards.steps import build_sending_button, build_step_buttons, find_next_step, render_unsent
+from bot.minutes.cards.editors import render_replaced_part_warnings
+from bot.minutes.cards.steps import (
+    build_step_buttons,
+    find_next_minutes_step,
+    render_unreadable_version,
+    send_corrections_button,
+)
 from bot.minutes.commands import objections
 from bot.minutes.commands.refusals import (
     build_unsent_refusal,
     build_waiting_refusal,
-    refuse_agreed,
-    refuse_awaited_votes,
     refuse_before_start,
-    refuse_ended_call,
-    refuse_settled,
+    refuse_if_agreed,
+    refuse_if_call_ended,
+    refuse_if_frozen,
+    refuse_if_votes_pending,
 )
-from bot.minutes.content import read_content
-from bot.minutes.readers import find_members_version, list_rounds
+from bot.minutes.content import parse_content
+from bot.minutes.readers import find_members_version, list_review_rounds
 from bot.minutes.sent_content import preview_content
 from bot.minutes.versions import draft_minutes, publish_minutes, send_corrections
 from bot.notifications.reach import Reach
@@ -61,15 +73,16 @@ from bot.votes.reach import find_vote_reach
 
 router = Router()
 
-MEETING = Param(
+MINUTES_MEETING_PARAM = Param(
     "meeting",
     Takes.MEETING,
     "Meeting",
     options=lambda ctx: [
-        (str(n.meeting_id), cards.write_title(ctx.tx, n, ctx.l10n)) for n in ctx.tx.minutes.list_latest()
+        (str(n.meeting_id), cards.format_minutes_title(ctx.tx, n, ctx.l10n))
+        for n in ctx.tx.minutes.list_latest()
     ],
 )
-STEP = Param(
+STEP_PARAM = Param(
     "step",
     Takes.WORD,
     "Step",
@@ -85,7 +98,7 @@ STEP = Param(
     Action.ADMINISTER,
     summary="Read, draft or publish the minutes of a meeting, or send them for review",
     example="note 1 draft",
-    params=(replace(MEETING, optional=True), STEP),
+    params=(replace(MINUTES_MEETING_PARAM, optional=True), STEP_PARAM),
     title="Minutes",
     submit="Continue",
     shows_numbered=True,
@@ -93,63 +106,73 @@ STEP = Param(
 def handle_minutes(ctx: Context) -> Reply:
     if not ctx.text("step"):
         ctx.authorise(Action.SEE)
-        return _show_minutes(ctx, find_minutes(ctx) if ctx.text("meeting") else _find_latest(ctx))
+        return _show_minutes(
+            ctx, require_minutes(ctx) if ctx.text("meeting") else _require_latest_minutes(ctx)
+        )
     ctx.authorise(Action.ADMINISTER)
     unknown = gettext_noop("“{word}” is not a valid command for the minutes.")
     return _STEPS[ctx.require_choice("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
 
 
-def _offer_objecting(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
+def _build_review_buttons(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
+    """Returns the sender's buttons for the review, such as the one to object, while it is open."""
     for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
-        is_called = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
-        if is_called:
+        is_under_review = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
+        if is_under_review:
             return build_reader_buttons(ctx.tx, call, ctx.member, ctx.l10n)
     return ()
 
 
 def _is_too_early(ctx: Context, minutes: Minutes) -> bool:
+    """Whether the sender may not read any version yet."""
     return not ctx.is_allowed(Action.DECIDE) and find_members_version(ctx.tx, minutes) is None
 
 
-def _show_minutes(ctx: Context, minutes: Minutes, *before: Text) -> Reply:
+def _show_minutes(ctx: Context, minutes: Minutes, *intro: Text) -> Reply:
+    """Replies with the state of the minutes and the sender's buttons. `intro` comes before them."""
     if _is_too_early(ctx, minutes):
-        return Reply(render_unsent(ctx.tx, minutes, ctx.l10n, ctx.url))
-    card = cards.render_summary(ctx.tx, minutes, ctx.l10n, ctx.url)
+        return Reply(render_unreadable_version(ctx.tx, minutes, ctx.l10n, ctx.url))
+    card = cards.render_minutes_overview(ctx.tx, minutes, ctx.l10n, ctx.url)
     may_sign_in = ctx.has_pages and ctx.in_chat
-    private = (
+    sign_in_hint = (
         ctx.muted("Names appear only in the members’ version. Sign in to read it.") if may_sign_in else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
-    buttons = [*buttons, *_offer_objecting(ctx, minutes)]
-    notes = (_explain_wait(ctx, minutes), private)
+    buttons = [*buttons, *_build_review_buttons(ctx, minutes)]
+    notes = (_explain_wait(ctx, minutes), sign_in_hint)
     sign_in = ctx.button("Sign in", "web", f"notes/{minutes.meeting_id}") if may_sign_in else None
     return ctx.show(
-        card.title, *before, *card.body, *notes, *buttons, *_offer_comments(ctx, minutes), sign_in
+        card.title, *intro, *card.body, *notes, *buttons, *_build_comments_buttons(ctx, minutes), sign_in
     )
 
 
-def _offer_comments(ctx: Context, minutes: Minutes) -> list[Button]:
-    """Leads to the latest round that has comments."""
-    rounds = list_rounds(ctx.tx, minutes)
-    discussed = [vote for vote in rounds if any(one.is_visible for one in ctx.tx.remarks.of_vote(vote.id))]
+def _build_comments_buttons(ctx: Context, minutes: Minutes) -> list[Button]:
+    """Returns a button for the latest review round that has comments, if there is one."""
+    rounds = list_review_rounds(ctx.tx, minutes)
+    discussed = [
+        vote for vote in rounds if any(remark.is_visible for remark in ctx.tx.remarks.of_vote(vote.id))
+    ]
     return [ctx.button("Read comments", "comments", str(vote.id)) for vote in discussed[-1:]]
 
 
-def offer_sending(ctx: Context, meeting_id: int) -> list[Element | Button]:
-    """The end of the receipt for a correction; empty if the minutes have no unsent one."""
+def render_unsent_corrections_notice(ctx: Context, meeting_id: int) -> list[Element | Button]:
+    """Returns the end of the receipt for a correction: a notice, and for a secretary the button to send it.
+
+    The list is empty if the minutes have no unsent corrections.
+    """
     minutes = ctx.tx.minutes.get(meeting_id)
     if minutes is None or not has_unsent_corrections(ctx.tx, minutes):
         return []
     notice = ctx.l10n.text("The minutes have corrections that have not been sent yet.", Style.NOTICE)
     may_send = ctx.is_allowed(Action.ADMINISTER) and can_be_corrected(ctx.tx, minutes)
-    return [notice, build_sending_button(meeting_id, ctx.l10n)] if may_send else [notice]
+    return [notice, send_corrections_button(meeting_id, ctx.l10n)] if may_send else [notice]
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
-    """Tells a secretary what the minutes wait for, if no button says it."""
+    """Explains to a secretary what the minutes wait for, if the next step has no button or several."""
     if not ctx.is_allowed(Action.ADMINISTER):
         return None
-    step = find_next_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
+    step = find_next_minutes_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     if step and step.others:
         return ctx.l10n.paragraph(f"{step.title}. ", *step.text)
     return ctx.l10n.paragraph(*step.text) if step and step.button is None else None
@@ -162,23 +185,26 @@ def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
     hidden=True,
     summary="Read the minutes",
     example="read-minutes 1",
-    params=(MEETING,),
+    params=(MINUTES_MEETING_PARAM,),
 )
 def read_minutes(ctx: Context) -> Reply:
-    """The members' edition, for people who cannot reach its page. A draft follows the facts."""
-    minutes = find_minutes(ctx)
+    """Shows the members' edition, for people who cannot reach its web page.
+
+    Those who may read drafts get a preview from the current data, if there is anything unsent.
+    """
+    minutes = require_minutes(ctx)
     if _is_too_early(ctx, minutes):
-        return Reply(render_unsent(ctx.tx, minutes, ctx.l10n, ctx.url))
-    is_unsent = are_minutes_unsent(ctx.tx, minutes.meeting_id)
-    has_draft = ctx.is_allowed(Action.DECIDE) and (is_unsent or has_unsent_corrections(ctx.tx, minutes))
-    version = None if has_draft else find_members_version(ctx.tx, minutes)
+        return Reply(render_unreadable_version(ctx.tx, minutes, ctx.l10n, ctx.url))
+    is_draft = are_minutes_unsent(ctx.tx, minutes.meeting_id)
+    shows_preview = ctx.is_allowed(Action.DECIDE) and (is_draft or has_unsent_corrections(ctx.tx, minutes))
+    version = None if shows_preview else find_members_version(ctx.tx, minutes)
     content = (
-        read_content(version.content)
+        parse_content(version.content)
         if version
         else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     )
     card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.l10n)
-    comments = _offer_comments(ctx, minutes)
+    comments = _build_comments_buttons(ctx, minutes)
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.show(card.title, *card.body, *comments)
     additions = (
@@ -187,18 +213,19 @@ def read_minutes(ctx: Context) -> Reply:
         ctx.button("Assign action item", "action", form=True),
     )
     steps = build_step_buttons(ctx.tx, minutes, ctx.l10n)
-    editing = (*_ask_for_chair(ctx, minutes), Actions(additions)) if is_unsent else ()
+    editing = (*_render_chair_hint(ctx, minutes), Actions(additions)) if is_draft else ()
     return ctx.show(card.title, *card.body, *editing, *steps, *comments)
 
 
-def _ask_for_chair(ctx: Context, minutes: Minutes) -> list[Element]:
+def _render_chair_hint(ctx: Context, minutes: Minutes) -> list[Element]:
+    """Renders a hint to check who chaired, if nobody has entered a chair."""
     if read_meeting(ctx.tx, minutes.meeting_id).chair:
         return []
     hint = ctx.muted("No chair was recorded for this meeting. Check that the draft names the right person.")
     return [hint, Actions((ctx.button("Change who chaired", "change-meeting", str(minutes.meeting_id)),))]
 
 
-def _find_latest(ctx: Context) -> Minutes:
+def _require_latest_minutes(ctx: Context) -> Minutes:
     latest = ctx.tx.minutes.list_latest(1)
     if not latest:
         raise Refusal(
@@ -208,8 +235,9 @@ def _find_latest(ctx: Context) -> Minutes:
     return latest[0]
 
 
-def find_minutes(ctx: Context) -> Minutes:
-    meeting = find_minuted_meeting(ctx)
+def require_minutes(ctx: Context) -> Minutes:
+    """Returns the minutes of the meeting in the command's arguments, or refuses if there are none."""
+    meeting = require_minuted_meeting(ctx)
     minutes = ctx.tx.minutes.get(meeting.id)
     if minutes is None:
         refusal = Refusal(
@@ -217,28 +245,31 @@ def find_minutes(ctx: Context) -> Minutes:
             meeting=meeting,
             remedy="The minutes are drafted after the meeting.",
         )
-        if ctx.is_allowed(Action.ADMINISTER) and find_next_step(ctx.tx, meeting, ctx.l10n):
+        if ctx.is_allowed(Action.ADMINISTER) and find_next_minutes_step(ctx.tx, meeting, ctx.l10n):
             raise refusal.offer("Create draft", "note", str(meeting.id), MinutesStep.DRAFT.value)
         raise refusal.offer("View meeting", "meeting", str(meeting.id))
     return minutes
 
 
 def _draft(ctx: Context) -> Reply:
-    """Drafts the minutes from what is recorded now. Once they are sent round, it sends the corrections."""
+    """Drafts the minutes from the current records.
+
+    Once they were sent for review, it sends the corrections instead.
+    """
     _lock_plenary(ctx)
-    meeting = find_minuted_meeting(ctx)
+    meeting = require_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
-    before = ctx.tx.minutes.get(meeting.id)
-    if before:
-        refuse_settled(ctx, before)
+    existing = ctx.tx.minutes.get(meeting.id)
+    if existing:
+        refuse_if_frozen(ctx, existing)
         if not are_minutes_unsent(ctx.tx, meeting.id):
-            return _send_corrections(ctx, before)
+            return _send_corrections(ctx, existing)
     minutes = draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     question = ctx.l10n.words("Draft the minutes of {meeting}?", meeting=meeting)
     ctx.propose(question, yes=ctx.l10n.words("Draft the minutes"))
     headline = (
         ctx.l10n.text("Nothing has changed since version {number}.", number=minutes.latest.number)
-        if before and minutes.latest == before.latest
+        if existing and minutes.latest == existing.latest
         else ctx.l10n.text(
             "Version {number} has been drafted from the meeting records.", number=minutes.latest.number
         )
@@ -247,56 +278,72 @@ def _draft(ctx: Context) -> Reply:
 
 
 def _send_corrections(ctx: Context, before: Minutes) -> Reply:
+    """Sends a corrected version to the voters.
+
+    Agreed minutes get a new review. If there are objections, the sender says which of them the corrections
+    address.
+    """
     if not needs_new_version(ctx.tx, before):
-        refuse_agreed(ctx, before)
+        refuse_if_agreed(ctx, before)
         unchanged = ctx.l10n.text("Nothing has changed since version {number}.", number=before.latest.number)
         return _show_minutes(ctx, before, unchanged)
-    refuse_ended_call(ctx, before)
-    refuse_awaited_votes(ctx, before)
+    refuse_if_call_ended(ctx, before)
+    refuse_if_votes_pending(ctx, before)
     call = objections.lock_open_call(ctx, before)
     unanswered = read_consensus_call(ctx.tx, call).unanswered if call else ()
     answered = objections.list_ticked(ctx, unanswered)
     minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id, answered)
     question = ctx.l10n.words("Send the corrections?")
-    names = ctx.l10n.paragraph(*describe_corrections(minutes.latest.changes, ctx.l10n))
-    warnings = render_replaced(read_content(minutes.latest.content), ctx.l10n)
-    yes = ctx.l10n.words("Send corrections")
+    correction_list = ctx.l10n.paragraph(*describe_corrections(minutes.latest.changes, ctx.l10n))
+    warnings = render_replaced_part_warnings(parse_content(minutes.latest.content), ctx.l10n)
+    yes_label = ctx.l10n.words("Send corrections")
+    # The minutes were agreed, and the corrections have made them a draft again.
     if are_minutes_unsent(ctx.tx, minutes.meeting_id):
         minutes = _open_call(ctx, minutes)
-        again = ctx.l10n.text("The minutes had already been agreed, so a new review period will start.")
+        new_review_notice = ctx.l10n.text(
+            "The minutes had already been agreed, so a new review period will start."
+        )
         reach = _find_call_reach(ctx, minutes)
-        ctx.confirm(question, names, again, _render_window(ctx), *warnings, yes=yes, reach=reach)
+        ctx.confirm(
+            question,
+            correction_list,
+            new_review_notice,
+            _render_review_period(ctx),
+            *warnings,
+            yes=yes_label,
+            reach=reach,
+        )
     elif call and unanswered:
-        choice = objections.describe_choice(ctx, call, unanswered)
-        boxes = objections.build_boxes(ctx, call, unanswered)
-        ctx.confirm(question, names, *warnings, *choice, yes=yes, inputs=(boxes,))
+        choice = objections.render_explanation(ctx, call, unanswered)
+        checkboxes = objections.build_checkboxes(ctx, call, unanswered)
+        ctx.confirm(question, correction_list, *warnings, *choice, yes=yes_label, inputs=(checkboxes,))
         if answered:
-            return objections.show_asked(ctx, call, answered, names)
+            return objections.show_receipt(ctx, call, answered, correction_list)
     else:
-        ctx.propose(question, names, *warnings, yes=yes)
-    return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections have been sent."), names)
+        ctx.propose(question, correction_list, *warnings, yes=yes_label)
+    return _show_minutes(ctx, minutes, ctx.l10n.text("The corrections have been sent."), correction_list)
 
 
 def _circulate(ctx: Context) -> Reply:
     """Opens a consensus call about the minutes among the organisations that signed up for the meeting."""
     _lock_plenary(ctx)
-    draft = find_minutes(ctx)
-    refuse_settled(ctx, draft)
+    draft = require_minutes(ctx)
+    refuse_if_frozen(ctx, draft)
     if not are_minutes_unsent(ctx.tx, draft.meeting_id) and needs_new_version(ctx.tx, draft):
         raise build_unsent_refusal(draft)
-    refuse_agreed(ctx, draft)
+    refuse_if_agreed(ctx, draft)
     if read_minutes_state(ctx.tx, draft) is MinutesState.CIRCULATED:
         raise Refusal(
             "The minutes have already been sent for review.",
             remedy="Your corrections are saved as a draft until you send them.",
         )
-    refuse_awaited_votes(ctx, draft)
+    refuse_if_votes_pending(ctx, draft)
     meeting = read_meeting(ctx.tx, draft.meeting_id)
     sent = _open_call(ctx, draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id))
     ctx.confirm(
         ctx.l10n.words("Send the minutes of {meeting} for review?", meeting=meeting),
-        _render_window(ctx),
-        *render_replaced(read_content(sent.latest.content), ctx.l10n),
+        _render_review_period(ctx),
+        *render_replaced_part_warnings(parse_content(sent.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
         yes=ctx.l10n.words("Send for review"),
         reach=_find_call_reach(ctx, sent),
@@ -305,21 +352,24 @@ def _circulate(ctx: Context) -> Reply:
 
 
 def _find_call_reach(ctx: Context, minutes: Minutes) -> Reach:
-    """Whom the consensus call reaches that has just been opened."""
+    """Returns who is notified of the consensus call that has just been opened."""
     return find_vote_reach(ctx, read_vote(ctx.tx, minutes.calls[-1]))
 
 
-def _render_window(ctx: Context) -> Text:
+def _render_review_period(ctx: Context) -> Text:
     return ctx.l10n.text(
         "All voters will be notified. The minutes will be agreed in {length} unless someone objects.",
-        length=_find_profile(ctx).window,
+        length=_require_consensus_profile(ctx).window,
     )
 
 
 def _open_call(ctx: Context, draft: Minutes) -> Minutes:
-    profile = _find_profile(ctx)
+    """Opens a consensus call about the minutes, and returns them with that call added."""
+    profile = _require_consensus_profile(ctx)
     question = render_in_each_language(
-        ctx.tx.community.languages, ctx.localizers, lambda l10n: cards.write_question(ctx.tx, draft, l10n)
+        ctx.tx.community.languages,
+        ctx.localizers,
+        lambda l10n: cards.format_review_question(ctx.tx, draft, l10n),
     )
     call = ctx.tx.votes.add_draft(
         ctx.tx.groups.plenary.id,
@@ -342,7 +392,8 @@ def _lock_plenary(ctx: Context) -> None:
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
 
 
-def _find_profile(ctx: Context) -> Profile:
+def _require_consensus_profile(ctx: Context) -> Profile:
+    """Returns the community's rules for a consensus call of the plenary, or refuses if it has none."""
     for profile in ctx.tx.community.profiles:
         if profile.kind is Kind.CONSENSUS and profile.body is Body.PLENARY:
             return profile
@@ -356,11 +407,12 @@ def _find_profile(ctx: Context) -> Profile:
 
 
 def _publish(ctx: Context) -> Reply:
+    """Publishes agreed minutes, and makes the results final that only wait for that."""
     _lock_plenary(ctx)
-    agreed = find_minutes(ctx)
-    state = read_minutes_state(ctx.tx, agreed)
+    minutes = require_minutes(ctx)
+    state = read_minutes_state(ctx.tx, minutes)
     if state is MinutesState.PUBLISHED:
-        refuse_settled(ctx, agreed)
+        refuse_if_frozen(ctx, minutes)
     if state is MinutesState.DRAFT:
         raise Refusal(
             "The minutes cannot be published until they have been agreed.",
@@ -368,20 +420,20 @@ def _publish(ctx: Context) -> Reply:
         )
     if state is not MinutesState.AGREED:
         refusal = Refusal("The minutes cannot be published until they have been agreed.")
-        raise refusal.offer("Details", "vote", str(list_minutes_calls(ctx.tx, agreed)[-1].id))
-    meeting = read_meeting(ctx.tx, agreed.meeting_id)
+        raise refusal.offer("Details", "vote", str(list_minutes_calls(ctx.tx, minutes)[-1].id))
+    meeting = read_meeting(ctx.tx, minutes.meeting_id)
     for vote in list_minuted_votes(ctx.tx, meeting):
         ctx.tx.votes.lock(vote.id)
-    pending = list_votes_to_make_final(ctx.tx, agreed)
+    pending = list_votes_to_make_final(ctx.tx, minutes)
     for vote in pending:
         certify_result(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
-    if find_publication_obstacle(ctx.tx, agreed, by_hand=True):
-        raise build_waiting_refusal(ctx, agreed)
-    has_unsent = has_unsent_corrections(ctx.tx, agreed)
-    if has_unsent and read_content(agreed.latest.content).has_earlier_layout:  # publishing drafts it again
-        raise build_unsent_refusal(agreed)
+    if find_publication_obstacle(ctx.tx, minutes, by_hand=True):
+        raise build_waiting_refusal(ctx, minutes)
+    has_unsent = has_unsent_corrections(ctx.tx, minutes)
+    if has_unsent and parse_content(minutes.latest.content).has_earlier_layout:  # publishing drafts it again
+        raise build_unsent_refusal(minutes)
     published = publish_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
-    numbered = cards.write_number(ctx.tx, published)
+    reference = cards.format_minutes_number(ctx.tx, published)
     ctx.confirm(
         ctx.l10n.words("Publish the minutes of {meeting}?", meeting=meeting),
         ctx.l10n.text("Once published, the minutes will be given a reference number and cannot be changed."),
@@ -393,11 +445,11 @@ def _publish(ctx: Context) -> Reply:
             )
             for vote in pending
         ),
-        *render_replaced(read_content(published.latest.content), ctx.l10n),
+        *render_replaced_part_warnings(parse_content(published.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
         yes=ctx.l10n.words("Publish the minutes"),
     )
-    return _show_minutes(ctx, published, ctx.l10n.text("Published as {number}.", number=numbered))
+    return _show_minutes(ctx, published, ctx.l10n.text("Published as {number}.", number=reference))
 
 
 _STEPS: Mapping[MinutesStep, Callable[[Context], Reply]] = {
@@ -407,8 +459,11 @@ _STEPS: Mapping[MinutesStep, Callable[[Context], Reply]] = {
 }
 
 
-def find_minuted_meeting(ctx: Context) -> Meeting:
-    """The meeting with the given number. A cancelled one has no minutes."""
+def require_minuted_meeting(ctx: Context) -> Meeting:
+    """Returns the meeting in the command's arguments.
+
+    It refuses an unknown one, or a cancelled one, which has no minutes.
+    """
     meeting = ctx.tx.meetings.get(ctx.number("meeting"))
     if meeting is None or meeting.dropped_at:
         raise Refusal("Meeting {word} was not found.", word=ctx.text("meeting")).offer("Meetings", "meetings")

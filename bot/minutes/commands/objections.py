@@ -1,4 +1,8 @@
-"""Asks the secretary which objections her corrections answer."""
+"""Asks a secretary who sends corrections to the minutes which of the objections they address.
+
+The question is part of the confirmation, with a checkbox for each objection. An objection is a `Step` in the
+history of the consensus call, and its `unit` is the voter who raised it.
+"""
 
 from __future__ import annotations
 
@@ -15,31 +19,37 @@ from bot.requests import Reply
 from bot.views import Several, Text, plain
 from bot.votes.cards.consensus import quote_objection
 
-ANSWERED = "answered"
+ANSWERED_FIELD = "answered"
 """The input with the objections that the secretary has ticked."""
 
 
 def lock_open_call(ctx: Context, minutes: Minutes) -> Vote | None:
-    """The consensus call about the minutes, if it is open."""
+    """Locks the latest vote about the minutes. Returns it if it is an open consensus call, otherwise None."""
     vote = facts.lock_vote(ctx.tx, list_minutes_calls(ctx.tx, minutes)[-1].id)
     return vote if vote.rule.kind is Kind.CONSENSUS and facts.is_open(ctx.tx, vote) else None
 
 
-def _identify(objection: Step) -> str:
-    """It includes the time, so that an old form cannot tick a later objection of the same voter."""
+def _build_checkbox_value(objection: Step) -> str:
+    """Returns the value of an objection's checkbox.
+
+    It includes the time, so that an old form cannot tick a later objection of the same voter.
+    """
     return f"{objection.unit}-{objection.at:%Y%m%d%H%M%S}"
 
 
 def list_ticked(ctx: Context, objections: Sequence[Step]) -> list[Step]:
-    """The objections that the secretary has ticked. Until she has answered, those that her form ticks."""
+    """Returns the objections that the secretary has ticked. Until they confirm, it returns the default."""
     if not ctx.has_confirmed:
         return [*objections] if len(objections) == 1 else []  # among several, corrections seldom answer all
-    ticked = ctx.request.args.by_name.get(ANSWERED, "").split(",")
-    return [objection for objection in objections if _identify(objection) in ticked]
+    ticked = ctx.request.args.by_name.get(ANSWERED_FIELD, "").split(",")
+    return [objection for objection in objections if _build_checkbox_value(objection) in ticked]
 
 
-def describe_choice(ctx: Context, vote: Vote, objections: Sequence[Step]) -> list[Text]:
-    """The objections in full, because a chat shortens the label of a box, and what a tick does."""
+def render_explanation(ctx: Context, vote: Vote, objections: Sequence[Step]) -> list[Text]:
+    """Quotes the objections, and explains what a tick does.
+
+    They are quoted in full here, because a chat shortens the label of a checkbox.
+    """
     return [
         *(quote_objection(ctx.tx, vote, objection, ctx.l10n) for objection in objections),
         ctx.l10n.text(
@@ -49,15 +59,20 @@ def describe_choice(ctx: Context, vote: Vote, objections: Sequence[Step]) -> lis
     ]
 
 
-def build_boxes(ctx: Context, vote: Vote, objections: Sequence[Step]) -> Several:
-    options = tuple((_identify(objection), _name_objector(ctx, vote, objection)) for objection in objections)
-    ticked = tuple(map(_identify, list_ticked(ctx, objections)))
+def build_checkboxes(ctx: Context, vote: Vote, objections: Sequence[Step]) -> Several:
+    options = tuple(
+        (_build_checkbox_value(objection), _name_objector(ctx, vote, objection)) for objection in objections
+    )
+    ticked = tuple(map(_build_checkbox_value, list_ticked(ctx, objections)))
     label = ctx.l10n.words("Which objections do the corrections address?")
-    return Several(ANSWERED, label, options, ticked, optional=True)
+    return Several(ANSWERED_FIELD, label, options, ticked, optional=True)
 
 
-def show_asked(ctx: Context, vote: Vote, objections: Sequence[Step], corrections: Text) -> Reply:
-    """The receipt. The summary of the minutes would warn that the questions are not delivered yet."""
+def show_receipt(ctx: Context, vote: Vote, objections: Sequence[Step], corrections: Text) -> Reply:
+    """Replies with a receipt that names the objectors who will be asked.
+
+    The usual overview of the minutes would warn that the questions are not delivered yet.
+    """
     names = ", ".join(_name_objector(ctx, vote, objection) for objection in objections)
     return ctx.show(
         ctx.l10n.words("The corrections have been sent"),

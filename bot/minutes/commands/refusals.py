@@ -1,4 +1,8 @@
-"""Refuses the steps that the minutes cannot take in their state."""
+"""Refuses the steps that the minutes cannot take in their current state.
+
+Each `refuse_…` function raises a `Refusal` if its condition applies, and otherwise returns. A call is the
+consensus call in which the voters review the minutes.
+"""
 
 from __future__ import annotations
 
@@ -31,17 +35,17 @@ def refuse_before_start(ctx: Context, meeting: Meeting) -> None:
         )
 
 
-def refuse_settled(ctx: Context, minutes: Minutes) -> None:
+def refuse_if_frozen(ctx: Context, minutes: Minutes) -> None:
     """Refuses to change minutes that are published or being voted on.
 
     Locks the last call about them until the change is stored.
     """
-    for number in minutes.calls[-1:]:
-        ctx.tx.votes.lock(number)
+    for call_id in minutes.calls[-1:]:
+        ctx.tx.votes.lock(call_id)
     if minutes.number:
         raise Refusal(
             "The minutes have been published as {number} and cannot be changed.",
-            number=cards.write_number(ctx.tx, minutes),
+            number=cards.format_minutes_number(ctx.tx, minutes),
             remedy="A correction can be recorded at the next meeting.",
         )
     if vote := find_deciding_vote(ctx.tx, minutes):
@@ -55,7 +59,7 @@ def refuse_settled(ctx: Context, minutes: Minutes) -> None:
         ).offer("Details", "vote", str(vote.id))
 
 
-def refuse_agreed(ctx: Context, minutes: Minutes) -> None:
+def refuse_if_agreed(ctx: Context, minutes: Minutes) -> None:
     if read_minutes_state(ctx.tx, minutes) is MinutesState.AGREED:
         refusal = Refusal(
             "Version {number} of the minutes has already been agreed.", number=minutes.latest.number
@@ -63,7 +67,7 @@ def refuse_agreed(ctx: Context, minutes: Minutes) -> None:
         raise refusal.offer("Publish", "note", str(minutes.meeting_id), MinutesStep.PUBLISH.value)
 
 
-def refuse_ended_call(ctx: Context, minutes: Minutes) -> None:
+def refuse_if_call_ended(ctx: Context, minutes: Minutes) -> None:
     """Refuses between a call's deadline and its result, because nobody could object to a correction."""
     call = list_minutes_calls(ctx.tx, minutes)[-1]
     if call.opened_at and not is_open(ctx.tx, call) and not is_final(call):
@@ -74,7 +78,8 @@ def refuse_ended_call(ctx: Context, minutes: Minutes) -> None:
         )
 
 
-def refuse_awaited_votes(ctx: Context, minutes: Minutes) -> None:
+def refuse_if_votes_pending(ctx: Context, minutes: Minutes) -> None:
+    """Refuses while a vote of the meeting has no result."""
     if list_awaited_votes(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id)):
         raise build_waiting_refusal(ctx, minutes)
 
@@ -85,17 +90,17 @@ def build_unsent_refusal(minutes: Minutes) -> Refusal:
 
 
 def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
-    """Says what the minutes wait for, and offers the step that helps."""
+    """Returns a refusal that says what the minutes wait for, and offers the step that helps."""
     obstacle = expect(find_publication_obstacle(ctx.tx, minutes, by_hand=True))
     vote = obstacle.vote
     if vote is None:
-        changed = (
+        message = (
             gettext_noop("The result of a vote has changed since version {number} of the minutes.")
             if has_changed_result(ctx.tx, minutes)
             else gettext_noop("A decision or a note has changed since version {number}.")
         )
         refusal = Refusal(
-            changed, number=minutes.latest.number, remedy="A new version of the minutes is needed."
+            message, number=minutes.latest.number, remedy="A new version of the minutes is needed."
         )
         return refusal.offer("Send corrections", "note", str(minutes.meeting_id), MinutesStep.DRAFT.value)
     if vote.result is None:

@@ -1,4 +1,9 @@
-"""Saves texts of the minutes, and tells their writer what has changed."""
+"""Saves reworded and translated texts of the minutes, and builds the receipt.
+
+A command calls `open_editing`, saves its texts, and returns the reply of `MinutesEdit.finish`. An `Original`
+is a text before translation, and a passage is a group of texts that share one form, usually an agenda item.
+Storing a `MinuteText` whose text is None withdraws a rewording or a translation.
+"""
 
 from __future__ import annotations
 
@@ -14,63 +19,74 @@ from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.minutes import are_minutes_unsent
 from bot.minutes.cards import editors
-from bot.minutes.commands.minutes import find_minuted_meeting, offer_sending
-from bot.minutes.commands.refusals import refuse_before_start, refuse_settled
-from bot.minutes.content import read_content
-from bot.minutes.drafts import read_texts
-from bot.minutes.item_notes import write_notes
+from bot.minutes.commands.minutes import render_unsent_corrections_notice, require_minuted_meeting
+from bot.minutes.commands.refusals import refuse_before_start, refuse_if_frozen
+from bot.minutes.content import parse_content
+from bot.minutes.drafts import read_minutes_texts
+from bot.minutes.item_notes import save_item_notes
 from bot.minutes.passages import Passage, list_passages
-from bot.minutes.texts import Kind, Original, Texts, digest_text
-from bot.minutes.versions import draft_minutes, follow_changed_entry
+from bot.minutes.texts import MinutesTexts, Original, TextKind, digest_text
+from bot.minutes.versions import draft_minutes, recheck_automatic_publishing
 from bot.requests import Reply
 from bot.views import Button, Element, Language, Text
 
 
 @dataclass(frozen=True, slots=True)
-class Editing:
-    """One request to change the minutes. `texts` are those from before it."""
+class MinutesEdit:
+    """One request to change the minutes."""
 
     ctx: Context
     meeting: Meeting
     minutes: Minutes | None
-    texts: Texts
+    """None if no version has been drafted yet."""
+    texts: MinutesTexts
+    """The texts as they were before this request."""
 
     def list_passages(self) -> list[Passage]:
         return list_passages(self.ctx.tx, self.meeting, self.texts, self.ctx.l10n)
 
-    def find_passage(self) -> Passage:
+    def require_passage(self) -> Passage:
+        """Returns the passage in the command's arguments, or refuses if the minutes do not have it."""
         for passage in self.list_passages():
             if passage.key == self.ctx.text("passage"):
                 return passage
         refusal = Refusal("This text is no longer in the minutes.")
         raise refusal.offer("Correct minutes", "edit-minutes", str(self.meeting.id))
 
-    def list_language_rows(self, passage: Passage) -> list[editors.Row]:
+    def list_language_rows(self, passage: Passage) -> list[editors.EditorRow]:
         return [*editors.list_language_rows(self.ctx.tx, self.meeting.id, passage, self.texts, self.ctx.l10n)]
 
-    def render_round(self) -> list[Text]:
+    def render_sending_hint(self) -> list[Text]:
+        """Renders the hint that corrections have to be sent, if the minutes were already sent for review."""
         if not are_minutes_unsent(self.ctx.tx, self.meeting.id):
             return [self.ctx.l10n.text("Your corrections are saved as a draft until you send them.")]
         return []
 
     def save_original(self, original: Original, text: str) -> None:
-        """An emptied title or part goes back to what is recorded. Any other emptied text is struck."""
+        """Saves a new wording of a text. For a discussion, it changes the item's notes themselves.
+
+        An emptied title or part goes back to the recorded text. Any other emptied text stays empty in the
+        minutes.
+        """
         text = _check_length(original, text)
-        if text == original.text and original.kind is not Kind.PART:  # a part may change its language
+        if text == original.text and original.kind is not TextKind.PART:  # a part may change its language
             return
-        if original.kind is Kind.DISCUSSION:
+        if original.kind is TextKind.DISCUSSION:
             item = expect(self.ctx.tx.agenda.get(int(original.subject)))
-            write_notes(self.ctx.tx, item, text, self.ctx.member.id, is_correction=True)
+            save_item_notes(self.ctx.tx, item, text, self.ctx.member.id, is_correction=True)
             return
-        is_emptied = not text and original.kind in (Kind.TITLE, Kind.PART)
-        is_recorded = is_emptied or text in (editors.AS_RECORDED, original.recorded)
-        language = original.language if original.kind is Kind.PART else ""
-        self.store(MinuteText(original.key, language, None if is_recorded else text))
+        is_emptied = not text and original.kind in (TextKind.TITLE, TextKind.PART)
+        is_reset = is_emptied or text in (editors.RESET_TEXT, original.recorded)
+        language = original.language if original.kind is TextKind.PART else ""
+        self.store(MinuteText(original.key, language, None if is_reset else text))
 
     def save_translation(self, original: Original, language: Language, text: str, digest: str = "") -> None:
-        """`digest` is that of the original which the writer has seen; by default the present one."""
+        """Saves a translation. An empty text or “-” withdraws it.
+
+        `digest` identifies the original that the translator has seen. By default it is the current one.
+        """
         text = _check_length(original, text)
-        if text not in ("", editors.AS_RECORDED):
+        if text not in ("", editors.RESET_TEXT):
             self.store(MinuteText(original.key, language, text, digest or digest_text(original.text)))
         elif self.texts.find_translation(original, language):
             self.store(MinuteText(original.key, language, None))
@@ -78,23 +94,31 @@ class Editing:
     def store(self, text: MinuteText) -> None:
         self.ctx.tx.minute_texts.set(self.meeting.id, text, self.ctx.member.id)
 
-    def finish(self, key: str, *shown: Element) -> Reply:
-        """Stores a new version of a draft, or offers to send the correction. It also offers to translate."""
+    def finish(self, passage_key: str, *details: Element) -> Reply:
+        """Stores a new version if the minutes are a draft, and returns the receipt.
+
+        For minutes that were sent for review, the receipt offers to send the correction. It also offers the
+        missing translations of the passage `passage_key`, and includes `details`.
+        """
         ctx = self.ctx
         body: list[Element | Button] = []
         if not are_minutes_unsent(ctx.tx, self.meeting.id):
-            follow_changed_entry(ctx.tx, self.meeting.id)
-            body += (*shown, *offer_sending(ctx, self.meeting.id))
+            recheck_automatic_publishing(ctx.tx, self.meeting.id)
+            body += (*details, *render_unsent_corrections_notice(ctx, self.meeting.id))
         elif self.minutes:
             latest = draft_minutes(ctx.tx, self.meeting, ctx.localizers, ctx.member.id).latest
             body.append(ctx.l10n.text("This is version {number}.", number=latest.number))
-            body += (*shown, *editors.render_replaced(read_content(latest.content), ctx.l10n))
-        after = Editing(ctx, self.meeting, None, Texts(ctx.tx, self.meeting.id))
-        passages = (passage for passage in after.list_passages() if passage.key == key)
-        rows = [
-            row for passage in passages for row in after.list_language_rows(passage) if row.tone != "good"
+            body += (
+                *details,
+                *editors.render_replaced_part_warnings(parse_content(latest.content), ctx.l10n),
+            )
+        updated = MinutesEdit(ctx, self.meeting, None, MinutesTexts(ctx.tx, self.meeting.id))
+        passages = (passage for passage in updated.list_passages() if passage.key == passage_key)
+        # The tone "good" means that the translation is up to date.
+        untranslated_rows = [
+            row for passage in passages for row in updated.list_language_rows(passage) if row.tone != "good"
         ]
-        if rows:
+        if untranslated_rows:
             body.append(
                 ctx.muted(
                     "Until you add a translation, readers in other languages will see the original text."
@@ -104,31 +128,32 @@ class Editing:
             "Correction saved",
             *body,
             ctx.button("Read the minutes", "note", str(self.meeting.id)) if self.minutes else None,
-            *(row.buttons[0] for row in rows),
+            *(row.buttons[0] for row in untranslated_rows),
         )
 
 
 def require_editable(ctx: Context) -> None:
     """Refuses if the meeting has not begun, or if its minutes can no longer change."""
-    meeting = find_minuted_meeting(ctx)
+    meeting = require_minuted_meeting(ctx)
     refuse_before_start(ctx, meeting)
     if minutes := ctx.tx.minutes.get(meeting.id):
-        refuse_settled(ctx, minutes)
+        refuse_if_frozen(ctx, minutes)
 
 
-def open_editing(ctx: Context) -> Editing:
+def open_editing(ctx: Context) -> MinutesEdit:
+    """Checks that the minutes of the command's meeting can be changed, and loads their texts."""
     require_editable(ctx)  # a form can be built without `requires`
-    meeting = find_minuted_meeting(ctx)
+    meeting = require_minuted_meeting(ctx)
     minutes = ctx.tx.minutes.get(meeting.id)
-    return Editing(ctx, meeting, minutes, read_texts(ctx.tx, meeting.id, minutes, ctx.l10n))
+    return MinutesEdit(ctx, meeting, minutes, read_minutes_texts(ctx.tx, meeting.id, minutes, ctx.l10n))
 
 
 def _check_length(original: Original, text: str) -> str:
-    limit = editors.find_limit(original)
-    if original.kind is Kind.TITLE:
+    limit = editors.get_length_limit(original)
+    if original.kind is TextKind.TITLE:
         text = " ".join(text.split())
         limit = max(MAX_ITEM_TITLE_LENGTH, len(original.text))
-    with blame_parameter(editors.name_box(original)):
+    with blame_parameter(editors.get_field_name(original)):
         return check_length(
             text, limit, phrase("The text is too long ({length} characters, and the limit is {limit}).")
         )

@@ -1,4 +1,9 @@
-"""The commands that edit and translate one passage of the minutes."""
+"""The commands that edit and translate one passage of the minutes.
+
+A passage is a group of texts that share one form, usually an agenda item with its title, report and
+discussion. Each text is an `Original`, and has one input field. Both commands first ask for the meeting and
+the passage, if these are missing.
+"""
 
 from __future__ import annotations
 
@@ -17,63 +22,80 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.text_limits import check_text_has_words, check_title
 from bot.minutes.cards import editors
-from bot.minutes.commands.minutes import MEETING
-from bot.minutes.commands.saving import Editing, open_editing, require_editable
-from bot.minutes.item_notes import add_discussion
-from bot.minutes.passages import NEW_ITEM, Passage
-from bot.minutes.texts import Kind, Original, digest_text
+from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM
+from bot.minutes.commands.saving import MinutesEdit, open_editing, require_editable
+from bot.minutes.item_notes import append_to_item_notes
+from bot.minutes.passages import NEW_ITEM_KEY, Passage
+from bot.minutes.texts import Original, TextKind, digest_text
 from bot.requests import Reply
 from bot.views import Element, Form, Strong, Style
 
 router = Router()
 
-LONGEST_BOX = 100_000
-"""Each text has its own limit, which `Editing` checks."""
-PART_BOXES = tuple(
+MAX_FIELD_LENGTH = 100_000
+"""An upper bound for the parameters. Each text has its own limit, which `MinutesEdit` checks."""
+PART_TEXT_PARAMS = tuple(
     Param(
         f"text-{part}",
         Takes.TEXT,
         "Text",
         optional=True,
         is_rich_text=part is not MinutesPart.DECISIONS,
-        limit=LONGEST_BOX,
+        limit=MAX_FIELD_LENGTH,
     )
     for part in MinutesPart
 )
-_BOXES = (
+"""One parameter for the whole text of each part of the minutes."""
+_TEXT_PARAMS = (
     Param("title", Takes.LINE, "Title", optional=True),
-    Param("report", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=LONGEST_BOX),
+    Param("report", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=MAX_FIELD_LENGTH),
     Param("request", Takes.TEXT, "Text", optional=True),
-    *PART_BOXES,
+    *PART_TEXT_PARAMS,
 )
-_MEETING = replace(MEETING, key=True)
-_PASSAGE = Param("passage", Takes.WORD, "Item", optional=True, key=True)
-_LANGUAGE = Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options)
+_MEETING_PARAM = replace(MINUTES_MEETING_PARAM, key=True)
+_PASSAGE_PARAM = Param("passage", Takes.WORD, "Item", optional=True, key=True)
+_LANGUAGE_PARAM = Param(
+    "language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options
+)
 
 
-def _read_boxes(ctx: Context, originals: Sequence[Original]) -> dict[Original, str]:
-    """The boxes that a form has sent. Decisions and actions have no parameter, as their number varies."""
-    sent = {**ctx.request.args.fields, **ctx.raw_values} if ctx.request.args.fields else {}
-    return {one: sent[name].strip() for one in originals if (name := editors.name_box(one)) in sent}
+def _read_submitted_texts(ctx: Context, originals: Sequence[Original]) -> dict[Original, str]:
+    """Returns the text that a form has submitted for each of these originals, or nothing without a form.
+
+    It also reads the raw fields: decisions and action items have no parameter, because their number varies.
+    """
+    submitted = {**ctx.request.args.fields, **ctx.raw_values} if ctx.request.args.fields else {}
+    return {
+        original: submitted[name].strip()
+        for original in originals
+        if (name := editors.get_field_name(original)) in submitted
+    }
 
 
-def _ask_for_keys(ctx: Context, values: Mapping[str, str]) -> Form | None:
-    """Asks for the meeting, and then for the passage and the language. None if all are known."""
-    keys = [replace(param, optional=False) for param in ctx.command.params if param.key]
-    if all(ctx.text(param.name) for param in keys):
+def _build_selection_form(ctx: Context, values: Mapping[str, str]) -> Form | None:
+    """Returns a form that asks for the meeting, and then for the passage and any language.
+
+    None if all are known.
+    """
+    key_params = [replace(param, optional=False) for param in ctx.command.params if param.key]
+    if all(ctx.text(param.name) for param in key_params):
         return None
     if ctx.text("meeting"):
         passages = open_editing(ctx).list_passages()
-        is_translating = _LANGUAGE in ctx.command.params
-        names = [(one.key, one.name) for one in passages if one.translatable or not is_translating]
+        is_translating = _LANGUAGE_PARAM in ctx.command.params
+        names = [
+            (passage.key, passage.name) for passage in passages if passage.translatable or not is_translating
+        ]
         if not names:
             raise Refusal("There is nothing to translate here.")
-        keys[1] = replace(keys[1], options=lambda _: names)
-    params = (*(keys if ctx.text("meeting") else keys[:1]), *_BOXES)
+        # The second key is the passage.
+        key_params[1] = replace(key_params[1], options=lambda _: names)
+    params = (*(key_params if ctx.text("meeting") else key_params[:1]), *_TEXT_PARAMS)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
-def _offer_facts(ctx: Context, form: Form) -> Form:
+def _add_attendance_and_chair_buttons(ctx: Context, form: Form) -> Form:
+    """Adds buttons to correct the attendance and the chair, unless the meeting is unknown or under way."""
     if not ctx.text("meeting") or is_under_way(open_editing(ctx).meeting, ctx.now):
         return form
     meeting = ctx.text("meeting")
@@ -82,35 +104,47 @@ def _offer_facts(ctx: Context, form: Form) -> Form:
 
 
 def _read_saved(ctx: Context) -> StoredValues | None:
+    """Returns the editor's initial values, or None until a passage is chosen."""
     ctx.authorise_command()
     if not ctx.text("passage"):
         return None
-    return StoredValues({editors.name_box(one): one.text for one in open_editing(ctx).find_passage().own})
+    return StoredValues(
+        {
+            editors.get_field_name(original): original.text
+            for original in open_editing(ctx).require_passage().editable_texts
+        }
+    )
 
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
-    if form := _ask_for_keys(ctx, values):
-        return _offer_facts(ctx, form)
+    if form := _build_selection_form(ctx, values):
+        return _add_attendance_and_chair_buttons(ctx, form)
     editing = open_editing(ctx)
-    passage = editing.find_passage()
-    outcomes = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))
-    languages = editing.list_language_rows(passage)
-    intro = (ctx.l10n.text("{label}: {text}", label=Strong(row.badge), text=row.text) for row in outcomes)
-    changes = (
-        replace(row.buttons[0], label=ctx.l10n.words("Correct “{part}”", part=ctx.l10n.excerpt(one.text, 20)))
-        for one, row in zip(passage.outcomes, outcomes, strict=False)
+    passage = editing.require_passage()
+    outcome_rows = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))
+    language_rows = editing.list_language_rows(passage)
+    intro = (ctx.l10n.text("{label}: {text}", label=Strong(row.badge), text=row.text) for row in outcome_rows)
+    # A row's first button changes it. The rows of votes come last and have none, so `zip` leaves them out.
+    correct_buttons = (
+        replace(
+            row.buttons[0], label=ctx.l10n.words("Correct “{part}”", part=ctx.l10n.excerpt(original.text, 20))
+        )
+        for original, row in zip(passage.outcomes, outcome_rows, strict=False)
     )
     return Form(
-        editors.name_editor(passage, ctx.l10n),
+        editors.format_editor_title(passage, ctx.l10n),
         ctx.command.name,
-        tuple(editors.build_box(one, values.get(editors.name_box(one), ""), ctx.l10n) for one in passage.own),
-        editors.name_saving(passage, ctx.l10n),
+        tuple(
+            editors.build_text_field(original, values.get(editors.get_field_name(original), ""), ctx.l10n)
+            for original in passage.editable_texts
+        ),
+        editors.format_save_label(passage, ctx.l10n),
         ctx.language,
         args=(("meeting", str(editing.meeting.id)), ("passage", passage.key)),
-        intro=(*intro, *editing.render_round()),
+        intro=(*intro, *editing.render_sending_hint()),
         others=(
-            *(row.buttons[0] for row in languages),
-            *changes,
+            *(row.buttons[0] for row in language_rows),
+            *correct_buttons,
             *editors.build_adding_buttons(passage, ctx.l10n),
         ),
     )
@@ -123,7 +157,7 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     never_asks=True,  # it only changes a draft
     summary="Correct minutes",
     example="edit-minutes 1",
-    params=(_MEETING, _PASSAGE, *_BOXES),
+    params=(_MEETING_PARAM, _PASSAGE_PARAM, *_TEXT_PARAMS),
     submit="Save item",
     stored=_read_saved,
     form=_build_editor,
@@ -131,82 +165,103 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def edit_minutes(ctx: Context) -> Reply:
     editing = open_editing(ctx)
-    boxes = _read_boxes(ctx, editing.find_passage().own) if ctx.text("passage") else {}
-    if not boxes:
+    submitted = (
+        _read_submitted_texts(ctx, editing.require_passage().editable_texts) if ctx.text("passage") else {}
+    )
+    if not submitted:
         return Reply(open_form(ctx, ctx.raw_values))
-    if ctx.text("passage") == NEW_ITEM:
+    if ctx.text("passage") == NEW_ITEM_KEY:
         return editing.finish(_add_item(editing))
-    for original, text in boxes.items():
-        if ctx.request.args.fields[editors.name_box(original)] != original.text:  # before it was tidied
+    for original, text in submitted.items():
+        # Compares the raw field, before it was tidied, to see whether the sender has changed it.
+        if ctx.request.args.fields[editors.get_field_name(original)] != original.text:
             editing.save_original(original, text)
     return editing.finish(ctx.text("passage"))
 
 
-def _add_item(editing: Editing) -> str:
+def _add_item(editing: MinutesEdit) -> str:
     """Adds an item that the agenda did not have, and returns the key of its passage."""
     ctx = editing.ctx
     with blame_parameter("title"):
         title = check_title(ctx.text("title"), MAX_ITEM_TITLE_LENGTH, Refusal("Enter a title first."))
-    box = f"text-{MinutesPart.AGENDA}"
-    with blame_parameter(box):
-        notes = check_text_has_words(ctx.text(box), MAX_NOTES_LENGTH)
+    field_name = f"text-{MinutesPart.AGENDA}"
+    with blame_parameter(field_name):
+        notes = check_text_has_words(ctx.text(field_name), MAX_NOTES_LENGTH)
     item = ctx.tx.agenda.propose(editing.meeting.id, title, ItemKind.DISCUSSION, ctx.member.id)
-    add_discussion(ctx.tx, ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED), notes, ctx.member.id)
+    append_to_item_notes(
+        ctx.tx, ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED), notes, ctx.member.id
+    )
     return f"item-{item.id}"
 
 
-def _find_translatable(editing: Editing) -> tuple[Passage, list[Original], str]:
-    """A part that was replaced in one language cannot also be translated into it."""
+def _require_translatable(editing: MinutesEdit) -> tuple[Passage, list[Original], str]:
+    """Returns the passage, its translatable texts and the target language, or refuses if it has none.
+
+    A part that was replaced in one language cannot also be translated into it.
+    """
     language = read_language(editing.ctx, editing.ctx.text("language"))
-    passage = editing.find_passage()
-    originals = [one for one in passage.translatable if (one.kind, one.language) != (Kind.PART, language)]
+    passage = editing.require_passage()
+    originals = [
+        original
+        for original in passage.translatable
+        if (original.kind, original.language) != (TextKind.PART, language)
+    ]
     if not originals:
         raise Refusal("There is nothing to translate here.")
     return passage, originals, language
 
 
 def _read_saved_translation(ctx: Context) -> StoredValues | None:
-    """Saving an outdated translation untouched says that it is still right."""
+    """Returns the translation form's initial values, or None until a passage and a language are chosen.
+
+    An outdated translation counts as a draft, because saving it unchanged confirms that it is still right.
+    """
     ctx.authorise_command()
     if not (ctx.text("passage") and ctx.text("language")):
         return None
     editing = open_editing(ctx)
-    _, originals, language = _find_translatable(editing)
-    found = {one: editing.texts.find_translation(one, language) for one in originals}
+    _, originals, language = _require_translatable(editing)
+    translations = {original: editing.texts.find_translation(original, language) for original in originals}
     return StoredValues(
-        {editors.name_box(one): (row.text or "") if row else "" for one, row in found.items()},
-        is_draft=any(row and not editing.texts.is_translated(one, language) for one, row in found.items()),
+        {
+            editors.get_field_name(original): (row.text or "") if row else ""
+            for original, row in translations.items()
+        },
+        is_draft=any(
+            row and not editing.texts.is_translated(original, language)
+            for original, row in translations.items()
+        ),
     )
 
 
 def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    if form := _ask_for_keys(ctx, values):
+    if form := _build_selection_form(ctx, values):
         return form
     editing = open_editing(ctx)
-    passage, originals, language = _find_translatable(editing)
+    passage, originals, language = _require_translatable(editing)
     l10n = ctx.l10n
     intro: list[Element] = []
-    boxes = []
+    fields = []
     args = [("meeting", str(editing.meeting.id)), ("passage", passage.key), ("language", language)]
     for original in originals:
-        box = editors.build_box(original, values.get(editors.name_box(original), ""), l10n)
-        is_outdated = box.value and not editing.texts.is_translated(original, language)
-        boxes.append(
+        field = editors.build_text_field(original, values.get(editors.get_field_name(original), ""), l10n)
+        is_outdated = field.value and not editing.texts.is_translated(original, language)
+        fields.append(
             replace(
-                box,
+                field,
                 hint=l10n.words("The original has changed since it was translated.") if is_outdated else "",
             )
         )
-        intro += (l10n.paragraph(box.label, style=Style.MUTED), editors.render_original(original, l10n))
-        args.append((f"{box.name}-of", digest_text(original.text)))
+        intro += (l10n.paragraph(field.label, style=Style.MUTED), editors.render_original(original, l10n))
+        args.append((f"{field.name}-of", digest_text(original.text)))
     return Form(
         l10n.words("Translate: {name}", name=l10n.name("language", language)),
         ctx.command.name,
-        tuple(boxes),
+        tuple(fields),
         l10n.words("Save translation"),
         ctx.language,
         args=tuple(args),
-        intro=(*intro, *editing.render_round()),
+        intro=(*intro, *editing.render_sending_hint()),
     )
 
 
@@ -217,22 +272,26 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     never_asks=True,  # it only changes a draft
     summary="Translate minutes",
     example="translate-minutes 1",
-    params=(_MEETING, _PASSAGE, _LANGUAGE, *_BOXES),
+    params=(_MEETING_PARAM, _PASSAGE_PARAM, _LANGUAGE_PARAM, *_TEXT_PARAMS),
     submit="Save translation",
     stored=_read_saved_translation,
     form=_build_translation_form,
     requires=require_editable,
 )
 def translate_minutes(ctx: Context) -> Reply:
-    """A translation belongs to the original that its form has shown, which may have changed since."""
+    """Saves the translations of a passage.
+
+    A translation belongs to the original that its form has shown, which may have changed since. The form
+    sends that original's digest in “FIELD-of”.
+    """
     editing = open_editing(ctx)
     if not (ctx.text("passage") and ctx.text("language")):
         return Reply(open_form(ctx, ctx.raw_values))
-    passage, originals, language = _find_translatable(editing)
-    boxes = _read_boxes(ctx, originals)
-    if not boxes:
+    passage, originals, language = _require_translatable(editing)
+    submitted = _read_submitted_texts(ctx, originals)
+    if not submitted:
         return Reply(open_form(ctx, ctx.raw_values))
-    for original, text in boxes.items():
-        shown = ctx.request.args.fields.get(f"{editors.name_box(original)}-of", "")
-        editing.save_translation(original, language, text, shown)
+    for original, text in submitted.items():
+        shown_digest = ctx.request.args.fields.get(f"{editors.get_field_name(original)}-of", "")
+        editing.save_translation(original, language, text, shown_digest)
     return editing.finish(passage.key)

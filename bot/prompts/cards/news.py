@@ -18,7 +18,7 @@ from bot.facts.news import News, WeeklyDigest, collect_news
 from bot.facts.votes import GROUP_NOTICE_KIND
 from bot.groups.cards.update_lists import render_digest_updates
 from bot.meetings.cards.rescheduling import describe_moved
-from bot.minutes.cards.actions import name_action
+from bot.minutes.cards.actions import format_numbered_action
 from bot.minutes.cards.decisions import label_with_outcome
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -158,7 +158,7 @@ def _describe_action(tx: Transaction, action: ActionPoint, l10n: Localizer) -> S
         if action.done_at
         else l10n.say("{owner}, due {at}", owner=name, at=action.due_at)
     )
-    return (*name_action(action, l10n, _shorten(action.text, l10n)), " — ", *words)
+    return (*format_numbered_action(action, l10n, _shorten(action.text, l10n)), " — ", *words)
 
 
 def _describe_output(_: Transaction, output: Output, l10n: Localizer) -> Spans:

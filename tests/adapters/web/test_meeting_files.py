@@ -18,7 +18,7 @@ from bot.domain.meetings.agenda import ItemKind, ItemState
 from bot.domain.tools.tokens import TokenScope
 from bot.facts.agenda import add_automatic_items
 from bot.facts.meetings import read_meeting
-from bot.minutes.cards.files import MOST_OF_UPDATES
+from bot.minutes.cards.files import MAX_UPDATE_FILES_PER_REPORT
 from bot.minutes.drafts import draft_content
 from bot.minutes.search import index_minutes
 from bot.ports import Transaction
@@ -134,14 +134,14 @@ def test_no_version_and_no_search_index_stores_a_files_name(filed_site: Website)
 
 def test_the_minutes_list_only_the_latest_files_of_a_reports_updates(filed_site: Website) -> None:
     def post_photos(tx: Transaction) -> None:
-        for number in range(MOST_OF_UPDATES):
+        for number in range(MAX_UPDATE_FILES_PER_REPORT):
             attach_file(tx, _post_update(tx, HELD), f"photo-{number}.png", SECRETARY)
 
     filed_site.run(post_photos)
 
     shown = filed_site.member("Ana Reyes").get(f"/notes/{HELD}").text
 
-    assert shown.count(".png") == MOST_OF_UPDATES
+    assert shown.count(".png") == MAX_UPDATE_FILES_PER_REPORT
     assert "Older updates" in shown
 
 

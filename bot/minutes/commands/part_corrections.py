@@ -1,0 +1,427 @@
+"""The commands that replace the whole text of a part of the minutes, such as the agenda.
+
+`correct` is the typed command, and `correct-parts` is its form, with a field “text-PART” for each part. Cards
+and pages offer `edit-minutes` instead, which edits one item. `correct-passage` opens that editor by an item's
+number. These commands also accept the forms that earlier releases showed.
+
+A submitted text is either the part's new original, or a translation of it. Decisions cannot be replaced in
+this way: they can only be translated, or changed in their own form.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.commands.command import Param, StoredValues, Takes
+from bot.commands.context import Context
+from bot.commands.forms import build_form, open_form, open_other_form
+from bot.commands.job_forms import open_subcommand_form
+from bot.commands.params import build_translated_options, find_language, list_language_options
+from bot.commands.registry import Router
+from bot.domain.meetings.minute_texts import MinuteText
+from bot.domain.meetings.minutes import MinutesPart
+from bot.domain.policy import Action
+from bot.domain.prose import escape_plain_text
+from bot.domain.refusal import Refusal, blame_parameter, phrase
+from bot.domain.text_limits import MAX_TEXT_LENGTH
+from bot.domain.titled_links import spell_out_lines
+from bot.facts.decisions import list_decisions
+from bot.minutes import legacy_corrections
+from bot.minutes.cards import editors
+from bot.minutes.cards.parts import PART_ORDER, PART_TITLES, render_minutes_part
+from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minutes
+from bot.minutes.commands.saving import MinutesEdit, open_editing, require_editable
+from bot.minutes.commands.texts import MAX_FIELD_LENGTH, PART_TEXT_PARAMS
+from bot.minutes.content import parse_content
+from bot.minutes.references import parse_decisions
+from bot.minutes.replaced_parts import get_part_original
+from bot.minutes.texts import Original, TextKind, digest_text, tidy_lines
+from bot.phrases import gettext_noop
+from bot.requests import Reply
+from bot.views import Form, Paragraph, Style
+from bot.votes.cards.endorsements import render_minutes_link
+
+router = Router()
+
+YES = "yes"
+TRANSLATION_PARAM = Param(
+    "translation",
+    Takes.WORD,
+    "Other languages",
+    optional=True,
+    hint="If you do not select this option, your text will also replace the text in the other languages.",
+    options=lambda ctx: [(YES, ctx.l10n.words("Keep other languages unchanged (this is a translation)"))],
+)
+_TEXT_PARAM = Param("text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=MAX_FIELD_LENGTH)
+_KEY_PARAMS = (
+    replace(MINUTES_MEETING_PARAM, key=True),
+    Param(
+        "part",
+        Takes.WORD,
+        "Section",
+        optional=True,
+        key=True,
+        options=build_translated_options("note part", MinutesPart),
+    ),
+    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options),
+)
+"""The parameters that say which text is edited: the meeting, the part and the language."""
+
+
+def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Returns the editor of single items for `correct` without arguments, otherwise that of whole parts."""
+    if not (ctx.request.args.tokens or ctx.request.args.by_name):  # as in “correct the minutes”
+        return open_subcommand_form(ctx, "edit-minutes", values)
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    part = _read_part(ctx)
+    initial_values = {"meeting": ctx.text("meeting"), "part": part or "", "language": ctx.text("language")}
+    if part:
+        initial_values[f"text-{part}"] = values.get("text", "")
+    return open_subcommand_form(ctx, "correct-parts", initial_values)
+
+
+def _require_editable_draft(ctx: Context) -> None:
+    """Refuses unless the meeting has minutes that can still be changed."""
+    require_minutes(ctx)
+    require_editable(ctx)
+
+
+@router.command(
+    "correct",
+    Action.ADMINISTER,
+    summary="Correct a section of the minutes",
+    example="correct 1 agenda en The pilot was discussed at length.",
+    params=(*_KEY_PARAMS, _TEXT_PARAM),
+    title="Correct minutes",
+    submit="Save correction",
+    form=_choose_form,
+    requires=_require_editable_draft,
+)
+def correct(ctx: Context) -> Reply:
+    """Replaces one part with the typed text.
+
+    It also accepts an earlier release's form, with a field for each part.
+    """
+    editing = _open_minutes(ctx)
+    part = _read_part(ctx)
+    language = _read_language(ctx)
+    if not (part and ctx.text("text")):
+        return correct_parts(ctx)
+    ctx.pinned_values["language"] = language
+    text = ctx.text("text")
+    if part is MinutesPart.DECISIONS:
+        text = spell_out_lines(ctx.l10n.prose(text).lines) if text != editors.RESET_TEXT else text
+    return _save_parts(editing, {part: text})
+
+
+def _open_minutes(ctx: Context) -> MinutesEdit:
+    """Starts editing, but refuses if no minutes have been drafted yet."""
+    require_minutes(ctx)
+    return open_editing(ctx)
+
+
+def _read_part(ctx: Context) -> MinutesPart | None:
+    unknown = gettext_noop("The minutes have no section called “{word}”.")
+    return (
+        ctx.require_choice("note part", MinutesPart, ctx.text("part"), unknown) if ctx.text("part") else None
+    )
+
+
+def _read_language(ctx: Context) -> str:
+    """Returns the chosen language, or else the sender's, or else the community's first."""
+    languages = ctx.tx.community.languages
+    if not ctx.text("language"):
+        return ctx.language if ctx.language in languages else languages[0]
+    if code := find_language(ctx, ctx.text("language")):
+        return code
+    raise Refusal(
+        "The minutes are not available in “{language}”.",
+        language=ctx.text("language"),
+        remedy=phrase("Choose one of: {codes}.", codes=", ".join(languages)),
+    )
+
+
+def _find_original(editing: MinutesEdit, part: MinutesPart) -> Original:
+    l10n = editing.ctx.localizers(_read_language(editing.ctx))
+    drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, l10n)
+    return get_part_original(editing.texts, part, drafted, l10n)
+
+
+def _read_decisions(editing: MinutesEdit) -> dict[Original, str]:
+    """Returns each decision with its text in the language that is being edited."""
+    originals = map(editing.texts.find_decision, list_decisions(editing.ctx.tx, editing.meeting))
+    return {
+        original: tidy_lines(editing.texts.read(original, _read_language(editing.ctx)))
+        for original in originals
+    }
+
+
+def _format_field_value(editing: MinutesEdit, part: MinutesPart) -> str:
+    """Returns the current text of a part, as its field in the form shows it."""
+    if part is MinutesPart.DECISIONS:
+        return "\n".join(f"{original.subject}. {text}" for original, text in _read_decisions(editing).items())
+    return editing.texts.read(_find_original(editing, part), _read_language(editing.ctx))
+
+
+def _is_replaced_in_other_language(editing: MinutesEdit, part: MinutesPart | None) -> bool:
+    """Whether a part has its original in another language, so that a text is a translation by default."""
+    original = part and editing.texts.find_part(part)
+    return bool(original and original.language != _read_language(editing.ctx))
+
+
+def _read_saved(ctx: Context) -> StoredValues:
+    """Returns the form's initial values: the chosen part, or else each part that has a text.
+
+    A very long part is left out, because it needs a form of its own.
+    """
+    ctx.authorise(Action.ADMINISTER)
+    editing = _open_minutes(ctx)
+    if part := _read_part(ctx):
+        return StoredValues({f"text-{part}": _format_field_value(editing, part)})
+    texts = {f"text-{other_part}": _format_field_value(editing, other_part) for other_part in PART_ORDER}
+    submitted = ctx.request.args.fields
+    return StoredValues(
+        {name: text for name, text in texts.items() if 0 < len(text) <= MAX_TEXT_LENGTH or name in submitted}
+    )
+
+
+def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    if not ctx.text("meeting"):
+        return build_form(ctx, ctx.command, values)
+    editing = _open_minutes(ctx)
+    text_fields = (
+        Paragraph(
+            name,
+            ctx.l10n.minutes.words(PART_TITLES[part]),
+            values[name],
+            optional=True,
+            limit=editors.get_length_limit(_find_original(editing, part)),
+            shaped=part is not MinutesPart.DECISIONS,
+        )
+        for part in MinutesPart
+        if (name := f"text-{part}") in values
+    )
+    translation_default = YES if _is_replaced_in_other_language(editing, _read_part(ctx)) else ""
+    intro = (
+        ctx.muted("Your changes apply to the text, not the tables. To undo all corrections, enter just “-”."),
+        render_minutes_link(editing.meeting.id, ctx.l10n, ctx.url),
+        *editing.render_sending_hint(),
+    )
+    params = (*_KEY_PARAMS, TRANSLATION_PARAM) if len(ctx.tx.community.languages) > 1 else _KEY_PARAMS
+    initial_values = {TRANSLATION_PARAM.name: translation_default, **values, "language": _read_language(ctx)}
+    form = build_form(ctx, replace(ctx.command, params=params), initial_values, intro)
+    return replace(form, inputs=(*text_fields, *form.inputs))
+
+
+@router.command(
+    "correct-parts",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # it only changes a draft
+    summary="Correct minutes",
+    example="correct-parts 1",
+    params=(*_KEY_PARAMS, *PART_TEXT_PARAMS, TRANSLATION_PARAM),
+    submit="Save correction",
+    stored=_read_saved,
+    form=_build_form,
+    requires=_require_editable_draft,
+)
+def correct_parts(ctx: Context) -> Reply:
+    """Saves the parts that were changed in the form, or opens the form if none was submitted."""
+    fields = ctx.request.args.fields
+    submitted = {
+        part: ctx.text(name) or fields[name] for part in MinutesPart if (name := f"text-{part}") in fields
+    }
+    if not submitted:
+        return Reply(open_form(ctx, ctx.raw_values))
+    editing = _open_minutes(ctx)
+    changes = {part: text for part, text in submitted.items() if _was_edited(editing, part)}
+    if not changes:
+        with blame_parameter(f"text-{next(iter(submitted))}"):
+            raise Refusal(
+                "Nothing has changed since version {number}.", number=require_minutes(ctx).latest.number
+            )
+    return _save_parts(editing, changes)
+
+
+def _was_edited(editing: MinutesEdit, part: MinutesPart) -> bool:
+    """Whether the sender has changed a part's text in the form.
+
+    A form of an earlier release sends the digest of its initial text in “PART-was”. If the part has changed
+    since then, this refuses, so that the newer text is not overwritten.
+    """
+    ctx = editing.ctx
+    fields = ctx.request.args.fields
+    current_digest = digest_text(_format_field_value(editing, part))
+    initial_digest = fields.get(f"{part}-was", current_digest)
+    if digest_text(fields[f"text-{part}"]) in (initial_digest, current_digest):
+        return False
+    stored = parse_content(require_minutes(ctx).latest.content).render_part(part, _read_language(ctx))
+    if initial_digest not in (current_digest, digest_text(legacy_corrections.format_plain_part(stored))):
+        raise Refusal(
+            "“{part}” was changed while you were editing it.",
+            part=stored.title,
+            remedy="Reopen the section and make your change again.",
+        ).offer("Correct minutes", "correct", ctx.text("meeting"), part.value, _read_language(ctx))
+    return True
+
+
+def _save_parts(editing: MinutesEdit, changes: Mapping[MinutesPart, str]) -> Reply:
+    """Saves the changed parts, and returns the receipt.
+
+    For changed decisions it opens their own form instead.
+    """
+    ctx = editing.ctx
+    form = None
+    for part, text in changes.items():
+        default = YES if _is_replaced_in_other_language(editing, part) else ""
+        is_translation = ctx.request.args.by_name.get(TRANSLATION_PARAM.name, default) == YES
+        if part is not MinutesPart.DECISIONS:
+            _replace_part(editing, _find_original(editing, part), text, is_translation=is_translation)
+        elif is_translation or text == editors.RESET_TEXT:
+            _translate_decisions(editing, text)
+        else:
+            form = _open_decision_form(editing, text)
+    if form and len(changes) == 1:
+        return Reply(form)
+    typed_text = (
+        [ctx.l10n.prose(ctx.text("text"))] if ctx.text("text") not in ("", editors.RESET_TEXT) else []
+    )
+    receipt = editing.finish(TextKind.PART.of(next(iter(changes))), *typed_text)
+    if form is None:
+        return receipt
+    return Reply(replace(form, intro=(ctx.l10n.text("Your other changes have been saved."), *form.intro)))
+
+
+def _replace_part(editing: MinutesEdit, original: Original, text: str, *, is_translation: bool) -> None:
+    """Saves the text as a translation, or as the part's new original in place of one in any language."""
+    language = _read_language(editing.ctx)
+    if is_translation and original.language != language:
+        editing.save_translation(original, language, text)
+        return
+    if original.language not in ("", language):
+        editing.store(MinuteText(original.key, original.language, None))
+    editing.save_original(replace(original, language=language), text)
+
+
+def _split_decisions(ctx: Context, text: str) -> list[tuple[str, str]]:
+    """Parses lines such as “1.2. We go on tour” into pairs of reference and text."""
+    return parse_decisions(ctx.l10n.card("", *map(ctx.l10n.paragraph, tidy_lines(text).splitlines())))
+
+
+def _translate_decisions(editing: MinutesEdit, text: str) -> None:
+    """Saves each decision in the text as a translation. An empty text or “-” withdraws the translations."""
+    language = _read_language(editing.ctx)
+    decisions = _read_decisions(editing)
+    lines = _split_decisions(editing.ctx, "" if text == editors.RESET_TEXT else text)
+    if lines and sorted(reference for reference, _ in lines) != sorted(
+        str(decision.subject) for decision in decisions
+    ):
+        raise Refusal(
+            "The translation must include each decision exactly once, with no extra decisions.",
+            remedy="Begin each decision with its number.",
+        )
+    # Withdraws any translation of the part as a whole.
+    editing.save_translation(_find_original(editing, MinutesPart.DECISIONS), language, "")
+    for original in decisions:
+        translation = dict(lines).get(str(original.subject), "")
+        editing.save_translation(
+            original, language, "" if translation == tidy_lines(original.text) else translation
+        )
+
+
+def _open_decision_form(editing: MinutesEdit, text: str) -> Form:
+    """Returns the form of the first decision whose line differs, or else that for a new one.
+
+    Nothing is saved.
+    """
+    ctx = editing.ctx
+    lines = _split_decisions(ctx, text)
+    current_texts = {str(original.subject): wording for original, wording in _read_decisions(editing).items()}
+    new_text = "\n".join(wording for reference, wording in lines if wording != current_texts.get(reference))
+    changed_references = [
+        reference for reference, wording in current_texts.items() if (reference, wording) not in lines
+    ]
+    if changed_references:
+        typed_text = dict(lines).get(changed_references[0]) or dict(lines).get("")
+        form = open_other_form(
+            ctx,
+            "correct-decision",
+            {"entry": changed_references[0], **({"text": typed_text} if typed_text else {})},
+        )
+    else:
+        form = open_other_form(ctx, "decide", {"meeting": str(editing.meeting.id), "text": new_text})
+    notice = ctx.l10n.text(
+        "Decisions can only be edited in the decision form, so this text was not saved:", Style.NOTICE
+    )
+    return replace(form, intro=(notice, ctx.l10n.prose(escape_plain_text(text or "—")), *form.intro))
+
+
+@router.command(
+    "correct-passage",
+    Action.ADMINISTER,
+    hidden=True,
+    never_asks=True,  # it only changes a draft
+    summary="Correct an item in the minutes",
+    example="correct-passage 1 2",
+    params=(
+        _KEY_PARAMS[0],
+        Param("number", Takes.NUMBER, "Item", key=True),
+        _KEY_PARAMS[2],
+        _TEXT_PARAM,
+        TRANSLATION_PARAM,
+    ),
+    title="Correct minutes",
+    submit="Save correction",
+    requires=_require_editable_draft,
+)
+def correct_passage(ctx: Context) -> Reply:
+    """Opens the editor of an agenda item.
+
+    The form of an earlier release has a single field. Its text becomes the item's discussion, and the item's
+    report is emptied.
+    """
+    editing = _open_minutes(ctx)
+    passage = next(
+        (candidate for candidate in editing.list_passages() if candidate.number == ctx.number("number") > 0),
+        None,
+    )
+    keys = {"meeting": str(editing.meeting.id)}
+    if editing.texts.find_part(MinutesPart.AGENDA):
+        return Reply(_open_replaced_agenda(editing, keys))
+    if passage is None:
+        refusal = Refusal("Item {number} was not found in the minutes.", number=ctx.text("number"))
+        raise refusal.offer("Read the minutes", "note", ctx.text("meeting"))
+    *others, discussion = passage.editable_texts
+    text = ctx.text("text")
+    if "text" not in ctx.request.args.fields or text == editors.RESET_TEXT:
+        initial_values = (
+            {editors.get_field_name(discussion): text} if text not in ("", editors.RESET_TEXT) else {}
+        )
+        return Reply(open_other_form(ctx, "edit-minutes", {**keys, "passage": passage.key, **initial_values}))
+    if ctx.text(TRANSLATION_PARAM.name) == YES:
+        editing.save_translation(discussion if discussion.text else others[-1], _read_language(ctx), text)
+        return editing.finish(passage.key)
+    # The first text is the item's title, which stays.
+    for original in passage.editable_texts[1:]:
+        editing.save_original(original, text if original is discussion else "")
+    return editing.finish(passage.key)
+
+
+def _open_replaced_agenda(editing: MinutesEdit, keys: Mapping[str, str]) -> Form:
+    """Returns the editor of an agenda that was replaced as a whole.
+
+    Any text that was meant for one item is shown above it.
+    """
+    ctx = editing.ctx
+    form = open_other_form(ctx, "edit-minutes", {**keys, "passage": TextKind.PART.of(MinutesPart.AGENDA)})
+    if not ctx.text("text"):
+        return form
+    notice = ctx.l10n.text(
+        "Your change was not saved because the agenda items in these minutes are now edited as a "
+        "single text. You wrote:",
+        Style.NOTICE,
+    )
+    return replace(form, intro=(notice, ctx.l10n.prose(ctx.text("text")), *form.intro))
