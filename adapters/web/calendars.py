@@ -67,7 +67,9 @@ def routes(site: Site) -> list[Route]:
 def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
     l10n = site.localizers(tx.community.languages[0]).fit(tx.community)
-    return choose_name(tx.community.names, l10n.language), calendar_feeds.list_public(tx, l10n, visit.url)
+    return choose_name(tx.community.names, l10n.language), calendar_feeds.list_public_events(
+        tx, l10n, visit.url
+    )
 
 
 def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
@@ -79,7 +81,9 @@ def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
     sees = any(_sees(tx, member, identity.key) for identity in tx.accounts.of_member(member.id))
     l10n = site.localizers(member.language).fit(tx.community)
     name = choose_name(tx.community.names, l10n.language)
-    return f"{name}, {member.name}", calendar_feeds.list_own(tx, member, l10n, site.url, sees=sees)
+    return f"{name}, {member.name}", calendar_feeds.list_member_events(
+        tx, member, l10n, site.url, has_member_access=sees
+    )
 
 
 def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
@@ -91,7 +95,7 @@ def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    events = calendar_feeds.list_events(tx, meeting, visit.l10n, visit.url, link=visit.sees)
+    events = calendar_feeds.list_session_events(tx, meeting, visit.l10n, visit.url, with_link=visit.sees)
     return "", events
 
 
@@ -107,7 +111,7 @@ def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
         return None
-    events = calendar_feeds.list_events(tx, meeting, visit.l10n, visit.url, link=visit.sees)
+    events = calendar_feeds.list_session_events(tx, meeting, visit.l10n, visit.url, with_link=visit.sees)
     return "", [event for event in events if event.uid == session.uid]
 
 

@@ -20,7 +20,7 @@ from bot.domain.profiles import Kind
 from bot.domain.spelling import read_number
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import find_open_vote, list_open_votes
-from bot.meetings.cards.participants import render_list
+from bot.meetings.cards.participants import render_participant_list
 from bot.ports import Transaction
 from bot.prompts.arrivals import count_recent_sendings
 from bot.prompts.cards.desk import describe_progress
@@ -126,7 +126,7 @@ def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole:
             held = read_meeting(tx, int(number))
             if not is_whole and not hall.has_few_members(tx):
                 return None
-            names = share(tx, render_list, held, l10n)
+            names = share(tx, render_participant_list, held, l10n)
             return {"html": site.make_renderer(visit).elements(tuple(names), 3)}
         case [number] if number.isdigit():
             vote = find_open_vote(tx, int(number))

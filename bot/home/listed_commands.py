@@ -6,7 +6,7 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.params import CATEGORY_PARAM
 from bot.facts.organisations import has_organisations
 from bot.facts.usage import is_command_unused
-from bot.meetings.commands.sign_ups import drop_delegate
+from bot.meetings.commands.sign_ups import drop_delegate_param
 from bot.ports import Transaction
 from bot.votes.endorsements import drop_endorsement_params
 from bot.votes.two_thirds import TWO_THIRDS_PARAM
@@ -22,7 +22,7 @@ def is_listed(tx: Transaction, command: Command) -> bool:
 
 def list_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
     """The parameters of a command that this community has a use for."""
-    params = drop_delegate(tx, drop_endorsement_params(tx, command)).params
+    params = drop_delegate_param(tx, drop_endorsement_params(tx, command)).params
     if has_organisations(tx):
         return tuple(param for param in params if param is not TWO_THIRDS_PARAM)
     return tuple(param for param in params if not _is_for_organisations(param))

@@ -1,4 +1,8 @@
-"""Starts the agenda of a meeting and closes it, at its deadline or earlier."""
+"""Starts the agenda of a meeting, orders its items, and closes it at its deadline or earlier.
+
+“Freezing” an agenda means closing it, after which ordinary members cannot change it. `Phase.FREEZE` is the
+deadline for that, and `Phase.PAPERS` is the deadline for reports and papers.
+"""
 
 from __future__ import annotations
 
@@ -17,34 +21,41 @@ from bot.ports.timers import TimerKind
 
 
 def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
-    """Starts an agenda and plans when it closes. A deadline that moves to a later time opens it again."""
-    due = find_phases(tx, meeting)[Phase.FREEZE]
-    closed = tx.agenda.get_freeze(meeting.id)
-    if due > tx.now and closed is not None and closed.member_id is None:
+    """Adds the automatic items to an agenda, and sets the timer that closes it.
+
+    An agenda that has closed automatically opens again if its deadline has moved into the future.
+    """
+    closes_at = find_phases(tx, meeting)[Phase.FREEZE]
+    freeze = tx.agenda.get_freeze(meeting.id)
+    if closes_at > tx.now and freeze is not None and freeze.member_id is None:
         tx.agenda.unfreeze(meeting.id)
     add_automatic_items(tx, meeting.id)
-    if due <= tx.now:
+    if closes_at <= tx.now:
         return
     # Each time has its own key, because a timer that has fired cannot be set again.
-    key = Key.MEETING.of(meeting.id, "freeze", f"{due:%Y-%m-%dT%H:%M:%S}")
-    tx.timers.set(key, TimerKind.AGENDA_FREEZE, meeting.id, due)
+    key = Key.MEETING.of(meeting.id, "freeze", f"{closes_at:%Y-%m-%dT%H:%M:%S}")
+    tx.timers.set(key, TimerKind.AGENDA_FREEZE, meeting.id, closes_at)
 
 
-def place_items(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
-    """Orders an agenda by hand. `sessions` has the session of each item's id, in the new order."""
-    tx.agenda.set_order(list(sessions))
+def save_manual_order(tx: Transaction, meeting: Meeting, session_ids: Mapping[int, int | None]) -> None:
+    """Stores an order that a person has chosen. `session_ids` maps item ids, in that order, to sessions."""
+    tx.agenda.set_order(list(session_ids))
     tx.agenda.mark_ordered_by_hand(meeting.id)
-    keep_in_sessions(tx, meeting, sessions)
+    pin_items_to_sessions(tx, meeting, session_ids)
     replan_routine_steps(tx)
 
 
-def keep_in_sessions(tx: Transaction, meeting: Meeting, sessions: Mapping[int, int | None]) -> None:
-    """Stores the session of each item's id. With only one session, they can still run on into a new one."""
+def pin_items_to_sessions(tx: Transaction, meeting: Meeting, session_ids: Mapping[int, int | None]) -> None:
+    """Stores the session of each item. `session_ids` maps item ids to session ids.
+
+    Nothing is stored if the meeting has only one session, so that items can still overflow into a session
+    that is added later.
+    """
     if len(tx.sessions.of_meeting(meeting.id)) == 1:
         return
     for item in tx.agenda.of_meeting(meeting.id):
-        if sessions.get(item.id, item.session_id) != item.session_id:
-            tx.agenda.change(item.id, session_id=sessions[item.id])
+        if session_ids.get(item.id, item.session_id) != item.session_id:
+            tx.agenda.change(item.id, session_id=session_ids[item.id])
 
 
 def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
@@ -55,7 +66,7 @@ def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
 
 
 def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None) -> None:
-    """Closes an agenda and shows it. `member_id` is None if it closes at its deadline."""
+    """Closes an agenda and posts it in the channels. `member_id` is None if it closes at its deadline."""
     add_automatic_items(tx, meeting_id)
     if not tx.agenda.freeze(meeting_id, member_id):
         return
@@ -64,17 +75,23 @@ def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None
 
 
 def keep_agenda_open(tx: Transaction, meeting: Meeting) -> None:
-    """Gives new deadlines to a meeting that is too soon for the usual ones. Items are due at its start."""
+    """Extends the deadlines of a meeting that is too soon for the usual ones.
+
+    Its agenda then closes when it starts.
+    """
     if meeting.starts_at <= tx.now:
         return
-    due = find_phases(tx, meeting)
-    if due[Phase.FREEZE] <= tx.now:
+    deadlines = find_phases(tx, meeting)
+    if deadlines[Phase.FREEZE] <= tx.now:
         tx.phases.set(meeting.id, Phase.FREEZE, meeting.starts_at)
-    if due[Phase.PAPERS] <= tx.now or has_no_time_for_papers(tx, meeting):
+    if deadlines[Phase.PAPERS] <= tx.now or has_no_time_for_papers(tx, meeting):
         postpone_papers(tx, meeting)
 
 
 def postpone_papers(tx: Transaction, meeting: Meeting) -> None:
-    """Makes reports and papers due when the briefing goes out; at the start if that is at once."""
+    """Makes reports and papers due when the briefing is sent.
+
+    If the briefing is already due, they are due when the meeting starts.
+    """
     briefed_at = find_briefing_time(tx, meeting)
     tx.phases.set(meeting.id, Phase.PAPERS, briefed_at if briefed_at > tx.now else meeting.starts_at)

@@ -1,4 +1,11 @@
-"""Reads the form in which a whole agenda is changed, and compares it with what is stored now."""
+"""Parses the form that edits a whole agenda, and detects conflicts with other people's changes.
+
+The name of an input is a letter and the item's id: `t7` is the title of item 7, and `m7` its duration in
+minutes. A row for a new item has "SESSION_ID-INDEX" in place of the id, such as `t3-1`.
+
+A hidden field records the values that the form showed. Only inputs that differ from these count as edits, and
+an edit is refused if the stored value has changed in the meantime.
+"""
 
 from __future__ import annotations
 
@@ -14,25 +21,30 @@ from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
-ROWS = "rows"
-"""The hidden field that says which items the form has shown, and with which values."""
-NEW_MINUTES = 15
+ROWS_FIELD = "rows"
+"""The hidden field that records which items the form showed, and with which values."""
+DEFAULT_ITEM_MINUTES = 15
+"""The duration of a new item for which none was entered."""
 _ROW = re.compile(r"(\d{1,9})\.(\d{1,9})\.(\w*)\.(\d{0,9})", re.ASCII)
+"""One row in `ROWS_FIELD`: "ITEM_ID.SESSION_ID.TITLE_DIGEST.MINUTES"."""
 _NEW_TITLE = re.compile(r"t(\d{1,9})-\d{1,3}", re.ASCII)
+"""The name of a new row's title input. The group is the session's id."""
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
-    """An item as the form has shown it. Its inputs are `t` (title) and `m` (minutes) with its id.
+class ShownRow:
+    """An item as the form showed it.
 
-    The open row also has the box `r` (repeats), and the hidden field `s` with what that box has shown.
+    The row that is expanded also has the checkbox `r` (repeats), and the hidden field `s` with the initial
+    state of that checkbox. Both names end in the item's id.
     """
 
     id: int
     session_id: int
     digest: str
-    """of its title"""
+    """A short hash of the title."""
     minutes: str
+    """The duration as text, or "" if the item had none."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,93 +55,111 @@ class NewItem:
 
 
 @dataclass(slots=True)
-class Edits:
-    """What somebody has typed. If there are `faults`, nothing may be saved."""
+class AgendaEdits:
+    """The changes in a submitted form. If there are `errors`, nothing may be saved."""
 
     titles: dict[int, str] = field(default_factory=dict)
-    """by the item's id; empty if it is named after its source again"""
+    """The new titles by item id. "" means that the item is named after its source again."""
     minutes: dict[int, int | None] = field(default_factory=dict)
+    """The new durations by item id. None removes the duration."""
     repeats: dict[int, bool] = field(default_factory=dict)
-    """by the item's id, if somebody has ticked or cleared its box"""
-    new: list[NewItem] = field(default_factory=list)
-    touched: set[str] = field(default_factory=set)
-    """the names of the inputs of stored items that were changed"""
-    faults: dict[str, Refusal] = field(default_factory=dict)
-    """by the input's name"""
+    """Whether an item is to repeat, by item id. It has only the items whose checkbox was changed."""
+    new_items: list[NewItem] = field(default_factory=list)
+    changed_inputs: set[str] = field(default_factory=set)
+    """The names of the title and duration inputs that were changed, without those of new rows."""
+    errors: dict[str, Refusal] = field(default_factory=dict)
+    """Why an input is refused, by the input's name."""
 
 
-def write_title(tx: Transaction, item: Item, l10n: Localizer) -> str:
-    """An item's name as an input can hold it. A vote's question may have several lines."""
-    return _join_words(name_item(tx, item, l10n))
+def format_title_input(tx: Transaction, item: Item, l10n: Localizer) -> str:
+    """Returns an item's name on one line, for an input. A vote's question may have several lines."""
+    return _collapse_whitespace(name_item(tx, item, l10n))
 
 
-def write_rows(titles: Mapping[Item, str]) -> str:
+def encode_shown_rows(titles: Mapping[Item, str]) -> str:
+    """Returns the value of `ROWS_FIELD` for a form that shows these items with these titles."""
     rows = (
-        f"{item.id}.{item.session_id or 0}.{_digest(title)}.{item.minutes or ''}"
+        f"{item.id}.{item.session_id or 0}.{_hash_title(title)}.{item.minutes or ''}"
         for item, title in titles.items()
     )
     return ",".join(rows)
 
 
-def read_rows(fields: Mapping[str, str]) -> list[Row]:
-    found = _ROW.findall(fields.get(ROWS, ""))
-    return [Row(int(number), int(session), digest, minutes) for number, session, digest, minutes in found]
+def parse_shown_rows(fields: Mapping[str, str]) -> list[ShownRow]:
+    matches = _ROW.findall(fields.get(ROWS_FIELD, ""))
+    return [
+        ShownRow(int(item_id), int(session_id), digest, minutes)
+        for item_id, session_id, digest, minutes in matches
+    ]
 
 
 def list_new_rows(fields: Mapping[str, str]) -> Iterator[tuple[int, str]]:
-    """The session and key of each new row that has a text. Its inputs are `t` and `m` with the key."""
+    """Yields the session id and the key of each new row that is not empty.
+
+    The key is the part of the inputs' names after the letter, such as "3-1".
+    """
     for name, title in fields.items():
         key = name[1:]
         if (row := _NEW_TITLE.fullmatch(name)) and (title + fields.get(f"m{key}", "")).strip():
             yield int(row[1]), key
 
 
-def read_edits(tx: Transaction, items: Sequence[Item], fields: Mapping[str, str], l10n: Localizer) -> Edits:
-    edits = Edits()
-    by_id = {item.id: item for item in items}
-    for row in read_rows(fields):
-        item = by_id.get(row.id)
+def parse_agenda_edits(
+    tx: Transaction, items: Sequence[Item], fields: Mapping[str, str], l10n: Localizer
+) -> AgendaEdits:
+    """Collects the edits in the submitted `fields`. `items` is the agenda as it is stored now."""
+    edits = AgendaEdits()
+    items_by_id = {item.id: item for item in items}
+    for row in parse_shown_rows(fields):
+        item = items_by_id.get(row.id)
         name = f"t{row.id}"
-        title = _join_words(fields.get(name, ""))
-        if name in fields and _digest(title) != row.digest:
-            edits.touched.add(name)
-            with _note_fault(edits, name):
-                _read_title(edits, row, _require_item(item, title), title, tx, l10n)
+        title = _collapse_whitespace(fields.get(name, ""))
+        if name in fields and _hash_title(title) != row.digest:
+            edits.changed_inputs.add(name)
+            with _collect_error(edits, name):
+                _collect_title_edit(edits, row, _require_item(item, title), title, tx, l10n)
         name = f"m{row.id}"
         minutes = fields.get(name, row.minutes).strip()
         if minutes != row.minutes:
-            edits.touched.add(name)
-            with _note_fault(edits, name):
-                _read_minutes(edits, row, _require_item(item, title), minutes)
+            edits.changed_inputs.add(name)
+            with _collect_error(edits, name):
+                _collect_minutes_edit(edits, row, _require_item(item, title), minutes)
         name = f"r{row.id}"
         is_ticked = bool(fields.get(name))
         if is_ticked != bool(fields.get(f"s{row.id}")):
-            with _note_fault(edits, name):
+            with _collect_error(edits, name):
                 edits.repeats[_require_item(item, title).id] = is_ticked
     for session_id, key in list_new_rows(fields):
         length = None
-        with _note_fault(edits, f"m{key}"):
+        with _collect_error(edits, f"m{key}"):
             length = check_item_duration(fields.get(f"m{key}", ""))
-        with _note_fault(edits, f"t{key}"):
-            edits.new.append(NewItem(session_id, check_item_title(fields[f"t{key}"]), length or NEW_MINUTES))
+        with _collect_error(edits, f"t{key}"):
+            edits.new_items.append(
+                NewItem(session_id, check_item_title(fields[f"t{key}"]), length or DEFAULT_ITEM_MINUTES)
+            )
     return edits
 
 
-def _read_title(edits: Edits, row: Row, item: Item, title: str, tx: Transaction, l10n: Localizer) -> None:
-    stored = write_title(tx, item, l10n)
-    if title == stored:
+def _collect_title_edit(
+    edits: AgendaEdits, row: ShownRow, item: Item, title: str, tx: Transaction, l10n: Localizer
+) -> None:
+    """Adds a new title to `edits`. Refuses if somebody else has changed the title in the meantime."""
+    stored_title = format_title_input(tx, item, l10n)
+    if title == stored_title:
         return
-    if _digest(stored) != row.digest:
-        raise _refuse_clash(stored)
+    if _hash_title(stored_title) != row.digest:
+        raise _build_conflict_refusal(stored_title)
+    # Only an automatic item may have an empty title. It is then named after its source.
     edits.titles[item.id] = check_item_title(title) if title or item.source is None else ""
 
 
-def _read_minutes(edits: Edits, row: Row, item: Item, words: str) -> None:
-    minutes = check_item_duration(words)
+def _collect_minutes_edit(edits: AgendaEdits, row: ShownRow, item: Item, text: str) -> None:
+    """Adds a new duration to `edits`. Refuses if somebody else has changed it in the meantime."""
+    minutes = check_item_duration(text)
     if minutes == item.minutes:
         return
     if (item.minutes or 0) != read_number(row.minutes):
-        raise _refuse_clash(str(item.minutes or "–"))
+        raise _build_conflict_refusal(str(item.minutes or "–"))
     edits.minutes[item.id] = minutes
 
 
@@ -139,25 +169,26 @@ def _require_item(item: Item | None, title: str) -> Item:
     return item
 
 
-def _refuse_clash(theirs: str) -> Refusal:
+def _build_conflict_refusal(stored_value: str) -> Refusal:
     return Refusal(
         "Someone else has changed this field to “{words}”.",
-        words=theirs,
+        words=stored_value,
         remedy="Save again to overwrite their change with yours.",
     )
 
 
 @contextmanager
-def _note_fault(edits: Edits, name: str) -> Iterator[None]:
+def _collect_error(edits: AgendaEdits, name: str) -> Iterator[None]:
+    """Catches a refusal in the block, and records it as the error of the input `name`."""
     try:
         yield
     except Refusal as refusal:
-        edits.faults[name] = refusal
+        edits.errors[name] = refusal
 
 
-def _join_words(text: str) -> str:
+def _collapse_whitespace(text: str) -> str:
     return " ".join(text.split())
 
 
-def _digest(title: str) -> str:
+def _hash_title(title: str) -> str:
     return hash_text(title)[:6]

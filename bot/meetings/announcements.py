@@ -1,4 +1,11 @@
-"""The reminders of a meeting and its sessions, and the news of its outcome and its minutes."""
+"""Defines the private messages that announce a meeting, its sessions, its outcome and its minutes.
+
+Each class says when its message is due and who gets it; `cards/announcements.py` has most of the wording.
+Once a sent reminder is out of date, `render_expired` shows it with a line that says what has happened since.
+
+The “briefing” is the message with the agenda and the reports that members get before a meeting. The “last
+call” is the last request to sign up.
+"""
 
 from __future__ import annotations
 
@@ -23,12 +30,12 @@ from bot.facts.meetings import (
     read_meeting,
 )
 from bot.facts.prompts import NEWS_LIFETIME
-from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
+from bot.meetings.audience import explain_meeting_message, find_unmoved_meeting, format_stamp, list_unnotified
 from bot.meetings.briefing import LateBriefing, ScheduledBriefing, list_briefing_times, send_late_briefing
 from bot.meetings.cards import announcements as cards
-from bot.meetings.cards.announcements import count_days
-from bot.meetings.cards.fates import say_meeting_fate
+from bot.meetings.cards.announcements import count_calendar_days
 from bot.meetings.cards.routine import PublishMinutesNotice
+from bot.meetings.cards.status_lines import describe_meeting_status
 from bot.meetings.sign_up_reminders import SignUpLastCall
 from bot.minutes.cards.minutes import render_minutes_published
 from bot.notifications.audience import Recipient, list_community_member_ids, list_recipients
@@ -41,8 +48,8 @@ from bot.ports import Transaction
 from bot.views import Card, Style, Text
 
 
-def follow_answer(tx: Transaction, meeting: Meeting, member: Member) -> None:
-    """Sends the briefing to somebody who signs up late."""
+def brief_after_sign_up(tx: Transaction, meeting: Meeting, member: Member) -> None:
+    """Sends the briefing to a member who has answered after it went out, unless they have declined."""
     if find_own_answer(tx, meeting, member) is Attendance.NO:
         return
     send_late_briefing(tx, meeting, member)
@@ -65,16 +72,21 @@ class MeetingStartReminder(Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
-        """If the briefing or the last call has just told somebody the time, they need no reminder."""
+        """Returns the attendees, except those who learn the time from the briefing or the last call."""
         tx = ctx.tx
         deadline = ctx.deadline
         meeting = read_meeting(tx, deadline.subject_id)
-        coming = list_attendees(tx, meeting)
+        attendees = list_attendees(tx, meeting)
         if tx.community.is_club:
-            return list(_drop_briefed(ctx, meeting, list_recipients(tx, coming)))
-        lately = deadline.at - max(ctx.rule.before) - RESEND_THRESHOLD / 2
-        late = tx.deliveries.list_recent([LateBriefing.name, SignUpLastCall.name], deadline, lately)
-        return list_recipients(tx, coming.keys() - {posted.prompt.member_id for posted in late})
+            return list(_exclude_briefed(ctx, meeting, list_recipients(tx, attendees)))
+        # A message counts as recent from half a day before this rule's first reminder.
+        recent_since = deadline.at - max(ctx.rule.before) - RESEND_THRESHOLD / 2
+        recent_deliveries = tx.deliveries.list_recent(
+            [LateBriefing.name, SignUpLastCall.name], deadline, recent_since
+        )
+        return list_recipients(
+            tx, attendees.keys() - {delivery.prompt.member_id for delivery in recent_deliveries}
+        )
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
@@ -82,13 +94,13 @@ class MeetingStartReminder(Reminder):
             return None
         if ctx.tx.community.is_club and _was_just_briefed(ctx, meeting):
             return None
-        return cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, ctx.l10n)
+        return cards.render_start_reminder(ctx.tx, meeting, ctx.reader, ctx.sent_at, ctx.l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        card = cards.render_eve(ctx.tx, meeting, ctx.reader, ctx.sent_at, l10n)
-        fate = say_meeting_fate(meeting, ctx.deadline, ctx.tx.now, l10n)
+        card = cards.render_start_reminder(ctx.tx, meeting, ctx.reader, ctx.sent_at, l10n)
+        fate = describe_meeting_status(meeting, ctx.deadline, ctx.tx.now, l10n)
         if not meeting.is_ahead(ctx.tx.now):
             return mark_outdated(card, fate)
         if not _is_coming(ctx, meeting):
@@ -97,29 +109,43 @@ class MeetingStartReminder(Reminder):
         return mark_outdated(card, fate, *card.buttons)
 
     def explain(self, ctx: RenderContext) -> Text:
-        return explain_coming(ctx, self.meeting_id)
+        return explain_meeting_message(ctx, self.meeting_id)
 
 
-def _drop_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recipient]) -> Iterator[Recipient]:
-    """Leaves out those whose briefing is planned for their reminder's day, or has come on it or later."""
+def _exclude_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recipient]) -> Iterator[Recipient]:
+    """Yields the readers who still need the reminder.
+
+    A reader is left out if their briefing is planned for the day of their reminder, or if they have got or
+    will get one on that day or later.
+    """
     tx = ctx.tx
-    briefed = list_briefing_times(tx, meeting)
-    planned = find_briefing_time(tx, meeting) if ScheduledBriefing.is_switched_on(tx) else None
-    last = list_send_times(ctx.rule, ctx.deadline)[-1]
+    briefing_times = list_briefing_times(tx, meeting)
+    planned_briefing_at = find_briefing_time(tx, meeting) if ScheduledBriefing.is_switched_on(tx) else None
+    last_send_time = list_send_times(ctx.rule, ctx.deadline)[-1]
     for reader in readers:
         member = reader.member
-        at = move_into_hours(last, ctx.deadline, member.zone, member.hours)
-        has_come = any(count_days(at, sent_at, member.zone) >= 0 for sent_at in briefed.get(member.id, ()))
-        arrival = planned and choose_send_time(planned, meeting.starts_at, member.zone, member.hours)
-        is_planned = arrival is not None and count_days(at, arrival, member.zone) == 0
-        if not (has_come or is_planned):
+        remind_at = move_into_hours(last_send_time, ctx.deadline, member.zone, member.hours)
+        is_briefed = any(
+            count_calendar_days(remind_at, sent_at, member.zone) >= 0
+            for sent_at in briefing_times.get(member.id, ())
+        )
+        briefing_at = planned_briefing_at and choose_send_time(
+            planned_briefing_at, meeting.starts_at, member.zone, member.hours
+        )
+        is_same_day = (
+            briefing_at is not None and count_calendar_days(remind_at, briefing_at, member.zone) == 0
+        )
+        if not (is_briefed or is_same_day):
             yield reader
 
 
 def _was_just_briefed(ctx: RenderContext, meeting: Meeting) -> bool:
-    """A secretary can send the briefing while the reminder already waits in the outbox."""
+    """Whether the reader gets the briefing on the same day as this reminder.
+
+    A secretary can send the briefing while the reminder is already in the outbox.
+    """
     times = list_briefing_times(ctx.tx, meeting).get(ctx.reader.id, ())
-    return any(count_days(at, ctx.sent_at, ctx.reader.zone) == 0 for at in times)
+    return any(count_calendar_days(at, ctx.sent_at, ctx.reader.zone) == 0 for at in times)
 
 
 def _is_coming(ctx: RenderContext, meeting: Meeting) -> bool:
@@ -142,50 +168,54 @@ class SessionStartReminder(Reminder):
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         for meeting in tx.meetings.upcoming():
-            coming = (session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now)
-            yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in coming)
+            sessions = (
+                session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now
+            )
+            yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in sessions)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         session = tx.sessions.get(ctx.deadline.subject_id)
-        coming = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
-        return list_recipients(tx, [member for member, how in coming.items() if how is Attendance.ONLINE])
+        attendees = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
+        return list_recipients(
+            tx, [member_id for member_id, attendance in attendees.items() if attendance is Attendance.ONLINE]
+        )
 
     @classmethod
     def build_channel_key(cls, _tx: Transaction, deadline: Deadline) -> str:
-        return join_key("session", deadline.subject_id, write_stamp(deadline.at))
+        return join_key("session", deadline.subject_id, format_stamp(deadline.at))
 
     @classmethod
     def belongs_to(cls, tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
         return any(session.id == deadline.subject_id for session in tx.sessions.of_meeting(meeting.id))
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """None once the session has begun: after an outage the message is left out."""
+        """Returns None once the session has begun, so that the message is skipped after an outage."""
         tx = ctx.tx
         session = tx.sessions.get(self.session_id)
         if session is None or session.dropped_at or not tx.now < session.starts_at == ctx.deadline:
             return None
         if find_own_answer(tx, read_meeting(tx, session.meeting_id), ctx.reader) is not Attendance.ONLINE:
             return None
-        return cards.render_session(tx, session, ctx.reader, ctx.l10n, has_moved=False)
+        return cards.render_session_reminder(tx, session, ctx.reader, ctx.l10n, has_moved=False)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         session = ctx.tx.sessions.get(self.session_id)
         if session is None:
             return None
         has_moved = session.starts_at != ctx.deadline
-        return cards.render_session(ctx.tx, session, ctx.reader, ctx.l10n, has_moved=has_moved)
+        return cards.render_session_reminder(ctx.tx, session, ctx.reader, ctx.l10n, has_moved=has_moved)
 
 
 def render_session_notice(tx: Transaction, session: Session, key: str, l10n: Localizer) -> Card:
-    """What the channel's message with this key says now."""
-    has_moved = not key.endswith(write_stamp(session.starts_at))
-    return cards.render_session(tx, session, None, l10n, has_moved=has_moved)
+    """Renders a session's reminder for a channel. `key` ends with the start that it announced."""
+    has_moved = not key.endswith(format_stamp(session.starts_at))
+    return cards.render_session_reminder(tx, session, None, l10n, has_moved=has_moved)
 
 
-def is_too_late(tx: Transaction, key: str) -> bool:
-    """Whether a notice calls to a session that has begun, moved or been cancelled."""
+def is_stale_session_notice(tx: Transaction, key: str) -> bool:
+    """Whether `key` is a channel's reminder of a session that has begun, moved or been cancelled."""
     if not key.startswith("session:"):
         return False
     starts = SessionStartReminder.deadlines(tx)
@@ -206,29 +236,29 @@ class MeetingOutcome(Reminder):
 
     meeting_id: int
     stamp: str
-    """the time for which it was planned, from `write_stamp`"""
+    """The time for which it was planned, from `format_stamp`. It is skipped if that time has changed."""
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         meetings = [*tx.meetings.upcoming()]
-        last = tx.meetings.current_or_last()
-        if last and last not in meetings:
-            meetings.insert(0, last)
+        last_meeting = tx.meetings.current_or_last()
+        if last_meeting and last_meeting not in meetings:
+            meetings.insert(0, last_meeting)
         for meeting in meetings:
-            at = facts.find_outcome_time(tx, meeting)
-            if tx.now < at + NEWS_LIFETIME:
-                yield Deadline(meeting.id, at, at + NEWS_LIFETIME)
+            outcome_at = facts.find_outcome_time(tx, meeting)
+            if tx.now < outcome_at + NEWS_LIFETIME:
+                yield Deadline(meeting.id, outcome_at, outcome_at + NEWS_LIFETIME)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
-        at = ctx.deadline.runs_from
+        outcome_at = ctx.deadline.runs_from
         meeting = read_meeting(tx, ctx.deadline.subject_id)
-        outcomes = (facts.list_motions, facts.list_unopposed_winners, facts.list_decisions)
-        has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcomes)
+        outcome_queries = (facts.list_motions, facts.list_unopposed_winners, facts.list_decisions)
+        has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcome_queries)
         people = list_community_member_ids(tx) if has_outcome else ()
-        untold = list_untold(tx, (cls,), meeting.id, at - RESEND_THRESHOLD, people)
-        return list_recipients(tx, untold, cls(meeting.id, write_stamp(at)))
+        member_ids = list_unnotified(tx, (cls,), meeting.id, outcome_at - RESEND_THRESHOLD, people)
+        return list_recipients(tx, member_ids, cls(meeting.id, format_stamp(outcome_at)))
 
     @classmethod
     def belongs_to(cls, _tx: Transaction, deadline: Deadline, meeting: Meeting) -> bool:
@@ -236,12 +266,14 @@ class MeetingOutcome(Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        at = facts.find_outcome_time(ctx.tx, meeting)
-        is_due = at <= ctx.tx.now and self.stamp == write_stamp(at)
-        return cards.render_outcome(ctx.tx, meeting, ctx.reader, ctx.l10n) if is_due else None
+        outcome_at = facts.find_outcome_time(ctx.tx, meeting)
+        is_due = outcome_at <= ctx.tx.now and self.stamp == format_stamp(outcome_at)
+        return cards.render_meeting_outcome(ctx.tx, meeting, ctx.reader, ctx.l10n) if is_due else None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        return cards.render_outcome(ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, ctx.l10n)
+        return cards.render_meeting_outcome(
+            ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, ctx.l10n
+        )
 
 
 class MinutesPublished(Reminder):
@@ -265,18 +297,20 @@ class MinutesPublished(Reminder):
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
-        """Everybody. Delegates and those who came get their own message, even if they are in a channel.
+        """Returns everybody. Delegates and participants get their own message, even if they are in a channel.
 
         Secretaries need none if Plenary has told them that it will publish these minutes.
         """
         tx = ctx.tx
         meeting_id = ctx.deadline.subject_id
-        coming = list_attendees(tx, read_meeting(tx, meeting_id))
+        signed_up = list_attendees(tx, read_meeting(tx, meeting_id))
         present = list_people_present(tx.attendance.of_meeting(meeting_id))
-        involved = {*coming, *present, *list_all_delegates(tx)}
+        involved = {*signed_up, *present, *list_all_delegates(tx)}
         notified = tx.messages.list_readers(PublishMinutesNotice.list_names(), meeting_id)
         everybody = list_recipients(tx, list_community_member_ids(tx).difference(notified))
-        return [replace(one, despite_channel=one.member.id in involved) for one in everybody]
+        return [
+            replace(recipient, despite_channel=recipient.member.id in involved) for recipient in everybody
+        ]
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, _subject_id: int) -> tuple[int]:
@@ -286,5 +320,7 @@ class MinutesPublished(Reminder):
         minutes = ctx.tx.minutes.get(self.meeting_id)
         if minutes is None or minutes.published_at is None:
             return None
-        read = ctx.l10n.button("Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY)
-        return render_minutes_published(ctx.tx, minutes, ctx.l10n, read)
+        read_button = ctx.l10n.button(
+            "Read the minutes", "web", f"notes/{minutes.meeting_id}", style=Style.PRIMARY
+        )
+        return render_minutes_published(ctx.tx, minutes, ctx.l10n, read_button)

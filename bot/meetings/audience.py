@@ -1,4 +1,4 @@
-"""The people and channels that hear about a meeting, and why they do."""
+"""Helps the messages about a meeting to decide who still needs one, and to say why they get it."""
 
 from __future__ import annotations
 
@@ -15,33 +15,42 @@ from bot.ports.outgoing import PromptState
 from bot.views import Text
 
 
-def write_stamp(at: datetime) -> str:
-    """Part of a prompt's key, so that a message whose time has changed is planned again."""
+def format_stamp(at: datetime) -> str:
+    """Formats a time for a message's key, so that a message whose time has changed is planned again."""
     return f"{at:%Y%m%dT%H%M}"
 
 
-def list_untold(
-    tx: Transaction, kinds: Iterable[type[Notification]], meeting_id: int, since: datetime, ids: Iterable[int]
+def list_unnotified(
+    tx: Transaction,
+    kinds: Iterable[type[Notification]],
+    meeting_id: int,
+    since: datetime,
+    member_ids: Iterable[int],
 ) -> set[int]:
-    """The readers who have got no message of these kinds `since` then, and have no briefing on its way."""
+    """Returns those of `member_ids` who have got no message of these kinds about the meeting since `since`.
+
+    A late briefing or a secretary's copy of the briefing also counts while it is still in the outbox.
+    """
     informed = {
-        posted.prompt.member_id
-        for posted in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id)
-        if (posted.sent_at or BEGINNING_OF_TIME) >= since
+        delivery.prompt.member_id
+        for delivery in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id)
+        if (delivery.sent_at or BEGINNING_OF_TIME) >= since
         or (
-            posted.state is PromptState.NEW and posted.prompt.kind in (LATE_BRIEFING_KIND, BRIEFING_COPY_KIND)
+            delivery.state is PromptState.NEW
+            and delivery.prompt.kind in (LATE_BRIEFING_KIND, BRIEFING_COPY_KIND)
         )
     }
-    return {*ids} - informed
+    return {*member_ids} - informed
 
 
 def find_unmoved_meeting(ctx: RenderContext, meeting_id: int) -> Meeting | None:
-    """The meeting of a reminder, unless it has begun, moved or been cancelled."""
+    """Returns the meeting of a reminder, or None if it has begun, moved or been cancelled."""
     meeting = read_meeting(ctx.tx, meeting_id)
     return meeting if meeting.dropped_at is None and ctx.tx.now < meeting.starts_at == ctx.deadline else None
 
 
-def explain_coming(ctx: RenderContext, meeting_id: int) -> Text:
+def explain_meeting_message(ctx: RenderContext, meeting_id: int) -> Text:
+    """Returns the sentence that tells the reader why they get a message about this meeting."""
     meeting = read_meeting(ctx.tx, meeting_id)
     if ctx.reader.id in list_attendees(ctx.tx, meeting, ctx.reader.organisation_id or 0):
         return ctx.l10n.text("You are receiving this message because you signed up for the meeting.")

@@ -1,4 +1,9 @@
-"""Who gets the briefing of a meeting, and when."""
+"""Decides who gets the briefing of a meeting, and when.
+
+The briefing is what members read before a meeting: the agenda, the groups' reports and the votes. A “round”
+is one occasion on which it is sent to everybody, either at the planned time or because a secretary sends it
+early or again. A round skips the people who have got a briefing since its `since` time.
+"""
 
 from __future__ import annotations
 
@@ -19,10 +24,14 @@ from bot.facts.briefing import (
     list_manual_briefing_times,
 )
 from bot.facts.meetings import find_own_answer, list_coming_meetings, read_meeting
-from bot.meetings.audience import explain_coming, find_unmoved_meeting, list_untold, write_stamp
-from bot.meetings.cards.briefing_message import adapt_briefing, render_briefing, render_invited_notice
+from bot.meetings.audience import explain_meeting_message, find_unmoved_meeting, format_stamp, list_unnotified
+from bot.meetings.cards.briefing_message import (
+    adapt_briefing_for_email,
+    render_briefing,
+    render_briefing_for_invited,
+)
 from bot.meetings.cards.calendar_feeds import list_meeting_events
-from bot.meetings.cards.fates import say_meeting_end
+from bot.meetings.cards.status_lines import describe_meeting_end
 from bot.notifications.audience import Recipient, list_community_member_ids, list_recipients
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.overtaken import mark_outdated
@@ -33,10 +42,14 @@ from bot.ports.outgoing import PromptState
 from bot.views import Card, Text
 
 
-def list_briefed(tx: Transaction, meeting: Meeting) -> set[int]:
-    """Everybody who has not declined. The answer of a colleague does not count."""
+def list_briefing_readers(tx: Transaction, meeting: Meeting) -> set[int]:
+    """Returns the ids of everybody who has not declined. A colleague's answer does not count."""
     answers = tx.sign_ups.answers(meeting.id)
-    return {member for member in list_community_member_ids(tx) if answers.get(member) is not Attendance.NO}
+    return {
+        member_id
+        for member_id in list_community_member_ids(tx)
+        if answers.get(member_id) is not Attendance.NO
+    }
 
 
 class BriefingMessage(Notification):
@@ -54,14 +67,16 @@ class BriefingMessage(Notification):
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
         card = render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
-        fate = say_meeting_end(meeting, ctx.tx.now, ctx.l10n)
-        return mark_outdated(card, fate, *(() if meeting.dropped_at else card.buttons))
+        status = describe_meeting_end(meeting, ctx.tx.now, ctx.l10n)
+        return mark_outdated(card, status, *(() if meeting.dropped_at else card.buttons))
 
     def explain(self, ctx: RenderContext) -> Text:
-        return explain_coming(ctx, self.meeting_id)
+        return explain_meeting_message(ctx, self.meeting_id)
 
     def adapt_for_mail(self, ctx: RenderContext, card: Card) -> Card:
-        return adapt_briefing(ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, card, ctx.l10n)
+        return adapt_briefing_for_email(
+            ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, card, ctx.l10n
+        )
 
 
 class ScheduledBriefing(BriefingMessage, Reminder):
@@ -74,48 +89,54 @@ class ScheduledBriefing(BriefingMessage, Reminder):
     asks_nothing = True
 
     stamp: str
-    """the time of its round, from `write_stamp`"""
+    """The time of its round, from `format_stamp`."""
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        """The latest round of each briefing, and the planned one if it is still to come."""
+        """Yields each coming meeting's latest round, and its planned round if that is still to come."""
         for meeting in list_coming_meetings(tx):
-            if latest := find_latest_round(tx, meeting):
-                yield Deadline(meeting.id, latest.at, meeting.starts_at)
-            if (planned := find_briefing_time(tx, meeting)) > tx.now:
-                yield Deadline(meeting.id, planned, meeting.starts_at)
+            if latest_round := find_latest_round(tx, meeting):
+                yield Deadline(meeting.id, latest_round.at, meeting.starts_at)
+            if (planned_at := find_briefing_time(tx, meeting)) > tx.now:
+                yield Deadline(meeting.id, planned_at, meeting.starts_at)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         meeting = read_meeting(ctx.tx, ctx.deadline.subject_id)
-        at = ctx.deadline.runs_from
-        latest = find_latest_round(ctx.tx, meeting)
-        since = latest.since if latest and latest.at == at else at - RESEND_THRESHOLD
-        untold = list_untold(ctx.tx, _BRIEFINGS, meeting.id, since, list_briefed(ctx.tx, meeting))
-        return list_recipients(ctx.tx, untold, cls(meeting.id, write_stamp(at)))
+        round_at = ctx.deadline.runs_from
+        latest_round = find_latest_round(ctx.tx, meeting)
+        since = (
+            latest_round.since
+            if latest_round and latest_round.at == round_at
+            else round_at - RESEND_THRESHOLD
+        )
+        member_ids = list_unnotified(
+            ctx.tx, _BRIEFINGS, meeting.id, since, list_briefing_readers(ctx.tx, meeting)
+        )
+        return list_recipients(ctx.tx, member_ids, cls(meeting.id, format_stamp(round_at)))
 
     @classmethod
     def build_channel_key(cls, tx: Transaction, deadline: Deadline) -> str:
-        manual = list_manual_briefing_times(tx, read_meeting(tx, deadline.subject_id))
-        return join_key("briefing", deadline.subject_id, f"{deadline.runs_from:%Y%m%d}", len(manual))
+        manual_times = list_manual_briefing_times(tx, read_meeting(tx, deadline.subject_id))
+        return join_key("briefing", deadline.subject_id, f"{deadline.runs_from:%Y%m%d}", len(manual_times))
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
-        latest = find_latest_round(ctx.tx, meeting) if meeting else None
-        if meeting is None or latest is None or self.stamp != write_stamp(latest.at):
+        latest_round = find_latest_round(ctx.tx, meeting) if meeting else None
+        if meeting is None or latest_round is None or self.stamp != format_stamp(latest_round.at):
             return None
         if find_own_answer(ctx.tx, meeting, ctx.reader) is Attendance.NO:
             return None
-        if _has_briefing(ctx.tx, meeting, ctx.reader, latest.since, LateBriefing, BriefingCopy):
+        if _has_briefing(ctx.tx, meeting, ctx.reader, latest_round.since, LateBriefing, BriefingCopy):
             return None
         return render_briefing(ctx.tx, meeting, ctx.l10n, ctx.due_at)
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
-        return render_invited_notice(ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.l10n, ctx.url)
+        return render_briefing_for_invited(ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.l10n, ctx.url)
 
 
 class LateBriefing(BriefingMessage):
-    """Goes at once to somebody who signs up after the others got it, and who is therefore awake."""
+    """Goes to a member who signs up after the others got it. They are awake, so it is sent at once."""
 
     name = LATE_BRIEFING_KIND
 
@@ -134,25 +155,26 @@ _BRIEFINGS = (ScheduledBriefing, LateBriefing, BriefingCopy)
 
 def send_late_briefing(tx: Transaction, meeting: Meeting, member: Member) -> None:
     """Sends the briefing to a member who has signed up after the others got it."""
-    is_sent = tx.now < meeting.starts_at and ScheduledBriefing.is_switched_on(tx)
-    latest = find_latest_round(tx, meeting) if is_sent else None
-    if latest and not _has_briefing(tx, meeting, member, latest.since, *_BRIEFINGS):
-        key = join_key(LateBriefing.name, meeting.id, write_stamp(latest.at))
+    can_send = tx.now < meeting.starts_at and ScheduledBriefing.is_switched_on(tx)
+    latest_round = find_latest_round(tx, meeting) if can_send else None
+    if latest_round and not _has_briefing(tx, meeting, member, latest_round.since, *_BRIEFINGS):
+        key = join_key(LateBriefing.name, meeting.id, format_stamp(latest_round.at))
         LateBriefing(meeting.id).send(tx, [member.id], key=key, deadline=meeting.starts_at)
 
 
 def list_briefing_times(tx: Transaction, meeting: Meeting) -> dict[int, list[datetime]]:
-    """When members have got the briefing, or when it is due if it waits in the outbox. By their ids."""
+    """Maps member ids to the times at which they got the briefing, or at which a queued one is due."""
     times: dict[int, list[datetime]] = {}
-    for posted in tx.deliveries.list_about([kind.name for kind in _BRIEFINGS], meeting.id):
-        at = posted.prompt.due_at if posted.state is PromptState.NEW else posted.sent_at
-        if at and posted.prompt.member_id:
-            times.setdefault(posted.prompt.member_id, []).append(at)
+    for delivery in tx.deliveries.list_about([kind.name for kind in _BRIEFINGS], meeting.id):
+        at = delivery.prompt.due_at if delivery.state is PromptState.NEW else delivery.sent_at
+        if at and delivery.prompt.member_id:
+            times.setdefault(delivery.prompt.member_id, []).append(at)
     return times
 
 
 def _has_briefing(
     tx: Transaction, meeting: Meeting, member: Member, since: datetime, *kinds: type[Notification]
 ) -> bool:
-    sent = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
-    return any(prompt.subject_id == meeting.id and at >= since for prompt, at in sent)
+    """Whether the member has been sent one of these kinds of briefing for the meeting since `since`."""
+    recent_messages = tx.messages.list_sent_to(member.id, 3, [kind.name for kind in kinds])
+    return any(prompt.subject_id == meeting.id and sent_at >= since for prompt, sent_at in recent_messages)

@@ -1,4 +1,8 @@
-"""Plans the mails that keep people's calendars true. Each has one event, because mail programs act on one."""
+"""Plans the emails that keep people's calendars up to date.
+
+A `CalendarDifference` is one event that has to be added to a member's calendar, changed or removed. Each gets
+its own email, because email programs act on only one event per message.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +16,11 @@ from bot.domain.policy import Action
 from bot.domain.prompts.daytime import choose_send_time
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.changes import find_change_notice_time
-from bot.meetings.calendar_entries import Difference, list_all_differences, list_differences
+from bot.meetings.calendar_entries import (
+    CalendarDifference,
+    list_all_calendar_differences,
+    list_calendar_differences,
+)
 from bot.meetings.cards.calendar_invitations import build_invitation, render_invitation
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
@@ -20,12 +28,18 @@ from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.views import Card
 
-AWAKE = timedelta(minutes=70)
-"""Somebody who has used Plenary within this time gets a mail at any hour. That time is exact to an hour."""
+AWAKE_WINDOW = timedelta(minutes=70)
+"""A member who has used Plenary within this time gets an email at any hour.
+
+The time of the last use is only accurate to an hour.
+"""
 
 
 class CalendarInvitation(Notification):
-    """Always a mail, also for people in a chat. It is left out if another mail has taken its event along."""
+    """An invitation or a cancellation. It is always an email, even for people who use a chat.
+
+    It is skipped if its event has already been attached to another email.
+    """
 
     name = "calendar-invitation"
     topic = gettext_noop("Calendar invitation")
@@ -37,13 +51,13 @@ class CalendarInvitation(Notification):
     digest: str
 
     @classmethod
-    def of(cls, difference: Difference) -> Self:
+    def of(cls, difference: CalendarDifference) -> Self:
         entry = difference.entry
         return cls(entry.uid, entry.sequence, entry.digest)
 
-    def find_difference(self, tx: Transaction, member: Member) -> Difference | None:
-        """What is left to mail about its event."""
-        return next((one for one in list_differences(tx, member) if one.entry.uid == self.uid), None)
+    def find_difference(self, tx: Transaction, member: Member) -> CalendarDifference | None:
+        """Returns what still has to be emailed about this event, or None if nothing does."""
+        return next((one for one in list_calendar_differences(tx, member) if one.entry.uid == self.uid), None)
 
     def render(self, ctx: RenderContext) -> Card | None:
         difference = self.find_difference(ctx.tx, ctx.reader)
@@ -62,35 +76,43 @@ class CalendarInvitation(Notification):
         return cls(uid, int(sequence or 0), digest)
 
 
-def list_invitations(tx: Transaction) -> list[Prompt]:
-    """A prompt for every difference that has none yet."""
-    differences = [*list_all_differences(tx)]
+def build_invitation_prompts(tx: Transaction) -> list[Prompt]:
+    """Returns an outbox row for each difference that has none yet."""
+    differences = [*list_all_calendar_differences(tx)]
     if not differences:
         return []
     stored = tx.calendar_entries.list_unsent(CalendarInvitation.name)
     unsent = {(member_id, CalendarInvitation.load(0, data)) for member_id, data in stored}
-    awake = tx.calendar_entries.list_members_active_since(tx.now - AWAKE)
+    awake_ids = tx.calendar_entries.list_members_active_since(tx.now - AWAKE_WINDOW)
     return [
-        _build_prompt(one, _find_due_time(tx, one, is_awake=one.entry.member_id in awake), tx.now)
-        for one in differences
-        if (one.entry.member_id, CalendarInvitation.of(one)) not in unsent
+        _build_prompt(
+            difference,
+            _find_due_time(tx, difference, is_awake=difference.entry.member_id in awake_ids),
+            tx.now,
+        )
+        for difference in differences
+        if (difference.entry.member_id, CalendarInvitation.of(difference)) not in unsent
     ]
 
 
-def invite_now(tx: Transaction, differences: Iterable[Difference]) -> None:
-    """Mails invitations that their reader has just asked for."""
-    tx.deliveries.plan([_build_prompt(one, tx.now, tx.now) for one in differences])
+def invite_now(tx: Transaction, differences: Iterable[CalendarDifference]) -> None:
+    """Queues invitations that their reader has just asked for, to be sent at once."""
+    tx.deliveries.plan([_build_prompt(difference, tx.now, tx.now) for difference in differences])
 
 
-def _find_due_time(tx: Transaction, difference: Difference, *, is_awake: bool) -> datetime:
-    """A change waits for corrections, and every mail waits for its reader's hours."""
+def _find_due_time(tx: Transaction, difference: CalendarDifference, *, is_awake: bool) -> datetime:
+    """Returns when to send the email.
+
+    A change is delayed in case corrections follow. Unless the reader is awake, the email is also moved into
+    their working hours.
+    """
     entry = difference.entry
-    at = tx.now if difference.is_new else find_change_notice_time(tx.now, entry.starts_at)
+    earliest = tx.now if difference.is_new else find_change_notice_time(tx.now, entry.starts_at)
     member = tx.people.member(entry.member_id)
-    return at if is_awake else choose_send_time(at, entry.starts_at, member.zone, member.hours)
+    return earliest if is_awake else choose_send_time(earliest, entry.starts_at, member.zone, member.hours)
 
 
-def _build_prompt(difference: Difference, due_at: datetime, now: datetime) -> Prompt:
+def _build_prompt(difference: CalendarDifference, due_at: datetime, now: datetime) -> Prompt:
     entry = difference.entry
     invitation = CalendarInvitation.of(difference)
     _, data = invitation.dump()

@@ -1,4 +1,9 @@
-"""Who hears that a meeting has changed: people, channels, and the readers of its earlier messages."""
+"""Announces changes of a meeting to the people and channels that know of it.
+
+`Facts` is a snapshot of a meeting as a map of texts, such as "start" to a time. A message about a change
+stores the old values of the facts that have changed. When it is rendered, it names only those that still
+differ from the meeting. Messages are delayed a little, so that quick corrections share one.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +19,7 @@ from bot.facts.meetings import list_unopened_votes, read_meeting
 from bot.meetings.announcements import MeetingStartReminder
 from bot.meetings.briefing import BriefingCopy, LateBriefing, ScheduledBriefing
 from bot.meetings.cards.calendar_feeds import list_meeting_events
-from bot.meetings.cards.changes import render_change, render_current, render_invited_change
+from bot.meetings.cards.changes import render_current_times, render_invited_change, render_meeting_change
 from bot.meetings.sign_up_reminders import SignUpLastCall, SignUpReminder
 from bot.notifications.changes import ChangeNotice
 from bot.notifications.notification import Notification, RenderContext
@@ -24,27 +29,29 @@ from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 from bot.views import Card
 
-TIME_TO_TRAVEL = timedelta(days=1)
-"""From this long before a meeting, news of its date or place does not wait for the reader's hours."""
+TRAVEL_LEAD_TIME = timedelta(days=1)
+"""From this long before a meeting, a new date or location is announced even outside working hours."""
 
 
 class MeetingChangeMessage(Notification):
-    """Compares a meeting with what its reader has heard of it."""
+    """The base class of messages that compare a meeting with what their reader was told about it."""
 
     timing = Timing.IN_WORKING_HOURS
     position = Position.FIRST
 
     def read_change(self, tx: Transaction) -> tuple[int, Facts]:
-        """The id of the meeting, and the changed facts as the reader knew them."""
+        """Returns the id of the meeting, and the old values of the facts that have changed."""
         raise NotImplementedError
 
     def render(self, ctx: RenderContext) -> Card | None:
-        meeting_id, heard = self.read_change(ctx.tx)
-        return render_change(ctx.tx, read_meeting(ctx.tx, meeting_id), heard, ctx.reader, ctx.l10n)
+        meeting_id, old_facts = self.read_change(ctx.tx)
+        return render_meeting_change(
+            ctx.tx, read_meeting(ctx.tx, meeting_id), old_facts, ctx.reader, ctx.l10n
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting_id, _ = self.read_change(ctx.tx)
-        return render_current(read_meeting(ctx.tx, meeting_id), ctx.l10n)
+        return render_current_times(read_meeting(ctx.tx, meeting_id), ctx.l10n)
 
     def list_calendar_events(self, ctx: RenderContext) -> list[Event]:
         meeting_id, _ = self.read_change(ctx.tx)
@@ -97,7 +104,7 @@ class SessionChanged(MeetingChangeMessage):
 
     session_id: int
     old_start: str
-    """in ISO format, as in `Facts`"""
+    """In ISO format, as in `Facts`."""
 
     def read_change(self, tx: Transaction) -> tuple[int, Facts]:
         session = expect(tx.sessions.get(self.session_id))
@@ -119,7 +126,7 @@ class MeetingLinkChanged(MeetingChangeMessage):
         return self.meeting_id, {Fact.LINK: ""}
 
 
-_ABOUT_MEETING: tuple[type[Notification], ...] = (
+_MEETING_MESSAGE_KINDS: tuple[type[Notification], ...] = (
     SignUpReminder,
     SignUpLastCall,
     ScheduledBriefing,
@@ -129,15 +136,18 @@ _ABOUT_MEETING: tuple[type[Notification], ...] = (
     MeetingChanged,
     MeetingLinkChanged,
 )
-"""The messages that tell people of the meeting that is their subject."""
+"""The messages from which people know of a meeting. Their subject is the meeting's id."""
 
 
 def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> set[int]:
-    """The people who got a message about a meeting, answered its question, or prepared something for it."""
+    """Returns the ids of the people who know of a meeting.
+
+    They have got a message about it, answered whether they are coming, or proposed a vote or an agenda item.
+    """
     answers = tx.sign_ups.answers(meeting.id)
     people = {
         *tx.messages.list_readers(
-            [name for kind in _ABOUT_MEETING for name in kind.list_names()], meeting.id
+            [name for kind in _MEETING_MESSAGE_KINDS for name in kind.list_names()], meeting.id
         ),
         *answers,
         *(vote.mover_id for vote in list_unopened_votes(tx, meeting)),
@@ -146,16 +156,20 @@ def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> 
     return {person for person in people if with_declined or answers.get(person) is not Attendance.NO}
 
 
-def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_id: int | None) -> None:
-    """Tells everybody who knows of a meeting, except the actor, what differs from `before`."""
+def announce_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_id: int | None) -> None:
+    """Notifies everybody who knows of a meeting, except the actor, of what differs from `before`.
+
+    It also sets the timer that posts the change in channels. People who have declined are notified only if
+    the change affects travel.
+    """
     after = collect_meeting_facts(tx, meeting)
     changed = find_differences(before, after)
     if not changed:
         return
     is_major = affects_travel(changed)
     readers = list_informed(tx, meeting, with_declined=is_major) - {actor_id}
-    starts_at = _find_first_affected(tx, meeting, changed, after)
-    lead_time = TIME_TO_TRAVEL if is_major else timedelta(0)
+    starts_at = _find_first_affected_start(tx, meeting, changed, after)
+    lead_time = TRAVEL_LEAD_TIME if is_major else timedelta(0)
     MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, lead_time)
     tx.meeting_changes.add_to_pending(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
@@ -165,38 +179,41 @@ def tell_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, actor_
     )
 
 
-def _find_first_affected(tx: Transaction, meeting: Meeting, changed: Facts, after: Facts) -> datetime:
-    """The earliest old or new start of the sessions that a change affects."""
-    coming = [session for session in tx.sessions.of_meeting(meeting.id) if session.ends_at > tx.now]
+def _find_first_affected_start(tx: Transaction, meeting: Meeting, changed: Facts, after: Facts) -> datetime:
+    """Returns the earliest old or new start of the sessions that a change affects."""
+    coming_sessions = [session for session in tx.sessions.of_meeting(meeting.id) if session.ends_at > tx.now]
     times = [
         datetime.fromisoformat(start)
-        for number, was in Fact.SESSION.select(changed)
-        for start in (was, after.get(Fact.SESSION.of(number)))
+        for session_id, old_start in Fact.SESSION.select(changed)
+        for start in (old_start, after.get(Fact.SESSION.of(session_id)))
         if start
     ]
     if affects_travel(changed) or Fact.LINK in changed or not times:
-        times += [session.starts_at for session in coming]
+        times += [session.starts_at for session in coming_sessions]
     return min(times, default=tx.now)
 
 
-def show_meeting_change(tx: Transaction, meeting_id: int) -> None:
-    """Posts a change in the channels that show something about the meeting, because edits are silent."""
+def post_meeting_change(tx: Transaction, meeting_id: int) -> None:
+    """Posts the collected changes in the channels that already have a message about the meeting.
+
+    It needs a new message, because editing the old ones notifies nobody.
+    """
     change = tx.meeting_changes.take_pending(meeting_id)
-    sessions = [session.id for session in tx.sessions.of_meeting(meeting_id, with_cancelled=True)]
-    channels: set[int] = set()
-    for key in _list_shown_keys(tx, meeting_id, sessions):
-        channels.update(tx.slots.conversations_showing(key))
+    session_ids = [session.id for session in tx.sessions.of_meeting(meeting_id, with_cancelled=True)]
+    channel_ids: set[int] = set()
+    for key in _list_shown_keys(tx, meeting_id, session_ids):
+        channel_ids.update(tx.slots.conversations_showing(key))
     if change and find_outdated_facts(change.heard, collect_meeting_facts(tx, read_meeting(tx, meeting_id))):
         for channel in tx.conversations.list_followers(tx.groups.plenary.id):
-            if channel.id in channels:
+            if channel.id in channel_ids:
                 tx.slots.show(Key.CHANGE.of(change.id), channel.id)
 
 
 def _list_shown_keys(tx: Transaction, meeting_id: int, session_ids: list[int]) -> list[str]:
-    """The keys of the messages in channels that show a meeting."""
+    """Returns the keys of the channel messages that are about this meeting or its sessions."""
     subjects = {
         *((kind, str(meeting_id)) for kind in (Key.AGENDA, "briefing", "digest")),
-        *(("session", str(number)) for number in session_ids),
+        *(("session", str(session_id)) for session_id in session_ids),
         *((Key.CHANGE, str(change.id)) for change in tx.meeting_changes.of_meeting(meeting_id)),
     }
     return [key for key in tx.slots.list_keys() if split_key(key) in subjects]

@@ -1,4 +1,8 @@
-"""Records decisions, and corrects decisions and notes."""
+"""Records a meeting's decisions, and corrects its decisions and notes.
+
+An `Entry` is one decision or note for the minutes. A decision can have the result of a show of hands
+(`HandCount`) and the number of voters who were present (`Headcount`).
+"""
 
 from __future__ import annotations
 
@@ -14,26 +18,28 @@ def add_decision(
     tx: Transaction,
     meeting_id: int,
     text: str,
-    by: int,
+    actor_id: int,
     item_id: int | None = None,
     count: HandCount | None = None,
     headcount: Headcount | None = None,
 ) -> Entry:
-    entry = tx.decisions.add(meeting_id, EntryKind.DECISION, text, by, item_id, count, headcount)
+    """Stores a decision, posts it in the channels, and logs it."""
+    entry = tx.decisions.add(meeting_id, EntryKind.DECISION, text, actor_id, item_id, count, headcount)
     show_to_community(tx, Key.DECISION.of(entry.id))
-    _follow_entry(tx, entry, "room-decided", Key.DECISION.of(entry.id), by)
+    _log_entry_change(tx, entry, "room-decided", Key.DECISION.of(entry.id), actor_id)
     return entry
 
 
-def correct_entry(tx: Transaction, before: Entry, text: str, count: HandCount | None, by: int) -> Entry:
-    entry = tx.decisions.correct(before.id, text, by, count)
-    _follow_entry(tx, entry, f"{entry.kind}-corrected", Key.DECISION.of(entry.id), by)
+def correct_entry(tx: Transaction, before: Entry, text: str, count: HandCount | None, actor_id: int) -> Entry:
+    entry = tx.decisions.correct(before.id, text, actor_id, count)
+    _log_entry_change(tx, entry, f"{entry.kind}-corrected", Key.DECISION.of(entry.id), actor_id)
     return entry
 
 
-def _follow_entry(tx: Transaction, entry: Entry, event: str, subject: str, by: int) -> None:
+def _log_entry_change(tx: Transaction, entry: Entry, event: str, subject: str, actor_id: int) -> None:
+    """Logs a new or corrected entry, and withdraws any notice that the minutes will be published."""
     recheck_automatic_publishing(tx, entry.meeting_id)
-    facts = {"number": entry.reference, "text": tx.log.store_quote(entry.text, by)}
+    facts = {"number": entry.reference, "text": tx.log.store_quote(entry.text, actor_id)}
     if entry.count and not entry.is_withdrawn:
         facts["hands"] = entry.count.to_json()
-    tx.log.append(event, subject, facts, by)
+    tx.log.append(event, subject, facts, actor_id)

@@ -1,4 +1,9 @@
-"""Reads the hands in a decision's form, and counts them by the rules of *Ask the room* (RULES §3)."""
+"""Parses the show of hands in a decision's form, and works out its result (RULES §3).
+
+A secretary counts the hands and enters three numbers. They are judged by the voting rule of *Ask the room*,
+the command for a quick vote during a meeting. The `Headcount` says how many voters are present, and is None
+if attendance was not taken. A “roll” is the list of those who may vote.
+"""
 
 from __future__ import annotations
 
@@ -21,15 +26,15 @@ from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.hall import find_show_of_hands_profile
 from bot.facts.quorum import take_headcount
 from bot.facts.votes import list_plenary_units
-from bot.meetings.cards.decisions import render_room
+from bot.meetings.cards.decisions import render_quorum_note
 from bot.minutes.cards.decisions import describe_headcount, describe_votes_needed
 from bot.ports import Transaction
 from bot.views import Element, Form, Style, join_sentences
 from bot.votes.two_thirds import TWO_THIRDS_PARAM, apply_two_thirds
 
 _TICKED = "yes"
-_LONGEST_NUMBER = 6
-_NUMBERS = (
+_MAX_DIGITS = 6
+_COUNT_PARAMS = (
     Param(
         "hands_for",
         Takes.WORD,
@@ -40,14 +45,18 @@ _NUMBERS = (
     Param("hands_against", Takes.WORD, "Votes against (show of hands)", optional=True),
     Param("abstentions", Takes.WORD, "Abstentions", optional=True),
 )
-_BOX = replace(
+_TWO_THIRDS_PARAM = replace(
     TWO_THIRDS_PARAM,
     keyword="",
     is_rare=False,
     options=lambda ctx: [(_TICKED, ctx.l10n.words("Two-thirds majority required"))],
 )
-HANDS = (*_NUMBERS, _BOX)
-"""They have no keywords and follow the text, so only a form can fill them: “for 3 days” stays text."""
+HAND_COUNT_PARAMS = (*_COUNT_PARAMS, _TWO_THIRDS_PARAM)
+"""The parameters for a show of hands.
+
+They have no keywords and follow the decision's text, so only a form can fill them. A typed “for 3 days”
+remains part of the text.
+"""
 _SIMPLE_MAJORITY = Rule(
     question=(),
     options=(),
@@ -60,44 +69,47 @@ _SIMPLE_MAJORITY = Rule(
     tie_break=False,
     endorses=False,
 )
+"""The rule that applies if the community has no suitable voting profile."""
 
 
-def fit_form(ctx: Context, form: Form, *remarks: Element) -> Form:
-    """Adds remarks to a decision's form. As in *Ask the room*, only a club has the box for two thirds."""
-    inputs = (one for one in form.inputs if one.name != _BOX.name or ctx.tx.community.is_club)
+def adapt_decision_form(ctx: Context, form: Form, *remarks: Element) -> Form:
+    """Adds remarks to a decision's form. As in *Ask the room*, only a club gets the two-thirds checkbox."""
+    inputs = (
+        field for field in form.inputs if field.name != _TWO_THIRDS_PARAM.name or ctx.tx.community.is_club
+    )
     return replace(form, inputs=tuple(inputs), intro=(*form.intro, *remarks))
 
 
-def describe_room(ctx: Context, meeting: Meeting) -> Element:
-    """Who is present and what the quorum is, for the form of a new decision."""
+def render_meeting_quorum(ctx: Context, meeting: Meeting) -> Element:
+    """Returns how many are present and what the quorum is, for the form of a new decision."""
     headcount = take_headcount(ctx.tx, meeting)
     rule = _find_rule(ctx.tx)
-    needed = count_needed(rule.quorum, _count_roll(ctx.tx, meeting, rule.roll, headcount))
-    return render_room(ctx.tx, headcount, needed, ctx.l10n)
+    needed = count_needed(rule.quorum, _count_eligible(ctx.tx, meeting, rule.roll, headcount))
+    return render_quorum_note(ctx.tx, headcount, needed, ctx.l10n)
 
 
-def write_hands(count: HandCount | None) -> Mapping[str, str]:
-    """The values of the form's inputs."""
+def build_hand_values(count: HandCount | None) -> Mapping[str, str]:
+    """Returns a stored count as the form's initial values, or empty values for None."""
     if count is None:
-        return dict.fromkeys((param.name for param in HANDS), "")
+        return dict.fromkeys((param.name for param in HAND_COUNT_PARAMS), "")
     hands = count.hands
     values = (str(hands.yes), str(hands.no), str(hands.abstain), _TICKED if hands.needs_two_thirds else "")
-    return {param.name: value for param, value in zip(HANDS, values, strict=True)}
+    return {param.name: value for param, value in zip(HAND_COUNT_PARAMS, values, strict=True)}
 
 
 def has_hand_inputs(ctx: Context) -> bool:
     """Whether the request comes from a form with the numbers, even if they are empty."""
-    return any(param.name in ctx.request.args.by_name for param in HANDS)
+    return any(param.name in ctx.request.args.by_name for param in HAND_COUNT_PARAMS)
 
 
 def read_hands(ctx: Context) -> RaisedHands | None:
-    """None if nothing was entered."""
-    if not any(ctx.text(param.name) for param in HANDS):
+    """Returns the entered hands, or None if nothing was entered. Refuses incomplete or invalid numbers."""
+    if not any(ctx.text(param.name) for param in HAND_COUNT_PARAMS):
         return None
-    yes, no, abstain = (_read_number(ctx, param) for param in _NUMBERS)
-    hands = RaisedHands(yes, no, abstain, bool(ctx.text(_BOX.name)))
+    yes, no, abstain = (_read_number(ctx, param) for param in _COUNT_PARAMS)
+    hands = RaisedHands(yes, no, abstain, bool(ctx.text(_TWO_THIRDS_PARAM.name)))
     if not hands.total:
-        with blame_parameter(_NUMBERS[0].name):
+        with blame_parameter(_COUNT_PARAMS[0].name):
             raise Refusal(
                 "The three vote counts cannot all be 0.",
                 remedy="Leave the numbers empty if no hands were counted.",
@@ -106,32 +118,33 @@ def read_hands(ctx: Context) -> RaisedHands | None:
 
 
 def _read_number(ctx: Context, param: Param) -> int:
-    word = ctx.text(param.name).strip()
+    text = ctx.text(param.name).strip()
     with blame_parameter(param.name):
-        if not word:
+        if not text:
             raise Refusal(
                 "A show of hands needs all three numbers: for, against and abstentions.",
                 remedy="Enter 0 if nobody raised a hand.",
             )
-        if not word.isdecimal() or len(word) > _LONGEST_NUMBER:
+        if not text.isdecimal() or len(text) > _MAX_DIGITS:
             raise Refusal(
                 "“{word}” is not a valid number of votes.",
-                word=word,
+                word=text,
                 remedy="Enter a whole number, such as 4.",
             )
-    return int(word)
+    return int(text)
 
 
 def count_hands(
     ctx: Context, meeting: Meeting, hands: RaisedHands, headcount: Headcount | None, remedy: str
 ) -> HandCount:
-    """The result of the hands. A tie is rejected, because only a body of seats has a casting vote.
+    """Returns the hands with their result.
 
-    `remedy` says what to do if there are more hands than voters present.
+    A tie rejects the motion, because only a body of elected seats has a casting vote. `remedy` is the advice
+    in the refusal if there are more hands than voters present.
     """
     _check_total(ctx, meeting, hands, headcount, remedy)
     rule = apply_two_thirds(ctx, _find_rule(ctx.tx))
-    eligible = max(_count_roll(ctx.tx, meeting, rule.roll, headcount), hands.total)
+    eligible = max(_count_eligible(ctx.tx, meeting, rule.roll, headcount), hands.total)
     present = headcount.present if headcount else hands.total
     result = determine_motion_result(
         rule, Tally(eligible, hands.yes, hands.no, hands.abstain, present=present)
@@ -141,10 +154,11 @@ def count_hands(
     return HandCount(hands, result, count_needed(rule.quorum, eligible), headcount)
 
 
-@blame_parameter(_NUMBERS[0].name)
+@blame_parameter(_COUNT_PARAMS[0].name)
 def _check_total(
     ctx: Context, meeting: Meeting, hands: RaisedHands, headcount: Headcount | None, remedy: str
 ) -> None:
+    """Refuses more hands than there are voters present or, without a headcount, voters at all."""
     if headcount and hands.total > headcount.present:
         raise Refusal(
             "You entered more votes ({hands}) than there are voters present ({present}).",
@@ -152,7 +166,7 @@ def _check_total(
             present=headcount.present,
             remedy=remedy,
         )
-    voters = _count_roll(ctx.tx, meeting, Roll.EVERYBODY, None)
+    voters = _count_eligible(ctx.tx, meeting, Roll.EVERYBODY, None)
     if headcount is None and hands.total > voters:
         raise Refusal(
             "You entered more votes ({hands}) than there are members who can vote ({voters}).",
@@ -162,8 +176,8 @@ def _check_total(
         )
 
 
-def warn_of_quorum(ctx: Context, decision: Entry) -> None:
-    """Asks first if too few are present, or if too few have raised a hand."""
+def confirm_without_quorum(ctx: Context, decision: Entry) -> None:
+    """Asks for confirmation if too few voters are present, or if too few have raised a hand."""
     l10n = ctx.l10n
     count = decision.count
     headcount = decision.headcount
@@ -187,14 +201,21 @@ def warn_of_quorum(ctx: Context, decision: Entry) -> None:
 
 
 def _find_rule(tx: Transaction) -> Rule:
-    """The rule of *Ask the room*. Without one, the plenary's usual motion or a simple majority applies."""
-    motions = (one for one in tx.community.plenary_profiles if one.kind is Kind.MOTION and not one.endorses)
+    """Returns the rule of *Ask the room*.
+
+    Without one, the plenary's usual rule for motions applies, and otherwise a simple majority.
+    """
+    motions = (
+        candidate
+        for candidate in tx.community.plenary_profiles
+        if candidate.kind is Kind.MOTION and not candidate.endorses
+    )
     profile = find_show_of_hands_profile(tx) or next(motions, None)
     return draft_rule(profile, (), ()) if profile else _SIMPLE_MAJORITY
 
 
-def _count_roll(tx: Transaction, meeting: Meeting, roll: Roll, headcount: Headcount | None) -> int:
-    """How many could vote. If attendance was not taken, a roll of those present has all members."""
+def _count_eligible(tx: Transaction, meeting: Meeting, roll: Roll, headcount: Headcount | None) -> int:
+    """Returns how many could vote. Without a headcount, a roll of those present counts all members."""
     if roll is Roll.PRESENT and headcount:
         return headcount.present
     units = list_plenary_units(tx, Roll.EVERYBODY if roll is Roll.PRESENT else roll, meeting.id)

@@ -10,44 +10,62 @@ from bot.domain.spelling import read_number
 from bot.facts.agenda import list_agenda_items, read_item_as_listed
 from bot.facts.meetings import read_meeting
 from bot.facts.proceedings import find_current_item
-from bot.meetings.meeting_choice import find_meeting
+from bot.meetings.meeting_choice import require_named_meeting
 
-_AT_ITEM = "at-item"
+_ITEM_AT_HAND_FIELD = "at-item"
+"""The hidden field in which a confirmation's button carries the id of the item."""
 
 
-def is_typed(ctx: Context) -> bool:
-    """Whether the values are a person's own words, and not those of a button or form."""
+def is_typed_request(ctx: Context) -> bool:
+    """Whether the sender has typed the arguments, and they do not come from a button or a form."""
     return bool(ctx.request.args.line) or ctx.request.is_guess
 
 
 def find_item_at_hand(
-    ctx: Context, meeting_id: int | None, named: rules.Item | None = None
+    ctx: Context, meeting_id: int | None, named_item: rules.Item | None = None
 ) -> rules.Item | None:
-    """The `named` item, or the one that the room is at. A proposal keeps it, because the chair may go on."""
-    proposed = ctx.request.args.by_name.get(_AT_ITEM)
-    item = ctx.tx.agenda.get(read_number(proposed)) if proposed else named
+    """Returns `named_item` if it belongs to the meeting, and otherwise the meeting's current item, if any.
+
+    If the sender is asked to confirm, the button remembers the item, because the chair may move on in the
+    meantime.
+    """
+    remembered_id = ctx.request.args.by_name.get(_ITEM_AT_HAND_FIELD)
+    item = ctx.tx.agenda.get(read_number(remembered_id)) if remembered_id else named_item
     if item is None or item.meeting_id != meeting_id:
         item = find_current_item(ctx.tx, meeting_id)
     if item:
-        ctx.pinned_values[_AT_ITEM] = str(item.id)
+        ctx.pinned_values[_ITEM_AT_HAND_FIELD] = str(item.id)
     return item
 
 
-def find_item(ctx: Context, words: str, meeting: Meeting | None) -> rules.Item:
-    """Typed numbers are places on the agenda of `meeting`. Buttons and forms send the item's id."""
-    number = read_number(words)
-    if is_typed(ctx):
+def require_agenda_item(ctx: Context, text: str, meeting: Meeting | None) -> rules.Item:
+    """Returns the item with the number in `text`, or refuses.
+
+    A typed number is a position on the agenda of `meeting`. Buttons and forms send the item's id.
+    """
+    number = read_number(text)
+    if is_typed_request(ctx):
         items = list_agenda_items(ctx.tx, meeting) if meeting else []
         item = items[number - 1] if 0 < number <= len(items) else None
     else:
         item = ctx.tx.agenda.get(number)
     if item is None:
-        raise Refusal("Agenda item {number} was not found.", number=words).offer("Agenda", "agenda")
+        raise Refusal("Agenda item {number} was not found.", number=text).offer("Agenda", "agenda")
     return read_item_as_listed(ctx.tx, item)
 
 
-def find_with_meeting(ctx: Context, number: str, at_hand: Meeting | None) -> tuple[rules.Item, Meeting]:
-    """An item of the meeting that was named, of the one `at_hand`, or of the next."""
-    at_hand = at_hand or ctx.tx.meetings.current_or_next() or ctx.tx.meetings.current_or_last()
-    item = find_item(ctx, number, find_meeting(ctx) if ctx.text("meeting") else at_hand)
+def require_item_and_meeting(
+    ctx: Context, number: str, default_meeting: Meeting | None
+) -> tuple[rules.Item, Meeting]:
+    """Returns an item and its meeting, or refuses.
+
+    A typed number refers to the meeting that the request names. Otherwise it refers to `default_meeting`, the
+    next meeting or the last one.
+    """
+    default_meeting = (
+        default_meeting or ctx.tx.meetings.current_or_next() or ctx.tx.meetings.current_or_last()
+    )
+    item = require_agenda_item(
+        ctx, number, require_named_meeting(ctx) if ctx.text("meeting") else default_meeting
+    )
     return item, read_meeting(ctx.tx, item.meeting_id)

@@ -1,4 +1,8 @@
-"""Starts and stops the repetition of an agenda item (RULES §3)."""
+"""Starts and stops the repetition of an agenda item at every meeting (RULES §3).
+
+An `ItemSeries` is the template of a repeating item. Each meeting gets its own copy, which people can edit or
+remove without affecting the others.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from bot.facts.routine import replan_routine_steps
 from bot.minutes.cards.item_names import name_item
 from bot.ports import Transaction
 
-REPEAT = Param(
+REPEAT_PARAM = Param(
     "repeat",
     Takes.FLAG,
     "Repeat at every meeting",
@@ -28,11 +32,11 @@ REPEAT = Param(
 )
 
 
-@blame_parameter(REPEAT.name)
+@blame_parameter(REPEAT_PARAM.name)
 def start_series(ctx: Context, item: Item) -> Item:
-    """Puts an item on every open agenda, and on those of later meetings. Doing it again does no harm."""
+    """Puts an item on every open agenda, and on those of later meetings. It is idempotent."""
     tx = ctx.tx
-    _lock_series(ctx, item)
+    _authorise_and_lock(ctx, item)
     if find_series(tx, item):
         return item
     if not can_repeat(tx, item):
@@ -54,9 +58,12 @@ def start_series(ctx: Context, item: Item) -> Item:
 
 
 def stop_series(ctx: Context, item: Item) -> None:
-    """Stops an item after its meeting. Later agendas keep it if they are closed or somebody has edited it."""
+    """Stops repeating an item after its own meeting.
+
+    A later agenda keeps its copy if the agenda is closed, or if somebody has edited the copy.
+    """
     tx = ctx.tx
-    _lock_series(ctx, item)
+    _authorise_and_lock(ctx, item)
     series = find_series(tx, item)
     if series is None:
         return
@@ -72,14 +79,15 @@ def stop_series(ctx: Context, item: Item) -> None:
     ctx.log("item-series-stopped", Key.ITEM.of(item.id), meeting=item.meeting_id)
 
 
-def _lock_series(ctx: Context, item: Item) -> None:
-    """Checks the right, and puts simultaneous changes of series in order."""
+def _authorise_and_lock(ctx: Context, item: Item) -> None:
+    """Checks the sender's permission, and takes a lock that serialises changes of series."""
     if not can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id):
         ctx.authorise(Action.ADMINISTER)
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
 
 
 def _is_untouched_copy(tx: Transaction, item: Item, series: ItemSeries) -> bool:
+    """Whether an item was added automatically from this series, and nobody has changed or annotated it."""
     if item.series_id != series.id or item.member_id or item.state is ItemState.DROPPED:
         return False
     is_edited = item.title != series.title or item.timed_at is not None

@@ -1,4 +1,8 @@
-"""Marks those who leave early. They took part, but no longer count for the quorum (RULES §3)."""
+"""Records that people have left early. They took part, but stop counting for the quorum (RULES §3).
+
+A “mark” is one record of attendance. It is either about one person, or it is a roll-call, which is about a
+whole organisation and has no `member_id`. A `Party` has the marks of one organisation.
+"""
 
 from __future__ import annotations
 
@@ -11,19 +15,28 @@ from bot.ports import Transaction
 
 
 def list_sessions_to_leave(tx: Transaction, meeting: Meeting) -> list[Session]:
-    """The running sessions; during a break, the last one. For any other, “absent” is a correction."""
+    """Returns the sessions that people can leave: those in progress or, during a break, the last one.
+
+    For any other session, marking somebody as absent is a correction.
+    """
     if not is_under_way(meeting, tx.now):
         return []
     begun = [session for session in tx.sessions.of_meeting(meeting.id) if session.has_begun(tx.now)]
     return [session for session in begun if session.is_open_for_check_in(tx.now)] or begun[-1:]
 
 
-def mark_person_as_left(tx: Transaction, party: Party, session_id: int, person_id: int, said_by: int) -> None:
-    """If a roll-call has meant only this person, it ends too. Otherwise it would keep them in the room."""
+def mark_person_as_left(
+    tx: Transaction, party: Party, session_id: int, person_id: int, actor_id: int
+) -> None:
+    """Records that a person has left a session. `actor_id` is the member who reports it.
+
+    If they are their organisation's only member and a roll-call has it as present, the organisation is marked
+    as having left. Otherwise the roll-call would keep them in the room.
+    """
     mark = party.find_attendees(session_id)[person_id]
-    called = party.find_roll_calls().get(session_id, Presence.ABSENT)
-    is_called = party.only_person == person_id and called is not Presence.ABSENT
-    member_id = None if is_called else person_id
+    roll_call = party.find_roll_calls().get(session_id, Presence.ABSENT)
+    is_in_roll_call = party.only_person == person_id and roll_call is not Presence.ABSENT
+    member_id = None if is_in_roll_call else person_id
     tx.attendance.mark(
-        session_id, mark.organisation_id, mark.presence, said_by, member_id=member_id, has_left=True
+        session_id, mark.organisation_id, mark.presence, actor_id, member_id=member_id, has_left=True
     )

@@ -1,4 +1,4 @@
-"""Says whether people can join a meeting online, and keeps that answer out of forms if they cannot."""
+"""Decides whether people can join a meeting online, and removes that option from forms if they cannot."""
 
 from __future__ import annotations
 
@@ -10,22 +10,31 @@ from bot.views import Choice, Form
 
 
 def can_join_online(tx: Transaction, meeting: Meeting) -> bool:
-    """A coalition's members sign up long before there is a link, and several sites always meet online."""
+    """Whether to offer “online” as a way to attend.
+
+    A coalition of organisations always offers it, because its members sign up long before there is a link. A
+    club needs a link or venues, because several venues always meet online.
+    """
     return bool(not tx.community.is_club or meeting.link or tx.sites.of_meeting(meeting.id))
 
 
-def list_answers(tx: Transaction, meeting: Meeting) -> list[Attendance]:
-    """The answers to offer. Commands accept the others too."""
-    return [how for how in Attendance if how is not Attendance.ONLINE or can_join_online(tx, meeting)]
+def list_attendance_options(tx: Transaction, meeting: Meeting) -> list[Attendance]:
+    """Returns the answers to offer for “Are you coming?”. Commands accept the others too."""
+    return [
+        answer for answer in Attendance if answer is not Attendance.ONLINE or can_join_online(tx, meeting)
+    ]
 
 
-def drop_online(tx: Transaction, meeting: Meeting, form: Form, menu: str) -> Form:
-    """Removes *online* from a menu, unless it is possible or already chosen. A menu of one option goes."""
+def drop_online_option(tx: Transaction, meeting: Meeting, form: Form, menu_name: str) -> Form:
+    """Removes *online* from a menu of the form, unless it is possible or already selected.
+
+    If only one option would remain, the whole menu is removed.
+    """
     if can_join_online(tx, meeting):
         return form
     inputs = []
     for field in form.inputs:
-        if field.name != menu or not isinstance(field, Choice) or field.value == Attendance.ONLINE:
+        if field.name != menu_name or not isinstance(field, Choice) or field.value == Attendance.ONLINE:
             inputs.append(field)
             continue
         options = tuple(option for option in field.options if option[0] != Attendance.ONLINE)

@@ -1,4 +1,9 @@
-"""Plans everything that is due for one meeting."""
+"""Sets the timers for everything that is due before, during and after one meeting.
+
+These concern the organisations' standing (whether they count as active), the agenda, the minutes and
+nominations. A meeting also gets a snapshot in `tx.days`, so that its minutes have the members and the quorum
+rule as they were on its day.
+"""
 
 from __future__ import annotations
 
@@ -18,18 +23,21 @@ from bot.ports.timers import TimerKind
 
 
 def plan_meeting(tx: Transaction, meeting: Meeting) -> None:
-    """Plans what is due for a meeting. It can run again, and has to when the date changes."""
+    """Sets the timers of a meeting. It is idempotent, and must be called again when the date changes."""
     plan_standing(tx, meeting)
     plan_agenda(tx, meeting)
     schedule_minutes_draft(tx, meeting)
-    _plan_day(tx, meeting)
+    _plan_snapshots(tx, meeting)
     reschedule_nominations(tx, meeting)
     replan_routine_steps(tx)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, meeting.ends_at)
 
 
-def _plan_day(tx: Transaction, meeting: Meeting) -> None:
-    """Has a club's quorum stored when the meeting begins, and the members when it ends or has been ended."""
+def _plan_snapshots(tx: Transaction, meeting: Meeting) -> None:
+    """Sets the timers that store a club's quorum rule when the meeting begins, and the members when it ends.
+
+    If the meeting has already been ended, the members are stored at once.
+    """
     tx.days.snapshot_ended_meetings()
     if tx.community.is_club and tx.now < meeting.starts_at:
         start = meeting.starts_at
@@ -38,8 +46,8 @@ def _plan_day(tx: Transaction, meeting: Meeting) -> None:
     tx.timers.set(Key.MEETING.of(meeting.id, "day", end), TimerKind.MEETING_DAY, meeting.id, end)
 
 
-def keep_day(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
-    """Stores what the minutes need to know about the day of a meeting."""
+def store_meeting_snapshot(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
+    """Stores what the minutes need to know about the day of a meeting: its members and its quorum rule."""
     tx.days.snapshot_ended_meetings()
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or not meeting.has_begun(tx.now):

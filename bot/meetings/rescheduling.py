@@ -1,4 +1,4 @@
-"""Changes a meeting with everything that depends on it, asks first, and tells those who know of it."""
+"""Moves or cancels a meeting with everything that depends on it, and announces the change."""
 
 from __future__ import annotations
 
@@ -16,49 +16,62 @@ from bot.elections.seating import reschedule_terms
 from bot.facts.meeting_changes import collect_meeting_facts
 from bot.facts.meetings import read_meeting
 from bot.meetings.agenda import keep_agenda_open
-from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes, describe_move
-from bot.meetings.changes import tell_meeting_change
+from bot.meetings.cards.rescheduling import MeetingMovedWithOpenVotes, describe_proposed_move
+from bot.meetings.changes import announce_meeting_change
 from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from bot.ports.timers import TimerKind
 
 
 def confirm_move(
-    ctx: Context, meeting: Meeting, title: str, name: str, was: datetime, becomes: datetime, yes: str
+    ctx: Context,
+    meeting: Meeting,
+    title: str,
+    name: str,
+    old_start: datetime,
+    new_start: datetime,
+    confirm_label: str,
 ) -> None:
-    """Asks before `name` gets another time, if anybody has signed up for the meeting."""
-    change = describe_move(name, was, becomes, ctx.l10n)
-    ctx.propose(title, change, yes=yes)
+    """Asks for confirmation of a new start, if anybody has signed up for the meeting.
+
+    `name` is that of the meeting or session that moves, `title` is the question, and `confirm_label` is the
+    label of its button.
+    """
+    change = describe_proposed_move(name, old_start, new_start, ctx.l10n)
+    ctx.propose(title, change, yes=confirm_label)
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
-        ctx.confirm(title, change, yes=yes)
+        ctx.confirm(title, change, yes=confirm_label)
 
 
 def announce_changes(ctx: Context, meeting: Meeting) -> AbstractContextManager[None]:
-    """Tells of what this block changes. Every change of a meeting, its sessions or its sites needs it."""
+    """Returns a context manager that announces whatever its block changes about the meeting.
+
+    Every change of a meeting, its sessions or its venues must be made inside it.
+    """
     return announce_changes_by(ctx.tx, meeting, ctx.member.id)
 
 
 @contextmanager
 def announce_changes_by(tx: Transaction, meeting: Meeting, actor_id: int | None) -> Iterator[None]:
-    """The same without a command. The calendar's changes have no actor."""
+    """Like `announce_changes`, outside a command. `actor_id` is None for changes by the calendar rule."""
     before = collect_meeting_facts(tx, meeting)
     yield
-    tell_meeting_change(tx, read_meeting(tx, meeting.id), before, actor_id)
+    announce_meeting_change(tx, read_meeting(tx, meeting.id), before, actor_id)
 
 
-def drop_meeting(tx: Transaction, meeting: Meeting, reason: str, actor_id: int | None) -> None:
-    """Cancels a meeting. `reason` is the digest of a quote, or empty."""
+def cancel_and_announce(tx: Transaction, meeting: Meeting, reason_digest: str, actor_id: int | None) -> None:
+    """Cancels a meeting. `reason_digest` is what `tx.log.store_quote` returned for the reason, or ""."""
     with announce_changes_by(tx, meeting, actor_id):
         tx.meetings.cancel(meeting.id)
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, tx.now)
-    tx.log.append("meeting-dropped", Key.MEETING.of(meeting.id), {"reason": reason}, actor_id)
+    tx.log.append("meeting-dropped", Key.MEETING.of(meeting.id), {"reason": reason_digest}, actor_id)
 
 
 def move_meeting(ctx: Context, meeting_id: int, starts_at: datetime) -> Meeting:
     return move_dependants(ctx.tx, ctx.tx.meetings.move(meeting_id, starts_at, ctx.member.id), ctx.member.id)
 
 
-def follow_sessions(ctx: Context, before: Meeting) -> Meeting:
+def apply_session_changes(ctx: Context, before: Meeting) -> Meeting:
     """Updates everything that depends on a meeting whose sessions have changed. Returns the new meeting."""
     meeting = read_meeting(ctx.tx, before.id)
     if meeting.starts_at == before.starts_at:
@@ -80,8 +93,10 @@ def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) ->
     reschedule_terms(tx, meeting_id)
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
     tx.log.append("meeting-moved", Key.MEETING.of(meeting_id), times, actor_id)
-    heads = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}
-    MeetingMovedWithOpenVotes(move.id).send(tx, heads - {actor_id}, key=join_key("open-at-move", move.id))
+    officer_ids = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}
+    MeetingMovedWithOpenVotes(move.id).send(
+        tx, officer_ids - {actor_id}, key=join_key("open-at-move", move.id)
+    )
     return meeting
 
 

@@ -1,6 +1,10 @@
-"""The preview of *Ask the room*, and its detour through the roll-call.
+"""Builds the preview of *Ask the room*, a quick vote among those who are present at a meeting.
 
-Nothing is stored before the vote opens, so buttons and forms carry the question.
+From the preview, a secretary can first take attendance (the “roll-call”), and then gets the preview again.
+Nothing is stored before the vote opens, so buttons and forms carry the question as arguments.
+
+A `Profile` is a type of vote from the community file, and a “unit” is a voter: an organisation, or a person
+in a club. A `Gathering` compares the number of members present with the quorum.
 """
 
 from __future__ import annotations
@@ -40,9 +44,9 @@ from bot.votes.opening import list_eligible_units
 from bot.votes.reach import render_draft_reach
 from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
-MOST_NAMED = 40
-_CARRIED = "ask-"
-"""Begins the name of each value of the question while the roll-call carries it."""
+MAX_NAMED_VOTERS = 40
+_QUESTION_ARG_PREFIX = "ask-"
+"""Begins the names of the question's arguments while the roll-call carries them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,28 +54,28 @@ class RoomQuestion:
     meeting: Meeting
     profile: Profile
     values: Mapping[str, str]
-    """the fields of the form of `ask-room`"""
+    """The fields of the form of `ask-room`."""
 
     @property
     def button_values(self) -> dict[str, str]:
-        """If the options are too long for a button, it opens the form to enter them again."""
+        """The values for a button. If they are too long, it opens the form to enter the options again."""
         if sum(map(len, self.values.values())) <= MAX_BUTTON_ARGUMENT_LENGTH:
             return dict(self.values)
         return {**self.values, "options": "", OPEN_FORM_FIELD: "yes"}
 
 
-def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
-    """The proposal to open the vote, or a reply that says why the room cannot decide yet."""
+def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
+    """Returns the proposal to open the vote, or a reply that says why the room cannot decide yet."""
     l10n = ctx.l10n
     if ctx.tx.community.is_club:
         gathering = count_present(ctx.tx, question.meeting)
         if gathering.missing:
-            needed = _render_needed(ctx, question.meeting, gathering)
-            return _offer_ways_on(ctx, question, _name_shortage(gathering, l10n), needed)
+            quorum_note = _render_quorum_note(ctx, question.meeting, gathering)
+            return _offer_alternatives(ctx, question, _describe_shortage(gathering, l10n), quorum_note)
     units = list_eligible_units(ctx.tx, ctx.tx.groups.plenary.id, question.meeting.id, question.profile)
     if not units:
-        return _offer_ways_on(ctx, question, l10n.words("No one is marked as present"))
-    names = l10n.join_some([unit.name for unit in units[:MOST_NAMED]], len(units))
+        return _offer_alternatives(ctx, question, l10n.words("No one is marked as present"))
+    names = l10n.join_some([unit.name for unit in units[:MAX_NAMED_VOTERS]], len(units))
     return Proposal(
         l10n.count_words(
             "Send the question to {count} voter?", "Send the question to {count} voters?", len(units)
@@ -79,15 +83,15 @@ def preview_question(ctx: Context, question: RoomQuestion) -> Proposal | Reply:
         (
             *_quote_question(question, l10n),
             l10n.text("The question will be sent to {names}.", names=names),
-            render_draft_reach(ctx, _imagine_draft(ctx, question), units, is_short=True),
+            render_draft_reach(ctx, _build_unsaved_draft(ctx, question), units, is_short=True),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
         l10n.words("Open voting"),
     )
 
 
-def _imagine_draft(ctx: Context, question: RoomQuestion) -> Vote:
-    """A draft that is not stored, with enough of the question to tell whom it would reach."""
+def _build_unsaved_draft(ctx: Context, question: RoomQuestion) -> Vote:
+    """Returns a draft with just enough of the question to work out whom the vote would reach."""
     rule = draft_rule(question.profile, ((ctx.language, question.values["question"]),), ())
     return Vote(
         id=0,
@@ -104,7 +108,7 @@ def _imagine_draft(ctx: Context, question: RoomQuestion) -> Vote:
     )
 
 
-def _name_shortage(gathering: Gathering, l10n: Localizer) -> str:
+def _describe_shortage(gathering: Gathering, l10n: Localizer) -> str:
     if not gathering.present:
         return l10n.words("No one is marked as present")
     return l10n.count_words(
@@ -115,7 +119,7 @@ def _name_shortage(gathering: Gathering, l10n: Localizer) -> str:
     )
 
 
-def _render_needed(ctx: Context, meeting: Meeting, gathering: Gathering) -> Text:
+def _render_quorum_note(ctx: Context, meeting: Meeting, gathering: Gathering) -> Text:
     needed = ctx.l10n.say(
         "The meeting needs a quorum of {number} to make decisions.", number=gathering.needed
     )
@@ -138,32 +142,39 @@ def _quote_question(question: RoomQuestion, l10n: Localizer) -> Iterator[Text]:
         yield l10n.text("A two-thirds majority is required.")
 
 
-def _offer_ways_on(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:
-    again = ctx.button("Ask the room", "ask-room", *Args.from_form(question.button_values).to_button())
+def _offer_alternatives(ctx: Context, question: RoomQuestion, title: str, *reasons: Text) -> Reply:
+    """Returns the reply that too few are present, with the other steps that the sender can take."""
+    retry_button = ctx.button("Ask the room", "ask-room", *Args.from_form(question.button_values).to_button())
     card = ctx.l10n.card(
         title,
         *_quote_question(question, ctx.l10n),
         *reasons,
         _offer_roll_call(ctx, question, Style.PRIMARY),
-        None if ctx.is_allowed(Action.ADMINISTER) else again,
+        None if ctx.is_allowed(Action.ADMINISTER) else retry_button,
         _offer_all_members(ctx, question),
     )
     return Reply(card, is_question=True)
 
 
 def _offer_roll_call(ctx: Context, question: RoomQuestion, style: Style) -> Button | Text:
+    """Returns the button that takes attendance and carries the question, or a hint if the sender may not."""
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.muted("People can check in, or a secretary can take attendance.")
-    carried = {_CARRIED + name: value for name, value in question.button_values.items() if value}
+    carried = {_QUESTION_ARG_PREFIX + name: value for name, value in question.button_values.items() if value}
     args = Args.from_names({"meeting": str(question.meeting.id), "called": "form", **carried})
     return ctx.button("Take attendance", "attendance", *args.to_button(), style=style)
 
 
 def _offer_all_members(ctx: Context, question: RoomQuestion) -> Button | None:
+    """Returns a button that puts the question to all members instead, or None if no profile fits."""
     plenary = ctx.tx.groups.plenary
-    possible = [one for one in list_group_profiles(ctx.tx, plenary) if one.roll is Roll.EVERYBODY]
-    room = question.profile
-    profile = find_usual_profile(possible, options=takes_options(room), secret=is_secret(room))
+    profiles = [
+        candidate for candidate in list_group_profiles(ctx.tx, plenary) if candidate.roll is Roll.EVERYBODY
+    ]
+    room_profile = question.profile
+    profile = find_usual_profile(
+        profiles, options=takes_options(room_profile), secret=is_secret(room_profile)
+    )
     if profile is None:
         return None
     values = {name: text for name, text in question.button_values.items() if name not in ("item", "closes")}
@@ -171,19 +182,26 @@ def _offer_all_members(ctx: Context, question: RoomQuestion) -> Button | None:
     return ctx.button("Ask all members", "motion", *args.to_button())
 
 
-def carry_question(ctx: Context) -> dict[str, str]:
-    """The values that the roll-call passes on, if *Ask the room* has led to it."""
-    return {name: text for name, text in ctx.request.args.by_name.items() if name.startswith(_CARRIED)}
+def read_carried_question(ctx: Context) -> dict[str, str]:
+    """Returns the question's arguments, which the roll-call has to pass on, if it carries any."""
+    return {
+        name: text for name, text in ctx.request.args.by_name.items() if name.startswith(_QUESTION_ARG_PREFIX)
+    }
 
 
 def carries_question(args: Args) -> bool:
-    """Whether the reply to this roll-call is the preview of a question."""
-    return any(name.startswith(_CARRIED) for name in args.by_name)
+    """Whether these arguments of a roll-call carry a question, so that the reply is its preview."""
+    return any(name.startswith(_QUESTION_ARG_PREFIX) for name in args.by_name)
 
 
-def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) -> Reply | None:
-    """The new preview after a roll-call; None if no question is waiting."""
-    values = {name.removeprefix(_CARRIED): text for name, text in carry_question(ctx).items()}
+def return_to_question(ctx: Context, meeting: Meeting, attendance_lines: Sequence[Text]) -> Reply | None:
+    """Returns the new preview after a roll-call, or None if it carries no question that can be asked.
+
+    `attendance_lines` report the result of the roll-call, and are shown below the preview.
+    """
+    values = {
+        name.removeprefix(_QUESTION_ARG_PREFIX): text for name, text in read_carried_question(ctx).items()
+    }
     if not values.get("question") or not is_under_way(meeting, ctx.now):
         return None
     has_options = "options" in values or OPEN_FORM_FIELD in values
@@ -192,20 +210,24 @@ def return_to_question(ctx: Context, meeting: Meeting, marks: Sequence[Text]) ->
     )
     if profile is None:
         return None
-    preview = preview_question(ctx, RoomQuestion(meeting, profile, values))
+    preview = preview_room_question(ctx, RoomQuestion(meeting, profile, values))
     if isinstance(preview, Reply):
         return Reply(preview.view).as_step()
-    notes = (replace(line, style=Style.MUTED) for line in marks)
+    notes = (replace(line, style=Style.MUTED) for line in attendance_lines)
     card = ctx.l10n.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
     return Reply(card).as_step()
 
 
 def _build_open_button(ctx: Context, preview: Proposal, values: Mapping[str, str]) -> Button:
+    """Returns the button that opens the vote, or the form if the options have to be entered again."""
     if OPEN_FORM_FIELD in values:
         return ctx.button("Ask the room", "ask-room", *Args.from_form(values).to_button(), form=True)
-    agreed = {
+    # These hidden fields make a press count as the confirmation of this preview.
+    confirmation = {
         AGREEMENT_FIELD: WARNING_ACCEPTED,
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
         QUESTION_DIGEST_FIELD: hash_proposal(preview),
     }
-    return Button(preview.yes, "ask-room", Args.from_form({**values, **agreed}).to_button(), Style.PRIMARY)
+    return Button(
+        preview.yes, "ask-room", Args.from_form({**values, **confirmation}).to_button(), Style.PRIMARY
+    )

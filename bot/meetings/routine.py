@@ -1,4 +1,12 @@
-"""Takes the routine steps of a community that runs itself, and announces them to the secretaries."""
+"""Takes the routine steps of a community that runs itself, and announces them to the secretaries.
+
+With `runs_itself: yes` in the community file, Plenary takes four kinds of step (`Routine`): it opens a vote
+at its agenda item, makes a result final, drafts the minutes, and publishes them. A step's `subject_id` is the
+id of its vote or meeting.
+
+A day before a result becomes final or minutes are published, the secretaries get a notice, so that they can
+stop the step and take it themselves.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +26,7 @@ from bot.domain.meetings.routine import (
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_notice, list_routine_steps, opens_with_item, replan_routine_steps
 from bot.facts.votes import lock_vote
-from bot.meetings.cards.routine import MOST_RESULTS, FinalResultsNotice, PublishMinutesNotice
+from bot.meetings.cards.routine import MAX_RESULTS_PER_NOTICE, FinalResultsNotice, PublishMinutesNotice
 from bot.minutes.versions import draft_minutes, publish_minutes, request_minutes_step
 from bot.notifications.notification import Notification
 from bot.ports import Transaction
@@ -30,49 +38,53 @@ from bot.votes.closing import remind_to_certify
 from bot.votes.finality import certify_result
 from bot.votes.officers import list_certifiers
 
-_KINDS: dict[Routine, type[Notification]] = {
+_NOTICE_KINDS: dict[Routine, type[Notification]] = {
     Routine.FINAL: FinalResultsNotice,
     Routine.PUBLISH: PublishMinutesNotice,
 }
-_TIMERS = {
+_TIMER_KINDS = {
     Routine.OPEN: TimerKind.ROUTINE_OPEN,
     Routine.FINAL: TimerKind.ROUTINE_FINAL,
     Routine.DRAFT: TimerKind.ROUTINE_DRAFT,
     Routine.PUBLISH: TimerKind.ROUTINE_PUBLISH,
 }
-LOOK_AGAIN = timedelta(days=1)
+REPLAN_INTERVAL = timedelta(days=1)
+"""The longest time between two runs of `plan_routine`."""
 
 
 def plan_routine(tx: Transaction) -> None:
-    """Sends the notices that are due, and starts a timer for each due step, so that each can fail alone."""
+    """Sends the notices that are due, starts the steps that are due, and schedules its own next run.
+
+    Each step gets its own timer, so that its failure does not affect the others.
+    """
     steps = list_routine_steps(tx)
     _withdraw_notices(tx, steps)
-    for routine in _KINDS:
-        _announce(tx, [step for step in steps if step.routine is routine])
-    wakes = [tx.now + LOOK_AGAIN, *_list_meeting_starts(tx)]
+    for routine in _NOTICE_KINDS:
+        _send_due_notices(tx, [step for step in steps if step.routine is routine])
+    wake_times = [tx.now + REPLAN_INTERVAL, *_list_meeting_starts(tx)]
     for step in steps:
-        at = _find_due_time(tx, step)
-        if at is None:
-            wakes.append(step.at - ROUTINE_NOTICE_PERIOD)
-        elif at > tx.now:
-            wakes.append(at)
+        due_at = _find_due_time(tx, step)
+        if due_at is None:
+            wake_times.append(step.at - ROUTINE_NOTICE_PERIOD)
+        elif due_at > tx.now:
+            wake_times.append(due_at)
         else:
-            kind = _TIMERS[step.routine]
+            kind = _TIMER_KINDS[step.routine]
             tx.timers.ensure_due_by(join_key(kind, step.subject_id), kind, step.subject_id, tx.now)
     if tx.community.runs_itself:
-        tx.timers.set(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, min(wakes))
+        tx.timers.set(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, min(wake_times))
 
 
 def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
-    """The planned times of items can change until their meeting."""
+    """Returns the starts of the coming meetings, because their items' planned times can change until then."""
     return (meeting.starts_at for meeting in tx.meetings.upcoming() if meeting.starts_at > tx.now)
 
 
 def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
-    """Drops the notices of steps that are done or left to people, and asks for the latter."""
-    coming = {(step.routine, step.subject_id) for step in steps}
+    """Deletes the notices of steps that are done or left to people, and asks people to take the latter."""
+    pending_steps = {(step.routine, step.subject_id) for step in steps}
     for notice in tx.routine.list_notices():
-        if (notice.routine, notice.subject_id) in coming:
+        if (notice.routine, notice.subject_id) in pending_steps:
             continue
         tx.routine.delete_notice(notice)
         if notice.routine is Routine.FINAL:
@@ -81,7 +93,11 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
             request_minutes_step(tx, notice.subject_id, join_key("left", notice.announced_at))
 
 
-def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
+def _send_due_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
+    """Announces `steps`, which are all of one kind, once the notice of any of them is due.
+
+    Steps whose notice would follow soon are announced at the same time. Several results share one message.
+    """
     unannounced = [step for step in steps if find_notice(tx, step.routine, step.subject_id) is None]
     if not any(step.at - ROUTINE_NOTICE_PERIOD <= tx.now for step in unannounced):
         return
@@ -91,27 +107,22 @@ def _announce(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
         for step in unannounced
         if step.at - ROUTINE_NOTICE_PERIOD <= tx.now + NOTICE_MERGE_WINDOW
     ]
-    size = MOST_RESULTS if routine is Routine.FINAL else 1
+    batch_size = MAX_RESULTS_PER_NOTICE if routine is Routine.FINAL else 1
     readers = [member.id for member in list_certifiers(tx)]
-    for start in range(0, len(subject_ids), size):
-        together = subject_ids[start : start + size]
-        for subject_id in together:
-            tx.routine.save_notice(routine, subject_id, together[0])
+    for start in range(0, len(subject_ids), batch_size):
+        batch = subject_ids[start : start + batch_size]
+        for subject_id in batch:
+            tx.routine.save_notice(routine, subject_id, batch[0])
         notice = (
-            FinalResultsNotice(tuple(together))
-            if routine is Routine.FINAL
-            else PublishMinutesNotice(together[0])
+            FinalResultsNotice(tuple(batch)) if routine is Routine.FINAL else PublishMinutesNotice(batch[0])
         )
         notice.send(
-            tx,
-            readers,
-            key=join_key(notice.name, together[0], tx.now),
-            deadline=tx.now + ROUTINE_NOTICE_PERIOD,
+            tx, readers, key=join_key(notice.name, batch[0], tx.now), deadline=tx.now + ROUTINE_NOTICE_PERIOD
         )
 
 
 def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
-    """When Plenary may take a step; None while its notice is still to come."""
+    """Returns when Plenary may take a step, or None if its notice has not been sent yet."""
     if not step.routine.needs_notice:
         return step.at
     notice = find_notice(tx, step.routine, step.subject_id)
@@ -119,61 +130,72 @@ def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
 
 
 def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
-    """The day begins when the first secretary gets the notice, because sending can be late."""
-    planned = tx.deliveries.list_about(_KINDS[notice.routine].list_names(), notice.message_id)
-    own = [one for one in planned if one.prompt.deadline == notice.announced_at + ROUTINE_NOTICE_PERIOD]
-    if sent := [one.sent_at for one in own if one.sent_at]:
-        return min(sent)
-    return tx.now if any(one.state is PromptState.NEW for one in own) else notice.announced_at
+    """Returns when the notice period begins.
+
+    That is when the first secretary gets the notice, because sending can be late.
+    """
+    all_deliveries = tx.deliveries.list_about(_NOTICE_KINDS[notice.routine].list_names(), notice.message_id)
+    # The deadline tells this notice from earlier ones about the same subject.
+    deliveries = [
+        delivery
+        for delivery in all_deliveries
+        if delivery.prompt.deadline == notice.announced_at + ROUTINE_NOTICE_PERIOD
+    ]
+    if sent_times := [delivery.sent_at for delivery in deliveries if delivery.sent_at]:
+        return min(sent_times)
+    return (
+        tx.now if any(delivery.state is PromptState.NEW for delivery in deliveries) else notice.announced_at
+    )
 
 
 def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
-    """Asks again just before the step, because a person may have been quicker."""
+    """Whether a step is still due, because a person may have been quicker. It also replans the routine."""
     replan_routine_steps(tx)
     for step in list_routine_steps(tx):
         if (step.routine, step.subject_id) == (routine, subject_id):
-            at = _find_due_time(tx, step)
-            return at is not None and at <= tx.now
+            due_at = _find_due_time(tx, step)
+            return due_at is not None and due_at <= tx.now
     return False
 
 
-def open_at_item(tx: Transaction, item: Item, seals: Seals) -> None:
+def open_vote_at_item(tx: Transaction, item: Item, seals: Seals) -> None:
     """Opens the vote of an item that has just begun, so that the room does not wait for the timer."""
     if item.source and opens_with_item(tx, item):
-        _open(tx, item.source.id, seals)
+        _open_vote_if_due(tx, item.source.id, seals)
 
 
-def _open(tx: Transaction, vote_id: int, seals: Seals) -> None:
+def _open_vote_if_due(tx: Transaction, vote_id: int, seals: Seals) -> None:
     vote = lock_vote(tx, vote_id)
     if _is_due(tx, Routine.OPEN, vote_id):
         open_as_planned(tx, vote, seals)
 
 
-def _make_final(due: DueTimer) -> None:
-    vote = lock_vote(due.tx, due.subject_id)
-    if _is_due(due.tx, Routine.FINAL, due.subject_id):
-        due.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
-        certify_result(due.tx, vote, due.seals, due.after_vote, None)
+def _make_final_if_due(timer: DueTimer) -> None:
+    vote = lock_vote(timer.tx, timer.subject_id)
+    if _is_due(timer.tx, Routine.FINAL, timer.subject_id):
+        timer.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
+        certify_result(timer.tx, vote, timer.seals, timer.after_vote, None)
 
 
-def _draft(due: DueTimer) -> None:
-    if _is_due(due.tx, Routine.DRAFT, due.subject_id):
-        draft_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.localizers, None)
-        due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.DRAFT.value})
-        request_minutes_step(due.tx, due.subject_id, "drafted")
+def _draft_minutes_if_due(timer: DueTimer) -> None:
+    if _is_due(timer.tx, Routine.DRAFT, timer.subject_id):
+        draft_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, None)
+        timer.tx.log.append("routine-step", Key.MINUTES.of(timer.subject_id), {"step": Routine.DRAFT.value})
+        request_minutes_step(timer.tx, timer.subject_id, "drafted")
 
 
-def _publish(due: DueTimer) -> None:
-    due.tx.groups.lock(due.tx.groups.plenary.id)
-    if _is_due(due.tx, Routine.PUBLISH, due.subject_id):
-        publish_minutes(due.tx, read_meeting(due.tx, due.subject_id), due.localizers, None)
-        due.tx.log.append("routine-step", Key.MINUTES.of(due.subject_id), {"step": Routine.PUBLISH.value})
+def _publish_minutes_if_due(timer: DueTimer) -> None:
+    timer.tx.groups.lock(timer.tx.groups.plenary.id)
+    if _is_due(timer.tx, Routine.PUBLISH, timer.subject_id):
+        publish_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, None)
+        timer.tx.log.append("routine-step", Key.MINUTES.of(timer.subject_id), {"step": Routine.PUBLISH.value})
 
 
 ROUTINE_TIMERS: TimerHandlers = {
     TimerKind.ROUTINE: lambda due: plan_routine(due.tx),
-    TimerKind.ROUTINE_OPEN: lambda due: _open(due.tx, due.subject_id, due.seals),
-    TimerKind.ROUTINE_FINAL: _make_final,
-    TimerKind.ROUTINE_DRAFT: _draft,
-    TimerKind.ROUTINE_PUBLISH: _publish,
+    TimerKind.ROUTINE_OPEN: lambda due: _open_vote_if_due(due.tx, due.subject_id, due.seals),
+    TimerKind.ROUTINE_FINAL: _make_final_if_due,
+    TimerKind.ROUTINE_DRAFT: _draft_minutes_if_due,
+    TimerKind.ROUTINE_PUBLISH: _publish_minutes_if_due,
 }
+"""The handler for each kind of routine timer."""

@@ -1,4 +1,9 @@
-"""The private messages that ask people whether they are coming to a meeting (RULES §3)."""
+"""Defines the private messages that ask people whether they are coming to a meeting (RULES §3).
+
+Each person gives their own answer, and their organisation has a “registration” as well. In some communities,
+an organisation that has not signed up cannot vote at the meeting. Once the reader has answered or the meeting
+has changed, `render_expired` replaces the question in the message that was sent.
+"""
 
 from __future__ import annotations
 
@@ -14,16 +19,16 @@ from bot.facts.meetings import (
     list_delegates,
     read_meeting,
 )
-from bot.meetings.cards.announcements import count_days, describe_start
-from bot.meetings.cards.fates import say_meeting_end, say_meeting_fate
-from bot.meetings.cards.meetings import render_line
+from bot.meetings.cards.announcements import count_calendar_days, describe_start
+from bot.meetings.cards.meetings import render_meeting_line
 from bot.meetings.cards.sign_ups import (
-    ask_whether_coming,
     build_registration_buttons,
     describe_own_answer,
+    format_sign_up_question,
     must_sign_up,
     render_answers,
 )
+from bot.meetings.cards.status_lines import describe_meeting_end, describe_meeting_status
 from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.notifications.audience import Recipient, list_recipients
 from bot.notifications.notification import Notification, RenderContext
@@ -66,24 +71,24 @@ class SignUpReminder(Reminder):
         meeting = find_meeting_at(ctx.tx, ctx.deadline)
         if meeting is None or not _can_be_asked(ctx, meeting):
             return None
-        return _ask_to_sign_up(ctx, meeting)
+        return _render_sign_up_request(ctx, meeting)
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        """Shows the answer, or says why none is needed any more."""
+        """Shows the answer, or says why the question is out of date."""
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        return _render_answered(ctx, meeting.id) or _mark_unanswered(
-            ctx, meeting, _ask_to_sign_up(ctx, meeting)
+        return _render_answered(ctx, meeting.id) or _add_meeting_status(
+            ctx, meeting, _render_sign_up_request(ctx, meeting)
         )
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
-        """The same question for somebody who must accept their invitation first."""
+        """Asks the same question of somebody who must accept their invitation first."""
         meeting = read_meeting(ctx.tx, self.meeting_id)
         link = f"{ctx.url}/meetings/{meeting.id}"
         return ctx.l10n.card(
-            ask_whether_coming(ctx.tx, ctx.l10n),
+            format_sign_up_question(ctx.tx, ctx.l10n),
             describe_when_and_where(ctx.tx, meeting, ctx.l10n),
             link_button(ctx.l10n.words("Accept invitation and respond"), link, Style.PRIMARY),
-            _warn_of_lost_vote(ctx, meeting),
+            _render_vote_warning(ctx, meeting),
         )
 
 
@@ -94,7 +99,7 @@ class SignUpLastCall(Reminder):
     topic = gettext_noop("Last reminder to sign up")
     label = topic
     audience = Audience(if_away=IfAway.SKIP)
-    to_do = ToDo.NOT_LISTED  # the list finds a missing sign-up without this message
+    to_do = ToDo.NOT_LISTED  # the to-do list shows a missing sign-up without this message
     whom = "delegates"
 
     meeting_id: int
@@ -108,8 +113,12 @@ class SignUpLastCall(Reminder):
         tx = ctx.tx
         organisations = tx.organisations.all_listed()
         tx.preload_people(organisations)
-        asked = {member for own in organisations for member in list_delegates(tx, own.id, *Rank)}
-        return list_recipients(tx, asked - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
+        delegate_ids = {
+            member_id
+            for organisation in organisations
+            for member_id in list_delegates(tx, organisation.id, *Rank)
+        }
+        return list_recipients(tx, delegate_ids - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
 
     @classmethod
     def get_question_key(cls) -> str:
@@ -125,12 +134,12 @@ class SignUpLastCall(Reminder):
             or not _can_be_asked(ctx, meeting)
         ):
             return None
-        return _call_to_sign_up(ctx, meeting)
+        return _render_last_call(ctx, meeting)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        return _render_answered(ctx, meeting.id) or _mark_unanswered(
-            ctx, meeting, _call_to_sign_up(ctx, meeting)
+        return _render_answered(ctx, meeting.id) or _add_meeting_status(
+            ctx, meeting, _render_last_call(ctx, meeting)
         )
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -142,7 +151,7 @@ class SignUpLastCall(Reminder):
 
 
 class SignUpWithdrawn(Notification):
-    """Tells people that a colleague has taken back their organisation's sign-up."""
+    """Tells people that a colleague has withdrawn their organisation's sign-up."""
 
     name = "signed-off"
     topic = SignUpReminder.topic
@@ -184,6 +193,7 @@ class AnswerEntered(Notification):
 
     meeting_id: int
     how: str
+    """The answer that was entered, as the value of an `Attendance`."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -191,22 +201,23 @@ class AnswerEntered(Notification):
         meeting = read_meeting(tx, self.meeting_id)
         if meeting.dropped_at or find_own_answer(tx, meeting, ctx.reader) != self.how:
             return None
-        how = Attendance(self.how)
-        if how is Attendance.NO:
+        answer = Attendance(self.how)
+        if answer is Attendance.NO:
             title = l10n.words("The secretariat has recorded your apologies")
         else:
             title = l10n.words("The secretariat has signed you up")
         if not meeting.is_ahead(tx.now):
-            return l10n.card(title, render_line(meeting, l10n))
+            return l10n.card(title, render_meeting_line(meeting, l10n))
         buttons = build_registration_buttons(tx, meeting, l10n).buttons
         return l10n.card(
             title,
-            render_line(meeting, l10n),
-            describe_own_answer(how, l10n),
+            render_meeting_line(meeting, l10n),
+            describe_own_answer(answer, l10n),
             l10n.text(
                 "If you did not want to be signed up this way, choose a different response.", Style.MUTED
             ),
-            *(button for button in buttons if how.value not in button.args),
+            # Only the other answers are offered.
+            *(button for button in buttons if answer.value not in button.args),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -214,10 +225,13 @@ class AnswerEntered(Notification):
 
 
 def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
-    """Whether a private message only asks its reader to sign up. It then shows the answer by itself."""
+    """Whether a private message is only about signing up. Such a message shows the answer by itself.
+
+    `reference` identifies the message on its platform.
+    """
     message = tx.messages.find_by_reference(reference, reader_id) if reference else None
-    asking = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name, AnswerEntered.name)
-    return message is not None and all(prompt.kind in asking for prompt in message.prompts)
+    sign_up_kinds = (SignUpReminder.name, SignUpLastCall.name, SignUpWithdrawn.name, AnswerEntered.name)
+    return message is not None and all(prompt.kind in sign_up_kinds for prompt in message.prompts)
 
 
 def _can_be_asked(ctx: RenderContext, meeting: Meeting) -> bool:
@@ -225,27 +239,28 @@ def _can_be_asked(ctx: RenderContext, meeting: Meeting) -> bool:
     return ctx.reader.organisation_id is not None and not find_own_answer(ctx.tx, meeting, ctx.reader)
 
 
-def _ask_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
+def _render_sign_up_request(ctx: RenderContext, meeting: Meeting) -> Card:
     return ctx.l10n.card(
-        ask_whether_coming(ctx.tx, ctx.l10n),
+        format_sign_up_question(ctx.tx, ctx.l10n),
         describe_when_and_where(ctx.tx, meeting, ctx.l10n),
         build_registration_buttons(ctx.tx, meeting, ctx.l10n),
-        _warn_of_lost_vote(ctx, meeting),
+        _render_vote_warning(ctx, meeting),
     )
 
 
-def _call_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
+def _render_last_call(ctx: RenderContext, meeting: Meeting) -> Card:
     tx = ctx.tx
     l10n = ctx.l10n
-    own = _find_unregistered_voter(ctx, meeting)
-    if own is None:
-        title = ask_whether_coming(tx, l10n)
-    elif count_days(ctx.sent_at, meeting.starts_at, ctx.reader.zone) == 1:
+    organisation = _find_unregistered_voter(ctx, meeting)
+    if organisation is None:
+        title = format_sign_up_question(tx, l10n)
+    elif count_calendar_days(ctx.sent_at, meeting.starts_at, ctx.reader.zone) == 1:
         title = l10n.words(
-            "{organisation} cannot vote tomorrow unless it signs up for the meeting", organisation=own.name
+            "{organisation} cannot vote tomorrow unless it signs up for the meeting",
+            organisation=organisation.name,
         )
     else:
-        title = l10n.words("{organisation} cannot vote unless it signs up", organisation=own.name)
+        title = l10n.words("{organisation} cannot vote unless it signs up", organisation=organisation.name)
     return l10n.card(
         title,
         describe_start(meeting, tx.groups.plenary.title_in(l10n.language), ctx.sent_at, l10n),
@@ -254,44 +269,51 @@ def _call_to_sign_up(ctx: RenderContext, meeting: Meeting) -> Card:
 
 
 def _find_unregistered_voter(ctx: RenderContext, meeting: Meeting) -> Organisation | None:
-    """The reader's organisation, if it would lose its vote without a sign-up."""
+    """Returns the reader's organisation if it would lose its vote without a sign-up, and otherwise None."""
     if ctx.reader.organisation_id is None:
         return None
-    own = ctx.tx.organisations.get(ctx.reader.organisation_id)
-    return own if must_sign_up(ctx.tx, meeting, own) else None
+    organisation = ctx.tx.organisations.get(ctx.reader.organisation_id)
+    return organisation if must_sign_up(ctx.tx, meeting, organisation) else None
 
 
-def _warn_of_lost_vote(ctx: RenderContext, meeting: Meeting) -> Text | None:
-    own = _find_unregistered_voter(ctx, meeting)
-    if own is None or own.is_person:
+def _render_vote_warning(ctx: RenderContext, meeting: Meeting) -> Text | None:
+    organisation = _find_unregistered_voter(ctx, meeting)
+    if organisation is None or organisation.is_person:
         return None
     return ctx.l10n.text(
-        "{organisation} can only vote if one of its members attends.", Style.MUTED, organisation=own.name
+        "{organisation} can only vote if one of its members attends.",
+        Style.MUTED,
+        organisation=organisation.name,
     )
 
 
 def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
-    """The card keeps its buttons if only a colleague has answered."""
+    """Renders the question with its answers, or returns None if there are none or the meeting is cancelled.
+
+    The card keeps its sign-up buttons if only a colleague has answered.
+    """
     tx = ctx.tx
     reader = ctx.reader
     l10n = ctx.l10n
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at or reader.organisation_id is None:
         return None
-    own = find_own_answer(tx, meeting, reader)
+    own_answer = find_own_answer(tx, meeting, reader)
     answers = render_answers(tx, reader, meeting, l10n)
     if not answers:
         return None
-    card = l10n.card(ask_whether_coming(tx, l10n), describe_when_and_where(tx, meeting, l10n), *answers)
+    card = l10n.card(format_sign_up_question(tx, l10n), describe_when_and_where(tx, meeting, l10n), *answers)
     if not meeting.is_ahead(tx.now):
-        return mark_outdated(card, say_meeting_end(meeting, tx.now, l10n))
-    change = l10n.button("Change", "attend", str(meeting.id), form=True)
-    return l10n.card(card.title, *card.body, change if own else build_registration_buttons(tx, meeting, l10n))
+        return mark_outdated(card, describe_meeting_end(meeting, tx.now, l10n))
+    change_button = l10n.button("Change", "attend", str(meeting.id), form=True)
+    return l10n.card(
+        card.title, *card.body, change_button if own_answer else build_registration_buttons(tx, meeting, l10n)
+    )
 
 
-def _mark_unanswered(ctx: RenderContext, meeting: Meeting, request: Card) -> Card:
-    """Adds that the meeting is cancelled, has moved, has begun or is over."""
+def _add_meeting_status(ctx: RenderContext, meeting: Meeting, request: Card) -> Card:
+    """Adds a line to an unanswered request that says if the meeting is cancelled, moved, started or over."""
     now = ctx.tx.now
-    fate = say_meeting_fate(meeting, ctx.deadline, now, ctx.l10n)
+    status = describe_meeting_status(meeting, ctx.deadline, now, ctx.l10n)
     can_answer = ctx.reader.organisation_id is not None and meeting.is_ahead(now)
-    return mark_outdated(request, fate, *(request.buttons if can_answer else ()))
+    return mark_outdated(request, status, *(request.buttons if can_answer else ()))

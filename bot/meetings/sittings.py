@@ -1,4 +1,7 @@
-"""Reads the time, zone, title and sites of a session from the values of a command."""
+"""Parses the times, time zone and venues of a session from the arguments of a command.
+
+A `Sitting` describes when and where a session is, whether or not it is stored yet. A “site” is a venue.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +26,7 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
 from bot.domain.zones import parse_zone
 
-ZONE = Param(
+ZONE_PARAM = Param(
     "zone",
     Takes.LINE,
     "Time zone",
@@ -31,11 +34,15 @@ ZONE = Param(
     keyword="zone",
     hint="Area/City, for example Europe/Rome or America/Panama",
 )
-PERIOD = Param("date", Takes.PERIOD, "When", keyword="date", is_time_optional=True, is_new_time=True)
+PERIOD_PARAM = Param("date", Takes.PERIOD, "When", keyword="date", is_time_optional=True, is_new_time=True)
 
 
-def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None = None) -> Sitting:
-    """`before` with the given date, length and zone. A date alone means `hour`, or the hour it had."""
+def read_session_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None = None) -> Sitting:
+    """Returns `before` with the date, length and time zone that the request gives.
+
+    For a new session, `before` has the defaults. A date without a time of day gets `hour`, or else the time
+    of day that `before` has.
+    """
     with blame_parameter("zone"):
         zone = parse_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
     period = split_period(ctx.text("date"), moves=not is_new)
@@ -50,6 +57,7 @@ def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None
             )
     ends_at = _read_end(ctx, before, starts_at, zone, period.length)
     if period.length is not None:
+        # If the sender is asked to confirm, the button carries these exact times.
         ctx.pinned_values["date"] = format_period(starts_at, ends_at, zone)
     return Sitting(starts_at, ends_at, zone, before.title, before.sites)
 
@@ -57,13 +65,18 @@ def read_times(ctx: Context, before: Sitting, *, is_new: bool, hour: time | None
 def _read_end(
     ctx: Context, before: Sitting, starts_at: datetime, zone: str, length: timedelta | None
 ) -> datetime:
+    """Returns the end of a session. `length` is that of the period that was entered, or None.
+
+    The argument `lasts` takes precedence. Without either, the session keeps its length.
+    """
     if ctx.text("lasts"):
         return starts_at + parse_duration(shorten_units(ctx.text("lasts"), ctx.l10n.vocabulary))
     if length is None:
         return starts_at + (before.ends_at - before.starts_at)
-    stored = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)
-    if length == stored % MAX_DURATION:  # From and To do not show whole days
-        length = stored
+    stored_length = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)
+    # The inputs From and To cannot show whole days, so a longer session keeps its days if they are unchanged.
+    if length == stored_length % MAX_DURATION:
+        length = stored_length
     ends_at = from_local(to_local(starts_at, zone) + length, zone)
     if ends_at <= starts_at:
         with blame_parameter("date"):
@@ -71,11 +84,11 @@ def _read_end(
     return ends_at
 
 
-def read_sites(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
-    """The ids of the sites that are named; none if that is all of them."""
+def read_site_ids(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
+    """Returns the ids of the venues that the request names. An empty tuple means all of them."""
     site_ids = {fold_text(site.name): site.id for site in ctx.tx.sites.of_meeting(meeting.id)}
-    wanted = [part.strip() for part in ctx.text("sites").split(",") if part.strip()]
-    for name in wanted:
+    names = [part.strip() for part in ctx.text("sites").split(",") if part.strip()]
+    for name in names:
         if fold_text(name) not in site_ids:
             raise Refusal(
                 "{meeting} has no venue called “{name}”.",
@@ -83,5 +96,5 @@ def read_sites(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
                 name=name,
                 remedy="Add the venue first.",
             ).offer("Add venue", "site", str(meeting.id))
-    sites = tuple(sorted({site_ids[fold_text(name)] for name in wanted}))
-    return () if len(sites) == len(site_ids) else sites
+    chosen_ids = tuple(sorted({site_ids[fold_text(name)] for name in names}))
+    return () if len(chosen_ids) == len(site_ids) else chosen_ids

@@ -11,9 +11,9 @@ from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import Prompt
 from bot.facts.addresses import reads_in_chat
-from bot.meetings.calendar_entries import Difference, list_differences
+from bot.meetings.calendar_entries import CalendarDifference, list_calendar_differences
 from bot.meetings.calendar_invitations import CalendarInvitation
-from bot.meetings.cards.calendar_invitations import add_way_to_answer, build_invitation
+from bot.meetings.cards.calendar_invitations import add_decline_option, build_invitation
 from bot.notifications.notification import RenderContext
 from bot.people.cards.code_mails import AccountCodeMail, AddressCodeMail
 from bot.phrases import Localizer
@@ -35,7 +35,7 @@ def prepare_mail(
         return card, envelope
     invitation = build_invitation(tx, difference, member, l10n, url)
     if difference.subject and not invitation.event.cancelled:
-        card = add_way_to_answer(tx, card, difference.subject, member, l10n)
+        card = add_decline_option(tx, card, difference.subject, member, l10n)
     return card, replace(envelope, invitation=invitation)
 
 
@@ -100,7 +100,7 @@ def _explain_membership(tx: Transaction, member: Member, community: str, l10n: L
 
 def _find_difference(
     tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
-) -> Difference | None:
+) -> CalendarDifference | None:
     """The first event of these messages that the reader's calendar does not have as it is now.
 
     A mail that asks something gets none, because mail programs delete it once they have used its invitation.
@@ -110,7 +110,7 @@ def _find_difference(
     if any(prompt.kind in ASKING for prompt in prompts):
         return None
     uids = _list_uids(tx, prompts, member, l10n, url)
-    differences = list_differences(tx, member) if uids else ()
+    differences = list_calendar_differences(tx, member) if uids else ()
     return next((one for one in differences if one.entry.uid in uids), None)
 
 

@@ -316,7 +316,7 @@ def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:
 
 def cancel_instead_of_moving(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(
-        calendar, "_follow_occurrence", lambda tx, meeting, _: calendar._give_up_meeting(tx, meeting)
+        calendar, "_apply_occurrence", lambda tx, meeting, _: calendar._cancel_unless_needed(tx, meeting)
     )
 
 

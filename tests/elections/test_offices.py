@@ -11,7 +11,7 @@ import pytest
 
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import VoteState
-from bot.meetings.cards.course import build_start_button
+from bot.meetings.cards.chairing import build_start_button
 from bot.requests import Args
 from bot.views import Form
 from tests.people.foreign_words import OF_MANDATES, OF_ORGANISATIONS, OF_PROCEDURE, OF_UNUSED

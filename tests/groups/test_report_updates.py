@@ -8,7 +8,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups import reports
 from bot.domain.groups.updates import Update
 from bot.facts.reports import list_attached_updates, list_reports
-from bot.meetings.cards.briefing import collect_briefing, render_document
+from bot.meetings.cards.briefing import collect_briefing, render_briefing_document
 from bot.requests import Args, Reply
 from bot.views import Button, Card, Form, Several
 from tests.groups.steps import open_form, save_form
@@ -142,7 +142,7 @@ def test_the_briefing_has_the_attached_updates_with_their_dates_after_everything
     send(room, state="on-track", text="We met.")
 
     briefing = room.office.do(lambda tx: collect_briefing(tx, room.first, WORDS("en"), ""))
-    document = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), ""))
+    document = room.office.do(lambda tx: render_briefing_document(tx, room.first, "UTC", WORDS("en"), ""))
 
     assert [update.text for update in briefing.reports[0].updates] == ["One."]
     day = WORDS("en").day(room.office.now.date())
@@ -172,8 +172,10 @@ def test_the_briefing_in_a_chat_has_the_updates_for_which_a_file_has_no_room(
     send(room, state="on-track", text="We met.")
     monkeypatch.setattr(reports, "MAX_PRINTED_LINES", 3)
 
-    chat = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), ""))
-    file = room.office.do(lambda tx: render_document(tx, room.first, "UTC", WORDS("en"), "", is_file=True))
+    chat = room.office.do(lambda tx: render_briefing_document(tx, room.first, "UTC", WORDS("en"), ""))
+    file = room.office.do(
+        lambda tx: render_briefing_document(tx, room.first, "UTC", WORDS("en"), "", is_file=True)
+    )
 
     assert {"One.", "Two."} <= set(words(chat.body))
     assert {"One.", "Two."} & set(words(file.body)) == {"Two."}

@@ -10,7 +10,7 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
 from bot.facts.votes import find_circumstances, read_vote
-from bot.meetings.cards.briefing_message import describe_tasks
+from bot.meetings.cards.briefing_message import describe_member_duties
 from tests.crowd.screens import read_view
 from tests.meetings.planning import DAY, HOUR, now_is
 from tests.rigs.club import Club
@@ -81,7 +81,7 @@ def test_an_organisation_whose_last_person_declines_stays_signed_up_with_nobody_
     assert "With no attendees expected" in answer
     meeting = now_is(office)
     delegate = office.do(lambda tx: tx.people.find_by_name("delegate")[0])
-    assert office.do(lambda tx: [*describe_tasks(tx, meeting, delegate, WORDS("en"))]) == []
+    assert office.do(lambda tx: [*describe_member_duties(tx, meeting, delegate, WORDS("en"))]) == []
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
 

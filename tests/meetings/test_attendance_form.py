@@ -11,7 +11,7 @@ from bot.domain.meetings.attendance import Presence
 from bot.facts.meetings import read_meeting
 from bot.facts.participants import list_participants
 from bot.facts.quorum import count_present
-from bot.meetings.attendance_form import MOST_PEOPLE
+from bot.meetings.attendance_form import MAX_PEOPLE_PER_FORM
 from bot.ports import Transaction
 from bot.requests import Args, Reply, split_command
 from bot.views import Form, Several
@@ -233,7 +233,7 @@ def test_a_long_list_has_parts_and_saving_one_leaves_the_others(hall: HeldMeetin
     def add_people(tx: Transaction) -> None:
         for name in ("Cedar Aid", "Zeta Aid"):
             home = tx.organisations.add(name, "ngo", votes=True)
-            for number in range(MOST_PEOPLE - 20):
+            for number in range(MAX_PEOPLE_PER_FORM - 20):
                 add_person(tx, f"{name[0]}{number}", home.id)
 
     hall.office.do(add_people)

@@ -15,8 +15,8 @@ from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.refusal import Refusal
 from bot.facts.agenda import add_automatic_items, list_agenda_items
-from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing
-from bot.meetings.cards.briefing_message import adapt_briefing
+from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing
+from bot.meetings.cards.briefing_message import adapt_briefing_for_email
 from bot.ports import Transaction
 from tests.elections.electing import Harbour
 from tests.rigs.office import NOW, WORDS, find_group
@@ -59,7 +59,9 @@ def test_the_mail_has_the_agenda_and_keeps_lists(room: Room) -> None:
 
     def write(tx: Transaction) -> Mail:
         (reader,) = tx.people.find_by_name("lead")
-        card = adapt_briefing(tx, expect(tx.meetings.get(room.first.id)), reader, l10n.card("Briefing"), l10n)
+        card = adapt_briefing_for_email(
+            tx, expect(tx.meetings.get(room.first.id)), reader, l10n.card("Briefing"), l10n
+        )
         return Writer(WORDS, "https://x.test", "UTC").write_mail(card)
 
     mail = room.office.do(write)
@@ -148,7 +150,7 @@ def test_the_form_begins_with_what_is_stored_and_can_empty_it(room: Room) -> Non
 
     room.office.fills("clerk", "background", {"about": "meeting", "number": "1", "save": "yes", "text": ""})
 
-    assert not read_briefing(room).words
+    assert not read_briefing(room).introduction
 
 
 @pytest.mark.parametrize(
@@ -233,7 +235,7 @@ def test_an_endorsement_in_the_briefing_links_to_the_output(room: Room) -> None:
 
 
 def test_an_agenda_can_begin_with_an_item_that_has_no_time() -> None:
-    proposed = Slot("Customs delays", None, "", 0)
+    proposed = AgendaLine("Customs delays", None, "", 0)
 
     briefing = Briefing(Background(), (), (), (), [proposed], NOW)
 

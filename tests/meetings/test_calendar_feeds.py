@@ -54,7 +54,9 @@ def test_who_is_not_confirmed_gets_none(office: Office) -> None:
 def events(office: Office, name: str, *, sees: bool = True) -> list[Event]:
     def found(tx: Transaction) -> list[Event]:
         (member,) = tx.people.find_by_name(name)
-        return calendar_feeds.list_own(tx, member, WORDS("en"), "https://x.test", sees=sees)
+        return calendar_feeds.list_member_events(
+            tx, member, WORDS("en"), "https://x.test", has_member_access=sees
+        )
 
     return office.do(found)
 

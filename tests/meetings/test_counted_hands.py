@@ -15,7 +15,7 @@ from bot.domain.meetings.hands import Headcount
 from bot.domain.votes.votes import VoteState
 from bot.facts.meetings import read_meeting
 from bot.facts.votes import read_vote
-from bot.meetings.cards.announcements import render_outcome
+from bot.meetings.cards.announcements import render_meeting_outcome
 from bot.meetings.cards.decisions import render_decision
 from bot.ports import Transaction
 from bot.requests import split_command
@@ -94,7 +94,7 @@ def test_a_rejected_proposal_reads_rejected_everywhere(club: Makers) -> None:
     def render_messages(tx: Transaction) -> list[str]:
         (ana,) = tx.people.find_by_name("Ana")
         (decision,) = tx.decisions.of_meeting(1)
-        outcome = expect(render_outcome(tx, read_meeting(tx, 1), ana, WORDS("en")))
+        outcome = expect(render_meeting_outcome(tx, read_meeting(tx, 1), ana, WORDS("en")))
         return [read(outcome), read(render_decision(tx, decision, WORDS("en")))]
 
     for message in club.do(render_messages):

@@ -8,8 +8,8 @@ import pytest
 
 from bot.domain.meetings.meetings import Meeting
 from bot.facts.meetings import read_meeting
-from bot.meetings.cards.calendar_feeds import list_events
-from bot.meetings.cards.whereabouts import name_place
+from bot.meetings.cards.calendar_feeds import list_session_events
+from bot.meetings.cards.whereabouts import format_meeting_place
 from bot.requests import Args, Reply, split_command
 from tests.rigs.office import WORDS, Office, add_person, as_form, read_untouched
 
@@ -113,7 +113,7 @@ def test_the_place_comes_before_the_sites_that_it_does_not_name(
         autumn.does("clerk", f"site 1 {site} zone Europe/Rome")
     meeting, l10n = read(autumn), WORDS("en")
 
-    (event,) = autumn.do(lambda tx: list_events(tx, meeting, l10n, "", link=True))
+    (event,) = autumn.do(lambda tx: list_session_events(tx, meeting, l10n, "", with_link=True))
 
-    assert autumn.do(lambda tx: name_place(tx, meeting, l10n)) == name
+    assert autumn.do(lambda tx: format_meeting_place(tx, meeting, l10n)) == name
     assert event.place == location

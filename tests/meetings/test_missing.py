@@ -10,7 +10,7 @@ from bot.domain.meetings.meetings import Phase
 from bot.domain.profiles import Body
 from bot.facts.meetings import find_phases
 from bot.facts.missing import MeetingGaps, find_meeting_gaps
-from bot.meetings.cards.tasks import list_gaps
+from bot.meetings.cards.tasks import list_preparation_gaps
 from bot.requests import Args
 from bot.views import Text, plain
 from tests.rigs.office import HOME, WORDS
@@ -73,7 +73,7 @@ def test_an_ordinary_motion_is_no_vote_to_open_until_the_meeting_begins(room: Ro
 
 def test_each_missing_thing_has_its_own_deadline(room: Room) -> None:
     def read_deadlines() -> dict[str, datetime | None]:
-        gaps = room.office.do(lambda tx: list_gaps(tx, room.first, WORDS("en")))
+        gaps = room.office.do(lambda tx: list_preparation_gaps(tx, room.first, WORDS("en")))
         return {" ".join((gap.buttons[0].command, *gap.buttons[0].args[-1:])): gap.until for gap in gaps}
 
     room.says("ana", "item “Sharing warehouses”")

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.meetings.cards.announcements import render_session
+from bot.meetings.cards.announcements import render_session_reminder
 from bot.meetings.cards.sign_ups import render_participation
 from bot.ports import Transaction
 from bot.views import Button
@@ -34,7 +34,7 @@ def read_offers(office: Office, *buttons: Button) -> list[str]:
         session = tx.sessions.of_meeting(meeting.id)[0]
         cards = (
             l10n.card("Meeting", *render_participation(tx, sam, meeting, l10n)),
-            render_session(tx, session, None, l10n, has_moved=False),
+            render_session_reminder(tx, session, None, l10n, has_moved=False),
         )
         return [repr(card.buttons) for card in cards]
 

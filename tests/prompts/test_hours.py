@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.people.people import Member
 from bot.facts.meetings import read_meeting
-from bot.meetings.cards.announcements import render_eve
+from bot.meetings.cards.announcements import render_start_reminder
 from bot.ports import Transaction
 from bot.views import Style
 from tests.prompts.prompted import BEGINS, DAY, Coming, Prompted
@@ -75,7 +75,7 @@ def read_eve(office: Coming, how: str) -> str:
 
     def render(tx: Transaction) -> str:
         reader: Member = tx.people.member(number)
-        return render_eve(tx, read_meeting(tx, 1), reader, tx.now, WORDS("en")).title
+        return render_start_reminder(tx, read_meeting(tx, 1), reader, tx.now, WORDS("en")).title
 
     return office.do(render)
 

@@ -10,7 +10,7 @@ from unittest.mock import DEFAULT, Mock
 import pytest
 
 from bot.facts.prompts import replan_prompts
-from bot.meetings.calendar_invitations import list_invitations
+from bot.meetings.calendar_invitations import build_invitation_prompts
 from bot.ports import Transaction
 from bot.prompts import planning
 from bot.service.scheduling.planner import MAX_DEBOUNCE_SECONDS, MIN_DEBOUNCE_SECONDS
@@ -180,7 +180,7 @@ def test_a_write_that_the_snapshot_misses_is_planned_next(
 def test_planning_reads_no_table_whose_writes_are_ignored(coming: Coming) -> None:
     def list_sources(tx: Transaction) -> set[object]:
         planning.compute_plan(tx)
-        list_invitations(tx)
+        build_invitation_prompts(tx)
         return {*tx._sql.sources}
 
     coming.opens("Shall we?")

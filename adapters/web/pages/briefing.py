@@ -19,8 +19,8 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.groups.cards.reports import format_posting_day, name_author
-from bot.meetings.cards.briefing import Briefing, Slot, collect_briefing, render_document
-from bot.meetings.cards.briefing_message import render_room_ends
+from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing, render_briefing_document
+from bot.meetings.cards.briefing_message import render_early_close_notes
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
@@ -64,7 +64,7 @@ def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Cont
     size = l10n.count_words(
         "{votes} and {reports}. Reading time: about {count} minute.",
         "{votes} and {reports}. Reading time: about {count} minutes.",
-        briefing.minutes,
+        briefing.reading_minutes,
         votes=l10n.count("{count} vote", "{count} votes", len(briefing.votes)),
         reports=l10n.count("{count} report", "{count} reports", reports),
     )
@@ -75,7 +75,7 @@ def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Cont
         "size": size,
         "briefing": briefing,
         "rendered": {},
-        "room_ends": render_room_ends(tx, meeting, l10n),
+        "room_ends": render_early_close_notes(tx, meeting, l10n),
         "room": _find_room(lengths, ROOM, SHORTEST),
         "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), l10n),
         "is_cancelled": meeting.dropped_at is not None,
@@ -93,7 +93,7 @@ def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content
     }
 
 
-def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, Slot]]]]:
+def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, AgendaLine]]]]:
     """Only runs for the first reader of a time zone, because the others get the rendered agenda."""
     for at, lines in briefing.list_days(visit.zone):
         yield format_weekday(at, visit.zone, visit.l10n.language), lines
@@ -144,7 +144,7 @@ def _order_file(
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    card = render_document(tx, meeting, zone, l10n, url, is_file=True)
+    card = render_briefing_document(tx, meeting, zone, l10n, url, is_file=True)
     author = choose_name(tx.community.names, l10n.language)
     # With the day as its time, the file is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)

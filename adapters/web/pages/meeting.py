@@ -43,11 +43,15 @@ from bot.facts.votes import list_open_votes
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards.attendance import group_sign_ups, render_attendance
-from bot.meetings.cards.briefing import summarise
-from bot.meetings.cards.briefing_message import describe_tasks
-from bot.meetings.cards.participants import build_list_buttons, count_others, render_list
+from bot.meetings.cards.briefing import summarise_briefing
+from bot.meetings.cards.briefing_message import describe_member_duties
+from bot.meetings.cards.participants import (
+    build_participant_buttons,
+    render_apology_and_guest_counts,
+    render_participant_list,
+)
 from bot.meetings.cards.sign_ups import render_participation, render_registration
-from bot.meetings.cards.whereabouts import name_place
+from bot.meetings.cards.whereabouts import format_meeting_place
 from bot.minutes.cards import minutes as minutes_cards
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.readers import find_members_version
@@ -115,7 +119,7 @@ def build_page(
         "timelines": render_or_default(lambda: _list_timelines(tx, meeting, visit), []) if is_held else (),
         "participants": render_or_default(lambda: _render_participants(tx, meeting, visit), []),
         "has_few": has_few_members(tx),
-        "list_buttons": build_list_buttons(meeting, l10n) if visit.runs else (),
+        "list_buttons": build_participant_buttons(meeting, l10n) if visit.runs else (),
         "signed_up": _count_signed_up(tx, meeting, visit),
         "phases": (cards.render_deadlines(tx, meeting, l10n),),
     }
@@ -175,7 +179,7 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
     return {
         "number": meeting.id,
         "title": l10n.title(meeting),
-        "dates": " · ".join(filter(None, (days, name_place(tx, meeting, l10n)))),
+        "dates": " · ".join(filter(None, (days, format_meeting_place(tx, meeting, l10n)))),
         "chair": meeting.chair if sees else "",
         "away": format_distance(meeting.starts_at, tx.now, l10n.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
@@ -188,12 +192,12 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
         "papers_due": l10n.say("Papers are due {at}.", at=papers_at) if papers_at > tx.now else (),
         "decided": render_or_default(lambda: list_decided(tx, meeting, visit), []) if sees else (),
         "minutes": _name_minutes(tx, meeting, visit),
-        "facts": cards.render_times(meeting, l10n)[-1:],
+        "facts": cards.render_meeting_times(meeting, l10n)[-1:],
     }
 
 
 def _summarise(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    return render_or_default(lambda: list(summarise(tx, meeting, l10n)), [])
+    return render_or_default(lambda: list(summarise_briefing(tx, meeting, l10n)), [])
 
 
 def _build_votes(tx: Transaction, meeting: Meeting, visit: Visit, hall: Content | None) -> Content:
@@ -214,7 +218,7 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
     answer = find_own_answer(tx, meeting, member)
     question, *status, buttons = render_registration(tx, member, meeting, l10n)
     is_safe = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
-    tasks = describe_tasks(tx, meeting, member, l10n)
+    tasks = describe_member_duties(tx, meeting, member, l10n)
     clocks = [l10n.words("Local time: {place}", place=visit.clock)]
     if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
         place = replace(visit, zone=meeting.zone).clock
@@ -233,8 +237,11 @@ def build_own_part(tx: Transaction, meeting: Meeting, visit: Visit) -> Content |
 def _render_participants(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Element]:
     l10n = visit.l10n
     if visit.sees:
-        return render_list(tx, meeting, l10n)
-    return [*render_attendance(tx, meeting, l10n, by_place=True), *count_others(tx, meeting, l10n)]
+        return render_participant_list(tx, meeting, l10n)
+    return [
+        *render_attendance(tx, meeting, l10n, with_breakdown=True),
+        *render_apology_and_guest_counts(tx, meeting, l10n),
+    ]
 
 
 def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
@@ -274,7 +281,7 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
             "item": item,
             "title": name_item(tx, item, l10n),
             "version": join_facts(*agenda.describe_version(tx, item, l10n, HERE)),
-            "repetition": agenda.say_repetition(tx, item, l10n),
+            "repetition": agenda.describe_repetition(tx, item, l10n),
             "papers": read_background(tx, item).count_papers(),
             "state": states.get(item.id, ""),
             "is_now": item == progress.current,
@@ -298,10 +305,10 @@ def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Con
     rooms = find_rooms(tx, meeting)
     return [
         {
-            "name": sessions.name_session(tx, session, number, visit.l10n),
+            "name": sessions.format_session_name(tx, session, number, visit.l10n),
             "id": session.id,
             "when": _format_period(session, visit),
-            "asleep": sessions.render_night(session, rooms, visit.l10n),
+            "asleep": sessions.render_night_note(session, rooms, visit.l10n),
             "file": f"{HERE}/calendar/sessions/{session.id}.ics",
             "rows": [_draw_day(session, room, visit) for room in rooms],
         }
@@ -321,8 +328,8 @@ def _draw_day(session: Session, room: ParticipantZone, visit: Visit) -> Content:
     """A site's day around a session, in words and as bars."""
     begins, ends = find_day_around(session)
     return {
-        "where": sessions.name_room(room, visit.l10n),
-        "words": sessions.write_local_time(session, room.zone, visit.l10n),
+        "where": sessions.describe_room_zone(room, visit.l10n),
+        "words": sessions.format_local_hours(session, room.zone, visit.l10n),
         "nights": [_measure_bar(dark, begins, ends) for dark in find_nights(begins, ends, room.zone)],
         "session": _measure_bar((session.starts_at, session.ends_at), begins, ends),
     }

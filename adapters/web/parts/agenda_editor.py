@@ -22,7 +22,13 @@ from bot.facts.meetings import is_next_meeting
 from bot.facts.routine import is_step_automatic
 from bot.facts.votes import read_vote
 from bot.groups.cards.reports import name_report_state
-from bot.meetings.agenda_edits import NEW_MINUTES, list_new_rows, read_edits, write_rows, write_title
+from bot.meetings.agenda_edits import (
+    DEFAULT_ITEM_MINUTES,
+    encode_shown_rows,
+    format_title_input,
+    list_new_rows,
+    parse_agenda_edits,
+)
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, join_sentences
@@ -59,10 +65,10 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     starts = dict(build_timetable(tx, meeting))
     items = list(starts)
     sessions = tx.sessions.of_meeting(meeting.id)
-    titles = {item: write_title(tx, item, l10n) for item in items}
-    edits = read_edits(tx, items, typed, l10n)
-    faults = {name: _explain(refusal, l10n) for name, refusal in edits.faults.items()}
-    values = {name: typed[name] for name in edits.touched}
+    titles = {item: format_title_input(tx, item, l10n) for item in items}
+    edits = parse_agenda_edits(tx, items, typed, l10n)
+    faults = {name: _explain(refusal, l10n) for name, refusal in edits.errors.items()}
+    values = {name: typed[name] for name in edits.changed_inputs}
     opened = next((item.id for item in items if typed.get(f"p{item.id}") or item.id in edits.repeats), None)
     focus = f"more-{opened}" if opened else visit.query.get("focus", "")
 
@@ -88,7 +94,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     new_rows = _list_new_rows(sessions, typed)
     keys = {str(item.id) for item in items} | {key for _, key in list_new_rows(typed)}
     return {
-        "rows": write_rows(titles),
+        "rows": encode_shown_rows(titles),
         "sessions": [
             {
                 "id": session.id,
@@ -103,7 +109,7 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
         "lost": list(dict.fromkeys(fault for name, fault in faults.items() if name[1:] not in keys)),
         "unsaved": unsaved,
         "focus": "" if unsaved else focus,
-        "new_minutes": NEW_MINUTES,
+        "new_minutes": DEFAULT_ITEM_MINUTES,
         "plenary": tx.groups.plenary.slug,
     }
 

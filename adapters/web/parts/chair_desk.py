@@ -30,7 +30,7 @@ from bot.facts.hall import find_show_of_hands_profile, is_show_of_hands, list_ea
 from bot.facts.proceedings import Proceedings, read_proceedings, read_progress
 from bot.facts.routine import opens_with_item
 from bot.facts.votes import list_open_votes
-from bot.meetings.cards.course import build_next_buttons, name_arrival
+from bot.meetings.cards.chairing import build_next_buttons, describe_next_item
 from bot.meetings.cards.room_votes import render_latecomers
 from bot.meetings.cards.sign_ups import render_participation
 from bot.minutes.cards.actions import render_action
@@ -97,7 +97,7 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
         "can_ask": is_current and find_show_of_hands_profile(tx) is not None,
         "previous": _describe_previous(tx, items, progress, visit),
-        "next": build_next_buttons(tx, meeting, visit.l10n, names_item=item is not None)[0],
+        "next": build_next_buttons(tx, meeting, visit.l10n, shows_title=item is not None)[0],
         "today": _list_today(tx, meeting, timetable, progress, visit),
         "own_lines": [part for part in taking_part if not isinstance(part, Actions)],
         "own_buttons": [
@@ -113,7 +113,7 @@ def _describe_previous(
     item = find_progress(items).current
     if progress.current:
         item = dict(zip(items[1:], items, strict=False)).get(progress.current)
-    return (item.id, name_arrival(tx, item, visit.l10n)) if item else None
+    return (item.id, describe_next_item(tx, item, visit.l10n)) if item else None
 
 
 def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:

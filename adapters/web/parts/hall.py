@@ -24,8 +24,8 @@ from bot.facts.meetings import list_votes_held, number_sessions
 from bot.facts.proceedings import read_progress
 from bot.facts.quorum import count_present
 from bot.meetings.cards import sessions
-from bot.meetings.cards.briefing import Topic, build_report
-from bot.meetings.cards.participants import FEW
+from bot.meetings.cards.briefing import BriefingTopic, build_report_topic
+from bot.meetings.cards.participants import MAX_INLINE_PARTICIPANTS
 from bot.minutes.cards.decisions import describe_decision_result
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
@@ -106,7 +106,7 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     gathering = share(tx, count_present, meeting)
     return {
         "session": " · ".join(
-            sessions.name_session(tx, session, number, l10n) for number, session in running
+            sessions.format_session_name(tx, session, number, l10n) for number, session in running
         ),
         "now": name_item(tx, progress.current, l10n) if progress.current else "",
         "since": f"{to_local(progress.current.begun_at, visit.zone):%H:%M}"
@@ -163,18 +163,18 @@ def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", 1 - left)
 
 
-def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> Topic:
+def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> BriefingTopic:
     """The report that an item is about; otherwise the item's background."""
     is_group = item.source and item.source.kind is SourceKind.GROUP
     report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
     if report and report.is_report:
-        return build_report(tx, report, meeting, visit.l10n, HERE)
-    return Topic("", "", background=read_background(tx, item))
+        return build_report_topic(tx, report, meeting, visit.l10n, HERE)
+    return BriefingTopic("", "", background=read_background(tx, item))
 
 
 def has_few_members(tx: Transaction) -> bool:
     """Whether the list of participants is short enough to be unfolded, and to follow each check-in."""
-    return len(tx.organisations.all_listed()) <= FEW
+    return len(tx.organisations.all_listed()) <= MAX_INLINE_PARTICIPANTS
 
 
 def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:

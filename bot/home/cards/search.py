@@ -162,7 +162,7 @@ def _describe_decision(
     meeting = read_meeting(tx, entry.meeting_id)
     name = l10n.words("Decision {number}", number=entry.reference)
     hands = describe_show_of_hands(entry.count, l10n) if entry.count else ()
-    worth = join_sentences(hands, decisions.render_worth([entry], l10n).spans)
+    worth = join_sentences(hands, decisions.render_not_endorsed_note([entry], l10n).spans)
     excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT_LENGTH), l10n)
     return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth)
 

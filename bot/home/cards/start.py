@@ -54,7 +54,7 @@ def render_start(
         body += [
             Divider(),
             l10n.text("Next meeting", Style.HEADING),
-            meetings.render_line(meeting, l10n),
+            meetings.render_meeting_line(meeting, l10n),
             *(() if is_asked else render_participation(tx, member, meeting, l10n)),
             Actions((l10n.button("Agenda", "agenda"),)),
         ]

@@ -11,7 +11,12 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.addresses import find_calendar_address
 from bot.home.commands.settings import give_private_link
-from bot.meetings.calendar_entries import Appointment, ask_for, list_appointments, list_differences
+from bot.meetings.calendar_entries import (
+    Appointment,
+    list_appointments,
+    list_calendar_differences,
+    request_invitations,
+)
 from bot.meetings.calendar_invitations import invite_now
 from bot.requests import Reply
 from bot.views import Strong, Style, Text
@@ -36,12 +41,12 @@ def add_to_calendar(ctx: Context) -> Reply:
     if not coming:
         raise Refusal("This call or meeting has ended or been cancelled.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member) if ctx.can_send_email else None
-    if address is None or coming[0].answers.get(ctx.member.id) is False:
+    if address is None or coming[0].participation.get(ctx.member.id) is False:
         return _offer_file(ctx, f"calendar/{path}.ics")
-    ask_for(ctx.tx, ctx.member.id, coming)
+    request_invitations(ctx.tx, ctx.member.id, coming)
     _choose_invitations(ctx, is_wanted=True)
     uids = {one.subject.uid for one in coming}
-    missing = [one for one in list_differences(ctx.tx, ctx.member) if one.entry.uid in uids]
+    missing = [one for one in list_calendar_differences(ctx.tx, ctx.member) if one.entry.uid in uids]
     invite_now(ctx.tx, missing)
     to = Strong(address.conversation.id)
     return ctx.done(

@@ -57,7 +57,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     ADD_FILE,
     Action.EDIT_UPDATE,
     Action.REPORT,
-    *backgrounds.ACTIONS,
+    *backgrounds.BACKGROUND_ACTIONS,
     hidden=True,
     summary="Attach a file that you have uploaded",
     example="add-file update-12",

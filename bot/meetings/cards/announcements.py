@@ -1,4 +1,8 @@
-"""The messages around a meeting: the day before, each session, and its outcome."""
+"""Renders the reminders of a meeting and of each session, and the message about its outcome.
+
+A coalition of organisations and a club of individuals (`is_club`) get different reminders. A “site” is a
+venue; a meeting can have several, in different time zones.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +21,9 @@ from bot.facts import decisions as facts
 from bot.facts.agenda import list_agenda_items
 from bot.facts.meetings import find_own_answer, find_session_number, read_meeting
 from bot.meetings.cards.briefing_message import build_briefing_button, describe_own_part
-from bot.meetings.cards.fates import say_session_fate
-from bot.meetings.cards.sessions import name_session
-from bot.meetings.cards.whereabouts import name_place
+from bot.meetings.cards.sessions import format_session_name
+from bot.meetings.cards.status_lines import describe_session_status
+from bot.meetings.cards.whereabouts import format_meeting_place
 from bot.meetings.online import can_join_online
 from bot.minutes.cards.decisions import format_decision_outcome, label_with_outcome
 from bot.minutes.cards.item_names import name_item
@@ -31,25 +35,26 @@ from bot.votes.cards import endorsements, questions
 from bot.votes.cards.results import describe_outcome
 from bot.votes.cards.winners import describe_seat_outcome
 
-MOST_OUTCOMES = 5
+MAX_LISTED_OUTCOMES = 5
 """How many results and decisions to name. The others are behind the button."""
 
-_BEGINS = {
+_STARTS_TITLES = {
     0: gettext_noop("{meeting} starts today at {hour}"),
     1: gettext_noop("{meeting} starts tomorrow at {hour}"),
 }
-"""By the number of days until then."""
-_BEGINS_LATER = gettext_noop("{meeting} starts on {day} at {hour}")
-_TAKES_PLACE = {0: gettext_noop("{meeting} is today"), 1: gettext_noop("{meeting} is tomorrow")}
-_TAKES_PLACE_LATER = gettext_noop("{meeting} is on {day}")
+"""The reminder's title, by the number of days until the meeting."""
+_STARTS_LATER_TITLE = gettext_noop("{meeting} starts on {day} at {hour}")
+_CLUB_TITLES = {0: gettext_noop("{meeting} is today"), 1: gettext_noop("{meeting} is tomorrow")}
+_CLUB_LATER_TITLE = gettext_noop("{meeting} is on {day}")
 _COMING = (Attendance.IN, Attendance.ONLINE)
 
 
-def count_days(since: datetime, until: datetime, zone: str) -> int:
-    return (_find_day(until, zone) - _find_day(since, zone)).days
+def count_calendar_days(since: datetime, until: datetime, zone: str) -> int:
+    """Returns the difference between the local dates of two times: 0 for the same day, 1 for the next."""
+    return (_to_local_date(until, zone) - _to_local_date(since, zone)).days
 
 
-def _find_day(at: datetime, zone: str) -> date:
+def _to_local_date(at: datetime, zone: str) -> date:
     return to_local(at, zone).date()
 
 
@@ -59,42 +64,46 @@ def describe_start(meeting: Meeting, name: str, sent_at: datetime, l10n: Localiz
     return l10n.text("{meeting} started on {at}.", meeting=name, at=meeting.starts_at)
 
 
-def render_eve(tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer) -> Card:
-    """When the meeting begins, and what the reader does there."""
+def render_start_reminder(
+    tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer
+) -> Card:
+    """Renders the reminder that says when the meeting begins, and what the reader does there."""
     if tx.community.is_club:
-        return _render_club_eve(tx, meeting, member, sent_at, l10n)
-    how = find_own_answer(tx, meeting, member)
-    if how is Attendance.ONLINE:
+        return _render_club_reminder(tx, meeting, member, sent_at, l10n)
+    answer = find_own_answer(tx, meeting, member)
+    if answer is Attendance.ONLINE:
         zone = member.zone
         hour = l10n.hour(to_local(meeting.starts_at, zone), zone)
     else:
-        room = _find_room(tx, meeting, member)
-        zone = room.zone if room else meeting.zone
-        hour = _name_hour_of_room(meeting, room, zone, l10n)
-    begins = _BEGINS.get(count_days(sent_at, meeting.starts_at, zone), _BEGINS_LATER)
+        site = _choose_site(tx, meeting, member)
+        zone = site.zone if site else meeting.zone
+        hour = _format_venue_time(meeting, site, zone, l10n)
+    template = _STARTS_TITLES.get(count_calendar_days(sent_at, meeting.starts_at, zone), _STARTS_LATER_TITLE)
     title = l10n.words(
-        begins,
+        template,
         meeting=tx.groups.plenary.title_in(l10n.language),
-        day=l10n.day(_find_day(meeting.starts_at, zone)),
+        day=l10n.day(_to_local_date(meeting.starts_at, zone)),
         hour=hour,
     )
     return l10n.card(
         title,
-        describe_own_part(tx, meeting, member, how, l10n) if how in _COMING else None,
+        describe_own_part(tx, meeting, member, answer, l10n) if answer in _COMING else None,
         build_briefing_button(meeting, l10n, Style.PRIMARY),
     )
 
 
-def _render_club_eve(
+def _render_club_reminder(
     tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer
 ) -> Card:
-    takes_place = _TAKES_PLACE.get(count_days(sent_at, meeting.starts_at, member.zone), _TAKES_PLACE_LATER)
-    title = l10n.words(
-        takes_place,
-        meeting=tx.groups.plenary.title_in(l10n.language),
-        day=l10n.weekday(_find_day(meeting.starts_at, member.zone)),
+    template = _CLUB_TITLES.get(
+        count_calendar_days(sent_at, meeting.starts_at, member.zone), _CLUB_LATER_TITLE
     )
-    place = name_place(tx, meeting, l10n)
+    title = l10n.words(
+        template,
+        meeting=tx.groups.plenary.title_in(l10n.language),
+        day=l10n.weekday(_to_local_date(meeting.starts_at, member.zone)),
+    )
+    place = format_meeting_place(tx, meeting, l10n)
     return l10n.card(
         title,
         l10n.paragraph(Moment(meeting.starts_at), *((f", {place}",) if place else ())),
@@ -103,57 +112,67 @@ def _render_club_eve(
     )
 
 
-def _name_hour_of_room(meeting: Meeting, room: Site | None, zone: str, l10n: Localizer) -> str:
-    """“14:00 in Rome”. A room in Geneva is not said to be in Zurich, after which its zone is named."""
+def _format_venue_time(meeting: Meeting, site: Site | None, zone: str, l10n: Localizer) -> str:
+    """Formats the meeting's start in the venue's time, such as “14:00 in Rome”.
+
+    A meeting in Geneva must not be said to be in Zurich, the city after which its time zone is named.
+    """
     start = to_local(meeting.starts_at, zone)
     is_elsewhere = bool(meeting.place) and not is_named_in(describe_zone(zone), meeting.place)
-    if room is None and (is_elsewhere or describe_zone(zone).startswith("UTC")):
+    if site is None and (is_elsewhere or describe_zone(zone).startswith("UTC")):
         return l10n.hour(start, zone)
-    place = room.name if room else l10n.place(zone)
+    place = site.name if site else l10n.place(zone)
     return l10n.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)
 
 
-def _find_room(tx: Transaction, meeting: Meeting, member: Member) -> Site | None:
-    """The site in the reader's zone, otherwise the one in the meeting's, otherwise the first."""
+def _choose_site(tx: Transaction, meeting: Meeting, member: Member) -> Site | None:
+    """Returns the venue in the reader's time zone, or else in the meeting's, or else the first."""
     sites = tx.sites.of_meeting(meeting.id)
     return min(sites, key=lambda site: (site.zone != member.zone, site.zone != meeting.zone), default=None)
 
 
-def render_session(
+def render_session_reminder(
     tx: Transaction, session: Session, reader: Member | None, l10n: Localizer, *, has_moved: bool
 ) -> Card:
-    """The call to a session, for one reader who joins online or for a channel. A moved one gets another."""
+    """Renders the reminder that a session is about to start, with buttons to check in.
+
+    `reader` joins online, or is None for a channel. If the session `has_moved`, the card says so and loses
+    those buttons, because the new time gets its own reminder.
+    """
     meeting = read_meeting(tx, session.meeting_id)
-    see_agenda = l10n.button("Agenda", "agenda", str(meeting.id))
-    number = _find_number(tx, session)
-    name = name_session(tx, session, number, l10n)
+    agenda_button = l10n.button("Agenda", "agenda", str(meeting.id))
+    number = _find_session_position(tx, session)
+    name = format_session_name(tx, session, number, l10n)
     zone = reader.zone if reader else session.sitting.zone
     hour = l10n.hour(to_local(session.starts_at, zone), zone)
     items = list_agenda_items(tx, meeting)
-    coming = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
-    is_known = number == 1 or len(coming) < len(items)
-    titles = " · ".join(name_item(tx, item, l10n) for item in coming[:2]) if is_known else ""
-    ways = {"online": l10n.words("I am here")}
+    remaining_items = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
+    # It is only known where a later session resumes if the chair has started items before it.
+    is_first_item_known = number == 1 or len(remaining_items) < len(items)
+    titles = (
+        " · ".join(name_item(tx, item, l10n) for item in remaining_items[:2]) if is_first_item_known else ""
+    )
+    check_in_labels = {"online": l10n.words("I am here")}
     if reader is None:
-        ways = {"in": l10n.words("In the room")}
+        check_in_labels = {"in": l10n.words("In the room")}
         if can_join_online(tx, meeting):
-            ways["online"] = l10n.words("Online")
+            check_in_labels["online"] = l10n.words("Online")
     card = l10n.card(
         l10n.words("{session} starts at {hour}", session=name, hour=hour),
         l10n.text("First on the agenda: {items}", items=titles) if titles else None,
         link_button(l10n.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
         *(
-            Button(label, "attend", (str(meeting.id), how, "session", str(number)))
-            for how, label in ways.items()
+            Button(label, "attend", (str(meeting.id), presence, "session", str(number)))
+            for presence, label in check_in_labels.items()
         ),
-        see_agenda,
+        agenda_button,
     )
-    fate = say_session_fate(tx, meeting, session, l10n, has_moved=has_moved)
-    return mark_outdated(card, fate, see_agenda) if fate else card
+    status = describe_session_status(tx, meeting, session, l10n, has_moved=has_moved)
+    return mark_outdated(card, status, agenda_button) if status else card
 
 
-def _find_number(tx: Transaction, session: Session) -> int:
-    """Its place among the sessions. A cancelled one keeps the place that it would have."""
+def _find_session_position(tx: Transaction, session: Session) -> int:
+    """Returns the session's number. A cancelled session gets the number that it would have had."""
     if session.dropped_at is None:
         return find_session_number(tx, session)
     return 1 + sum(
@@ -161,8 +180,11 @@ def _find_number(tx: Transaction, session: Session) -> int:
     )
 
 
-def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
-    """The results and decisions of a meeting with the reader's actions. None if there are none."""
+def render_meeting_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Card | None:
+    """Renders a meeting's results and decisions with the reader's action items.
+
+    Returns None if nothing was decided.
+    """
     counted = [vote for vote in facts.list_motions(tx, meeting) if vote.state in COUNTED_STATES]
     lines = [
         *(_describe_result(tx, vote, l10n) for vote in counted),
@@ -176,9 +198,9 @@ def render_outcome(tx: Transaction, meeting: Meeting, member: Member, l10n: Loca
         return None
     return l10n.card(
         l10n.words("Decisions made at {meeting}", meeting=tx.groups.plenary),
-        *lines[:MOST_OUTCOMES],
-        *l10n.count_more(len(lines) - MOST_OUTCOMES),
-        *_list_own_actions(tx, meeting, member, l10n),
+        *lines[:MAX_LISTED_OUTCOMES],
+        *l10n.count_more(len(lines) - MAX_LISTED_OUTCOMES),
+        *_render_own_actions(tx, meeting, member, l10n),
         l10n.button("Decisions", "web", "decisions"),
     )
 
@@ -198,8 +220,8 @@ def _describe_decision(decision: Entry, l10n: Localizer) -> Text:
     return l10n.paragraph(Strong(l10n.words("Agreed:")), " ", decision.text)
 
 
-def _list_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:
+def _render_own_actions(tx: Transaction, meeting: Meeting, member: Member, l10n: Localizer) -> Iterator[Text]:
     for action in tx.actions.of_meeting(meeting.id):
         if action.member_id == member.id and action.done_at is None:
-            day = _find_day(action.due_at, member.zone)
+            day = _to_local_date(action.due_at, member.zone)
             yield l10n.text("Your action item: {text} (due {day}).", text=action.text.rstrip("."), day=day)

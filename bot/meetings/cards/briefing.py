@@ -1,4 +1,9 @@
-"""The whole briefing of a meeting, in the parts that its page and its files both show."""
+"""Collects the whole briefing of a meeting, and renders it as a document and as a summary.
+
+The briefing is what members read before a meeting: the votes, the groups' reports and the agenda.
+`collect_briefing` builds a `Briefing`, which both the web page and `render_briefing_document` show. A
+`Background` is an explanatory text with its papers (links) and files.
+"""
 
 from __future__ import annotations
 
@@ -33,8 +38,8 @@ from bot.facts.reports import (
 )
 from bot.facts.routine import is_step_automatic
 from bot.groups.cards.reports import describe_facts, name_report_state, render_attached_updates
-from bot.meetings.cards.sessions import say_clock
-from bot.meetings.cards.whereabouts import name_place
+from bot.meetings.cards.sessions import describe_time_zone
+from bot.meetings.cards.whereabouts import format_meeting_place
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import Localizer
 from bot.ports import Transaction
@@ -46,107 +51,123 @@ from bot.votes.cards.questions import describe_question, name_question, name_vot
 from bot.votes.cards.results import describe_outcome
 from bot.votes.cards.version_files import find_reading_url
 
-WORDS_A_MINUTE = 200
-MOST_NAMED = 3
-"""Votes and groups that a summary names."""
+WORDS_PER_MINUTE = 200
+MAX_NAMES_IN_SUMMARY = 3
+"""How many votes or groups a line of the summary names."""
 
 
 @dataclass(frozen=True, slots=True)
-class Topic:
-    """A vote, a report or an agenda item."""
+class BriefingTopic:
+    """One section of the briefing: a vote, an election, a group's report or an agenda item."""
 
     anchor: str
+    """Identifies the section on the page, such as "vote-12"."""
     title: str
     path: str = ""
-    """the page that has all of it"""
+    """The path of the page that shows it in full, or "" if there is none."""
     label: str = ""
-    """its kind or state, in a word"""
+    """Its kind or state, such as “Election” or “No report”."""
     state: ReportState | None = None
     background: Background = Background()  # noqa: RUF009 - it is frozen
     request: str = ""
+    """What a group's report asks of the meeting."""
     notes: tuple[Element, ...] = ()
     byline: Spans = ()
+    """A report's author and facts, or the stage of a vote or an election."""
     updates: Sequence[Update] = ()
-    """those that are attached to a report"""
+    """The updates that are attached to a report."""
 
 
 @dataclass(frozen=True, slots=True)
-class Slot:
-    """A line of the agenda. `anchor` is that of its topic, if there is something to read."""
+class AgendaLine:
+    """A line of the briefing's agenda."""
 
     title: str
     at: datetime | None
+    """The item's planned start, if it has one."""
     anchor: str
+    """The anchor of the item's topic, or "" if there is nothing to read."""
     papers: int
+    """The number of its papers."""
 
 
 @dataclass(frozen=True, slots=True)
 class Briefing:
-    words: Background
-    """from the secretariat"""
-    votes: Sequence[Topic]
-    reports: Sequence[Topic]
-    items: Sequence[Topic]
-    """other items that have a background"""
-    agenda: Sequence[Slot]
+    introduction: Background
+    """Written by the secretariat."""
+    votes: Sequence[BriefingTopic]
+    reports: Sequence[BriefingTopic]
+    items: Sequence[BriefingTopic]
+    """The agenda items, other than votes, that have a background."""
+    agenda: Sequence[AgendaLine]
     starts_at: datetime
 
     @property
-    def topics(self) -> tuple[Topic, ...]:
+    def topics(self) -> tuple[BriefingTopic, ...]:
         return (*self.votes, *self.reports, *self.items)
 
     @property
-    def minutes(self) -> int:
+    def reading_minutes(self) -> int:
         """About how long it takes to read, without the papers and the updates."""
-        texts = (self.words.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
-        return sum(len(text.split()) for text in texts) // WORDS_A_MINUTE + 1
+        texts = (self.introduction.text, *(f"{t.title} {t.background.text} {t.request}" for t in self.topics))
+        return sum(len(text.split()) for text in texts) // WORDS_PER_MINUTE + 1
 
-    def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, Slot]]]]:
-        """The agenda by days, with the hour of each item. One without an hour stays with the one before."""
-        days: list[tuple[datetime, list[tuple[str, Slot]]]] = []
+    def list_days(self, zone: str) -> list[tuple[datetime, list[tuple[str, AgendaLine]]]]:
+        """Groups the agenda by local day. An item without a start stays on the day of the one before it.
+
+        Each day is a time on that day, and a list of pairs: a start such as "14:30" or "", and its line.
+        """
+        days: list[tuple[datetime, list[tuple[str, AgendaLine]]]] = []
         at = self.starts_at
-        for slot in self.agenda:
-            at = slot.at or at
+        for line in self.agenda:
+            at = line.at or at
             if not days or to_local(days[-1][0], zone).date() != to_local(at, zone).date():
                 days.append((at, []))
-            days[-1][1].append((f"{to_local(slot.at, zone):%H:%M}" if slot.at else "", slot))
+            days[-1][1].append((f"{to_local(line.at, zone):%H:%M}" if line.at else "", line))
         return days
 
 
 def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Briefing:
     votes = [
-        *(_build_vote(tx, vote, l10n, url) for vote in facts.list_visible_votes(tx, meeting)),
-        *(_build_election(tx, election, l10n) for election in facts.list_nominating_elections(tx, meeting)),
+        *(_build_vote_topic(tx, vote, l10n, url) for vote in facts.list_visible_votes(tx, meeting)),
+        *(
+            _build_election_topic(tx, election, l10n)
+            for election in facts.list_nominating_elections(tx, meeting)
+        ),
     ]
-    reports = list(_build_reports(tx, meeting, l10n, url))
-    anchors = {topic.anchor: topic for topic in (*votes, *reports)}
-    items, slots = [], []
-    for item, at in build_timetable(tx, meeting):
-        title = name_slot(tx, item, l10n)
+    reports = list(_build_report_topics(tx, meeting, l10n, url))
+    topics_by_anchor = {topic.anchor: topic for topic in (*votes, *reports)}
+    items, agenda_lines = [], []
+    for item, starts_at in build_timetable(tx, meeting):
+        title = format_agenda_line(tx, item, l10n)
         background = read_background(tx, item)
-        topic = anchors.get(f"{item.source.kind}-{item.source.id}") if item.source else None
+        topic = topics_by_anchor.get(f"{item.source.kind}-{item.source.id}") if item.source else None
+        # A vote's own topic already has its background.
         if background and not (item.source and item.source.kind is SourceKind.VOTE):
-            items.append(Topic(f"item-{item.id}", title, background=background))
+            items.append(BriefingTopic(f"item-{item.id}", title, background=background))
             topic = topic or items[-1]
-        slots.append(Slot(title, at, topic.anchor if topic else "", background.count_papers()))
+        agenda_lines.append(
+            AgendaLine(title, starts_at, topic.anchor if topic else "", background.count_papers())
+        )
     return Briefing(
         tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id),
         votes,
         reports,
         items,
-        slots,
+        agenda_lines,
         meeting.starts_at,
     )
 
 
-def name_slot(tx: Transaction, item: Item, l10n: Localizer) -> str:
+def format_agenda_line(tx: Transaction, item: Item, l10n: Localizer) -> str:
+    """Returns an item's name, with a note if it is only a member's proposal."""
     title = name_item(tx, item, l10n)
     if item.source is None and item.state is ItemState.PROPOSED:
         return l10n.words("{title} (proposed for the agenda)", title=title)
     return title
 
 
-def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic:
+def _build_vote_topic(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> BriefingTopic:
     profile, rule = tx.community.find_profile(vote.rule.profile), vote.rule
     background, notes = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id), []
     if rule.subject and (paper := _find_paper(tx, EndorsementSubject.parse(rule.subject), l10n, url)):
@@ -157,7 +178,7 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
         notes.append(l10n.text("Options: {options}", options=options))
-    return Topic(
+    return BriefingTopic(
         f"vote-{vote.id}",
         plain(describe_question(rule, l10n)),
         "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
@@ -169,7 +190,7 @@ def _build_vote(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Topic
 
 
 def _find_paper(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str) -> Paper | None:
-    """Where to read what a vote would endorse."""
+    """Returns a link to the mandate or document that a vote would endorse, or None if there is none."""
     title = l10n.words(
         "{title}, version {version}",
         title=endorsements.name_subject(tx, subject, l10n),
@@ -177,8 +198,8 @@ def _find_paper(tx: Transaction, subject: EndorsementSubject, l10n: Localizer, u
     )
     if subject.kind is SubjectKind.MANDATE:
         return Paper(f"{url}/groups/{subject.key}", title)
-    address = find_reading_url(tx, subject, url)
-    return Paper(address, title) if address else None
+    reading_url = find_reading_url(tx, subject, url)
+    return Paper(reading_url, title) if reading_url else None
 
 
 def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
@@ -193,8 +214,8 @@ def _describe_stage(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     return l10n.say("The chair or the secretariat will open this vote")
 
 
-def _build_election(tx: Transaction, election: Election, l10n: Localizer) -> Topic:
-    return Topic(
+def _build_election_topic(tx: Transaction, election: Election, l10n: Localizer) -> BriefingTopic:
+    return BriefingTopic(
         f"election-{election.id}",
         choose_name(election.question, l10n.language),
         label=l10n.words("Election"),
@@ -202,36 +223,45 @@ def _build_election(tx: Transaction, election: Election, l10n: Localizer) -> Top
     )
 
 
-def _build_reports(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str) -> Iterator[Topic]:
-    """The reports, those of groups that need help first, and then the groups without one."""
-    reported = set()
+def _build_report_topics(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, url: str
+) -> Iterator[BriefingTopic]:
+    """Yields the reports, those of groups that need help first, and then the groups without a report."""
+    reported_group_ids = set()
     for report in list_reports(tx, meeting):
-        anchor = f"update-{report.id}" if report.group_id in reported else f"group-{report.group_id}"
-        reported.add(report.group_id)
-        yield replace(
-            build_report(tx, report, meeting, l10n, url, anchor), updates=list_attached_updates(tx, report)
+        anchor = (
+            f"update-{report.id}" if report.group_id in reported_group_ids else f"group-{report.group_id}"
         )
-    news = facts.list_meeting_updates(tx, meeting)
+        reported_group_ids.add(report.group_id)
+        yield replace(
+            build_report_topic(tx, report, meeting, l10n, url, anchor),
+            updates=list_attached_updates(tx, report),
+        )
+    updates_by_group = facts.list_meeting_updates(tx, meeting)
     for group in list_groups_without_report(tx, meeting):
-        if group.id not in reported:
-            posted = [update for update in news.get(group.id, ()) if update.text and not update.withdrawn_at]
-            yield _build_missing(group, len(posted), l10n, url)
+        if group.id not in reported_group_ids:
+            updates = [
+                update
+                for update in updates_by_group.get(group.id, ())
+                if update.text and not update.withdrawn_at
+            ]
+            yield _build_missing_report_topic(group, len(updates), l10n, url)
 
 
-def build_report(
+def build_report_topic(
     tx: Transaction, report: Update, meeting: Meeting, l10n: Localizer, url: str, anchor: str = ""
-) -> Topic:
+) -> BriefingTopic:
     group = tx.groups.get(report.group_id)
     member = tx.people.member(report.member_id)
     author = name_in_document(member, l10n)
-    done = (
+    fact_lines = (
         describe_facts(tx, collect_group_activity(tx, group, meeting), l10n, url) if report.is_report else ()
     )
     if report.kind is UpdateKind.ENTERED and member.has_name:
         author = l10n.words("Entered by {person} from the secretariat", person=author)
     label = name_report_state(report.state, l10n) if report.state else ""
     files = tx.files.list_attached(Key.UPDATE.of(report.id))
-    return Topic(
+    return BriefingTopic(
         anchor,
         group.name_in(l10n.language),
         f"/updates/{report.id}",
@@ -239,36 +269,37 @@ def build_report(
         report.state,
         Background(report.markdown, tuple(map(Paper, report.links)), tuple(files)),
         report.request,
-        byline=(author, *(span for line in done for span in (" · ", *line))),
+        byline=(author, *(span for line in fact_lines for span in (" · ", *line))),
     )
 
 
-def _build_missing(group: Group, updates: int, l10n: Localizer, url: str) -> Topic:
+def _build_missing_report_topic(group: Group, update_count: int, l10n: Localizer, url: str) -> BriefingTopic:
     path = f"/groups/{group.slug}"
-    posted = l10n.count_words(
-        "{count} update from group members", "{count} updates from group members", updates
+    link_text = l10n.count_words(
+        "{count} update from group members", "{count} updates from group members", update_count
     )
-    byline = (Link(posted, url + path),) if updates else ()
-    return Topic(
+    byline = (Link(link_text, url + path),) if update_count else ()
+    return BriefingTopic(
         f"group-{group.id}", group.name_in(l10n.language), path, l10n.words("No report"), byline=byline
     )
 
 
-def render_document(
+def render_briefing_document(
     tx: Transaction, meeting: Meeting, zone: str, l10n: Localizer, url: str, *, is_file: bool = False
 ) -> Card:
-    """The briefing as a document. It may be sent on, so it has no link to take part.
+    """Renders the whole briefing. It may be forwarded, so it has no link for joining the meeting.
 
-    A file has the latest updates, and links to the others. A chat has all, because it may have no pages.
+    A file has only the latest updates of each report, and links to the others. A chat gets them all, because
+    there may be no web pages.
     """
     briefing = collect_briefing(tx, meeting, l10n, url)
-    place = name_place(tx, meeting, l10n)
+    place = format_meeting_place(tx, meeting, l10n)
     dates = l10n.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
     body: list[Element] = [
         l10n.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
-        *render_background(briefing.words, l10n, url),
+        *render_background(briefing.introduction, l10n, url),
         l10n.text("Summary", Style.HEADING),
-        *summarise(tx, meeting, l10n),
+        *summarise_briefing(tx, meeting, l10n),
         *_render_topics(l10n.words("For decision"), briefing.votes, l10n, url),
         *_render_topics(l10n.words("Group reports"), briefing.reports, l10n, url),
         *(endorsements.render_shared_note(tx, l10n) if briefing.reports else ()),
@@ -277,16 +308,16 @@ def render_document(
     for at, lines in briefing.list_days(zone):
         day = l10n.day(to_local(at, zone).date())
         body.append(l10n.paragraph(f"{l10n.words('Agenda')} · {day}", style=Style.HEADING))
-        body.append(l10n.paragraph(*say_clock(zone, l10n), style=Style.MUTED))
-        body += (l10n.paragraph(*((Strong(hour), " ") if hour else ()), slot.title) for hour, slot in lines)
+        body.append(l10n.paragraph(*describe_time_zone(zone, l10n), style=Style.MUTED))
+        body += (l10n.paragraph(*((Strong(hour), " ") if hour else ()), line.title) for hour, line in lines)
     body += _render_updates(tx, briefing.reports, l10n, url, is_file=is_file)
     return l10n.card(l10n.words("Briefing: {meeting}", meeting=meeting), *body)
 
 
 def _render_updates(
-    tx: Transaction, reports: Sequence[Topic], l10n: Localizer, url: str, *, is_file: bool
+    tx: Transaction, reports: Sequence[BriefingTopic], l10n: Localizer, url: str, *, is_file: bool
 ) -> Iterator[Element]:
-    """A document cannot fold them, so they come last."""
+    """Renders the reports' attached updates. A document cannot collapse them, so they come last."""
     reports = [report for report in reports if report.updates]
     attached = [report.updates for report in reports]
     if reports:
@@ -306,7 +337,9 @@ def _render_updates(
         yield from render_attached_updates(tx, printed, l10n, url)
 
 
-def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: str) -> Iterator[Element]:
+def _render_topics(
+    heading: str, topics: Sequence[BriefingTopic], l10n: Localizer, url: str
+) -> Iterator[Element]:
     if topics:
         yield l10n.paragraph(heading, style=Style.HEADING)
     for topic in topics:
@@ -320,12 +353,13 @@ def _render_topics(heading: str, topics: Sequence[Topic], l10n: Localizer, url: 
         yield from topic.notes
 
 
-def summarise(
+def summarise_briefing(
     tx: Transaction, meeting: Meeting, l10n: Localizer, sent_at: datetime | None = None
 ) -> Iterator[Text]:
-    """What the meeting decides, and which groups need its attention.
+    """Renders what the meeting will vote on, and which groups need its attention.
 
-    A private message stops counting reports once a later one arrives, or each would edit it for everybody.
+    `sent_at` is when a private message was sent. That message leaves out the number of reports once a later
+    report arrives, because otherwise each report would edit it for every reader.
     """
     questions = [
         *(name_question(vote.rule, l10n) for vote in list_announced_votes(tx, meeting)),
@@ -335,9 +369,10 @@ def summarise(
         ),
     ]
     if questions:
-        named = " · ".join([*questions[:MOST_NAMED], "…"][: len(questions)])
+        # The slice keeps the ellipsis only if some questions are left out.
+        question_list = " · ".join([*questions[:MAX_NAMES_IN_SUMMARY], "…"][: len(questions)])
         yield l10n.count_text(
-            "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=named
+            "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=question_list
         )
     reports = [report for report in list_reports(tx, meeting) if not report.is_nothing_to_report]
     sentences: list[Spans] = []
@@ -347,7 +382,7 @@ def summarise(
         sentences.append(l10n.count("{count} report.", "{count} reports.", len(reports)))
     for state in TROUBLED_STATES:
         if names := [tx.groups.get(r.group_id).name_in(l10n.language) for r in reports if r.state is state]:
-            groups = l10n.join_some(names[:MOST_NAMED], len(names))
+            groups = l10n.join_some(names[:MAX_NAMES_IN_SUMMARY], len(names))
             sentences.append((Strong(name_report_state(state, l10n)), l10n.words(": "), groups, "."))
     if sentences:
         yield l10n.paragraph(*join_sentences(*sentences))

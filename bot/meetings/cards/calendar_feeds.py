@@ -1,4 +1,4 @@
-"""Events in calendars: sessions of meetings, and deadlines of a member (RULES §3)."""
+"""Builds the events for calendar feeds and files: sessions, calls and a member's deadlines (RULES §3)."""
 
 from __future__ import annotations
 
@@ -21,50 +21,64 @@ from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards import questions
 
-KEPT = timedelta(days=400)
+PAST_EVENTS_PERIOD = timedelta(days=400)
 """How long past events stay in a calendar."""
-MOST_VOTES = 200
+MAX_VOTE_DEADLINES = 200
 
 
-def list_public(tx: Transaction, l10n: Localizer, url: str) -> list[Event]:
-    """The sessions of all global meetings, without people and links. Cancelled ones are marked."""
+def list_public_events(tx: Transaction, l10n: Localizer, url: str) -> list[Event]:
+    """Returns the sessions of all meetings, without people and links to join. Cancelled ones are marked."""
     return [
-        event for meeting in _list_recent(tx) for event in list_events(tx, meeting, l10n, url, link=False)
+        event
+        for meeting in _list_recent_meetings(tx)
+        for event in list_session_events(tx, meeting, l10n, url, with_link=False)
     ]
 
 
-def list_own(tx: Transaction, member: Member, l10n: Localizer, url: str, *, sees: bool) -> list[Event]:
-    """The sessions that they may attend, their calls and deadlines. Without `sees`, only public events."""
-    if not sees:
-        return list_public(tx, l10n, url)
+def list_member_events(
+    tx: Transaction, member: Member, l10n: Localizer, url: str, *, has_member_access: bool
+) -> list[Event]:
+    """Returns a member's calls and deadlines, and the sessions of the meetings that they have not declined.
+
+    Unless `has_member_access`, which says that they may see what confirmed members see, it returns only the
+    public events.
+    """
+    if not has_member_access:
+        return list_public_events(tx, l10n, url)
     events = [
         event
-        for meeting in _list_recent(tx)
+        for meeting in _list_recent_meetings(tx)
         if not has_declined(tx, meeting, member)
-        for event in list_events(tx, meeting, l10n, url, link=True)
+        for event in list_session_events(tx, meeting, l10n, url, with_link=True)
     ]
-    groups = list_call_group_ids(tx, member)
+    group_ids = list_call_group_ids(tx, member)
     events += [
         calls.build_calendar_event(tx, call, l10n, url)
-        for call in tx.calls.list_ending_after(groups, tx.now - KEPT)
+        for call in tx.calls.list_ending_after(group_ids, tx.now - PAST_EVENTS_PERIOD)
     ]
-    return [*events, *_list_votes(tx, member, l10n, url), *_list_actions(tx, member, l10n, url)]
+    return [
+        *events,
+        *_list_vote_deadlines(tx, member, l10n, url),
+        *_list_action_deadlines(tx, member, l10n, url),
+    ]
 
 
-def _list_recent(tx: Transaction) -> Iterator[Meeting]:
-    return (meeting for meeting in tx.meetings.all() if meeting.ends_at > tx.now - KEPT)
+def _list_recent_meetings(tx: Transaction) -> Iterator[Meeting]:
+    return (meeting for meeting in tx.meetings.all() if meeting.ends_at > tx.now - PAST_EVENTS_PERIOD)
 
 
-def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *, link: bool) -> list[Event]:
-    """An event for each session, with the link for taking part if `link` is set."""
+def list_session_events(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *, with_link: bool
+) -> list[Event]:
+    """Returns an event for each session, including cancelled ones. `with_link` adds the link for joining."""
     numbers = {session.id: number for number, session in number_sessions(tx, meeting)}
     title = l10n.title(meeting)
     sites = tx.sites.of_meeting(meeting.id)
-    online = meeting.link if link else ""
+    join_url = meeting.link if with_link else ""
 
     def build_event(session: Session) -> Event:
         number = numbers.get(session.id)
-        name = sessions.name_session(tx, session, number, l10n) if number else session.sitting.title
+        name = sessions.format_session_name(tx, session, number, l10n) if number else session.sitting.title
         if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
             name = l10n.words("Session")
         return Event(
@@ -74,8 +88,8 @@ def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *,
             title if name in ("", title) else f"{title}: {name}",
             session.starts_at,
             session.ends_at,
-            ", ".join(list_places(meeting, sites, session)) or online,
-            l10n.words("Join online: {link}", link=online) if online else "",
+            ", ".join(list_places(meeting, sites, session)) or join_url,
+            l10n.words("Join online: {link}", link=join_url) if join_url else "",
             f"{url}/meetings/{meeting.id}",
             session.dropped_at is not None,
         )
@@ -83,24 +97,24 @@ def list_events(tx: Transaction, meeting: Meeting, l10n: Localizer, url: str, *,
     return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, with_cancelled=True)]
 
 
-def _list_votes(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
-    """The closes of open votes in which the member can vote."""
-    for vote, _, _ in list_own_votes(tx, member, MOST_VOTES):
+def _list_vote_deadlines(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
+    """Yields the deadlines of the open votes in which the member can vote."""
+    for vote, _, _ in list_own_votes(tx, member, MAX_VOTE_DEADLINES):
         if vote.opened_at is None:
             continue
         question = plain(questions.describe_question(vote.rule, l10n))
-        extended = list_extensions(tx, vote)
+        extensions = list_extensions(tx, vote)
         yield Event(
             f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",
-            len(extended),
-            extended[-1].at if extended else vote.opened_at,
+            len(extensions),
+            extensions[-1].at if extensions else vote.opened_at,
             l10n.words("Vote {number} closes: {question}", number=vote.id, question=question),
             vote.closes_at,
             url=f"{url}/votes/{vote.id}",
         )
 
 
-def _list_actions(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
+def _list_action_deadlines(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
     for action in list_own_actions(tx, member):
         yield Event(
             f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
@@ -113,5 +127,5 @@ def _list_actions(tx: Transaction, member: Member, l10n: Localizer, url: str) ->
 
 
 def list_meeting_events(ctx: RenderContext, meeting_id: int) -> list[Event]:
-    """The events of a meeting for a private message, with the link for taking part."""
-    return list_events(ctx.tx, read_meeting(ctx.tx, meeting_id), ctx.l10n, ctx.url, link=True)
+    """Returns the events of a meeting for a private message, with the link for joining."""
+    return list_session_events(ctx.tx, read_meeting(ctx.tx, meeting_id), ctx.l10n, ctx.url, with_link=True)

@@ -1,4 +1,9 @@
-"""Calendar invitations, and the mail for one that no other message takes along."""
+"""Builds calendar invitations, and renders the email for one that is not attached to another message.
+
+A `CalendarDifference` is one change that a member's calendar needs. `before` is what the calendar has, and
+`entry` is what it will have; an empty `entry.digest` removes the event. `subject` is the group's call or the
+meeting's session, or None if that is cancelled.
+"""
 
 from __future__ import annotations
 
@@ -12,25 +17,27 @@ from bot.domain.people.people import Member
 from bot.facts.calls import is_for_everybody
 from bot.facts.meetings import read_meeting
 from bot.groups.cards import calls
-from bot.meetings.calendar_entries import Difference
-from bot.meetings.cards.calendar_feeds import list_events
+from bot.meetings.calendar_entries import CalendarDifference
+from bot.meetings.cards.calendar_feeds import list_session_events
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Link, Style, Text, link_button
 
 
 def build_invitation(
-    tx: Transaction, difference: Difference, member: Member, l10n: Localizer, url: str
+    tx: Transaction, difference: CalendarDifference, member: Member, l10n: Localizer, url: str
 ) -> Invitation:
     event = replace(_build_event(tx, difference, member, l10n, url), revision=difference.entry.sequence)
     return Invitation(event, member.name, difference.entry)
 
 
-def _build_event(tx: Transaction, difference: Difference, member: Member, l10n: Localizer, url: str) -> Event:
+def _build_event(
+    tx: Transaction, difference: CalendarDifference, member: Member, l10n: Localizer, url: str
+) -> Event:
     entry = difference.entry
     subject = difference.subject
     if subject is None or not entry.digest:
-        title = _name_removed(tx, entry, member, l10n, url)
+        title = _format_removed_title(tx, entry, member, l10n, url)
         return Event(entry.uid, entry.sequence, tx.now, title, entry.starts_at, entry.ends_at, cancelled=True)
     if isinstance(subject, Call):
         return calls.build_calendar_event(tx, subject, l10n, url)
@@ -38,12 +45,17 @@ def _build_event(tx: Transaction, difference: Difference, member: Member, l10n: 
 
 
 def _build_session_event(tx: Transaction, session: Session, l10n: Localizer, url: str) -> Event:
-    events = list_events(tx, read_meeting(tx, session.meeting_id), l10n, url, link=True)
+    events = list_session_events(tx, read_meeting(tx, session.meeting_id), l10n, url, with_link=True)
     return next(event for event in events if event.uid == session.uid)
 
 
-def _name_removed(tx: Transaction, entry: CalendarEntry, member: Member, l10n: Localizer, url: str) -> str:
-    """Somebody who has left does not get an event's title, because it may be new to them."""
+def _format_removed_title(
+    tx: Transaction, entry: CalendarEntry, member: Member, l10n: Localizer, url: str
+) -> str:
+    """Returns the title for an event's cancellation.
+
+    Somebody who has left the community gets a generic title, because the real one may be new to them.
+    """
     if entry.group_id and is_for_everybody(tx, entry.group_id):
         recent = tx.calls.list_ending_after([entry.group_id], tx.now) if member.is_in_community else ()
         names = (calls.name_call(tx, call, l10n) for call in recent if call.uid == entry.uid)
@@ -56,12 +68,12 @@ def _name_removed(tx: Transaction, entry: CalendarEntry, member: Member, l10n: L
 
 
 def render_invitation(
-    tx: Transaction, difference: Difference, event: Event, zone: str, l10n: Localizer
+    tx: Transaction, difference: CalendarDifference, event: Event, zone: str, l10n: Localizer
 ) -> Card:
     name = f"{event.title}, {l10n.day_and_hour(event.starts_at, zone)}"
     is_link = event.place.startswith(("https://", "http://"))
     return l10n.card(
-        _write_title(tx, difference, name, l10n),
+        _format_title(tx, difference, name, l10n),
         l10n.text("{begins} to {ends}", begins=event.starts_at, ends=difference.entry.ends_at),
         _describe_change(difference, l10n),
         l10n.paragraph(Link(event.place, event.place) if is_link else event.place) if event.place else None,
@@ -71,22 +83,27 @@ def render_invitation(
     )
 
 
-def add_way_to_answer(
+def add_decline_option(
     tx: Transaction, card: Card, subject: Call | Session, member: Member, l10n: Localizer
 ) -> Card:
-    """The mail of an invitation, which says that nobody reads the answers of calendar programs."""
+    """Adds a note to an email with an invitation, saying that declining it in a calendar notifies nobody.
+
+    It also adds a button to decline, if the member can and the card has none yet.
+    """
     note = l10n.text(
         "If the event does not appear in your calendar, accept the invitation. "
         "Choosing “Decline” in your calendar does not notify anyone.",
         Style.MUTED,
     )
-    excuse = _offer_excuse(tx, subject, member, l10n)
-    if excuse is None or any(button.command == excuse.command for button in card.buttons):
+    decline_button = _decline_button(tx, subject, member, l10n)
+    if decline_button is None or any(button.command == decline_button.command for button in card.buttons):
         return replace(card, body=(*card.body, note))
-    return replace(card, body=(*card.body, note, *_explain_excuse(tx, subject, l10n), Actions((excuse,))))
+    return replace(
+        card, body=(*card.body, note, *_explain_declining(tx, subject, l10n), Actions((decline_button,)))
+    )
 
 
-def _explain_excuse(tx: Transaction, subject: Call | Session, l10n: Localizer) -> list[Text]:
+def _explain_declining(tx: Transaction, subject: Call | Session, l10n: Localizer) -> list[Text]:
     if isinstance(subject, Call) or len(tx.sessions.of_meeting(subject.meeting_id)) == 1:
         return []
     return [
@@ -94,7 +111,9 @@ def _explain_excuse(tx: Transaction, subject: Call | Session, l10n: Localizer) -
     ]
 
 
-def _offer_excuse(tx: Transaction, subject: Call | Session, member: Member, l10n: Localizer) -> Button | None:
+def _decline_button(
+    tx: Transaction, subject: Call | Session, member: Member, l10n: Localizer
+) -> Button | None:
     if isinstance(subject, Call):
         return calls.choose_absence_button(tx, subject, member, l10n)
     if member.organisation_id is None:
@@ -102,7 +121,8 @@ def _offer_excuse(tx: Transaction, subject: Call | Session, member: Member, l10n
     return l10n.button("I can’t come", "attend", str(subject.meeting_id), Attendance.NO.value)
 
 
-def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
+def _describe_change(difference: CalendarDifference, l10n: Localizer) -> Text | None:
+    """Says what has changed. Returns None if the event is new, removed, or was sent as a plain file."""
     before = difference.before
     entry = difference.entry
     if before is None or not entry.digest or before.digest == EMAILED_FILE_DIGEST:
@@ -112,9 +132,11 @@ def _describe_change(difference: Difference, l10n: Localizer) -> Text | None:
     if before.ends_at != entry.ends_at:
         return l10n.text("Previous end time: {was}.", was=before.ends_at)
     if isinstance(difference.subject, Call) and not difference.subject.place:
-        has_link = l10n.text("The link to join has changed.")
+        link_changed_text = l10n.text("The link to join has changed.")
         return (
-            has_link if difference.subject.link else l10n.text("The call no longer has a location or a link.")
+            link_changed_text
+            if difference.subject.link
+            else l10n.text("The call no longer has a location or a link.")
         )
     return l10n.text("The location or the link has changed.")
 
@@ -125,7 +147,7 @@ def _is_replaced(tx: Transaction, entry: CalendarEntry) -> bool:
     return any(call.starts_at == entry.starts_at for call in coming)
 
 
-def _write_title(tx: Transaction, difference: Difference, name: str, l10n: Localizer) -> str:
+def _format_title(tx: Transaction, difference: CalendarDifference, name: str, l10n: Localizer) -> str:
     if difference.subject is None and _is_replaced(tx, difference.entry):
         return l10n.words("Replaced by a new invitation: {event}", event=name)
     if difference.subject is None:

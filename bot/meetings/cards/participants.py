@@ -1,4 +1,8 @@
-"""Shows the one list of a meeting's participants. Only members get the names (RULES §3)."""
+"""Renders the list of a meeting's participants. Only members see the names (RULES §3).
+
+Each participant appears under one heading, such as “In the room” or “Apologies”. Their recorded presence
+decides which, or else their answer to “Are you coming?”.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +18,8 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Button, Element
 
-FEW = 30
-"""So many participants are named at once. A longer list is folded, or behind a button."""
+MAX_INLINE_PARTICIPANTS = 30
+"""The longest list that is shown at once. A longer one is collapsed, or behind a button."""
 
 _IN_ROOM = gettext_noop("In the room")
 _ONLINE = gettext_noop("Online")
@@ -29,7 +33,7 @@ _ABSENT = gettext_noop("Absent")
 _GUESTS = gettext_noop("Guests")
 _EXPECTED_GUESTS = gettext_noop("Expected guests")
 _ABSENT_GUESTS = gettext_noop("Guests who did not attend")
-_ORDER = (
+_HEADING_ORDER = (
     _IN_ROOM,
     _ONLINE,
     _LEFT,
@@ -46,34 +50,42 @@ _ORDER = (
 _COUNTED_FOR_VISITORS = (_APOLOGIES, _GUESTS, _EXPECTED_GUESTS)
 
 
-def render_participants(tx: Transaction, meeting: Meeting, l10n: Localizer, *, names: bool) -> list[Element]:
-    """How many have signed up and are present, followed by the list. Without `names` it has only numbers."""
+def render_participants(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, *, with_names: bool
+) -> list[Element]:
+    """Renders how many have signed up and are present, followed by the names or by more numbers."""
     return [
-        *render_registrations(tx, meeting, l10n, by_place=not names),
-        *render_attendance(tx, meeting, l10n, by_place=not names),
-        *(render_names(tx, meeting, l10n) if names else count_others(tx, meeting, l10n)),
+        *render_registrations(tx, meeting, l10n, with_breakdown=not with_names),
+        *render_attendance(tx, meeting, l10n, with_breakdown=not with_names),
+        *(
+            render_participant_names(tx, meeting, l10n)
+            if with_names
+            else render_apology_and_guest_counts(tx, meeting, l10n)
+        ),
     ]
 
 
-def render_list(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """The list for the meeting's page, which shows the number of sign-ups itself."""
-    return [*render_attendance(tx, meeting, l10n, by_place=False), *render_names(tx, meeting, l10n)]
+def render_participant_list(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
+    """Renders the list for the meeting's page, which shows the number of sign-ups itself."""
+    return [
+        *render_attendance(tx, meeting, l10n, with_breakdown=False),
+        *render_participant_names(tx, meeting, l10n),
+    ]
 
 
-def render_names(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """Each participant once, under their attendance or else under their answer."""
+def render_participant_names(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
+    """Renders each heading with the names of its participants."""
     pairs = [
         (
             f"{l10n.words(label).capitalize()} ({len(rows)})",
-            ", ".join(name_participant(r, l10n) for r in rows),
+            ", ".join(format_participant(r, l10n) for r in rows),
         )
         for label, rows in _group_participants(tx, meeting).items()
     ]
     return [l10n.fields(pairs)] if pairs else []
 
 
-def count_others(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """The numbers of apologies and guests."""
+def render_apology_and_guest_counts(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
     groups = _group_participants(tx, meeting)
     pairs = [
         (l10n.words(label), str(len(groups[label]))) for label in _COUNTED_FOR_VISITORS if label in groups
@@ -81,48 +93,53 @@ def count_others(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Ele
     return [l10n.fields(pairs)] if pairs else []
 
 
-def name_participant(row: Participant, l10n: Localizer) -> str:
-    if row.name and row.organisation:
-        return f"{row.name} ({row.organisation})"
-    return row.name or row.organisation or l10n.words("a guest")
+def format_participant(participant: Participant, l10n: Localizer) -> str:
+    if participant.name and participant.organisation:
+        return f"{participant.name} ({participant.organisation})"
+    return participant.name or participant.organisation or l10n.words("a guest")
 
 
 def _group_participants(tx: Transaction, meeting: Meeting) -> dict[str, Sequence[Participant]]:
+    """Returns the participants by untranslated heading, in display order and without empty headings."""
     is_over = not (meeting.is_ahead(tx.now) or is_under_way(meeting, tx.now))
     unattended = list_unattended(tx, meeting)
-    groups: dict[str, list[Participant]] = {label: [] for label in _ORDER}
-    for row in list_participants(tx, meeting):
-        if row.is_guest:
-            groups[_label_guest(row)].append(row)
-        elif row.member_id is None and row.presence is None and row.organisation_id in unattended:
-            groups[_UNATTENDED].append(row)
+    groups: dict[str, list[Participant]] = {label: [] for label in _HEADING_ORDER}
+    for participant in list_participants(tx, meeting):
+        if participant.is_guest:
+            groups[_choose_guest_heading(participant)].append(participant)
+        elif (
+            participant.member_id is None
+            and participant.presence is None
+            and participant.organisation_id in unattended
+        ):
+            groups[_UNATTENDED].append(participant)
         else:
-            groups[_label_member(row, is_over=is_over)].append(row)
-    return {label: rows for label, rows in groups.items() if rows}
+            groups[_choose_member_heading(participant, is_over=is_over)].append(participant)
+    return {label: participants for label, participants in groups.items() if participants}
 
 
-def _label_guest(row: Participant) -> str:
-    if row.has_come:
+def _choose_guest_heading(participant: Participant) -> str:
+    if participant.has_come:
         return _GUESTS
-    return _ABSENT_GUESTS if row.presence else _EXPECTED_GUESTS
+    return _ABSENT_GUESTS if participant.presence else _EXPECTED_GUESTS
 
 
-def _label_member(row: Participant, *, is_over: bool) -> str:
-    if row.has_left:
+def _choose_member_heading(participant: Participant, *, is_over: bool) -> str:
+    if participant.has_left:
         return _LEFT
-    if row.has_come:
-        return _IN_ROOM if row.presence is Presence.IN else _ONLINE
-    if row.is_excused:
+    if participant.has_come:
+        return _IN_ROOM if participant.presence is Presence.IN else _ONLINE
+    if participant.is_excused:
         return _APOLOGIES
-    if row.presence is Presence.ABSENT:
+    if participant.presence is Presence.ABSENT:
         return _ABSENT
     if is_over:
         return _UNMARKED
-    return _EXPECTED_IN_ROOM if row.answer is Attendance.IN else _EXPECTED_ONLINE
+    return _EXPECTED_IN_ROOM if participant.answer is Attendance.IN else _EXPECTED_ONLINE
 
 
-def build_list_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]:
-    """What a secretary can do with the list. The commands' preconditions hide what does not apply."""
+def build_participant_buttons(meeting: Meeting, l10n: Localizer) -> list[Button]:
+    """Returns a secretary's buttons. The commands' preconditions hide those that do not apply."""
     number = str(meeting.id)
     return [
         l10n.button("Sign someone up", "enter-sign-up", number, form=True),

@@ -1,4 +1,4 @@
-"""Sentences about a meeting or session that is moved or cancelled, and the votes that stay open."""
+"""Describes a meeting or session that is moved or cancelled, and the votes that stay open."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from bot.domain.votes.meetings import ends_too_early
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.meetings import find_session_number, read_meeting
 from bot.facts.votes import read_consensus_call
-from bot.meetings.cards.meetings import render_line
-from bot.meetings.cards.sessions import name_session
+from bot.meetings.cards.meetings import render_meeting_line
+from bot.meetings.cards.sessions import format_session_name
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Audience
 from bot.phrases import Localizer, gettext_noop
@@ -21,41 +21,52 @@ from bot.views import Actions, Button, Card, Element, Strong, Style, Text
 from bot.votes.cards import questions
 
 
-def describe_move(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
-    """A move that is not confirmed yet."""
-    return l10n.text("{name} will start on {at} instead of {was}.", name=Strong(name), was=was, at=at)
-
-
-def describe_moved(name: str, was: datetime, at: datetime, l10n: Localizer) -> Text:
+def describe_proposed_move(name: str, old_start: datetime, new_start: datetime, l10n: Localizer) -> Text:
+    """Describes a move that is not confirmed yet."""
     return l10n.text(
-        "{meeting} has been rescheduled from {was} to {at}.", meeting=Strong(name), was=was, at=at
+        "{name} will start on {at} instead of {was}.", name=Strong(name), was=old_start, at=new_start
     )
 
 
-def describe_cancelled(name: str, was: datetime, l10n: Localizer) -> Text:
-    return l10n.text("{name}: the session on {at} has been cancelled.", name=Strong(name), at=was)
+def describe_completed_move(name: str, old_start: datetime, new_start: datetime, l10n: Localizer) -> Text:
+    return l10n.text(
+        "{meeting} has been rescheduled from {was} to {at}.",
+        meeting=Strong(name),
+        was=old_start,
+        at=new_start,
+    )
 
 
-def name_with_meeting(tx: Transaction, session: Session, l10n: Localizer) -> str:
-    """A cancelled session has no number any more, so it may have only the meeting's name."""
+def describe_cancelled_session(name: str, old_start: datetime, l10n: Localizer) -> Text:
+    return l10n.text("{name}: the session on {at} has been cancelled.", name=Strong(name), at=old_start)
+
+
+def format_session_with_meeting(tx: Transaction, session: Session, l10n: Localizer) -> str:
+    """Returns the meeting's name followed by the session's.
+
+    A cancelled session has no number, so without a title it gets only the meeting's name.
+    """
     name = session.sitting.title
     if not name and not session.dropped_at:
-        name = name_session(tx, session, find_session_number(tx, session), l10n)
+        name = format_session_name(tx, session, find_session_number(tx, session), l10n)
     title = l10n.title(read_meeting(tx, session.meeting_id))
     return title if name in ("", title) else f"{title}, {name}"
 
 
 def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Element]:
-    """The open votes of a meeting that changes, and which close too early. A stopped call has no close."""
+    """Renders the open votes of a meeting that changes, and warns of those that close too early.
+
+    A consensus call that an objection has stopped has no deadline, and is left out.
+    """
     elements: list[Element] = []
     votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
     for vote in (vote for vote in votes if not read_consensus_call(tx, vote).objections):
         elements.append(l10n.paragraph(*questions.describe_question(vote.rule, l10n)))
-        elements += _render_kept_close(vote, meeting, l10n)
+        elements += _render_unchanged_deadline(vote, meeting, l10n)
     return elements
 
 
-def _render_kept_close(vote: Vote, meeting: Meeting, l10n: Localizer) -> list[Element]:
+def _render_unchanged_deadline(vote: Vote, meeting: Meeting, l10n: Localizer) -> list[Element]:
     if not ends_too_early(vote, meeting):
         return [
             l10n.text(
@@ -93,4 +104,6 @@ class MeetingMovedWithOpenVotes(Notification):
         meeting = read_meeting(ctx.tx, ctx.tx.meetings.get_move(self.move_id).meeting_id)
         open_votes = render_open_votes(ctx.tx, meeting, ctx.l10n)
         title = ctx.l10n.words("The meeting was rescheduled while votes were open")
-        return ctx.l10n.card(title, render_line(meeting, ctx.l10n), *open_votes) if open_votes else None
+        return (
+            ctx.l10n.card(title, render_meeting_line(meeting, ctx.l10n), *open_votes) if open_votes else None
+        )

@@ -1,4 +1,8 @@
-"""The notice that Plenary will make results final or publish minutes, and what it says afterwards."""
+"""Defines the notices that Plenary will make results final or publish minutes automatically.
+
+A community that runs itself leaves these routine steps to Plenary. The secretariat gets a day's notice, with
+a button to do the step manually instead. Once the step is done or stopped, `render_expired` shows that.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +24,8 @@ from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Text
 from bot.votes.cards.questions import describe_numbered_question, render_vote_line
 
-MOST_RESULTS = 8
-"""In one message, so that its button can name them all."""
+MAX_RESULTS_PER_NOTICE = 8
+"""The limit ensures that the notice's button can carry the numbers of all its votes."""
 
 
 def _build_result_buttons(votes: list[Vote], l10n: Localizer) -> Actions | Button:
@@ -75,9 +79,11 @@ class FinalResultsNotice(Notification):
         votes = [vote for vote in self._list_votes(tx) if vote.state in COUNTED_STATES]
         if not votes:
             return None
-        settled = l10n.say("No further action is needed.")
-        left = l10n.say("The secretariat will make the result final.")
-        lines = (render_vote_line(vote, settled if is_final(vote) else left, l10n) for vote in votes)
+        final_note = l10n.say("No further action is needed.")
+        manual_note = l10n.say("The secretariat will make the result final.")
+        lines = (
+            render_vote_line(vote, final_note if is_final(vote) else manual_note, l10n) for vote in votes
+        )
         return l10n.card(l10n.words("Results"), *lines, _build_result_buttons(votes, l10n))
 
     def _list_votes(self, tx: Transaction) -> list[Vote]:
@@ -120,5 +126,5 @@ class PublishMinutesNotice(Notification):
         return render_publication_status(ctx.tx, self.meeting_id, ctx.l10n)
 
     def dump(self) -> tuple[int, str]:
-        """The stored format repeats the id, as that of `FinalResultsNotice` does."""
+        """Repeats the id in the stored data, as `FinalResultsNotice` does."""
         return self.meeting_id, str(self.meeting_id)

@@ -1,4 +1,9 @@
-"""Asks people to sign up for a meeting or to check in, and shows their answers (RULES §3)."""
+"""Asks people to sign up for a meeting or to check in, and shows their answers (RULES §3).
+
+Before a meeting, people sign up with an `Attendance`: in person, online or not coming. Each person has their
+own answer, and their organisation has a `Registration`. During a session they check in, which records their
+`Presence`.
+"""
 
 from __future__ import annotations
 
@@ -10,26 +15,29 @@ from bot.facts import meetings as meeting_facts
 from bot.facts.meetings import find_own_answer, is_signed_up, number_sessions
 from bot.facts.organisations import list_related_organisations
 from bot.meetings.cards import sessions
-from bot.meetings.online import can_join_online, list_answers
+from bot.meetings.online import can_join_online, list_attendance_options
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Element, Strong, Style, Text
 
 
 def render_participation(
-    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_subject: bool = False
+    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_only_topic: bool = False
 ) -> list[Element]:
-    """Buttons to sign up or check in. `is_subject` says that the message is about this meeting alone."""
+    """Renders the buttons to check in while a session is in progress, and otherwise those to sign up.
+
+    `is_only_topic` says that the message is about this meeting alone.
+    """
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
-    current = [(n, s) for n, s in number_sessions(tx, meeting) if s.is_open_for_check_in(tx.now)]
-    if not current:
-        return render_registration(tx, member, meeting, l10n, is_subject=is_subject)
+    current_sessions = [(n, s) for n, s in number_sessions(tx, meeting) if s.is_open_for_check_in(tx.now)]
+    if not current_sessions:
+        return render_registration(tx, member, meeting, l10n, is_only_topic=is_only_topic)
     marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
     elements: list[Element] = []
-    for number, session in current:
-        name = sessions.name_session(tx, session, number, l10n)
-        session_args = ("session", str(number)) if len(current) > 1 else ()
+    for number, session in current_sessions:
+        name = sessions.format_session_name(tx, session, number, l10n)
+        session_args = ("session", str(number)) if len(current_sessions) > 1 else ()
         presence = find_own_presence(marks, session.id, member.id)
         elements.append(_render_presence(name, presence, l10n))
         check_in = _build_check_in_buttons(tx, meeting, session_args, presence, l10n)
@@ -52,51 +60,59 @@ def _build_check_in_buttons(
     presence: Presence | None,
     l10n: Localizer,
 ) -> Actions:
-    """Buttons for checking in, without the way in which the member is present already."""
+    """Returns the buttons to check in, except the one for the member's current presence."""
     style = Style.NORMAL if presence else Style.PRIMARY
-    ways = [(Presence.IN, l10n.words("In the room"), style)]
+    options = [(Presence.IN, l10n.words("In the room"), style)]
     if can_join_online(tx, meeting):
-        ways.append((Presence.ONLINE, l10n.words("Online"), Style.NORMAL))
+        options.append((Presence.ONLINE, l10n.words("Online"), Style.NORMAL))
     return Actions(
         tuple(
-            Button(label, "attend", (str(meeting.id), how.value, *session_args), style)
-            for how, label, style in ways
-            if how is not presence
+            Button(label, "attend", (str(meeting.id), option.value, *session_args), style)
+            for option, label, style in options
+            if option is not presence
         )
     )
 
 
 def render_registration(
-    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_subject: bool = True
+    tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer, *, is_only_topic: bool = True
 ) -> list[Element]:
-    """The reader's answer and that of their organisation, with buttons to answer."""
+    """Renders the reader's answer and that of their organisation, with buttons to answer.
+
+    Unless the meeting `is_only_topic` of the message, the button to decline names it.
+    """
     if member.organisation_id is None:
         return []
-    own = find_own_answer(tx, meeting, member)
-    lines = [describe_own_answer(own, l10n) if own else l10n.text("Are you coming?")]
+    own_answer = find_own_answer(tx, meeting, member)
+    lines = [describe_own_answer(own_answer, l10n) if own_answer else l10n.text("Are you coming?")]
     organisation = tx.organisations.get(member.organisation_id)
     registration = tx.sign_ups.registration(meeting.id, organisation.id)
     if registration and not organisation.is_person:
-        how = l10n.name("attendance", registration.attendance.value)
-        said = l10n.text("Your organisation’s response: {how}.", Style.MUTED, how=how)
-        lines.append(_describe_unattended(tx, registration, l10n) or said)
+        answer_label = l10n.name("attendance", registration.attendance.value)
+        organisation_line = l10n.text("Your organisation’s response: {how}.", Style.MUTED, how=answer_label)
+        lines.append(_describe_unattended(tx, registration, l10n) or organisation_line)
     elif registration is None and organisation.votes and tx.community.needs_sign_up:
         lines.append(l10n.text("Only organisations that sign up can vote.", Style.MUTED))
-    not_coming = "" if is_subject else name_not_coming(tx, l10n)
-    return [*lines, build_registration_buttons(tx, meeting, l10n, not_coming)]
+    decline_label = "" if is_only_topic else format_decline_label(tx, l10n)
+    return [*lines, build_registration_buttons(tx, meeting, l10n, decline_label)]
 
 
-def name_not_coming(tx: Transaction, l10n: Localizer) -> str:
-    """The label in a message that is also about other things: “Not coming to the global meeting”."""
+def format_decline_label(tx: Transaction, l10n: Localizer) -> str:
+    """Returns the label of the button to decline, for a message that is also about other things."""
     return l10n.words("Send apologies for {meeting}", meeting=tx.groups.plenary)
 
 
 def build_registration_buttons(
-    tx: Transaction, meeting: Meeting, l10n: Localizer, not_coming: str = ""
+    tx: Transaction, meeting: Meeting, l10n: Localizer, decline_label: str = ""
 ) -> Actions:
-    labels = {how: l10n.name("attendance", how.value).capitalize() for how in list_answers(tx, meeting)}
-    labels[Attendance.NO] = not_coming or l10n.words("Not coming")
-    return Actions(tuple(Button(labels[how], "attend", (str(meeting.id), how.value)) for how in labels))
+    labels = {
+        answer: l10n.name("attendance", answer.value).capitalize()
+        for answer in list_attendance_options(tx, meeting)
+    }
+    labels[Attendance.NO] = decline_label or l10n.words("Not coming")
+    return Actions(
+        tuple(Button(labels[answer], "attend", (str(meeting.id), answer.value)) for answer in labels)
+    )
 
 
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
@@ -107,20 +123,23 @@ def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) 
 
 
 def render_answers(tx: Transaction, member: Member, meeting: Meeting, l10n: Localizer) -> list[Text]:
-    """What the reader and their organisation have answered, as far as they have."""
-    own = find_own_answer(tx, meeting, member)
-    answers = [describe_own_answer(own, l10n)] if own else []
-    if own and tx.community.is_club:
+    """Renders the answers of the reader and of their organisation, as far as they have answered."""
+    own_answer = find_own_answer(tx, meeting, member)
+    answers = [describe_own_answer(own_answer, l10n)] if own_answer else []
+    if own_answer and tx.community.is_club:
         return answers
     if registration := tx.sign_ups.registration(meeting.id, member.organisation_id or 0):
         organisation = tx.organisations.get(registration.organisation_id)
-        how = Strong(l10n.name("attendance", registration.attendance.value))
-        said = l10n.text("Response from {organisation}: {how}.", organisation=organisation.name, how=how)
-        answers.append(_describe_unattended(tx, registration, l10n) or said)
+        answer_label = Strong(l10n.name("attendance", registration.attendance.value))
+        organisation_line = l10n.text(
+            "Response from {organisation}: {how}.", organisation=organisation.name, how=answer_label
+        )
+        answers.append(_describe_unattended(tx, registration, l10n) or organisation_line)
     return answers
 
 
 def _describe_unattended(tx: Transaction, registration: Registration, l10n: Localizer) -> Text | None:
+    """Says that an organisation is signed up although its people have declined, or else returns None."""
     if not meeting_facts.is_unattended(tx, registration):
         return None
     name = tx.organisations.get(registration.organisation_id).name
@@ -129,12 +148,12 @@ def _describe_unattended(tx: Transaction, registration: Registration, l10n: Loca
     )
 
 
-def ask_whether_coming(tx: Transaction, l10n: Localizer) -> str:
+def format_sign_up_question(tx: Transaction, l10n: Localizer) -> str:
     return l10n.words("Are you coming to {meeting}?", meeting=tx.groups.plenary)
 
 
-def describe_own_answer(how: Attendance, l10n: Localizer) -> Text:
-    match how:
+def describe_own_answer(answer: Attendance, l10n: Localizer) -> Text:
+    match answer:
         case Attendance.IN:
             return l10n.text("You are attending in person.")
         case Attendance.ONLINE:

@@ -1,4 +1,9 @@
-"""The secretariat's tasks for one meeting, each from the day when it is time for it."""
+"""Lists the secretariat's tasks for one meeting, each from the day on which it becomes relevant.
+
+A `Task` is an entry in the secretaries' to-do list. Its arguments are its kind (`TaskKind`), a title,
+details, a deadline and buttons. `Missing` has what the meeting still lacks: for example, `updates` is the
+groups without a report, and `delegates` is the organisations without a delegate.
+"""
 
 from __future__ import annotations
 
@@ -33,77 +38,94 @@ from bot.ports import Transaction
 from bot.views import Button, plain
 from bot.votes.cards.questions import describe_numbered_question
 
-MOST_PROPOSALS = 5
-"""Proposals that are tasks of their own. The others share one."""
+MAX_PROPOSAL_TASKS = 5
+"""How many proposed agenda items get a task of their own. The others share one."""
 
 
 def list_meeting_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
+    """Returns the tasks for a meeting.
+
+    A past meeting has those for its minutes, the next one has its whole preparation, and a later one has only
+    its proposed agenda items.
+    """
     is_running = is_under_way(meeting, tx.now)
     if meeting.ends_at <= tx.now or (meeting.starts_at <= tx.now and not is_running):
-        found = [*_list_minutes_steps(tx, meeting, l10n)]
+        stage_tasks = [*_list_minutes_tasks(tx, meeting, l10n)]
     elif is_next_meeting(tx, meeting.starts_at):
-        found = [*list_gaps(tx, meeting, l10n), *_list_arrangements(tx, meeting, l10n)]
+        stage_tasks = [*list_preparation_gaps(tx, meeting, l10n), *_list_arrangement_tasks(tx, meeting, l10n)]
     else:
-        found = [*_list_proposals(tx, meeting, l10n)]
-    tasks = [replace(task, meeting_id=meeting.id) for task in found]
-    return [_build_leading_task(meeting, l10n), *tasks] if is_running else tasks
+        stage_tasks = [*_list_proposal_tasks(tx, meeting, l10n)]
+    tasks = [replace(task, meeting_id=meeting.id) for task in stage_tasks]
+    return [_build_chairing_task(meeting, l10n), *tasks] if is_running else tasks
 
 
-def list_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
-    """The tasks about people, reports and decisions that a meeting still lacks."""
+def list_preparation_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[Task]:
+    """Returns a task for each thing that a meeting still lacks, such as reports, sign-ups or delegates."""
     missing = find_meeting_gaps(tx, meeting)
     return [
-        *_list_proposals(tx, meeting, l10n),
-        *_list_reports(tx, meeting, missing, l10n),
-        *_list_sign_ups(tx, meeting, missing, l10n),
-        *_list_vacancies(tx, meeting, missing, l10n),
+        *_list_proposal_tasks(tx, meeting, l10n),
+        *_list_report_tasks(tx, meeting, missing, l10n),
+        *_list_sign_up_tasks(tx, meeting, missing, l10n),
+        *_list_vacancy_tasks(tx, meeting, missing, l10n),
         *_list_votes_to_open(tx, meeting, missing, l10n),
         *_list_ending_mandates(tx, meeting, missing, l10n),
     ]
 
 
-def _is_time_for(tx: Transaction, meeting: Meeting, about: str) -> bool:
-    """Whether Plenary's own reminders about it have begun, or the meeting is near. Not once it has begun."""
+def _is_time_for(tx: Transaction, meeting: Meeting, reminder_name: str) -> bool:
+    """Whether a gap is a task yet. `reminder_name` names the reminders about it, such as "registration".
+
+    It is one once the meeting is near, or those reminders or the secretariat's own have begun. It stops being
+    one when the meeting begins.
+    """
     is_near = meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now < meeting.starts_at
-    return is_near or have_reminders_begun(tx, meeting, about) or have_reminders_begun(tx, meeting, "missing")
+    return (
+        is_near
+        or have_reminders_begun(tx, meeting, reminder_name)
+        or have_reminders_begun(tx, meeting, "missing")
+    )
 
 
-def _find_next_deadline(meeting: Meeting, now: datetime, *due: datetime) -> datetime:
-    """The next deadline for something: its own, then the start of the meeting, then its end."""
-    ends = (*due, meeting.starts_at, meeting.ends_at)
-    return next((at for at in ends if at > now), meeting.ends_at)
+def _find_next_deadline(meeting: Meeting, now: datetime, *own_deadlines: datetime) -> datetime:
+    """Returns the first time that has not passed: a task's own deadline, the meeting's start, or its end."""
+    deadlines = (*own_deadlines, meeting.starts_at, meeting.ends_at)
+    return next((at for at in deadlines if at > now), meeting.ends_at)
 
 
-def _list_proposals(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
+def _list_proposal_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     proposed = [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]
     until = _find_next_deadline(meeting, tx.now, find_phases(tx, meeting)[Phase.FREEZE])
-    single = [(item, item.member_id) for item in proposed if item.member_id][:MOST_PROPOSALS]
-    for item, member_id in single:
+    separate_items = [(item, item.member_id) for item in proposed if item.member_id][:MAX_PROPOSAL_TASKS]
+    for item, member_id in separate_items:
         yield _build_proposal_task(tx, item, member_id, until, l10n)
-    if others := [item for item in proposed if (item, item.member_id) not in single]:
+    if others := [item for item in proposed if (item, item.member_id) not in separate_items]:
         title = l10n.count_words(
             "{count} proposed agenda item to review", "{count} proposed agenda items to review", len(others)
         )
         titles = [name_item(tx, item, l10n) for item in others]
         # The button names the items, so that it accepts nothing that was proposed after it was shown.
         label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add to agenda")
-        accept = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
-        see = l10n.button("Agenda", "agenda", str(meeting.id))
-        yield Task(TaskKind.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept, see))
+        accept_button = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
+        agenda_button = l10n.button("Agenda", "agenda", str(meeting.id))
+        yield Task(
+            TaskKind.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept_button, agenda_button)
+        )
 
 
 def _build_proposal_task(
     tx: Transaction, item: Item, member_id: int, until: datetime, l10n: Localizer
 ) -> Task:
     member = tx.people.member(member_id)
-    who = name_own_organisation(tx, member, l10n) if member.organisation_id else member.name
-    title = l10n.words("{who} has proposed “{title}”", who=who, title=name_item(tx, item, l10n))
+    proposer = name_own_organisation(tx, member, l10n) if member.organisation_id else member.name
+    title = l10n.words("{who} has proposed “{title}”", who=proposer, title=name_item(tx, item, l10n))
     add = l10n.button("Add to agenda", "item", str(item.id), "accept")
     decline = l10n.button("Decline", "item", str(item.id), "drop")
     return Task(TaskKind.PROPOSALS, title, until=until, buttons=(add, decline))
 
 
-def _list_reports(tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer) -> Iterator[Task]:
+def _list_report_tasks(
+    tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
+) -> Iterator[Task]:
     if not (missing.updates and _is_time_for(tx, meeting, "update")):
         return
     title = l10n.count_words(
@@ -114,7 +136,7 @@ def _list_reports(tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n:
     yield Task(TaskKind.REPORTS, title, names, find_report_deadline(tx, meeting), (remind,))
 
 
-def _list_sign_ups(
+def _list_sign_up_tasks(
     tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
 ) -> Iterator[Task]:
     if not (missing.registrations and _is_time_for(tx, meeting, "registration")):
@@ -129,44 +151,49 @@ def _list_sign_ups(
     yield Task(TaskKind.MEETING, title, names, meeting.starts_at, (remind,))
 
 
-def _list_vacancies(
+def _list_vacancy_tasks(
     tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
 ) -> Iterator[Task]:
     if missing.delegates and (meeting.starts_at <= tx.now or _is_time_for(tx, meeting, "registration")):
-        units = sorted(organisation.name for organisation in missing.delegates)
+        organisation_names = sorted(organisation.name for organisation in missing.delegates)
         title = l10n.count_words(
-            "{count} organisation has no delegate", "{count} organisations have no delegate", len(units)
+            "{count} organisation has no delegate",
+            "{count} organisations have no delegate",
+            len(organisation_names),
         )
-        name = l10n.button("Appoint delegate", "delegate")
+        appoint_button = l10n.button("Appoint delegate", "delegate")
         until = _find_next_deadline(meeting, tx.now)
-        yield Task(TaskKind.MEETING, title, join_names(units, l10n), until, (name,))
+        yield Task(TaskKind.MEETING, title, join_names(organisation_names, l10n), until, (appoint_button,))
     groups = [group for group, vacant in missing.roles.items() if Role.FOCAL_POINT in vacant]
     if groups and _is_time_for(tx, meeting, "role-vacant"):
         title = l10n.count_words(
             "{count} group has no focal point", "{count} groups have no focal point", len(groups)
         )
         names = join_names([group.name_in(l10n.language) for group in groups], l10n)
-        name = l10n.button(
+        appoint_button = l10n.button(
             "Appoint focal point", "role", groups[0].slug, "as", Role.FOCAL_POINT.value, form=True
         )
-        yield Task(TaskKind.ROLES, title, names, buttons=(name,))
+        yield Task(TaskKind.ROLES, title, names, buttons=(appoint_button,))
 
 
 def _list_votes_to_open(
     tx: Transaction, meeting: Meeting, missing: MeetingGaps, l10n: Localizer
 ) -> Iterator[Task]:
-    by_hand = (vote for vote in missing.motions if _needs_opener(tx, vote, meeting))
-    due = [vote for vote in by_hand if not is_too_early_to_open(tx, vote, meeting)]
-    if not due:
+    manual_votes = (vote for vote in missing.motions if _needs_opener(tx, vote, meeting))
+    due_votes = [vote for vote in manual_votes if not is_too_early_to_open(tx, vote, meeting)]
+    if not due_votes:
         return
-    title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due))
-    questions = join_names([plain(describe_numbered_question(vote, l10n)) for vote in due], l10n, 2)
-    see = l10n.button("View draft", *find_draft_command(tx, due[0]))
-    yield Task(TaskKind.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (see,))
+    title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due_votes))
+    questions = join_names([plain(describe_numbered_question(vote, l10n)) for vote in due_votes], l10n, 2)
+    view_button = l10n.button("View draft", *find_draft_command(tx, due_votes[0]))
+    yield Task(TaskKind.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (view_button,))
 
 
 def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
-    """Where Plenary opens accepted votes, a proposed one only needs to be accepted."""
+    """Whether a person has to open a draft vote.
+
+    Where Plenary opens votes automatically, a vote whose agenda item is proposed only needs to be accepted.
+    """
     item = find_vote_item(list_agenda_items(tx, meeting), vote)
     if tx.community.runs_itself and item and item.is_pending:
         return False
@@ -188,13 +215,18 @@ def _list_ending_mandates(
             "{count} mandates expire before the meeting",
             len(names),
         )
-        see = l10n.button("View mandate", "mandate")
+        view_button = l10n.button("View mandate", "mandate")
         yield Task(
-            TaskKind.MEETING, title, join_names(names, l10n), _find_next_deadline(meeting, tx.now), (see,)
+            TaskKind.MEETING,
+            title,
+            join_names(names, l10n),
+            _find_next_deadline(meeting, tx.now),
+            (view_button,),
         )
 
 
-def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
+def _list_arrangement_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
+    """Yields the tasks to add a link, to give the named chair their role, and to check the agenda."""
     number = str(meeting.id)
     closes_at = find_phases(tx, meeting)[Phase.FREEZE]
     if _lacks_link(tx, meeting):
@@ -221,29 +253,36 @@ def _list_arrangements(tx: Transaction, meeting: Meeting, l10n: Localizer) -> It
 
 
 def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
-    """Whether a meeting needs a link soon. With a place, it needs one only if somebody comes online."""
+    """Whether a meeting is near and still needs a link.
+
+    If it has a location, it needs one only if somebody attends online.
+    """
     if meeting.link or tx.now < meeting.starts_at - MEETING_PREPARATION_PERIOD:
         return False
     return not meeting.place or Attendance.ONLINE in tx.sign_ups.answers(meeting.id).values()
 
 
-def _build_leading_task(meeting: Meeting, l10n: Localizer) -> Task:
-    """It leads to the meeting's page, so that page does not show it."""
-    page = l10n.button("View meeting", "web", f"meetings/{meeting.id}")
-    see = l10n.button("Agenda", "agenda", str(meeting.id))
-    return Task(TaskKind.LEADING, l10n.words("Run the meeting"), buttons=(page, see))
+def _build_chairing_task(meeting: Meeting, l10n: Localizer) -> Task:
+    """Returns the task to run the meeting. It links to the meeting's page, so that page does not show it."""
+    page_button = l10n.button("View meeting", "web", f"meetings/{meeting.id}")
+    agenda_button = l10n.button("Agenda", "agenda", str(meeting.id))
+    return Task(TaskKind.LEADING, l10n.words("Run the meeting"), buttons=(page_button, agenda_button))
 
 
-def _list_minutes_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
-    """The next step, unless the minutes have to wait. Results to make final are a task of their own."""
+def _list_minutes_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
+    """Yields the next step for the minutes, unless Plenary takes it or the minutes have to wait.
+
+    Making results final (`certify`) is left out, because it is a task of its own.
+    """
     step = find_next_minutes_step(tx, meeting, l10n)
     if step is None or step.is_routine:
         return
     about = (l10n.title(meeting), ". ", *step.text)
-    read = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
+    read_button = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
+    # An objection is still open, and the minutes will not be agreed if it remains until then.
     if step.fails_at:
-        correct = l10n.button("Correct minutes", "edit-minutes", str(meeting.id))
-        yield Task(TaskKind.MINUTES, step.title, about, step.fails_at, (correct, read))
+        correct_button = l10n.button("Correct minutes", "edit-minutes", str(meeting.id))
+        yield Task(TaskKind.MINUTES, step.title, about, step.fails_at, (correct_button, read_button))
     elif step.button and step.button.command != "certify":
-        buttons = (step.button, read, *step.others) if tx.minutes.get(meeting.id) else (step.button,)
+        buttons = (step.button, read_button, *step.others) if tx.minutes.get(meeting.id) else (step.button,)
         yield Task(TaskKind.MINUTES, step.title, about, buttons=buttons)

@@ -11,19 +11,23 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, Strong, Text
 
-MOST_SITES = 3
+MAX_LISTED_PLACES = 3
 
 
 def describe_when_and_where(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Text:
-    """For example “Autumn meeting, 20 to 22 October, in Rome and online”."""
+    """Returns a line such as “Autumn meeting, 20 to 22 October, in Rome and online”."""
     name = Strong(l10n.title(meeting, is_dated=True))
-    place = name_place(tx, meeting, l10n, in_sentence=True)
-    return l10n.paragraph(name, ", ", *_say_days(meeting, l10n), f", {place}." if place else ".")
+    place = format_meeting_place(tx, meeting, l10n, in_sentence=True)
+    return l10n.paragraph(name, ", ", *_describe_days(meeting, l10n), f", {place}." if place else ".")
 
 
-def _say_days(meeting: Meeting, l10n: Localizer) -> Spans:
-    """The days by the meeting's own clock. For a single day it is the start, by the reader's clock."""
+def _describe_days(meeting: Meeting, l10n: Localizer) -> Spans:
+    """Returns the first and last day in the meeting's time zone.
+
+    For a meeting on a single day it returns the start, which is shown in the reader's time zone.
+    """
     first = to_local(meeting.starts_at, meeting.zone).date()
+    # A meeting that ends at midnight does not include the next day.
     last = to_local(meeting.ends_at - timedelta(seconds=1), meeting.zone).date()
     if last <= first:
         return l10n.say("{at}", at=meeting.starts_at)
@@ -32,14 +36,19 @@ def _say_days(meeting: Meeting, l10n: Localizer) -> Spans:
     return l10n.say("{first} to {last} {month}", first=first.day, last=last.day, month=l10n.month(first))
 
 
-def name_place(tx: Transaction, meeting: Meeting, l10n: Localizer, *, in_sentence: bool = False) -> str:
-    """For example “Rome and online”, or `in_sentence` “in Rome and online”. Empty if nothing is known."""
+def format_meeting_place(
+    tx: Transaction, meeting: Meeting, l10n: Localizer, *, in_sentence: bool = False
+) -> str:
+    """Returns a text such as “Rome and online”, or "" if nothing is known.
+
+    With `in_sentence` it is “in Rome and online”.
+    """
     sites = tx.sites.of_meeting(meeting.id)
     places = list_places(meeting, sites)
     if not places:
         return l10n.name("attendance", "online") if meeting.link else ""
-    names = l10n.join_some(places[:MOST_SITES], len(places))
-    if not (meeting.link or sites):  # sites always meet each other online
+    names = l10n.join_some(places[:MAX_LISTED_PLACES], len(places))
+    if not (meeting.link or sites):  # venues always meet each other online
         return l10n.words("in {sites}", sites=names) if in_sentence else names
     if in_sentence:
         return l10n.words("in {sites} and online", sites=names)

@@ -1,4 +1,9 @@
-"""Accepts, orders, drops and starts agenda items (RULES §3)."""
+"""Commands that show, accept, reorder, drop and start agenda items (RULES §3).
+
+People reach them through the command `item`, which otherwise proposes a new item. The `Redirect` rules below
+redirect it: “item 3” runs `show-item`, and “item 3 accept” runs `item-step` with the step “accept”. A typed
+number is a position on the agenda, but buttons and forms send the item's id.
+"""
 
 from __future__ import annotations
 
@@ -21,65 +26,70 @@ from bot.facts.agenda import can_edit_agenda, find_series, list_agenda_items
 from bot.facts.meetings import find_current_meeting
 from bot.facts.proceedings import read_progress
 from bot.facts.routine import replan_routine_steps
-from bot.meetings.agenda import place_items
+from bot.meetings.agenda import save_manual_order
 from bot.meetings.cards import agenda as cards
-from bot.meetings.cards.course import build_start_button
+from bot.meetings.cards.chairing import build_start_button
+from bot.meetings.chairing import show_progress
 from bot.meetings.commands.agenda import show_agenda, show_item
-from bot.meetings.course import show_progress
-from bot.meetings.item_choice import find_with_meeting
-from bot.meetings.meeting_choice import MEETING
-from bot.meetings.routine import open_at_item
+from bot.meetings.item_choice import require_item_and_meeting
+from bot.meetings.meeting_choice import MEETING_PARAM
+from bot.meetings.routine import open_vote_at_item
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 
 router = Router()
 
-STEPS = ("accept", "order", "drop", "now")
-_MOVES = ("start", "next")
-"""Steps that only buttons send. “Start this item” goes anywhere; “Next” only works while its item is next."""
-_NUMBER = r"#?\d{1,9}"
-AT = replace(MEETING, optional=True, keyword="at", hint="Leave empty for the next meeting")
+ITEM_STEPS = ("accept", "order", "drop", "now")
+"""The steps that people can type. “order” moves the item, and “now” starts it."""
+_BUTTON_STEPS = ("start", "next")
+"""Steps that only buttons send. “start” starts any item, and “next” only works while its item is next."""
+_NUMBER_PATTERN = r"#?\d{1,9}"
+AT_MEETING_PARAM = replace(
+    MEETING_PARAM, optional=True, keyword="at", hint="Leave empty for the next meeting"
+)
 
 router.redirects += (
-    Redirect("item", "show-item", {"item": _NUMBER}),
+    Redirect("item", "show-item", {"item": _NUMBER_PATTERN}),
     Redirect(
         "item",
         "item-step",
-        {"item": _NUMBER, "step": OneOf("item step", STEPS), "place": r"\d{0,4}"},
+        {"item": _NUMBER_PATTERN, "step": OneOf("item step", ITEM_STEPS), "place": r"\d{0,4}"},
         field="title",
         unless_field="kind",
     ),
     Redirect(
         "item",
         "item-step",
-        {"item": rf"{_NUMBER}(,\d{{1,9}})+", "step": OneOf("item step", ("accept",)), "place": ""},
+        {"item": rf"{_NUMBER_PATTERN}(,\d{{1,9}})+", "step": OneOf("item step", ("accept",)), "place": ""},
         field="title",
         unless_field="kind",
     ),
-    Redirect("item", "time-item", {"item": _NUMBER}, field="title", if_field="change"),
+    Redirect("item", "time-item", {"item": _NUMBER_PATTERN}, field="title", if_field="change"),
 )
 
 
-def refuse_closed(ctx: Context, meeting: Meeting) -> None:
-    closed = ctx.tx.agenda.get_freeze(meeting.id)
-    if closed is None:
+def require_open_agenda(ctx: Context, meeting: Meeting) -> None:
+    closure = ctx.tx.agenda.get_freeze(meeting.id)
+    if closure is None:
         return
     raise Refusal(
         "It is too late to change the agenda for {meeting}. The agenda closed on {at}.",
         meeting=meeting,
-        at=closed.at,
+        at=closure.at,
         remedy="Ask the secretariat, or choose a later meeting.",
     ).offer("Meetings", "meetings")
 
 
-def _list_items(ctx: Context) -> list[tuple[str, str]]:
+def _list_item_options(ctx: Context) -> list[tuple[str, str]]:
     meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else []
     return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in items]
 
 
-ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_from="item")
+AGENDA_ITEM_PARAM = Param(
+    "item", Takes.NUMBER, "Item", key=True, options=_list_item_options, comes_from="item"
+)
 
 
 @router.command(
@@ -89,20 +99,21 @@ ITEM = Param("item", Takes.NUMBER, "Item", key=True, options=_list_items, comes_
     hidden=True,
     summary="View agenda item",
     example="show-item 1",
-    params=(ITEM, AT),
+    params=(AGENDA_ITEM_PARAM, AT_MEETING_PARAM),
 )
 def show_one_item(ctx: Context) -> Reply:
-    return show_item(ctx, *find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
+    return show_item(ctx, *require_item_and_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx)))
 
 
-def propose_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
+def propose_item_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
+    """Prepares the question to ask if the command was guessed. Without `step`, it is “Save item?”."""
     ctx.pinned_values["item"] = ",".join(str(item.id) for item in items)
-    act = ctx.l10n.words(_ACTS[step])
+    label = ctx.l10n.words(_STEP_LABELS[step])
     lines = (cards.summarise_item(ctx.tx, item, ctx.l10n) for item in items)
-    ctx.propose(ctx.l10n.words("{act}?", act=act), *lines, yes=act)
+    ctx.propose(ctx.l10n.words("{act}?", act=label), *lines, yes=label)
 
 
-_ACTS = {
+_STEP_LABELS = {
     "": gettext_noop("Save item"),
     "accept": gettext_noop("Accept item"),
     "order": gettext_noop("Move item"),
@@ -112,15 +123,15 @@ _ACTS = {
 
 def _read_step(ctx: Context) -> str:
     step = ctx.text("step")
-    if step in _MOVES:
+    if step in _BUTTON_STEPS:
         return step
     return ctx.require_choice(
-        "item step", STEPS, step, gettext_noop("“{word}” is not a valid option for this command.")
+        "item step", ITEM_STEPS, step, gettext_noop("“{word}” is not a valid option for this command.")
     )
 
 
 def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
-    item, meeting = find_with_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
+    item, meeting = require_item_and_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
     ctx.authorise(Action.DECIDE)
     if not rules.is_under_way(meeting, ctx.now):
         raise Refusal(
@@ -132,13 +143,14 @@ def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
 
 
 def _find_items_to_change(ctx: Context, step: str) -> list[tuple[rules.Item, Meeting]]:
+    """Returns the named items with their meetings. Only “accept” takes several, separated by commas."""
     numbers = ctx.text("item").split(",") if step == "accept" else [ctx.text("item")]
-    return [find_to_handle(ctx, number) for number in numbers]
+    return [find_editable_item(ctx, number) for number in numbers]
 
 
 def _require_possible_step(ctx: Context) -> None:
     step = _read_step(ctx) if ctx.text("step") else ""
-    if step in (*_MOVES, "now"):
+    if step in (*_BUTTON_STEPS, "now"):
         _find_item_to_start(ctx)
     else:
         _find_items_to_change(ctx, step)
@@ -154,21 +166,23 @@ def _require_possible_step(ctx: Context) -> None:
     example="item-step 1 accept",
     params=(
         Param("item", Takes.WORD, "Item", key=True, comes_from="agenda"),
-        Param("step", Takes.WORD, "Step", key=True, options=build_translated_options("item step", STEPS)),
+        Param(
+            "step", Takes.WORD, "Step", key=True, options=build_translated_options("item step", ITEM_STEPS)
+        ),
         Param("place", Takes.NUMBER, "Number", optional=True, key=True),
-        replace(AT, key=True),
+        replace(AT_MEETING_PARAM, key=True),
     ),
     submit="Edit agenda",
     requires=_require_possible_step,
 )
-def take_step(ctx: Context) -> Reply:
-    """Accepts, orders, drops or starts an item, or accepts several. Repeating a step does no harm."""
+def take_item_step(ctx: Context) -> Reply:
+    """Accepts, moves, drops or starts an item, or accepts several. Repeating a step does no harm."""
     step = _read_step(ctx)
-    if step in (*_MOVES, "now"):
-        return _go_to_item(ctx, step)
-    found = _find_items_to_change(ctx, step)
-    propose_change(ctx, [item for item, _ in found], step)
-    for item, meeting in found:
+    if step in (*_BUTTON_STEPS, "now"):
+        return _start_item(ctx, step)
+    items_with_meetings = _find_items_to_change(ctx, step)
+    propose_item_change(ctx, [item for item, _ in items_with_meetings], step)
+    for item, meeting in items_with_meetings:
         if step == "order":
             _move_item(ctx, item, meeting)
         else:
@@ -188,67 +202,84 @@ def take_step(ctx: Context) -> Reply:
             ctx.button("Agenda", "agenda", str(meeting.id)),
         )
     if ctx.request.args.fields:
-        return confirm_change(ctx, item)
-    return show_agenda(ctx, meeting, whole=step == "order")
+        return show_agenda_updated(ctx, item)
+    return show_agenda(ctx, meeting, in_full=step == "order")
 
 
-def _go_to_item(ctx: Context, step: str) -> Reply:
-    """Makes an item the current one. Starting it again does not change its start."""
+def _start_item(ctx: Context, step: str) -> Reply:
+    """Makes an item the current one, and begins any vote or election that is waiting for it.
+
+    Starting the current item again does not change its start time.
+    """
     item, meeting = _find_item_to_start(ctx)
     ctx.pinned_values["item"] = str(item.id)
-    act = build_start_button(ctx.tx, item, ctx.l10n).label
-    ctx.propose(ctx.l10n.words("{act}?", act=act), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=act)
+    label = build_start_button(ctx.tx, item, ctx.l10n).label
+    ctx.propose(ctx.l10n.words("{act}?", act=label), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=label)
     progress = read_progress(ctx.tx, meeting)
-    before = progress.current
-    if (before and before.id == item.id) or _is_outdated(ctx, step, item, progress):
+    current_item = progress.current
+    if (current_item and current_item.id == item.id) or _is_outdated(ctx, step, item, progress):
         return show_progress(ctx, meeting)
-    if before and step != "next" and _comes_again(ctx, meeting, before, item):
-        ctx.tx.agenda.change(before.id, begun_at=None)
+    if current_item and step != "next" and _is_left_unfinished(ctx, meeting, current_item, item):
+        ctx.tx.agenda.change(current_item.id, begun_at=None)
     ctx.tx.agenda.change(item.id, begun_at=ctx.now)
     replan_routine_steps(ctx.tx)
     ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
-    open_at_item(ctx.tx, item, ctx.seals)
+    open_vote_at_item(ctx.tx, item, ctx.seals)
     close_nominations_at_item(ctx.tx, item, ctx.localizers, ctx.seals)
     return show_progress(ctx, meeting)
 
 
 def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: rules.Progress) -> bool:
-    """Released buttons send “now” for both “Next item” and “Start this item”, so they only go forward."""
+    """Whether the pressed button no longer fits the meeting's progress, and so must be ignored.
+
+    Buttons from earlier releases send “now” for both “Next item” and “Start this item”, so they may only go
+    forward.
+    """
     if step == "next":
         return progress.next is None or progress.next.id != item.id
-    is_released = step == "now" and ctx.request.args.pressed
-    return is_released and all(other.id != item.id for other in progress.upcoming)
+    is_legacy_button = step == "now" and ctx.request.args.pressed
+    return is_legacy_button and all(other.id != item.id for other in progress.upcoming)
 
 
-def _comes_again(ctx: Context, meeting: Meeting, left: rules.Item, begun: rules.Item) -> bool:
-    """Whether the item that the meeting leaves is not finished."""
-    if rules.is_false_start(left, ctx.now):
+def _is_left_unfinished(ctx: Context, meeting: Meeting, from_item: rules.Item, to_item: rules.Item) -> bool:
+    """Whether `from_item` is unfinished, because it was started by mistake or the meeting goes back."""
+    if rules.is_false_start(from_item, ctx.now):
         return True
     # Only the log remembers an item that was left within a minute.
-    starts = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun")
-    was_visited = any(event.subject == Key.ITEM.of(begun.id) for event in starts)
-    return rules.is_going_back(list_agenda_items(ctx.tx, meeting), left, begun, was_visited=was_visited)
+    start_events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun")
+    was_visited = any(event.subject == Key.ITEM.of(to_item.id) for event in start_events)
+    return rules.is_going_back(
+        list_agenda_items(ctx.tx, meeting), from_item, to_item, was_visited=was_visited
+    )
 
 
-def confirm_change(ctx: Context, item: rules.Item) -> Reply:
-    """The answer to a form on the meeting's page, which shows the agenda itself."""
-    see = ctx.button("Agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
-    return ctx.show(ctx.l10n.words("Agenda updated"), see)
+def show_agenda_updated(ctx: Context, item: rules.Item) -> Reply:
+    """Returns a short reply to a form, because the meeting's page already shows the agenda."""
+    agenda_button = ctx.button("Agenda", "agenda", str(item.meeting_id)) if ctx.in_chat else None
+    return ctx.show(ctx.l10n.words("Agenda updated"), agenda_button)
 
 
-def find_to_handle(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
-    """An item that the reader may change, with its meeting."""
-    item, meeting = find_with_meeting(ctx, number, None)
+def find_editable_item(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
+    """Returns an item with its meeting, and refuses unless the sender may change it.
+
+    People who may edit the whole agenda always can. Those who run the item's group can until the agenda
+    closes.
+    """
+    item, meeting = require_item_and_meeting(ctx, number, None)
     if can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         ctx.authorise(Action.DECIDE)
     else:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
-        refuse_closed(ctx, meeting)
+        require_open_agenda(ctx, meeting)
     return item, meeting
 
 
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
-    """Accepts or drops an item. A dropped one comes back before other business; the opening comes first."""
+    """Accepts or drops an item.
+
+    A dropped item that is accepted again goes to the end, but before “other business”. The opening goes
+    first.
+    """
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
@@ -263,6 +294,7 @@ def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.It
 
 
 def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
+    """Moves an item to the position in the argument “place”, and into that position's session."""
     items = list_agenda_items(ctx.tx, meeting)
     if item.id not in {other.id for other in items}:
         raise Refusal(
@@ -279,7 +311,7 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
             )
         order = rules.reorder_items(items, item, ctx.number("place"))
     if order != tuple(other.id for other in items):
-        sessions = {other.id: other.session_id for other in items}
-        sessions[item.id] = items[ctx.number("place") - 1].session_id
-        place_items(ctx.tx, meeting, {item_id: sessions[item_id] for item_id in order})
+        session_id_by_item = {other.id: other.session_id for other in items}
+        session_id_by_item[item.id] = items[ctx.number("place") - 1].session_id
+        save_manual_order(ctx.tx, meeting, {item_id: session_id_by_item[item_id] for item_id in order})
         ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))

@@ -1,4 +1,11 @@
-"""The roll-call: the secretariat marks who is at a session (RULES §3)."""
+"""The command with which the secretariat takes attendance at a session (RULES §3).
+
+A secretary types names (“attendance 1 Harbour Aid, Blue Ridge Relief online”), or ticks boxes in the
+`AttendanceForm`. Each `Entry` of the list is an organisation or one of its people. A “mark” records that an
+entry is in the room, online or absent, and `marking.py` stores it.
+
+While a session runs, marking somebody who was present as absent means that they have left early.
+"""
 
 from __future__ import annotations
 
@@ -22,58 +29,66 @@ from bot.facts.meetings import find_current_meeting, find_session_number
 from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.attendance_form import (
     AS_SIGNED_UP,
-    CALLED,
-    HOW,
-    LEAVING,
-    MOST_IN_FORM,
-    PEOPLE,
+    LEAVING_FIELD,
+    MAX_ORGANISATIONS_PER_FORM,
+    ORGANISATIONS_FIELD,
+    PEOPLE_FIELD,
+    PRESENCE_FIELD,
     AttendanceForm,
+    build_tick_args,
     group_by_presence,
-    is_submitted,
-    read_part,
-    read_ticks,
-    write_ticks,
+    is_attendance_submitted,
+    read_attendance_changes,
+    read_part_index,
 )
-from bot.meetings.cards.attendance import render_roll
-from bot.meetings.cards.sessions import name_session
+from bot.meetings.cards.attendance import render_roll_call
+from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.commands.marking import mark_entries, mark_guests, mark_leavers
 from bot.meetings.leaving import list_sessions_to_leave
-from bot.meetings.meeting_choice import ANY_MEETING, SESSION, choose_session, find_meeting
-from bot.meetings.room_questions import carry_question, return_to_question
+from bot.meetings.meeting_choice import (
+    ANY_MEETING_PARAM,
+    SESSION_PARAM,
+    choose_session,
+    require_named_meeting,
+)
+from bot.meetings.room_questions import read_carried_question, return_to_question
 from bot.requests import Reply
 from bot.views import Button, Form, Style, Text, plain
 
 router = Router()
 
 
-LONGEST_WORD = 3
-"""Most words for how an organisation is present, in any language: “in the room”."""
-_AROUND_NAME = ' \t\n"“”«»\u00a0'
-_NEVER = "never"
-"""The hidden field with which “absent” removes a mark as present, instead of meaning “has left”."""
+MAX_PRESENCE_WORDS = 3
+"""The most words that the name of a `Presence` has in any language, as in “in the room”."""
+_SPACES_AND_QUOTES = ' \t\n"“”«»\u00a0'
+_NEVER_CAME_FIELD = "never"
+"""A hidden field. With it, “absent” means “was never there” instead of “has left”."""
 
-_CALLED = Param(CALLED, Takes.TEXT, "Organisations", optional=True)
+_ORGANISATIONS_PARAM = Param(ORGANISATIONS_FIELD, Takes.TEXT, "Organisations", optional=True)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    if not values.get("meeting") and (running := find_current_meeting(ctx.tx)):
-        values = {**values, "meeting": str(running.id)}
+    """Builds the attendance form with typed names ticked, or first asks for the meeting."""
+    if not values.get("meeting") and (current_meeting := find_current_meeting(ctx.tx)):
+        values = {**values, "meeting": str(current_meeting.id)}
     if not values.get("meeting"):
-        choice = build_form(ctx, replace(ctx.command, params=(ANY_MEETING,)), values)
-        return replace(choice, submit=ctx.l10n.words("Continue"))
-    typed = ctx.with_values(**resolve_values(ctx, values))
-    typed.authorise(Action.ADMINISTER)
-    meeting = find_meeting(typed)
-    named: list[Organisation] = []
-    how = None
+        meeting_form = build_form(ctx, replace(ctx.command, params=(ANY_MEETING_PARAM,)), values)
+        return replace(meeting_form, submit=ctx.l10n.words("Continue"))
+    form_ctx = ctx.with_values(**resolve_values(ctx, values))
+    form_ctx.authorise(Action.ADMINISTER)
+    meeting = require_named_meeting(form_ctx)
+    organisations: list[Organisation] = []
+    presence = None
     with suppress(Refusal):
-        names, how = _read_marks(typed)
-        named = _find_organisations(typed, names)
-    return _ask_for_marks(ctx, meeting, _find_session(typed, meeting), named, how or AS_SIGNED_UP)
+        names, presence = _read_names_and_presence(form_ctx)
+        organisations = _find_organisations(form_ctx, names)
+    return _build_marks_form(
+        ctx, meeting, _find_session(form_ctx, meeting), organisations, presence or AS_SIGNED_UP
+    )
 
 
 def _require_begun_meeting(ctx: Context) -> None:
-    list_begun_sessions(ctx, find_meeting(ctx))
+    require_begun_sessions(ctx, require_named_meeting(ctx))
 
 
 @router.command(
@@ -81,155 +96,199 @@ def _require_begun_meeting(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Take attendance at a session",
     example="attendance 1 Blue Ridge Relief, Harbour Aid in",
-    params=(ANY_MEETING, _CALLED, Param(HOW, Takes.WORD, "Attending", optional=True, keyword="as"), SESSION),
+    params=(
+        ANY_MEETING_PARAM,
+        _ORGANISATIONS_PARAM,
+        Param(PRESENCE_FIELD, Takes.WORD, "Attending", optional=True, keyword="as"),
+        SESSION_PARAM,
+    ),
     title="Take attendance",
     submit="Save attendance",
     form=_build_form,
     requires=_require_begun_meeting,
 )
 def attendance(ctx: Context) -> Reply:
-    meeting = find_meeting(ctx)
+    """Opens the form, shows who is present, or stores the marks that were typed or ticked."""
+    meeting = require_named_meeting(ctx)
     session = _find_session(ctx, meeting)
-    is_button = ctx.request.args.pressed and not ctx.text(CALLED)
-    if is_button or ctx.is_word_for("choice", "form", ctx.text(CALLED)):
-        return Reply(_ask_for_marks(ctx, meeting, session))
-    if not (ctx.text(CALLED) or is_submitted(ctx)):
-        return _show_roll(ctx, meeting, session)
+    is_button = ctx.request.args.pressed and not ctx.text(ORGANISATIONS_FIELD)
+    if is_button or ctx.is_word_for("choice", "form", ctx.text(ORGANISATIONS_FIELD)):
+        return Reply(_build_marks_form(ctx, meeting, session))
+    if not (ctx.text(ORGANISATIONS_FIELD) or is_attendance_submitted(ctx)):
+        return _show_attendance(ctx, meeting, session)
     marks, notes = _take_attendance(ctx, meeting, session)
     ctx.pinned_values["session"] = str(find_session_number(ctx.tx, session))
-    return return_to_question(ctx, meeting, marks) or _show_roll(ctx, meeting, session, marks, notes)
+    # If *Ask the room* has led here, the reply is the preview of its question.
+    return return_to_question(ctx, meeting, marks) or _show_attendance(ctx, meeting, session, marks, notes)
 
 
 def _take_attendance(
     ctx: Context, meeting: Meeting, session: Session
 ) -> tuple[list[Text], list[Text | Button]]:
-    """Stores what was typed or ticked. Returns a line for each kind of mark, and the notes on them."""
+    """Stores what was typed or ticked.
+
+    Returns a line for each kind of mark, and the notes and buttons that go below these lines.
+    """
     entries = list_roll_call_entries(ctx.tx, meeting, session)
-    ticks = read_ticks(ctx, meeting, entries, PEOPLE)
-    names, how = _read_marks(ctx)
-    by_key = {entry.key: entry for entry in entries}
-    called = [by_key[f"#{organisation.id}"] for organisation in _find_organisations(ctx, names)]
-    groups = group_by_presence(replace(ticks, ticked=[*called, *ticks.ticked]), how)
-    absent = groups[Presence.ABSENT]
-    leavers = [entry for entry in absent if entry.has_come] if _means_leaving(ctx, meeting, session) else []
-    groups[Presence.ABSENT] = [entry for entry in absent if entry not in leavers]
+    ticks = read_attendance_changes(ctx, meeting, entries, PEOPLE_FIELD)
+    names, chosen_presence = _read_names_and_presence(ctx)
+    entries_by_key = {entry.key: entry for entry in entries}
+    named_entries = [
+        entries_by_key[f"#{organisation.id}"] for organisation in _find_organisations(ctx, names)
+    ]
+    entries_by_presence = group_by_presence(
+        replace(ticks, ticked=[*named_entries, *ticks.ticked]), chosen_presence
+    )
+    absent_entries = entries_by_presence[Presence.ABSENT]
+    leavers = (
+        [entry for entry in absent_entries if entry.has_come] if _means_leaving(ctx, meeting, session) else []
+    )
+    entries_by_presence[Presence.ABSENT] = [entry for entry in absent_entries if entry not in leavers]
     marks: list[Text] = []
     notes: list[Text | Button] = []
     if leavers:
         marks.append(mark_leavers(ctx, meeting, session, leavers))
         notes += _explain_leaving(ctx, meeting, session, leavers)
-    for presence, group in groups.items():
+    for presence, group in entries_by_presence.items():
         if group:
-            marked, *more = mark_entries(ctx, meeting, session, group, presence)
-            marks.append(marked)
-            notes += more
-    return [*marks, *mark_guests(ctx, meeting, ticks.guests, how or Presence.IN)], notes
+            summary, *mark_notes = mark_entries(ctx, meeting, session, group, presence)
+            marks.append(summary)
+            notes += mark_notes
+    return [*marks, *mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)], notes
 
 
 def _means_leaving(ctx: Context, meeting: Meeting, session: Session) -> bool:
-    """Whether “absent” after a mark as present means that somebody has left."""
+    """Whether “absent” means “has left early” for those who are marked as present."""
     fields = ctx.request.args.by_name
-    is_running = LEAVING in fields or session in list_sessions_to_leave(ctx.tx, meeting)
-    return is_running and _NEVER not in fields
+    is_running = LEAVING_FIELD in fields or session in list_sessions_to_leave(ctx.tx, meeting)
+    return is_running and _NEVER_CAME_FIELD not in fields
 
 
 def _explain_leaving(
     ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Entry]
 ) -> Iterator[Text | Button]:
-    """Offers to remove the leavers altogether, except those whose vote shows that they were there."""
+    """Explains what leaving means, and offers to remove the leavers from the attendance altogether.
+
+    The offer leaves out those whose ballot shows that they were there.
+    """
     yield ctx.l10n.text(
         "Anyone who has left no longer counts towards the quorum. "
         "The minutes will still list them as present."
     )
-    entered = find_entered_votes(ctx.tx, meeting, session)
-    mistaken = [entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered)]
-    if 0 < len(mistaken) <= MOST_IN_FORM:
+    entered_votes = find_entered_votes(ctx.tx, meeting, session)
+    removable_entries = [
+        entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered_votes)
+    ]
+    if 0 < len(removable_entries) <= MAX_ORGANISATIONS_PER_FORM:
         label = (
             ctx.l10n.words("Remove these attendance records")
-            if mistaken[1:]
+            if removable_entries[1:]
             else ctx.l10n.words("Remove from attendance")
         )
-        values = {**write_ticks(mistaken), HOW: Presence.ABSENT.value, _NEVER: "yes"}
-        yield _open_form(ctx, meeting, session).build_button(label, read_part(ctx), **values)
+        values = {
+            **build_tick_args(removable_entries),
+            PRESENCE_FIELD: Presence.ABSENT.value,
+            _NEVER_CAME_FIELD: "yes",
+        }
+        yield _prepare_attendance_form(ctx, meeting, session).build_button(
+            label, read_part_index(ctx), **values
+        )
 
 
-def _open_form(ctx: Context, meeting: Meeting, session: Session) -> AttendanceForm:
+def _prepare_attendance_form(ctx: Context, meeting: Meeting, session: Session) -> AttendanceForm:
     number = find_session_number(ctx.tx, session)
-    carried = {"meeting": str(meeting.id), CALLED: "form", "session": str(number), **carry_question(ctx)}
-    return AttendanceForm(ctx, meeting, session, carried)
+    carried_values = {
+        "meeting": str(meeting.id),
+        ORGANISATIONS_FIELD: "form",
+        "session": str(number),
+        **read_carried_question(ctx),
+    }
+    return AttendanceForm(ctx, meeting, session, carried_values)
 
 
-def _ask_for_marks(
+def _build_marks_form(
     ctx: Context,
     meeting: Meeting,
     session: Session,
-    named: Sequence[Organisation] = (),
-    how: str = AS_SIGNED_UP,
+    organisations: Sequence[Organisation] = (),
+    presence: str = AS_SIGNED_UP,
 ) -> Form:
-    name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
+    """Builds the attendance form, with `organisations` ticked and `presence` selected."""
+    name = format_session_name(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
     title = ctx.l10n.words("Attendance: {session}", session=name)
-    return _open_form(ctx, meeting, session).build(title, [f"#{one.id}" for one in named], how)
+    return _prepare_attendance_form(ctx, meeting, session).build(
+        title, [f"#{organisation.id}" for organisation in organisations], presence
+    )
 
 
-def list_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
-    """Refuses if there is none."""
-    begun = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
-    if not begun:
+def require_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
+    """Returns the sessions whose check-in has opened, including past ones. Refuses if there are none."""
+    begun_sessions = [s for s in ctx.tx.sessions.of_meeting(meeting.id) if s.has_begun(ctx.now)]
+    if not begun_sessions:
         raise Refusal(
             "{meeting} has not started yet. You can take attendance from {at}.",
             meeting=meeting,
             at=meeting.starts_at,
             remedy="Organisations can sign up until the meeting starts.",
         ).offer("View meeting", "meeting", str(meeting.id))
-    return begun
+    return begun_sessions
 
 
 def _find_session(ctx: Context, meeting: Meeting) -> Session:
-    """The given session; otherwise the current or the last one."""
-    begun = list_begun_sessions(ctx, meeting)
+    """Returns the session that the sender names; otherwise the current or the last one."""
+    begun_sessions = require_begun_sessions(ctx, meeting)
     if ctx.text("session"):
-        return choose_session(ctx, meeting, begun)
-    return choose_session(ctx, meeting, [s for s in begun if s.is_open_for_check_in(ctx.now)] or begun[-1:])
+        return choose_session(ctx, meeting, begun_sessions)
+    return choose_session(
+        ctx, meeting, [s for s in begun_sessions if s.is_open_for_check_in(ctx.now)] or begun_sessions[-1:]
+    )
 
 
-def _show_roll(
+def _show_attendance(
     ctx: Context,
     meeting: Meeting,
     session: Session,
     marks: Sequence[Text] = (),
     notes: Sequence[Text | Button] = (),
 ) -> Reply:
-    """The roll under its news. A page shows only the title, so that has all new `marks`."""
+    """Returns the session's attendance, below the lines about what has just been marked.
+
+    All of `marks` go into the title, because a web page shows only that.
+    """
     number = find_session_number(ctx.tx, session)
-    more = _open_form(ctx, meeting, session).build_button(ctx.l10n.words("Take attendance"), read_part(ctx))
+    form_button = _prepare_attendance_form(ctx, meeting, session).build_button(
+        ctx.l10n.words("Take attendance"), read_part_index(ctx)
+    )
     heading = ctx.l10n.text(
-        "Attendance: {session}", Style.HEADING, session=name_session(ctx.tx, session, number, ctx.l10n)
+        "Attendance: {session}", Style.HEADING, session=format_session_name(ctx.tx, session, number, ctx.l10n)
     )
     return ctx.show(
         " ".join(plain(line.spans) for line in marks or [heading]).removesuffix("."),
         *notes,
         heading if marks else None,
-        *render_roll(ctx.tx, meeting, session, ctx.l10n),
+        *render_roll_call(ctx.tx, meeting, session, ctx.l10n),
         ctx.muted(
             "To mark several attendees at once, type: {example}",
             example=f"attendance {meeting.id} A, B, C in",
         ),
-        replace(more, style=Style.PRIMARY),
+        replace(form_button, style=Style.PRIMARY),
         ctx.button("View meeting", "meeting", str(meeting.id)),
     ).as_step()
 
 
-def _read_marks(ctx: Context) -> tuple[str, Presence | None]:
-    """The names of the organisations, and how they are present; None for as they have signed up.
+def _read_names_and_presence(ctx: Context) -> tuple[str, Presence | None]:
+    """Returns the text with the organisations' names, and the presence to store for them.
 
-    The way is a parameter, or the last words.
+    The presence has its own parameter, or else is the last words of the text. None means “as they signed up”.
     """
-    words = ctx.text(CALLED).split()
-    if ctx.text(HOW) == AS_SIGNED_UP or not (words or ctx.text(HOW)):
-        return ctx.text(CALLED), None
-    for last in range(LONGEST_WORD, 0, -1):
-        if how := ctx.find_choice("presence", Presence, ctx.text("how") or " ".join(words[-last:])):
-            return ctx.text("called") if ctx.text("how") else " ".join(words[:-last]), how
+    words = ctx.text(ORGANISATIONS_FIELD).split()
+    if ctx.text(PRESENCE_FIELD) == AS_SIGNED_UP or not (words or ctx.text(PRESENCE_FIELD)):
+        return ctx.text(ORGANISATIONS_FIELD), None
+    for word_count in range(MAX_PRESENCE_WORDS, 0, -1):
+        if presence := ctx.find_choice(
+            "presence", Presence, ctx.text("how") or " ".join(words[-word_count:])
+        ):
+            return ctx.text("called") if ctx.text("how") else " ".join(words[:-word_count]), presence
     raise Refusal(
         "“{word}” is not an attendance status.",
         word=ctx.text("how") or words[-1],
@@ -238,29 +297,36 @@ def _read_marks(ctx: Context) -> tuple[str, Presence | None]:
 
 
 def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
-    """The organisations in a list. A name may contain a comma."""
-    parts = [part.strip(_AROUND_NAME) for part in names.split(",")] if names or not is_submitted(ctx) else []
+    """Returns the organisations in a comma-separated list of names or "#ID" keys. Refuses an unknown name.
+
+    A name may itself contain a comma, so the longest sequence of parts that is a name wins.
+    """
+    parts = (
+        [part.strip(_SPACES_AND_QUOTES) for part in names.split(",")]
+        if names or not is_attendance_submitted(ctx)
+        else []
+    )
     organisations = []
-    numbered = {f"#{o.id}": o for o in ctx.tx.organisations.all_listed()}
+    organisations_by_key = {f"#{o.id}": o for o in ctx.tx.organisations.all_listed()}
     while parts:
-        longest = 1 if parts[0] in numbered else len(parts)
-        for length in range(longest, 0, -1):
-            words = ", ".join(parts[:length])
-            if organisation := numbered.get(words) or ctx.tx.organisations.find_by_name(words):
+        max_length = 1 if parts[0] in organisations_by_key else len(parts)
+        for length in range(max_length, 0, -1):
+            name = ", ".join(parts[:length])
+            if organisation := organisations_by_key.get(name) or ctx.tx.organisations.find_by_name(name):
                 organisations.append(organisation)
                 parts = parts[length:]
                 break
         else:
-            raise _refuse_unknown(ctx, parts[0])
+            raise _build_unknown_name_refusal(ctx, parts[0])
     return list(dict.fromkeys(organisations))
 
 
-def _refuse_unknown(ctx: Context, words: str) -> Refusal:
-    close = ", ".join(similar.name for similar in list_similar_organisations(ctx.tx, words))
+def _build_unknown_name_refusal(ctx: Context, name: str) -> Refusal:
+    similar_names = ", ".join(similar.name for similar in list_similar_organisations(ctx.tx, name))
     return Refusal(
         "No organisation called “{words}” is on the list. Attendance was not saved.",
-        words=words,
-        remedy=phrase("Did you mean: {names}?", names=close)
-        if close
+        words=name,
+        remedy=phrase("Did you mean: {names}?", names=similar_names)
+        if similar_names
         else phrase("Separate names with commas, and end the command with “in”, “online” or “absent”."),
     )

@@ -1,4 +1,11 @@
-"""The command that corrects whom the minutes list as present, and where."""
+"""The command that corrects, after a meeting, whom its minutes list as present, and how.
+
+The minutes give each person one `Presence` for the whole meeting: in the room, online or absent. It is
+derived from attendance marks, which are stored per session. A mark is about one person, or is a “roll-call”
+about a whole organisation. A correction therefore adds marks until the derived presence is the right one.
+
+A `Party` has the marks, ballots and sign-ups of one organisation.
+"""
 
 from __future__ import annotations
 
@@ -21,17 +28,22 @@ from bot.facts.places import find_person_presences, read_parties
 from bot.facts.roll_call import Entry, list_roll_call_entries
 from bot.meetings.attendance_form import (
     AS_SIGNED_UP,
-    CALLED,
-    HOW,
-    PEOPLE,
+    ORGANISATIONS_FIELD,
+    PEOPLE_FIELD,
+    PRESENCE_FIELD,
     AttendanceForm,
     group_by_presence,
-    is_submitted,
-    read_ticks,
+    is_attendance_submitted,
+    read_attendance_changes,
 )
-from bot.meetings.commands.attendance import list_begun_sessions
-from bot.meetings.commands.marking import describe_marks, follow_marks, mark_guests, refuse_entered
-from bot.meetings.online import drop_online
+from bot.meetings.commands.attendance import require_begun_sessions
+from bot.meetings.commands.marking import (
+    describe_marks,
+    mark_guests,
+    refuse_absence_of_voters,
+    sync_sign_ups_with_marks,
+)
+from bot.meetings.online import drop_online_option
 from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minuted_meeting
 from bot.minutes.commands.saving import open_editing, require_editable
 from bot.phrases import gettext_noop
@@ -40,11 +52,11 @@ from bot.views import Form, Strong, Style, Text
 
 router = Router()
 
-_UNKNOWN_PLACE = gettext_noop("“{word}” is not an attendance status.")
+_UNKNOWN_PRESENCE_MESSAGE = gettext_noop("“{word}” is not an attendance status.")
 
 
 def _require_ended_meeting(ctx: Context) -> None:
-    """While the meeting runs, a mark also decides whom *Ask the room* asks."""
+    """Refuses while the meeting is under way, because a mark then also decides whom *Ask the room* asks."""
     require_editable(ctx)
     meeting = require_minuted_meeting(ctx)
     if is_under_way(meeting, ctx.now):
@@ -53,9 +65,10 @@ def _require_ended_meeting(ctx: Context) -> None:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Returns the choice of a meeting, the form for one person, or the whole attendance list."""
     if not ctx.text("meeting"):
-        choice = build_form(ctx, replace(ctx.command, params=ctx.command.params[:1]), values)
-        return replace(choice, submit=ctx.l10n.words("Continue"))
+        meeting_form = build_form(ctx, replace(ctx.command, params=ctx.command.params[:1]), values)
+        return replace(meeting_form, submit=ctx.l10n.words("Continue"))
     ctx.authorise_command()
     editing = open_editing(ctx)
     intro = editing.render_sending_hint()
@@ -69,7 +82,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if values.get("person"):
         params = tuple(replace(param, optional=False) for param in ctx.command.params)
         form = build_form(ctx, replace(ctx.command, params=params), values, tuple(intro))
-        return drop_online(ctx.tx, editing.meeting, form, "where")
+        return drop_online_option(ctx.tx, editing.meeting, form, "where")
     meeting = editing.meeting
     form = AttendanceForm(ctx, meeting, None, {"meeting": str(meeting.id)}).build(
         ctx.l10n.words("Correct attendance")
@@ -100,106 +113,154 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     requires=_require_ended_meeting,
 )
 def correct_attendance(ctx: Context) -> Reply:
+    """Saves the ticks of the whole list, or the presence of one named person."""
     editing = open_editing(ctx)
-    if is_submitted(ctx) and "person" not in ctx.values:
+    if is_attendance_submitted(ctx) and "person" not in ctx.values:
         lines = _save_ticks(ctx, editing.meeting)
         return editing.finish("", *lines) if lines else ctx.done("No changes were made")
     if not ("person" in ctx.values and ctx.text("where")):
         return Reply(_build_form(ctx, ctx.raw_values))
     meeting = editing.meeting
     person = ctx.person()
-    place = ctx.require_choice("presence", Presence, ctx.text("where"), _UNKNOWN_PLACE)
+    presence = ctx.require_choice("presence", Presence, ctx.text("where"), _UNKNOWN_PRESENCE_MESSAGE)
     correction = _Correction(ctx, meeting)
-    organisation_ids = correction.move_person(person.id, person.name, place)
-    follow_marks(ctx, meeting, [ctx.tx.organisations.get(one) for one in organisation_ids], place)
-    ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=place.value)
-    where = Strong(ctx.l10n.name("presence", place.value))
-    return editing.finish("", ctx.l10n.text("{label}: {text}", label=person.name, text=where))
+    organisation_ids = correction.correct_person(person.id, person.name, presence)
+    sync_sign_ups_with_marks(
+        ctx,
+        meeting,
+        [ctx.tx.organisations.get(organisation_id) for organisation_id in organisation_ids],
+        presence,
+    )
+    ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=presence.value)
+    presence_name = Strong(ctx.l10n.name("presence", presence.value))
+    return editing.finish("", ctx.l10n.text("{label}: {text}", label=person.name, text=presence_name))
 
 
 def _save_ticks(ctx: Context, meeting: Meeting) -> list[Text]:
-    ticks = read_ticks(ctx, meeting, list_roll_call_entries(ctx.tx, meeting, None), CALLED, PEOPLE)
-    words = ctx.request.args.by_name.get(HOW) or AS_SIGNED_UP
-    how = None if words == AS_SIGNED_UP else ctx.require_choice("presence", Presence, words, _UNKNOWN_PLACE)
+    """Stores what was changed in the attendance list. Returns a line for each kind of mark."""
+    ticks = read_attendance_changes(
+        ctx, meeting, list_roll_call_entries(ctx.tx, meeting, None), ORGANISATIONS_FIELD, PEOPLE_FIELD
+    )
+    presence_text = ctx.request.args.by_name.get(PRESENCE_FIELD) or AS_SIGNED_UP
+    chosen_presence = (
+        None
+        if presence_text == AS_SIGNED_UP
+        else ctx.require_choice("presence", Presence, presence_text, _UNKNOWN_PRESENCE_MESSAGE)
+    )
     correction = _Correction(ctx, meeting)
     lines = []
-    for place, entries in group_by_presence(ticks, how).items():
-        for entry in sorted(entries, key=lambda one: one.person_id is not None):
-            correction.move_entry(entry, place)
+    for presence, entries in group_by_presence(ticks, chosen_presence).items():
+        # Organisations come first, because a roll-call replaces the marks of people.
+        for entry in sorted(entries, key=lambda other: other.person_id is not None):
+            correction.correct_entry(entry, presence)
         if entries:
-            follow_marks(ctx, meeting, list(dict.fromkeys(entry.organisation for entry in entries)), place)
-            ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=place.value)
-            lines.append(describe_marks(ctx, [entry.full_name for entry in entries], place))
-    return [*lines, *mark_guests(ctx, meeting, ticks.guests, how or Presence.IN)]
+            sync_sign_ups_with_marks(
+                ctx, meeting, list(dict.fromkeys(entry.organisation for entry in entries)), presence
+            )
+            ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=presence.value)
+            lines.append(describe_marks(ctx, [entry.full_name for entry in entries], presence))
+    return [*lines, *mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)]
 
 
 class _Correction:
-    """Moves people and organisations, from where the minutes have listed them before this request."""
+    """Changes the presence of people and organisations, based on the marks from before this request."""
 
     def __init__(self, ctx: Context, meeting: Meeting) -> None:
         self._ctx = ctx
         self._meeting = meeting
         self._parties = read_parties(ctx.tx, meeting)
-        self._places = find_person_presences(self._parties)
-        self._homes = {member_id: home for member_id, home, _ in ctx.tx.days.list_people(meeting.id)}
-        self._last_session_id = list_begun_sessions(ctx, meeting)[-1].id
+        # By organisation id, and then by member id.
+        self._presences = find_person_presences(self._parties)
+        self._organisation_id_by_member = {
+            member_id: organisation_id
+            for member_id, organisation_id, _ in ctx.tx.days.list_people(meeting.id)
+        }
+        self._last_session_id = require_begun_sessions(ctx, meeting)[-1].id
 
-    def move_entry(self, entry: Entry, place: Presence) -> None:
+    def correct_entry(self, entry: Entry, presence: Presence) -> None:
+        """Sets the presence of a person or an organisation.
+
+        An organisation is marked in each session whose roll-call has it as present, or else in the last
+        session.
+        """
         if person_id := entry.person_id or entry.organisation.person_id:
-            self.move_person(person_id, entry.name, place)
+            self.correct_person(person_id, entry.name, presence)
             return
         party = self._parties.get(entry.organisation.id)
-        roll_calls = _list_roll_calls(party) if party else {}
+        roll_calls = _find_present_roll_calls(party) if party else {}
         for session_id in sorted(roll_calls) or [self._last_session_id]:
-            if roll_calls.get(session_id) is not place:
-                self._mark(session_id, entry.organisation.id, place)
+            if roll_calls.get(session_id) is not presence:
+                self._mark(session_id, entry.organisation.id, presence)
 
-    def move_person(self, person_id: int, name: str, place: Presence) -> list[int]:
-        """Returns the organisations for which the person is listed."""
-        listed_for = [organisation for organisation, people in self._places.items() if person_id in people]
-        ballots = (ballot for one in listed_for for ballot in self._parties[one].ballots)
-        if place is Presence.ABSENT and any(ballot.member_id == person_id for ballot in ballots):
+    def correct_person(self, person_id: int, name: str, presence: Presence) -> list[int]:
+        """Sets a person's presence, and returns the ids of the organisations for which they are listed.
+
+        Refuses to mark them as absent if a ballot shows that they were there.
+        """
+        organisation_ids = [
+            organisation for organisation, people in self._presences.items() if person_id in people
+        ]
+        ballots = (ballot for party_id in organisation_ids for ballot in self._parties[party_id].ballots)
+        if presence is Presence.ABSENT and any(ballot.member_id == person_id for ballot in ballots):
             raise Refusal("{person} voted during the meeting, so they count as present.", person=name)
-        if not listed_for:
-            home = self._homes.get(person_id)
-            if home is None:
+        if not organisation_ids:
+            own_organisation_id = self._organisation_id_by_member.get(person_id)
+            if own_organisation_id is None:
                 raise Refusal("{person} was not a member on that day.", person=name)
-            listed_for.append(home)
-        if place is Presence.ABSENT:
-            refuse_entered(self._ctx, self._meeting, listed_for)
-        for organisation_id in listed_for:
-            self._move_within(organisation_id, person_id, place)
-            self._places[organisation_id][person_id] = place
-        return listed_for
+            organisation_ids.append(own_organisation_id)
+        if presence is Presence.ABSENT:
+            refuse_absence_of_voters(self._ctx, self._meeting, organisation_ids)
+        for organisation_id in organisation_ids:
+            self._correct_in_organisation(organisation_id, person_id, presence)
+            self._presences[organisation_id][person_id] = presence
+        return organisation_ids
 
-    def _move_within(self, organisation_id: int, person_id: int, place: Presence) -> None:
-        """Marks the person in each of their sessions. A roll-call that has meant only them moves too."""
+    def _correct_in_organisation(self, organisation_id: int, person_id: int, presence: Presence) -> None:
+        """Marks the person in each session that they attended, or else in the last one.
+
+        A roll-call of the organisation changes too if it can only have meant this person.
+        """
         party = self._parties[organisation_id]
-        places = self._places[organisation_id]
-        colleagues = [where for other, where in places.items() if other != person_id]
-        roll_calls = _list_roll_calls(party)
+        presences = self._presences[organisation_id]
+        colleague_presences = [
+            other_presence for other, other_presence in presences.items() if other != person_id
+        ]
+        roll_calls = _find_present_roll_calls(party)
         is_only_person = party.only_person == person_id
-        is_called_elsewhere = is_only_person and any(how is not place for how in roll_calls.values())
-        unlisted = None if is_only_person and not party.marks else Presence.ABSENT  # None: only signed up
-        if places.get(person_id, unlisted) is place and not is_called_elsewhere:
+        has_conflicting_roll_call = is_only_person and any(
+            roll_call_presence is not presence for roll_call_presence in roll_calls.values()
+        )
+        # Somebody without a presence counts as absent. The exception is the only person of an organisation
+        # without marks: they may have just signed up, so they always need a mark.
+        default_presence = None if is_only_person and not party.marks else Presence.ABSENT
+        if presences.get(person_id, default_presence) is presence and not has_conflicting_roll_call:
             return
-        sessions = {mark.session_id for mark in (*party.marks, *party.ballots) if mark.member_id == person_id}
-        for session_id, called in roll_calls.items():
-            was_alone = called is places.get(person_id) and called not in colleagues
+        session_ids = {
+            mark.session_id for mark in (*party.marks, *party.ballots) if mark.member_id == person_id
+        }
+        for session_id, roll_call in roll_calls.items():
+            was_alone = roll_call is presences.get(person_id) and roll_call not in colleague_presences
             if was_alone or is_only_person:
-                self._mark(session_id, organisation_id, choose_best_presence((place, *colleagues)))
-                sessions.add(session_id)
-        for session_id in sorted(sessions) or [self._last_session_id]:
-            self._mark(session_id, organisation_id, place, person_id)
+                self._mark(
+                    session_id, organisation_id, choose_best_presence((presence, *colleague_presences))
+                )
+                session_ids.add(session_id)
+        for session_id in sorted(session_ids) or [self._last_session_id]:
+            self._mark(session_id, organisation_id, presence, person_id)
 
     def _mark(
-        self, session_id: int, organisation_id: int, place: Presence, person_id: int | None = None
+        self, session_id: int, organisation_id: int, presence: Presence, person_id: int | None = None
     ) -> None:
+        """Stores a mark for one person or, without `person_id`, a roll-call for the whole organisation."""
         self._ctx.tx.attendance.mark(
-            session_id, organisation_id, place, self._ctx.member.id, member_id=person_id
+            session_id, organisation_id, presence, self._ctx.member.id, member_id=person_id
         )
 
 
-def _list_roll_calls(party: Party) -> dict[int, Presence]:
-    """The sessions whose roll-call has the organisation as present."""
-    return {one: how for one, how in party.find_roll_calls().items() if how is not Presence.ABSENT}
+def _find_present_roll_calls(party: Party) -> dict[int, Presence]:
+    """Returns the presence in each roll-call that has the organisation as present, by session id."""
+    return {
+        session_id: presence
+        for session_id, presence in party.find_roll_calls().items()
+        if presence is not Presence.ABSENT
+    }

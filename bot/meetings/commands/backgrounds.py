@@ -1,4 +1,10 @@
-"""Gives agenda items, votes and the briefing a paragraph of background, links to papers, and files."""
+"""Commands that add background text, links and files to an agenda item, a vote or a briefing.
+
+A `Background` has a text, “papers” (titled links to documents elsewhere) and uploaded files. It is stored
+under an `BackgroundSubject`, which says what kind of thing it belongs to, and that thing's id, the
+`subject_id`. A meeting's background is the introduction of its briefing. The agenda item of a vote shares the
+vote's background.
+"""
 
 from __future__ import annotations
 
@@ -25,10 +31,10 @@ from bot.facts.meetings import read_meeting
 from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
 from bot.files.cards import format_file_name, upload_button
-from bot.meetings.commands.agenda_items import refuse_closed
+from bot.meetings.commands.agenda_items import require_open_agenda
 from bot.meetings.commands.item_proposals import add_item
-from bot.meetings.item_choice import find_item
-from bot.meetings.meeting_choice import find_meeting, require_planned
+from bot.meetings.item_choice import require_agenda_item
+from bot.meetings.meeting_choice import require_named_meeting, require_planned
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import gettext_noop
 from bot.requests import Reply
@@ -39,7 +45,7 @@ from bot.votes.lookup import authorise_vote, require_visible_vote
 
 router = Router()
 
-ACTIONS = (
+BACKGROUND_ACTIONS = (
     Action.TAKE_PART,
     Action.RUN_GROUP,
     Action.ADMINISTER,
@@ -47,14 +53,17 @@ ACTIONS = (
     *DRAFT_ACTION_BY_BODY.values(),
     *OPEN_ACTION_BY_BODY.values(),
 )
-SAVE = "save"
-"""The field of the form that replaces text and papers, also with nothing."""
-REMOVE = "remove"
-"""The field of the form with the ids of the files to remove."""
+"""The permissions that may be checked. Which one applies depends on what the background belongs to."""
+SAVE_FIELD = "save"
+"""A hidden field of the form. With it, the text and the papers are replaced even if they are empty."""
+REMOVE_FILES_FIELD = "remove"
+"""The form's field with the ids of the files to remove."""
 
-_NUMBER = Param("number", Takes.NUMBER, "Number", key=True)
-_TEXT = Param("text", Takes.TEXT, "Background", optional=True, is_rich_text=True, limit=MAX_BACKGROUND_LENGTH)
-_PAPERS = Param(
+_NUMBER_PARAM = Param("number", Takes.NUMBER, "Number", key=True)
+_TEXT_PARAM = Param(
+    "text", Takes.TEXT, "Background", optional=True, is_rich_text=True, limit=MAX_BACKGROUND_LENGTH
+)
+_PAPERS_PARAM = Param(
     "papers", Takes.TEXT, "Papers", optional=True, hint="One per line, with the title followed by the link"
 )
 
@@ -62,51 +71,64 @@ _PAPERS = Param(
 def _read_saved(ctx: Context) -> StoredValues:
     about, subject_id, _ = find_background_subject(ctx)
     stored = ctx.tx.backgrounds.get(about, subject_id)
-    files = {REMOVE: ""} if stored.files else {}
+    files = {REMOVE_FILES_FIELD: ""} if stored.files else {}
     return StoredValues({"text": stored.text, "papers": rules.format_papers(stored.papers), **files})
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("about") and ctx.text("number")):
-        return _ask_for_subject(ctx, values)
+        return _build_subject_form(ctx, values)
     about, subject_id, title = find_background_subject(ctx)
-    keys = (param for param in ctx.command.params if param.key)
-    text = replace(_TEXT, label=gettext_noop("Introduction")) if about is BackgroundSubject.MEETING else _TEXT
-    shown = {**values, "about": about.value, "number": str(subject_id)}
-    command = replace(ctx.command, params=(*keys, text, _PAPERS))
-    form = build_form(ctx, command, shown, (ctx.l10n.paragraph(title), *_link_upload(ctx, about, subject_id)))
-    inputs = (*form.inputs, *_offer_removal(ctx, about, subject_id, values))
-    return replace(form, inputs=inputs, args=(*form.args, (SAVE, "yes")))
+    key_params = (param for param in ctx.command.params if param.key)
+    text_param = (
+        replace(_TEXT_PARAM, label=gettext_noop("Introduction"))
+        if about is BackgroundSubject.MEETING
+        else _TEXT_PARAM
+    )
+    form_values = {**values, "about": about.value, "number": str(subject_id)}
+    command = replace(ctx.command, params=(*key_params, text_param, _PAPERS_PARAM))
+    form = build_form(
+        ctx, command, form_values, (ctx.l10n.paragraph(title), *_render_upload_link(ctx, about, subject_id))
+    )
+    inputs = (*form.inputs, *_build_removal_inputs(ctx, about, subject_id, values))
+    return replace(form, inputs=inputs, args=(*form.args, (SAVE_FIELD, "yes")))
 
 
-def _link_upload(ctx: Context, about: BackgroundSubject, subject_id: int) -> list[Text]:
-    """A link, because a form has no input for files, and a button would close it."""
+def _render_upload_link(ctx: Context, about: BackgroundSubject, subject_id: int) -> list[Text]:
+    """Returns a link to the upload page, if files can be stored.
+
+    A form has no input for files, and a button would close the form.
+    """
     upload = upload_button(about.build_key(subject_id), ctx.l10n)
     return [ctx.l10n.paragraph(Link(upload.label, f"{ctx.url}/{upload.page}"))] if ctx.stores_files else []
 
 
-def _offer_removal(
+def _build_removal_inputs(
     ctx: Context, about: BackgroundSubject, subject_id: int, values: Mapping[str, str]
 ) -> list[Several]:
+    """Returns the checkboxes for removing files, or nothing if the background has no files."""
     files = ctx.tx.backgrounds.get(about, subject_id).files
     options = tuple(
         (str(file.id), format_file_name(file, ctx.l10n)) for file in files if file.removed_at is None
     )
-    chosen = tuple(map(str, parse_file_ids(values.get(REMOVE, ""))))
+    chosen_ids = tuple(map(str, parse_file_ids(values.get(REMOVE_FILES_FIELD, ""))))
     label = ctx.l10n.words("Files to remove")
-    return [Several(REMOVE, label, options, chosen, optional=True)] if options else []
+    return [Several(REMOVE_FILES_FIELD, label, options, chosen_ids, optional=True)] if options else []
 
 
-def _ask_for_subject(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Offers the reader's agenda items by name, unless the background is for something else."""
+def _build_subject_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form that asks what the background is for.
+
+    It offers the agenda items that the sender may edit, unless they have asked for a vote or a meeting.
+    """
     is_item = (
         ctx.find_choice("verb", BackgroundSubject, values.get("about") or BackgroundSubject.ITEM)
         is BackgroundSubject.ITEM
     )
-    if not (is_item and _list_own_items(ctx)):
+    if not (is_item and _list_editable_items(ctx)):
         return build_form(ctx, ctx.command, values)
-    item = replace(_NUMBER, label=gettext_noop("Agenda item"), options=_list_own_items)
-    command = replace(ctx.command, params=(ctx.command.params[0], item))
+    item_param = replace(_NUMBER_PARAM, label=gettext_noop("Agenda item"), options=_list_editable_items)
+    command = replace(ctx.command, params=(ctx.command.params[0], item_param))
     return build_form(ctx, command, {"about": BackgroundSubject.ITEM.value})
 
 
@@ -117,7 +139,7 @@ def _require_changeable(ctx: Context) -> None:
 
 @router.command(
     "background",
-    *ACTIONS,
+    *BACKGROUND_ACTIONS,
     summary="Add background information and links to papers for an agenda item or a vote",
     example="background item 2 Customs now takes nine days.",
     params=(
@@ -128,9 +150,9 @@ def _require_changeable(ctx: Context) -> None:
             key=True,
             options=build_translated_options("verb", BackgroundSubject),
         ),
-        _NUMBER,
-        _TEXT,
-        _PAPERS,
+        _NUMBER_PARAM,
+        _TEXT_PARAM,
+        _PAPERS_PARAM,
     ),
     title="Background and papers",
     submit="Save background",
@@ -139,13 +161,14 @@ def _require_changeable(ctx: Context) -> None:
     takes_files=True,
     requires=_require_changeable,
 )
-def background(ctx: Context) -> Reply:
+def edit_background(ctx: Context) -> Reply:
+    """Saves a background. The form replaces the text and the papers; a typed command keeps the papers."""
     about, subject_id, title = find_background_subject(ctx)
-    if SAVE in ctx.request.args.fields:
+    if SAVE_FIELD in ctx.request.args.fields:
         with blame_parameter("papers"):
             papers = rules.parse_papers(ctx.text("papers"))
-        _remove_files(ctx, about, subject_id)
-        return _save(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
+        _remove_chosen_files(ctx, about, subject_id)
+        return _save_background(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
     if not (ctx.text("text") or list_offered_files(ctx)):
         return Reply(open_form(ctx, ctx.raw_values))
     stored = ctx.tx.backgrounds.get(about, subject_id)
@@ -157,7 +180,7 @@ def background(ctx: Context) -> Reply:
             name,
             yes=format_submit_label(ctx.command, ctx.l10n),
         )
-        return _save(ctx, about, subject_id, title, stored)
+        return _save_background(ctx, about, subject_id, title, stored)
     text = ctx.l10n.prose(ctx.text("text"))
     ctx.propose(
         ctx.l10n.words("Save this background information?"),
@@ -174,13 +197,17 @@ def background(ctx: Context) -> Reply:
             ctx.l10n.prose(stored.text),
             yes=ctx.l10n.words("Replace text"),
         )
-    return _save(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
+    return _save_background(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
-def _remove_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
-    """Removes the files that the form names. A vote that this one repeats keeps its own."""
+def _remove_chosen_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
+    """Removes the files that are ticked in the form.
+
+    A file that is also attached elsewhere is only detached, so that an earlier vote which this one repeats
+    keeps it.
+    """
     subject = about.build_key(subject_id)
-    for file_id in parse_file_ids(ctx.request.args.fields.get(REMOVE, "")):
+    for file_id in parse_file_ids(ctx.request.args.fields.get(REMOVE_FILES_FIELD, "")):
         file = ctx.tx.files.lock(file_id)
         subjects = ctx.tx.files.list_subjects(file_id)
         if file is None or file.removed_at or subject not in subjects:
@@ -192,7 +219,10 @@ def _remove_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> No
 
 
 def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
-    """What the reader may give a background, with its title."""
+    """Returns the kind, id and title of the meeting, vote or item that the request names.
+
+    Refuses unless the sender may edit its background.
+    """
     about = ctx.require_choice(
         "verb",
         BackgroundSubject,
@@ -203,17 +233,20 @@ def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
     match about:
         case BackgroundSubject.MEETING:
             ctx.authorise(Action.ADMINISTER)
-            meeting = find_meeting(ctx.with_values(meeting=number))
+            meeting = require_named_meeting(ctx.with_values(meeting=number))
             return about, meeting.id, ctx.l10n.title(meeting)
         case BackgroundSubject.VOTE:
-            return _check_vote(ctx, require_visible_vote(ctx.with_values(vote=number), NotAllowed))
+            return _require_editable_vote(ctx, require_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case BackgroundSubject.ITEM:
-            return _check_item(ctx, find_item(ctx, number, ctx.tx.meetings.current_or_next()))
+            return _require_editable_item(
+                ctx, require_agenda_item(ctx, number, ctx.tx.meetings.current_or_next())
+            )
 
 
-def _check_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
-    allowed = DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY
-    authorise_vote(ctx, allowed, vote)
+def _require_editable_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
+    """Refuses unless the sender may still edit the vote's background. Returns its kind, id and title."""
+    required_actions = DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY
+    authorise_vote(ctx, required_actions, vote)
     if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
         raise Refusal(
             "The background information for vote {number} can no longer be edited.",
@@ -226,10 +259,14 @@ def _check_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
     return BackgroundSubject.VOTE, vote.id, plain(describe_question(vote.rule, ctx.l10n))
 
 
-def _check_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
+def _require_editable_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
+    """Refuses unless the sender may still edit the item's background.
+
+    Returns the kind, id and title of the item, or of its vote if it has one.
+    """
     about, subject_id = locate_background(item)
     if about is BackgroundSubject.VOTE:
-        return _check_vote(ctx, read_vote(ctx.tx, subject_id))
+        return _require_editable_vote(ctx, read_vote(ctx.tx, subject_id))
     is_editor = can_edit_agenda(ctx.tx, ctx.actor, item.meeting_id)
     if is_editor:
         ctx.authorise(Action.DECIDE)
@@ -238,19 +275,20 @@ def _check_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
     else:
         ctx.authorise(Action.RUN_GROUP, Target(group_id=item.group_id))
     if not is_editor:
-        refuse_closed(ctx, read_meeting(ctx.tx, item.meeting_id))
+        require_open_agenda(ctx, read_meeting(ctx.tx, item.meeting_id))
     return about, subject_id, name_item(ctx.tx, item, ctx.l10n)
 
 
-def _save(
+def _save_background(
     ctx: Context,
     about: BackgroundSubject,
     subject_id: int,
     title: str,
-    changed: Background,
+    new_background: Background,
     note: Text | None = None,
 ) -> Reply:
-    ctx.tx.backgrounds.set(about, subject_id, changed, ctx.member.id)
+    """Stores the background, attaches the files of the request, and returns the reply."""
+    ctx.tx.backgrounds.set(about, subject_id, new_background, ctx.member.id)
     attach_offered_files(ctx, about.build_key(subject_id))
     saved = ctx.tx.backgrounds.get(about, subject_id)
     return ctx.show(
@@ -259,7 +297,7 @@ def _save(
         *render_background(saved, ctx.l10n, ctx.url),
         _warn_of_links(ctx, saved),
         note,
-        _offer_way_back(ctx, about, subject_id),
+        _back_button(ctx, about, subject_id),
         upload_button(about.build_key(subject_id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Edit", "background", about.value, str(subject_id), form=True),
     )
@@ -273,7 +311,7 @@ def _warn_of_links(ctx: Context, saved: Background) -> Text | None:
     return ctx.muted("Only the links are stored, not the papers. Check that members can open them.")
 
 
-def _offer_way_back(ctx: Context, about: BackgroundSubject, subject_id: int) -> Button:
+def _back_button(ctx: Context, about: BackgroundSubject, subject_id: int) -> Button:
     match about:
         case BackgroundSubject.MEETING:
             return ctx.button("Read the briefing", "briefing", str(subject_id))
@@ -283,32 +321,35 @@ def _offer_way_back(ctx: Context, about: BackgroundSubject, subject_id: int) -> 
             return ctx.button("Agenda", "agenda")
 
 
-def _list_own_items(ctx: Context) -> list[tuple[str, str]]:
+def _list_editable_items(ctx: Context) -> list[tuple[str, str]]:
+    """Returns options for the items of the next meeting whose background the sender may edit."""
     meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    own = (item for item in items if can_edit_background(ctx.tx, ctx.actor, item))
-    return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in own]
+    editable_items = (item for item in items if can_edit_background(ctx.tx, ctx.actor, item))
+    return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in editable_items]
 
 
-def _list_places_for_paper(ctx: Context) -> list[tuple[str, str]]:
-    return [("0", ctx.l10n.words("New agenda item")), *_list_own_items(ctx)]
+def _list_paper_item_options(ctx: Context) -> list[tuple[str, str]]:
+    return [("0", ctx.l10n.words("New agenda item")), *_list_editable_items(ctx)]
 
 
-_PLACE = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_places_for_paper)
-_LINK = Param("link", Takes.LINK, "Link", optional=True)
-_TITLE = Param("title", Takes.LINE, "Title", optional=True)
+_ITEM_PARAM = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_paper_item_options)
+_LINK_PARAM = Param("link", Takes.LINK, "Link", optional=True)
+_TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True)
 
 
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    shown = dict(values)
+    form_values = dict(values)
     if read_number(values.get("item", "")):
-        shown["item"] = str(find_item(ctx, values["item"], ctx.tx.meetings.current_or_next()).id)
+        form_values["item"] = str(
+            require_agenda_item(ctx, values["item"], ctx.tx.meetings.current_or_next()).id
+        )
     if not ctx.stores_files:
-        params = (_PLACE, replace(_LINK, optional=False), replace(_TITLE, optional=False))
+        params = (_ITEM_PARAM, replace(_LINK_PARAM, optional=False), replace(_TITLE_PARAM, optional=False))
     else:
         hint = gettext_noop("Leave empty if you want to upload a file instead.")
-        params = (_PLACE, replace(_LINK, hint=hint), _TITLE)
-    return build_form(ctx, replace(ctx.command, params=params), shown)
+        params = (_ITEM_PARAM, replace(_LINK_PARAM, hint=hint), _TITLE_PARAM)
+    return build_form(ctx, replace(ctx.command, params=params), form_values)
 
 
 def _require_next_meeting(ctx: Context) -> None:
@@ -318,62 +359,67 @@ def _require_next_meeting(ctx: Context) -> None:
 
 @router.command(
     "paper",
-    *ACTIONS,
+    *BACKGROUND_ACTIONS,
     summary="Submit a paper for the next meeting",
     example="paper https://files.example.org/customs.pdf “Customs delays”",
-    params=(_PLACE, _LINK, _TITLE),
+    params=(_ITEM_PARAM, _LINK_PARAM, _TITLE_PARAM),
     title="Submit a paper",
     submit="Submit paper",
     form=_build_paper_form,
     takes_files=True,
     requires=_require_next_meeting,
 )
-def paper(ctx: Context) -> Reply:
-    """Adds a link or files to an item, or proposes an item for them."""
+def submit_paper(ctx: Context) -> Reply:
+    """Adds a link or files to an agenda item, or proposes a new item for them."""
     meeting = require_planned(ctx.tx.meetings.current_or_next())
     with blame_parameter("link"):
-        linked = rules.check_paper(ctx.text("title"), ctx.text("link"))
+        linked_paper = rules.check_paper(ctx.text("title"), ctx.text("link"))
     files = list_offered_files(ctx)
-    if not _is_paper_complete(ctx, linked):
+    if not _is_paper_complete(ctx, linked_paper):
         return Reply(open_form(ctx, ctx.raw_values))
     file_title = split_extension(files[0].name)[0] if files else ""
-    item = _find_place(ctx, meeting, linked.title or file_title)
-    about, subject_id, title = _check_item(ctx, item)
+    item = _find_or_add_item(ctx, meeting, linked_paper.title or file_title)
+    about, subject_id, title = _require_editable_item(ctx, item)
     if item.state is ItemState.PROPOSED:
         title = ctx.l10n.words("{title} (proposed for the agenda)", title=title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
-    papers = rules.check_papers((*stored.papers, linked)) if linked.url else stored.papers
+    papers = rules.check_papers((*stored.papers, linked_paper)) if linked_paper.url else stored.papers
     ctx.propose(
         ctx.l10n.words("Submit this paper for {meeting}?", meeting=meeting),
-        ctx.l10n.paragraph(Strong(linked.name), " ", Link(linked.url, linked.url)) if linked.url else None,
+        ctx.l10n.paragraph(Strong(linked_paper.name), " ", Link(linked_paper.url, linked_paper.url))
+        if linked_paper.url
+        else None,
         ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
         yes=format_submit_label(ctx.command, ctx.l10n),
     )
-    is_title_unused = bool(linked.title and ctx.number("item") and not linked.url)
+    is_title_unused = bool(linked_paper.title and ctx.number("item") and not linked_paper.url)
     note = (
         ctx.muted("The title was not saved, because files are listed under their file names.")
         if is_title_unused
         else None
     )
-    if linked.url or files:
-        return _save(ctx, about, subject_id, title, replace(stored, papers=papers), note)
+    if linked_paper.url or files:
+        return _save_background(ctx, about, subject_id, title, replace(stored, papers=papers), note)
     upload = replace(upload_button(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
     return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
 
 
-def _is_paper_complete(ctx: Context, linked: Paper) -> bool:
-    """A link needs a title. A form may come without link and files, because the upload follows it."""
+def _is_paper_complete(ctx: Context, linked_paper: Paper) -> bool:
+    """Whether the request has enough to go on without opening the form.
+
+    A typed link needs a title. A form may have neither a link nor files, because the upload follows it.
+    """
     is_form = bool(ctx.request.args.fields)
-    if linked.url:
-        return bool(linked.title) or is_form
+    if linked_paper.url:
+        return bool(linked_paper.title) or is_form
     return bool(list_offered_files(ctx)) or (is_form and ctx.stores_files)
 
 
-def _find_place(ctx: Context, meeting: Meeting, title: str) -> Item:
-    """The item that the sender has chosen, or a new one with this title."""
+def _find_or_add_item(ctx: Context, meeting: Meeting, title: str) -> Item:
+    """Returns the item that the sender has chosen, or adds a new one with this title."""
     if not ctx.number("item"):
         with blame_parameter("title"):
             return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
-    item = find_item(ctx, ctx.text("item"), meeting)
+    item = require_agenda_item(ctx, ctx.text("item"), meeting)
     ctx.pinned_values["item"] = str(item.id)
     return item

@@ -1,4 +1,8 @@
-"""Shows the briefing of a meeting, and the groups' reports in it."""
+"""Commands that show the briefing of a meeting, and the groups' reports in it.
+
+The briefing is the document with which members prepare for a meeting. `briefing` shows its summary, and
+`digest` shows the groups' reports.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +14,21 @@ from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.facts.meetings import find_coming_meeting
 from bot.groups.cards.report_messages import render_report_deadline
-from bot.meetings.cards.briefing import render_document
-from bot.meetings.cards.briefing_message import render_briefing, render_digest
-from bot.meetings.meeting_choice import ANY_MEETING, find_meeting, find_meeting_or_next, require_planned
+from bot.meetings.cards.briefing import render_briefing_document
+from bot.meetings.cards.briefing_message import render_briefing, render_reports_digest
+from bot.meetings.meeting_choice import (
+    ANY_MEETING_PARAM,
+    require_meeting_or_next,
+    require_named_meeting,
+    require_planned,
+)
 from bot.requests import Reply
 from bot.views import Actions
 
 router = Router()
 
-DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="due", typed_only=True)
+DUE_PARAM = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="due", typed_only=True)
+"""A flag with which `digest` shows the deadline for reports instead of the reports."""
 
 
 @router.command(
@@ -27,13 +37,17 @@ DUE = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="due", 
     effect=Effect.READS,
     summary="View all groups’ updates for the next meeting or another meeting",
     example="digest 1",
-    params=(replace(ANY_MEETING, optional=True), DUE),
+    params=(replace(ANY_MEETING_PARAM, optional=True), DUE_PARAM),
 )
 def digest(ctx: Context) -> Reply:
-    if DUE.name in ctx.values:
-        meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(find_coming_meeting(ctx.tx))
+    if DUE_PARAM.name in ctx.values:
+        meeting = (
+            require_named_meeting(ctx)
+            if ctx.text("meeting")
+            else require_planned(find_coming_meeting(ctx.tx))
+        )
         return Reply(render_report_deadline(ctx.tx, meeting, ctx.member, ctx.l10n))
-    return Reply(render_digest(ctx.tx, find_meeting_or_next(ctx), ctx.l10n, ctx.url))
+    return Reply(render_reports_digest(ctx.tx, require_meeting_or_next(ctx), ctx.l10n, ctx.url))
 
 
 @router.command(
@@ -42,21 +56,25 @@ def digest(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Read the briefing for the next meeting",
     example="briefing 1",
-    params=(replace(ANY_MEETING, optional=True),),
+    params=(replace(ANY_MEETING_PARAM, optional=True),),
 )
 def briefing(ctx: Context) -> Reply:
-    meeting = find_meeting_or_next(ctx)
+    meeting = require_meeting_or_next(ctx)
     summary = render_briefing(ctx.tx, meeting, ctx.l10n)
-    number = str(meeting.id)
-    can_add = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
-    can_send = can_add and ctx.now < meeting.starts_at and not ctx.has_pages  # the page has this button
+    meeting_id = str(meeting.id)
+    can_add_introduction = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
+    can_send = (
+        can_add_introduction and ctx.now < meeting.starts_at and not ctx.has_pages
+    )  # the page has this button
     return ctx.show(
         summary.title,
         *(part for part in summary.body if not isinstance(part, Actions)),
         *summary.buttons,
-        ctx.button("Reports", "digest", number),
-        ctx.button("Add an introduction", "background", "meeting", number, form=True) if can_add else None,
-        ctx.button("Send briefing", "brief", number) if can_send else None,
+        ctx.button("Reports", "digest", meeting_id),
+        ctx.button("Add an introduction", "background", "meeting", meeting_id, form=True)
+        if can_add_introduction
+        else None,
+        ctx.button("Send briefing", "brief", meeting_id) if can_send else None,
     )
 
 
@@ -67,8 +85,10 @@ def briefing(ctx: Context) -> Reply:
     hidden=True,
     summary="Read the briefing",
     example="read-briefing 1",
-    params=(ANY_MEETING,),
+    params=(ANY_MEETING_PARAM,),
 )
 def read_briefing(ctx: Context) -> Reply:
-    """The whole briefing, for people who cannot reach its page."""
-    return Reply(render_document(ctx.tx, find_meeting(ctx), ctx.member.zone, ctx.l10n, ctx.url))
+    """Shows the whole briefing, for people who cannot reach its web page."""
+    return Reply(
+        render_briefing_document(ctx.tx, require_named_meeting(ctx), ctx.member.zone, ctx.l10n, ctx.url)
+    )

@@ -1,4 +1,8 @@
-"""Calendars to subscribe to: a public one, and a private one for each member (RULES §3)."""
+"""The command that hands out calendar subscriptions: a public one, and one per member (RULES §3).
+
+The link to a personal calendar contains a secret token. It is shown only once, and a new link replaces the
+old one.
+"""
 
 from __future__ import annotations
 
@@ -33,13 +37,14 @@ router = Router()
     labels=("Add to calendar",),
 )
 def calendar(ctx: Context) -> Reply:
-    """Shows the calendars. “new” gives the private one a new address, “stop” ends it."""
+    """Shows the calendars. “calendar new” creates a new private link, and “calendar stop” turns it off."""
     word = ctx.text("answer")
     if ctx.is_word_for("choice", "new", word):
+        # A guessed command never creates the first link. Replacing a link asks for confirmation anyway.
         is_first_guess = ctx.request.is_guess and not ctx.tx.feeds.find_creation_time(ctx.member.id)
-        return _show_calendars(ctx) if is_first_guess else _give_address(ctx)  # a second address asks first
+        return _show_calendars(ctx) if is_first_guess else _create_private_link(ctx)
     if ctx.is_word_for("choice", "stop", word):
-        return _switch_off(ctx)
+        return _turn_off_calendar(ctx)
     if fold_text(word):
         raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
             "See calendars", "calendar"
@@ -48,11 +53,14 @@ def calendar(ctx: Context) -> Reply:
 
 
 def _show_calendars(ctx: Context) -> Reply:
-    public = ctx.l10n.text("Shared calendar of meetings:"), _render_address(ctx, "/calendar/meetings.ics")
-    return ctx.done("Calendars", *public, *_render_own(ctx), _offer_invitations(ctx)).as_step()
+    public_lines = ctx.l10n.text("Shared calendar of meetings:"), _render_url(ctx, "/calendar/meetings.ics")
+    return ctx.done(
+        "Calendars", *public_lines, *_render_personal_calendar(ctx), _invitations_button(ctx)
+    ).as_step()
 
 
-def _offer_invitations(ctx: Context) -> Button | None:
+def _invitations_button(ctx: Context) -> Button | None:
+    """Returns the button that turns email invitations on or off; None if the member cannot get any."""
     if not ctx.can_send_email or find_calendar_address(ctx.tx, ctx.member) is None:
         return None
     if gets_invitations(ctx.tx, ctx.member):
@@ -60,20 +68,21 @@ def _offer_invitations(ctx: Context) -> Button | None:
     return ctx.button("Invitations by email", "calendar-mails")
 
 
-def _render_address(ctx: Context, path: str) -> Text:
+def _render_url(ctx: Context, path: str) -> Text:
     return ctx.l10n.paragraph(ctx.page_link(path))
 
 
-def _render_own(ctx: Context) -> list[Element | Button]:
-    new = ctx.button("New private link", "calendar", "new", style=Style.PRIMARY)
-    if since := ctx.tx.feeds.find_creation_time(ctx.member.id):
+def _render_personal_calendar(ctx: Context) -> list[Element | Button]:
+    new_link_button = ctx.button("New private link", "calendar", "new", style=Style.PRIMARY)
+    if created_at := ctx.tx.feeds.find_creation_time(ctx.member.id):
         return [
             ctx.l10n.text(
                 "The private link to your personal calendar was created on {at} and cannot be shown again. "
                 "If you create a new link, the old one will stop working.",
-                at=since,
+                at=created_at,
             ),
-            replace(new, args=(*new.args, "yes")),
+            # The text above is the warning, so the button confirms in advance.
+            replace(new_link_button, args=(*new_link_button.args, "yes")),
             ctx.button("Turn off calendar", "calendar", "stop"),
         ]
     return [
@@ -81,18 +90,21 @@ def _render_own(ctx: Context) -> list[Element | Button]:
             "You have not created a link to your personal calendar yet. "
             "It will include your votes and action items."
         ),
-        new,
+        new_link_button,
     ]
 
 
-def _confirm_ending(ctx: Context, title: str, yes: str) -> None:
+def _confirm_losing_link(ctx: Context, title: str, yes: str) -> None:
+    """Asks for confirmation if the member has a private link, which would stop working."""
     if ctx.tx.feeds.find_creation_time(ctx.member.id):
-        loss = ctx.l10n.text("Calendars that use the current link will no longer be updated.")
-        ctx.confirm(title, loss, yes=yes, erases=True)
+        warning = ctx.l10n.text("Calendars that use the current link will no longer be updated.")
+        ctx.confirm(title, warning, yes=yes, erases=True)
 
 
-def _give_address(ctx: Context) -> Reply:
-    _confirm_ending(ctx, ctx.l10n.words("Replace your calendar link?"), ctx.l10n.words("New private link"))
+def _create_private_link(ctx: Context) -> Reply:
+    _confirm_losing_link(
+        ctx, ctx.l10n.words("Replace your calendar link?"), ctx.l10n.words("New private link")
+    )
     ctx.has_secret_reply = True
     token = secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)
@@ -103,7 +115,7 @@ def _give_address(ctx: Context) -> Reply:
             "Use this link to subscribe in your calendar app. "
             "It shows meetings, your voting deadlines and your action items:"
         ),
-        _render_address(ctx, f"/calendar/own/{token}.ics"),
+        _render_url(ctx, f"/calendar/own/{token}.ics"),
         ctx.l10n.text(
             "Anyone with this link can see your calendar, so keep it private. The link is shown only once. "
             "Previous links no longer work.",
@@ -113,8 +125,8 @@ def _give_address(ctx: Context) -> Reply:
     )
 
 
-def _switch_off(ctx: Context) -> Reply:
-    _confirm_ending(
+def _turn_off_calendar(ctx: Context) -> Reply:
+    _confirm_losing_link(
         ctx, ctx.l10n.words("Turn off your personal calendar?"), ctx.l10n.words("Turn off calendar")
     )
     if ctx.tx.feeds.delete(ctx.member.id):

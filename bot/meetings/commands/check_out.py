@@ -1,4 +1,9 @@
-"""A member says that they are leaving a meeting, or that their check-in was a mistake (RULES §3)."""
+"""Lets a member leave a meeting early, or cancel a check-in that was a mistake (RULES §3).
+
+Somebody who leaves no longer counts towards the quorum, but the minutes still list them. Cancelling a
+check-in marks them as absent instead. Leaving has no command of its own: `attend` calls `leave_meeting` for
+the answer “no”. A `Party` has the attendance marks and ballots of one organisation.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from bot.facts.hall import list_early_leavers
 from bot.facts.meetings import find_session_number
 from bot.facts.places import read_parties
 from bot.meetings.leaving import list_sessions_to_leave, mark_person_as_left
-from bot.meetings.meeting_choice import MEETING, find_meeting
+from bot.meetings.meeting_choice import MEETING_PARAM, require_named_meeting
 from bot.minutes.versions import recheck_automatic_publishing
 from bot.requests import Reply
 
@@ -25,26 +30,29 @@ router = Router()
 
 
 def leave_meeting(ctx: Context, meeting: Meeting) -> Reply | None:
-    """Marks the sender as having left. None if they have not been at a session that they could leave."""
+    """Marks the sender as having left, and returns the reply.
+
+    Returns None if they have not been at a session that they could leave.
+    """
     sessions = list_sessions_to_leave(ctx.tx, meeting)
     parties = read_parties(ctx.tx, meeting) if sessions else {}
-    attended = [
+    attendances = [
         (session, organisation_id)
         for session in sessions
         for organisation_id, party in parties.items()
         if ctx.member.id in party.find_attendees(session.id)
     ]
-    if not attended:
+    if not attendances:
         return None
-    for session, organisation_id in attended:
+    for session, organisation_id in attendances:
         mark_person_as_left(ctx.tx, parties[organisation_id], session.id, ctx.member.id, ctx.member.id)
         ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation_id, session=session.id)
     ctx.propose(ctx.l10n.words("Leave {meeting} early?", meeting=meeting), yes=ctx.l10n.words("Leave early"))
-    last, _ = attended[-1]
-    return _confirm_leaving(ctx, meeting, last)
+    last_session, _ = attendances[-1]
+    return _show_leaving_receipt(ctx, meeting, last_session)
 
 
-def _confirm_leaving(ctx: Context, meeting: Meeting, session: Session) -> Reply:
+def _show_leaving_receipt(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     organisation = ctx.own_organisation()
     if organisation.is_person:
         effect = ctx.l10n.text(
@@ -60,37 +68,45 @@ def _confirm_leaving(ctx: Context, meeting: Meeting, session: Session) -> Reply:
             "{organisation} still counts as present. The minutes will also list you as present.",
             organisation=organisation.name,
         )
-    number = str(meeting.id)
+    meeting_id = str(meeting.id)
     party = read_parties(ctx.tx, meeting)[organisation.id]
-    own = party.find_attendees(session.id).get(ctx.member.id)
-    place = own.presence if own else Presence.IN
-    again = (number, place.value, "session", str(find_session_number(ctx.tx, session)))
-    can_cancel = bool(_list_own_check_ins(ctx, meeting))
+    own_mark = party.find_attendees(session.id).get(ctx.member.id)
+    presence = own_mark.presence if own_mark else Presence.IN
+    check_in_args = (meeting_id, presence.value, "session", str(find_session_number(ctx.tx, session)))
+    can_cancel = bool(_list_cancellable_sessions(ctx, meeting))
     return ctx.show(
         ctx.l10n.words("You have left {meeting}", meeting=meeting),
         effect,
-        ctx.button("Check in again", "attend", *again) if session.is_open_for_check_in(ctx.now) else None,
-        ctx.button("I did not attend", "cancel-check-in", number) if can_cancel else None,
-        ctx.button("View meeting", "meeting", number),
+        ctx.button("Check in again", "attend", *check_in_args)
+        if session.is_open_for_check_in(ctx.now)
+        else None,
+        ctx.button("I did not attend", "cancel-check-in", meeting_id) if can_cancel else None,
+        ctx.button("View meeting", "meeting", meeting_id),
     ).as_step()
 
 
-def _list_own_check_ins(ctx: Context, meeting: Meeting) -> list[Session]:
-    """The current sessions at which nothing but their own check-in says that the sender was there."""
+def _list_cancellable_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
+    """Returns the current sessions in which only the sender's own check-in shows that they attended."""
     party = read_parties(ctx.tx, meeting).get(ctx.own_organisation().id)
     sessions = list_sessions_to_leave(ctx.tx, meeting)
-    return [session for session in sessions if party and _is_own_word(party, session, ctx.member.id)]
+    return [
+        session for session in sessions if party and _is_only_self_reported(party, session, ctx.member.id)
+    ]
 
 
-def _is_own_word(party: Party, session: Session, member_id: int) -> bool:
-    has_voted = any((one.session_id, one.member_id) == (session.id, member_id) for one in party.ballots)
-    meant = (member_id, None) if party.only_person == member_id else (member_id,)
-    marks = [mark for mark in party.marks if mark.session_id == session.id and mark.member_id in meant]
+def _is_only_self_reported(party: Party, session: Session, member_id: int) -> bool:
+    """Whether the member has marks in the session, made all of them personally, and did not vote in it."""
+    has_voted = any(
+        (ballot.session_id, ballot.member_id) == (session.id, member_id) for ballot in party.ballots
+    )
+    # A mark for the whole organisation has no member id. It is about this member if they are its only one.
+    marked_ids = (member_id, None) if party.only_person == member_id else (member_id,)
+    marks = [mark for mark in party.marks if mark.session_id == session.id and mark.member_id in marked_ids]
     return not has_voted and {mark.said_by for mark in marks} == {member_id}
 
 
 def _require_own_check_in(ctx: Context) -> None:
-    if not _list_own_check_ins(ctx, find_meeting(ctx)):
+    if not _list_cancellable_sessions(ctx, require_named_meeting(ctx)):
         raise Refusal("You have no check-in to cancel.", remedy="A secretary can correct the attendance.")
 
 
@@ -100,17 +116,17 @@ def _require_own_check_in(ctx: Context) -> None:
     hidden=True,
     summary="Cancel check-in",
     example="cancel-check-in 1",
-    params=(replace(MEETING, key=True),),
+    params=(replace(MEETING_PARAM, key=True),),
     requires=_require_own_check_in,
 )
 def cancel_check_in(ctx: Context) -> Reply:
-    meeting = find_meeting(ctx)
+    meeting = require_named_meeting(ctx)
     organisation_id = ctx.own_organisation().id
     absent = Presence.ABSENT
-    for session in _list_own_check_ins(ctx, meeting):
+    for session in _list_cancellable_sessions(ctx, meeting):
         ctx.tx.attendance.mark(session.id, organisation_id, absent, ctx.member.id, member_id=ctx.member.id)
-        facts = {"organisation": organisation_id, "session": session.id}
-        ctx.log("checked-in", Key.MEETING.of(meeting.id), how=absent.value, **facts)
+        payload = {"organisation": organisation_id, "session": session.id}
+        ctx.log("checked-in", Key.MEETING.of(meeting.id), how=absent.value, **payload)
     recheck_automatic_publishing(ctx.tx, meeting.id)
     return ctx.show(
         ctx.l10n.words("Check-in cancelled"),

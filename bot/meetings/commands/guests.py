@@ -1,4 +1,8 @@
-"""A secretary adds the guests of a meeting, and erases their names (RULES §3)."""
+"""Commands with which a secretary adds guests to a meeting, and erases their names (RULES §3).
+
+Guests are not members: they do not vote or count towards the quorum. An erased guest stays in the store with
+an empty name, so that the minutes still count them.
+"""
 
 from __future__ import annotations
 
@@ -19,18 +23,23 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.minutes import can_be_corrected, schedule_minutes_indexing
-from bot.meetings.cards.meetings import MOST_NAMED
-from bot.meetings.commands.participants import MOST_BOXES, require_open_list, show_changed_list, split_off_way
-from bot.meetings.meeting_choice import ANY_MEETING, find_held_meeting, find_meeting
-from bot.meetings.online import drop_online
+from bot.meetings.cards.meetings import MAX_LISTED_NAMES
+from bot.meetings.commands.participants import (
+    MAX_CHECKBOXES,
+    require_editable_participants,
+    show_changed_list,
+    split_off_attendance,
+)
+from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_named_meeting, require_uncancelled_meeting
+from bot.meetings.online import drop_online_option
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form
 
 router = Router()
 
-_MEETING = replace(ANY_MEETING, key=True)
-_HOW = Param(
+_MEETING_PARAM = replace(ANY_MEETING_PARAM, key=True)
+_PRESENCE_PARAM = Param(
     "how",
     Takes.LINE,
     "Attending",
@@ -45,11 +54,11 @@ def _has_begun(ctx: Context, meeting: Meeting) -> bool:
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Asks for the attendance only once the meeting has begun."""
-    if ctx.text("meeting") and _has_begun(ctx, find_meeting(ctx)):
+    """Builds the form, which asks how the guests attend only once the meeting has begun."""
+    if ctx.text("meeting") and _has_begun(ctx, require_named_meeting(ctx)):
         form = build_form(ctx, ctx.command, {**values, "how": values.get("how") or Presence.IN.value})
-        return drop_online(ctx.tx, find_meeting(ctx), form, _HOW.name)
-    params = tuple(param for param in ctx.command.params if param is not _HOW or values.get("how"))
+        return drop_online_option(ctx.tx, require_named_meeting(ctx), form, _PRESENCE_PARAM.name)
+    params = tuple(param for param in ctx.command.params if param is not _PRESENCE_PARAM or values.get("how"))
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
@@ -59,32 +68,32 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Add guests to a meeting",
     example="add-guests 1 Jane Doe (City Bank), Omar Said",
     params=(
-        _MEETING,
+        _MEETING_PARAM,
         Param(
             "names",
             Takes.TEXT,
             "Names",
             hint="One per line or separated by commas. For example: Jane Doe (City Bank)",
         ),
-        _HOW,
+        _PRESENCE_PARAM,
     ),
     title="Add guests",
     submit="Add guests",
     form=_build_form,
-    requires=require_open_list,
+    requires=require_editable_participants,
 )
 def add_guests(ctx: Context) -> Reply:
-    """A name that is already on the list only gets the new attendance."""
-    ctx = split_off_way(ctx, "names", "presence", Presence)
-    meeting = find_held_meeting(ctx)
+    """Adds guests by name. For a name that is already on the list, it only updates the attendance."""
+    ctx = split_off_attendance(ctx, "names", "presence", Presence)
+    meeting = require_uncancelled_meeting(ctx)
     names = read_guest_names(ctx.text("names"))
     presence = _read_presence(ctx, meeting)
     _refuse_members(ctx, names)
-    known = {fold_text(guest.name): guest for guest in _list_named(ctx, meeting)}
-    if len({*known, *map(fold_text, names)}) > MAX_GUESTS:
+    guests_by_name = {fold_text(guest.name): guest for guest in _list_named_guests(ctx, meeting)}
+    if len({*guests_by_name, *map(fold_text, names)}) > MAX_GUESTS:
         raise Refusal("A meeting can have at most {limit} guests.", limit=MAX_GUESTS)
     for name in names:
-        if guest := known.get(fold_text(name)):
+        if guest := guests_by_name.get(fold_text(name)):
             ctx.tx.guests.set_presence(guest.id, presence or guest.presence)
         else:
             ctx.tx.guests.add(meeting.id, name, presence)
@@ -94,15 +103,16 @@ def add_guests(ctx: Context) -> Reply:
         "{count} guest: {names}", "{count} guests: {names}", len(names), names=_join_names(ctx, names)
     )
     if presence:
-        state = l10n.text("Attendance recorded: {how}.", how=l10n.name("presence", presence.value))
+        attendance_line = l10n.text("Attendance recorded: {how}.", how=l10n.name("presence", presence.value))
     else:
-        state = l10n.text("Guests will be listed in the minutes once you mark them as present.")
+        attendance_line = l10n.text("Guests will be listed in the minutes once you mark them as present.")
     return show_changed_list(
-        ctx, meeting, title, state, ctx.muted("Guests do not vote or count towards the quorum.")
+        ctx, meeting, title, attendance_line, ctx.muted("Guests do not vote or count towards the quorum.")
     )
 
 
 def _read_presence(ctx: Context, meeting: Meeting) -> Presence | None:
+    """Returns how the guests attend, by default in the room. Returns None before the meeting has begun."""
     if _has_begun(ctx, meeting):
         unknown = gettext_noop("“{word}” is not an attendance status.")
         return ctx.require_choice("presence", Presence, ctx.text("how") or Presence.IN, unknown)
@@ -115,10 +125,10 @@ def _read_presence(ctx: Context, meeting: Meeting) -> Presence | None:
 
 
 def _refuse_members(ctx: Context, names: Sequence[str]) -> None:
-    """A member who is entered as a guest would be missing from the quorum."""
-    members = {fold_text(member.name) for member in ctx.tx.people.list_all_confirmed()}
+    """Refuses the name of a member, who would be missing from the quorum if they were entered as a guest."""
+    member_names = {fold_text(member.name) for member in ctx.tx.people.list_all_confirmed()}
     for name in names:
-        if fold_text(name) in members:
+        if fold_text(name) in member_names:
             raise Refusal(
                 "{person} is a member and cannot be added as a guest. No guests were added.",
                 person=name,
@@ -128,20 +138,22 @@ def _refuse_members(ctx: Context, names: Sequence[str]) -> None:
             )
 
 
-def _list_named(ctx: Context, meeting: Meeting) -> list[Guest]:
+def _list_named_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
+    """Returns the meeting's guests whose names have not been erased."""
     return [guest for guest in ctx.tx.guests.of_meeting(meeting.id) if guest.name]
 
 
-def _list_guests(ctx: Context) -> list[tuple[str, str]]:
+def _list_guest_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns an option for each guest, or none if there are too many for a form."""
     if not (ctx.text("meeting") and ctx.is_allowed(Action.ADMINISTER)):
         return []
-    guests = _list_named(ctx, find_meeting(ctx))
-    return [(f"#{guest.id}", guest.name) for guest in guests] if len(guests) <= MOST_BOXES else []
+    guests = _list_named_guests(ctx, require_named_meeting(ctx))
+    return [(f"#{guest.id}", guest.name) for guest in guests] if len(guests) <= MAX_CHECKBOXES else []
 
 
 def _require_guests(ctx: Context) -> None:
-    meeting = find_meeting(ctx)
-    if not _list_named(ctx, meeting):
+    meeting = require_named_meeting(ctx)
+    if not _list_named_guests(ctx, meeting):
         raise Refusal("No guest names are stored for {meeting}.", meeting=meeting)
 
 
@@ -150,21 +162,27 @@ def _require_guests(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Erase guests’ names from a meeting",
     example="erase-guests 1 Omar Said",
-    params=(_MEETING, Param("names", Takes.TEXT, "Guests", options=_list_guests, allows_several=True)),
+    params=(
+        _MEETING_PARAM,
+        Param("names", Takes.TEXT, "Guests", options=_list_guest_options, allows_several=True),
+    ),
     title="Erase guest names",
     submit="Erase names",
     requires=_require_guests,
 )
 def erase_guests(ctx: Context) -> Reply:
-    """The minutes store a guest by id, so their hash only changes if somebody has typed the name."""
-    meeting = find_meeting(ctx)
+    """Erases guests' names, also where the meeting's texts mention them.
+
+    The minutes refer to a guest by id, so their hash changes only if somebody has typed the name into a text.
+    """
+    meeting = require_named_meeting(ctx)
     guests = _find_guests(ctx, meeting)
     ctx.pinned_values["names"] = ",".join(f"#{guest.id}" for guest in guests)
     label = ctx.localizers(ctx.tx.community.languages[0]).words("a guest")
     mention_count = sum(ctx.tx.guests.erase_name(guest, label) for guest in guests)
     minutes = ctx.tx.minutes.get(meeting.id)
     is_counted = any(guest.has_come for guest in guests)
-    can_uncount = is_counted and (minutes is None or can_be_corrected(ctx.tx, minutes))
+    can_mark_absent = is_counted and (minutes is None or can_be_corrected(ctx.tx, minutes))
     l10n = ctx.l10n
     ctx.confirm(
         l10n.words("Erase these names?"),
@@ -178,10 +196,11 @@ def erase_guests(ctx: Context) -> Reply:
         else None,
         yes=l10n.words("Erase names"),
         erases=True,
-        variant=l10n.words("Erase and mark as absent") if can_uncount else "",
+        variant=l10n.words("Erase and mark as absent") if can_mark_absent else "",
     )
+    # The sender has pressed “Erase and mark as absent”.
     if ctx.has_chosen_variant:
-        require_open_list(ctx)
+        require_editable_participants(ctx)
         for guest in guests:
             ctx.tx.guests.set_presence(guest.id, Presence.ABSENT)
     schedule_minutes_indexing(ctx.tx)
@@ -191,19 +210,20 @@ def erase_guests(ctx: Context) -> Reply:
 
 
 def _find_guests(ctx: Context, meeting: Meeting) -> list[Guest]:
-    named = _list_named(ctx, meeting)
-    known = {key: guest for guest in named for key in (f"#{guest.id}", fold_text(guest.name))}
-    found = []
-    for words in split_names(ctx.text("names")):
-        guest = known.get(words) or known.get(fold_text(words))
+    """Returns the guests that the argument “names” lists by name or as "#ID". Refuses an unknown one."""
+    named_guests = _list_named_guests(ctx, meeting)
+    guests_by_key = {key: guest for guest in named_guests for key in (f"#{guest.id}", fold_text(guest.name))}
+    guests = []
+    for name in split_names(ctx.text("names")):
+        guest = guests_by_key.get(name) or guests_by_key.get(fold_text(name))
         if guest is None:
             refusal = Refusal(
-                "No guest called “{words}” was found for {meeting}.", meeting=meeting, words=words
+                "No guest called “{words}” was found for {meeting}.", meeting=meeting, words=name
             )
             raise refusal.offer("Participants", "participants", str(meeting.id))
-        found.append(guest)
-    return list(dict.fromkeys(found))
+        guests.append(guest)
+    return list(dict.fromkeys(guests))
 
 
 def _join_names(ctx: Context, names: Sequence[str]) -> str:
-    return ctx.l10n.join_some(names[:MOST_NAMED], len(names))
+    return ctx.l10n.join_some(names[:MAX_LISTED_NAMES], len(names))

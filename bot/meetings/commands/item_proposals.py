@@ -20,9 +20,9 @@ from bot.domain.spelling import read_number
 from bot.facts.agenda import can_edit_agenda, list_agenda_items
 from bot.files.cards import upload_button
 from bot.meetings.cards import agenda as cards
-from bot.meetings.commands.agenda_items import AT, refuse_closed
-from bot.meetings.item_series import REPEAT, start_series
-from bot.meetings.meeting_choice import MEETING, find_meeting, require_planned
+from bot.meetings.commands.agenda_items import AT_MEETING_PARAM, require_open_agenda
+from bot.meetings.item_series import REPEAT_PARAM, start_series
+from bot.meetings.meeting_choice import MEETING_PARAM, require_named_meeting, require_planned
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Text
@@ -30,23 +30,25 @@ from bot.views import Form, Text
 router = Router()
 
 
-def _takes_items(ctx: Context, meeting: Meeting) -> bool:
+def _can_add_items(ctx: Context, meeting: Meeting) -> bool:
+    """Whether the meeting's agenda is open, or the sender may edit it even though it is closed."""
     return ctx.tx.agenda.get_freeze(meeting.id) is None or can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
 
 
 def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """If the next meeting's agenda is closed, the reader must choose another meeting."""
+    """Builds the form. If the next meeting's agenda is closed, the sender must choose another meeting."""
     meeting = ctx.tx.meetings.current_or_next()
-    is_next_closed = meeting is not None and not _takes_items(ctx, meeting)
+    is_next_closed = meeting is not None and not _can_add_items(ctx, meeting)
     can_edit = meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
-    params = tuple(param for param in ctx.command.params if can_edit or param is not REPEAT)
+    params = tuple(param for param in ctx.command.params if can_edit or param is not REPEAT_PARAM)
     if is_next_closed and _has_open_agenda(ctx):
-        params = tuple(MEETING if param.is_subject else param for param in params)
+        params = tuple(MEETING_PARAM if param.is_subject else param for param in params)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
 def _has_open_agenda(ctx: Context) -> bool:
-    return any(_takes_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
+    """Whether the sender can add an item to any upcoming meeting."""
+    return any(_can_add_items(ctx, meeting) for meeting in ctx.tx.meetings.upcoming())
 
 
 def _require_open_agenda(ctx: Context) -> None:
@@ -74,15 +76,15 @@ def _require_open_agenda(ctx: Context) -> None:
             is_preposition=True,
             options=build_translated_options("item kind", rules.ItemKind),
         ),
-        REPEAT,
-        replace(AT, is_rare=True, is_subject=True),
+        REPEAT_PARAM,
+        replace(AT_MEETING_PARAM, is_rare=True, is_subject=True),
     ),
     form=_build_proposal_form,
     title="Propose an item",
     submit="Propose item",
     requires=_require_open_agenda,
 )
-def item(ctx: Context) -> Reply:
+def propose_item(ctx: Context) -> Reply:
     meeting = _find_meeting(ctx)
     title = rules.check_item_title(ctx.text("title"))
     if read_number(title) and not ctx.request.args.fields:
@@ -90,24 +92,24 @@ def item(ctx: Context) -> Reply:
             "Agenda", "agenda", str(meeting.id)
         )
     minutes = rules.check_item_duration(ctx.text("minutes"))
-    proposed = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
-    if ctx.text(REPEAT.name):
-        proposed = start_series(ctx, proposed)
+    new_item = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
+    if ctx.text(REPEAT_PARAM.name):
+        new_item = start_series(ctx, new_item)
     ctx.pinned_values["meeting"] = str(meeting.id)
     ctx.propose(
         ctx.l10n.words("Propose this item for {meeting}?", meeting=meeting),
-        cards.summarise_item(ctx.tx, proposed, ctx.l10n),
+        cards.summarise_item(ctx.tx, new_item, ctx.l10n),
         yes=ctx.l10n.words("Propose item"),
     )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
     return ctx.done(
         gettext_noop("On the agenda")
-        if proposed.state is rules.ItemState.ACCEPTED
+        if new_item.state is rules.ItemState.ACCEPTED
         else gettext_noop("Item proposed"),
-        cards.render_item(ctx.tx, proposed, item_ids.index(proposed.id) + 1, ctx.l10n, ctx.url),
-        *_say_who_accepts(ctx, proposed),
-        ctx.button("Add background", "background", "item", str(proposed.id), form=True),
-        upload_button(Key.ITEM.of(proposed.id), ctx.l10n) if ctx.stores_files else None,
+        cards.render_item(ctx.tx, new_item, item_ids.index(new_item.id) + 1, ctx.l10n, ctx.url),
+        *_render_who_accepts(ctx, new_item),
+        ctx.button("Add background", "background", "item", str(new_item.id), form=True),
+        upload_button(Key.ITEM.of(new_item.id), ctx.l10n) if ctx.stores_files else None,
         ctx.button("Agenda", "agenda", str(meeting.id)),
     )
 
@@ -120,7 +122,10 @@ def add_item(
     group: Group | None = None,
     minutes: int | None = None,
 ) -> rules.Item:
-    """Proposes an item, or returns the one that the reader has proposed with the same title."""
+    """Proposes an item, and accepts it at once if the sender may do so.
+
+    If the sender has already proposed this title for the same group, it returns that item instead.
+    """
     fields = title, ctx.member.id, group.id if group else None
     for item in list_agenda_items(ctx.tx, meeting):
         if (item.title, item.member_id, item.group_id) == fields:
@@ -135,12 +140,12 @@ def add_item(
     return item
 
 
-def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
-    if proposed.state is rules.ItemState.ACCEPTED:
+def _render_who_accepts(ctx: Context, new_item: rules.Item) -> tuple[Text, ...]:
+    if new_item.state is rules.ItemState.ACCEPTED:
         return ()
-    if proposed.group_id is None:
+    if new_item.group_id is None:
         return (ctx.muted("The secretariat still needs to accept this item and place it on the agenda."),)
-    group = ctx.tx.groups.get(proposed.group_id).name_in(ctx.language)
+    group = ctx.tx.groups.get(new_item.group_id).name_in(ctx.language)
     return (
         ctx.muted(
             "The lead of {group} or the secretariat still needs to accept this item and "
@@ -151,19 +156,23 @@ def _say_who_accepts(ctx: Context, proposed: rules.Item) -> tuple[Text, ...]:
 
 
 def _find_meeting(ctx: Context) -> Meeting:
-    """The coming meeting for which an item is proposed. Refuses if its agenda is closed."""
-    meeting = find_meeting(ctx) if ctx.text("meeting") else require_planned(ctx.tx.meetings.current_or_next())
+    """Returns the named or the next meeting. Refuses if the sender can no longer add items to it."""
+    meeting = (
+        require_named_meeting(ctx)
+        if ctx.text("meeting")
+        else require_planned(ctx.tx.meetings.current_or_next())
+    )
     if not meeting.is_ahead(ctx.now):
         raise Refusal(
             "{meeting} has ended or been cancelled.", meeting=meeting, remedy="Choose an upcoming meeting."
         )
     if not can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
-        refuse_closed(ctx, meeting)
+        require_open_agenda(ctx, meeting)
     return meeting
 
 
 def _read_kind(ctx: Context) -> rules.ItemKind:
     if not ctx.text("kind"):
         return rules.ItemKind.DISCUSSION
-    unknown = gettext_noop("“{word}” is not a valid purpose for an agenda item.")
-    return ctx.require_choice("item kind", rules.ItemKind, ctx.text("kind"), unknown)
+    unknown_message = gettext_noop("“{word}” is not a valid purpose for an agenda item.")
+    return ctx.require_choice("item kind", rules.ItemKind, ctx.text("kind"), unknown_message)

@@ -1,4 +1,11 @@
-"""Stores a secretary's marks of attendance, and says what they have changed (RULES §3)."""
+"""Stores the attendance that a secretary has taken, and describes what has changed (RULES §3).
+
+The commands in `attendance.py` and `attendance_corrections.py` share this code. A “mark” records a `Presence`
+(in the room, online or absent) in one session. It is about one person, or is a “roll-call” about a whole
+organisation. An `Entry` is one line of the attendance list, and a `Party` has one organisation's marks.
+
+Marking an organisation as present also signs it up for the meeting, so that it can vote.
+"""
 
 from __future__ import annotations
 
@@ -20,72 +27,78 @@ from bot.facts.minutes import are_minutes_unsent
 from bot.facts.places import read_parties
 from bot.facts.roll_call import Entry
 from bot.facts.votes import list_open_votes
-from bot.meetings.cards.meetings import MOST_NAMED
+from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.cards.room_votes import render_latecomers
-from bot.meetings.commands.sign_ups import REGISTERED, register_organisation
+from bot.meetings.commands.sign_ups import REGISTERED_EVENT, register_organisation
 from bot.meetings.leaving import mark_person_as_left
 from bot.minutes.versions import recheck_automatic_publishing
 from bot.views import Strong, Text
 
-_ROLL_CALL = "roll-call"
-_WAYS = {presence: way for way, presence in PRESENCE_BY_ANSWER.items()}
+_ROLL_CALL_SOURCE = "roll-call"
+"""The `source` in the log event of a sign-up that follows from a mark."""
+_ANSWER_BY_PRESENCE = {presence: way for way, presence in PRESENCE_BY_ANSWER.items()}
 
 
 def mark_entries(
-    ctx: Context, meeting: Meeting, session: Session, entries: Sequence[Entry], how: Presence
+    ctx: Context, meeting: Meeting, session: Session, entries: Sequence[Entry], presence: Presence
 ) -> list[Text]:
-    """Marks organisations and people, and returns what has happened."""
+    """Marks organisations and people. Returns a summary line, followed by notes on the consequences."""
     parties = {}
-    if how is Presence.ABSENT:
-        refuse_entered(ctx, meeting, [entry.organisation.id for entry in entries], session)
+    if presence is Presence.ABSENT:
+        refuse_absence_of_voters(ctx, meeting, [entry.organisation.id for entry in entries], session)
         parties = read_parties(ctx.tx, meeting)
     # Organisations come first, because a roll-call replaces the marks of people.
-    for entry in sorted(entries, key=lambda one: one.person_id is not None):
+    for entry in sorted(entries, key=lambda other: other.person_id is not None):
         organisation_id = entry.organisation.id
         party = parties.get(organisation_id)
-        is_alone = party is not None and party.only_person == entry.person_id
-        member_id = None if is_alone else entry.person_id
-        ctx.tx.attendance.mark(session.id, organisation_id, how, ctx.member.id, member_id=member_id)
+        # If an organisation's only person is absent, the mark is for the whole organisation.
+        is_only_person = party is not None and party.only_person == entry.person_id
+        member_id = None if is_only_person else entry.person_id
+        ctx.tx.attendance.mark(session.id, organisation_id, presence, ctx.member.id, member_id=member_id)
         ctx.log(
             "marked",
             Key.MEETING.of(meeting.id),
             organisation=organisation_id,
             session=session.id,
-            how=how.value,
+            how=presence.value,
         )
     recheck_automatic_publishing(ctx.tx, meeting.id)
     organisations = list(dict.fromkeys(entry.organisation for entry in entries))
-    lines = [describe_marks(ctx, [entry.full_name for entry in entries], how)]
-    changed = follow_marks(ctx, meeting, organisations, how)
-    names = _join_names(ctx, [organisation.name for organisation in changed])
-    if changed and how is Presence.ABSENT:
+    lines = [describe_marks(ctx, [entry.full_name for entry in entries], presence)]
+    changed_organisations = sync_sign_ups_with_marks(ctx, meeting, organisations, presence)
+    names = _join_names(ctx, [organisation.name for organisation in changed_organisations])
+    if changed_organisations and presence is Presence.ABSENT:
         lines.append(ctx.l10n.text("The sign-up for {names} has also been cancelled.", names=names))
-    elif changed:
+    elif changed_organisations:
         lines.append(
             ctx.l10n.text("The following have also been signed up for the meeting: {names}.", names=names)
         )
-    present = [organisation.id for organisation in organisations if how is not Presence.ABSENT]
+    present_ids = [organisation.id for organisation in organisations if presence is not Presence.ABSENT]
     for vote in list_open_votes(ctx.tx):
-        lines += render_latecomers(ctx.tx, vote, present, ctx.l10n)
+        lines += render_latecomers(ctx.tx, vote, present_ids, ctx.l10n)
     return lines
 
 
-def refuse_entered(
+def refuse_absence_of_voters(
     ctx: Context, meeting: Meeting, absent_ids: Sequence[int], session: Session | None = None
 ) -> None:
-    """Refuses to call a member absent whose entered ballot counts."""
-    votes = find_entered_votes(ctx.tx, meeting, session)
+    """Refuses to mark an organisation as absent if a ballot that was entered for it in the room still counts.
+
+    `absent_ids` are ids of organisations. Without `session`, the whole meeting is checked.
+    """
+    vote_id_by_organisation = find_entered_votes(ctx.tx, meeting, session)
     for organisation_id in absent_ids:
-        if organisation_id in votes:
+        if organisation_id in vote_id_by_organisation:
             raise Refusal(
                 "A ballot was entered for {person} in vote {number}, so they count as present.",
                 person=ctx.tx.organisations.get(organisation_id).name,
-                number=votes[organisation_id],
+                number=vote_id_by_organisation[organisation_id],
                 remedy="If the ballot was entered by mistake, cancel the vote first.",
             )
 
 
 def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Entry]) -> Text:
+    """Marks organisations and people as having left the session early, and returns a line that says so."""
     parties = read_parties(ctx.tx, meeting)
     attendees = [(party, party.find_attendees(session.id)) for party in parties.values()]
     for entry in leavers:
@@ -102,65 +115,92 @@ def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequ
     return ctx.l10n.text("Marked as having left: {names}.", names=names)
 
 
-def mark_guests(ctx: Context, meeting: Meeting, guests: Mapping[Guest, bool], place: Presence) -> list[Text]:
-    """`guests` says whether each has come. Those who have are marked at `place`."""
-    marked = {guest: place if has_come else Presence.ABSENT for guest, has_come in guests.items()}
-    for guest, how in marked.items():
-        ctx.tx.guests.set_presence(guest.id, how)
-    if marked:
-        ctx.log("guests-marked", Key.MEETING.of(meeting.id), count=len(marked))
+def mark_guests(
+    ctx: Context, meeting: Meeting, guests: Mapping[Guest, bool], presence: Presence
+) -> list[Text]:
+    """Marks guests, and returns a line for each presence that was stored.
+
+    `guests` says whether each one has come. Those who have get `presence`, and the others are marked as
+    absent.
+    """
+    presence_by_guest = {
+        guest: presence if has_come else Presence.ABSENT for guest, has_come in guests.items()
+    }
+    for guest, guest_presence in presence_by_guest.items():
+        ctx.tx.guests.set_presence(guest.id, guest_presence)
+    if presence_by_guest:
+        ctx.log("guests-marked", Key.MEETING.of(meeting.id), count=len(presence_by_guest))
         recheck_automatic_publishing(ctx.tx, meeting.id)
     lines = []
-    for how in dict.fromkeys(marked.values()):
-        names = [guest.name or ctx.l10n.words("a guest") for guest in marked if marked[guest] is how]
-        way = Strong(ctx.l10n.name("presence", how.value))
+    for guest_presence in dict.fromkeys(presence_by_guest.values()):
+        names = [
+            guest.name or ctx.l10n.words("a guest")
+            for guest in presence_by_guest
+            if presence_by_guest[guest] is guest_presence
+        ]
+        presence_name = Strong(ctx.l10n.name("presence", guest_presence.value))
         lines.append(
-            ctx.l10n.text("Guests marked as {how}: {names}.", how=way, names=_join_names(ctx, names))
+            ctx.l10n.text(
+                "Guests marked as {how}: {names}.", how=presence_name, names=_join_names(ctx, names)
+            )
         )
     return lines
 
 
-def describe_marks(ctx: Context, names: Sequence[str], how: Presence) -> Text:
-    way = Strong(ctx.l10n.name("presence", how.value))
-    return ctx.l10n.text("Marked as {how}: {names}.", how=way, names=_join_names(ctx, names))
+def describe_marks(ctx: Context, names: Sequence[str], presence: Presence) -> Text:
+    presence_name = Strong(ctx.l10n.name("presence", presence.value))
+    return ctx.l10n.text("Marked as {how}: {names}.", how=presence_name, names=_join_names(ctx, names))
 
 
 def _join_names(ctx: Context, names: Sequence[str]) -> str:
-    return ctx.l10n.join_some(names[:MOST_NAMED], len(names))
+    return ctx.l10n.join_some(names[:MAX_LISTED_NAMES], len(names))
 
 
-def follow_marks(
-    ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], how: Presence
+def sync_sign_ups_with_marks(
+    ctx: Context, meeting: Meeting, organisations: Sequence[Organisation], presence: Presence
 ) -> list[Organisation]:
-    """Signs up those who are there, so that they can vote, or takes that back. Returns whom it changed."""
+    """Signs up organisations that were marked as present, so that they can vote.
+
+    For absent ones, it cancels a sign-up that only came from such a mark. Returns the organisations whose
+    sign-up has changed.
+    """
     if not are_minutes_unsent(ctx.tx, meeting.id):  # a correction of the minutes can still be discarded
         return []
-    if how is Presence.ABSENT:
-        mistaken = _list_mistaken_sign_ups(ctx, meeting)
+    if presence is Presence.ABSENT:
+        mistaken_ids = _list_mistaken_sign_ups(ctx, meeting)
         changed = [
-            one for one in organisations if one.id in mistaken and not _expects_people(ctx, meeting, one)
+            candidate
+            for candidate in organisations
+            if candidate.id in mistaken_ids and not _expects_people(ctx, meeting, candidate)
         ]
     else:
-        coming = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
-        changed = [one for one in organisations if one.id not in coming]
+        signed_up_ids = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
+        changed = [candidate for candidate in organisations if candidate.id not in signed_up_ids]
     for organisation in changed:
-        register_organisation(ctx, meeting, organisation, _WAYS[how], source=_ROLL_CALL)
-        if organisation.person_id is not None:  # their own answer decides whether they get the meeting's news
+        register_organisation(
+            ctx, meeting, organisation, _ANSWER_BY_PRESENCE[presence], source=_ROLL_CALL_SOURCE
+        )
+        if organisation.person_id is not None:  # their own answer decides if they get meeting updates
             ctx.tx.sign_ups.set_answer_from_attendance(
-                meeting.id, organisation.id, _WAYS[how], organisation.person_id
+                meeting.id, organisation.id, _ANSWER_BY_PRESENCE[presence], organisation.person_id
             )
     return changed
 
 
 def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
-    """The organisations that a mark has signed up, and that were at no session."""
-    events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, REGISTERED)
-    own = (event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id))
-    sources = {int(facts["organisation"]): facts.get("source") for facts in own}
-    coming = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
-    present = list_present(list_marks_with_voters(ctx.tx, meeting))
-    return {one for one in coming if sources.get(one) == _ROLL_CALL} - present
+    """Returns the ids of the organisations that a mark has signed up, but that attended no session."""
+    events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, REGISTERED_EVENT)
+    payloads = (
+        event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id)
+    )
+    sources = {int(payload["organisation"]): payload.get("source") for payload in payloads}
+    signed_up_ids = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
+    present_ids = list_present(list_marks_with_voters(ctx.tx, meeting))
+    return {
+        signed_up_id for signed_up_id in signed_up_ids if sources.get(signed_up_id) == _ROLL_CALL_SOURCE
+    } - present_ids
 
 
 def _expects_people(ctx: Context, meeting: Meeting, organisation: Organisation) -> bool:
+    """Whether any of the organisation's people has said that they will attend."""
     return not organisation.is_person and bool(list_attendees(ctx.tx, meeting, organisation.id))

@@ -1,4 +1,9 @@
-"""The secretary plans, moves and cancels a meeting, and sets its phases (RULES §3)."""
+"""Commands with which a secretary schedules, moves and cancels a meeting, and sets its deadlines.
+
+They are hidden, because people type `meeting …`, which runs them; see `meetings.py` and RULES §3. A `Phase`
+is one of the meeting's deadlines, such as the one for papers. A `Sitting` is the time and time zone of one
+session.
+"""
 
 from __future__ import annotations
 
@@ -37,58 +42,64 @@ from bot.facts.meetings import find_phases
 from bot.facts.usage import uses_sessions
 from bot.meetings.agenda import keep_agenda_open
 from bot.meetings.cards import meetings as cards
-from bot.meetings.cards.rescheduling import describe_moved, render_open_votes
-from bot.meetings.cards.sessions import describe_sitting, say_clock
-from bot.meetings.commands.meeting_details import DETAILS, read_details, save_details
-from bot.meetings.meeting_choice import ANY_MEETING, MEETING, find_coming_meeting, find_held_meeting
+from bot.meetings.cards.rescheduling import describe_completed_move, render_open_votes
+from bot.meetings.cards.sessions import describe_sitting, describe_time_zone
+from bot.meetings.commands.meeting_details import DETAIL_PARAMS, read_details, save_details
+from bot.meetings.meeting_choice import (
+    ANY_MEETING_PARAM,
+    MEETING_PARAM,
+    require_coming_meeting,
+    require_uncancelled_meeting,
+)
 from bot.meetings.planning import plan_meeting
-from bot.meetings.rescheduling import announce_changes, confirm_move, drop_meeting, move_meeting
-from bot.meetings.sittings import PERIOD, ZONE, read_times
+from bot.meetings.rescheduling import announce_changes, cancel_and_announce, confirm_move, move_meeting
+from bot.meetings.sittings import PERIOD_PARAM, ZONE_PARAM, read_session_times
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Form, Strong
 
 router = Router()
 
-MOST_AHEAD = 50
+MAX_UPCOMING_MEETINGS = 50
 
-_MEETING = replace(MEETING, key=True)
-_WHEN = Param(
+_MEETING_PARAM = replace(MEETING_PARAM, key=True)
+_WHEN_PARAM = Param(
     "when", Takes.MOMENT, "When", optional=True, keyword="by", is_time_optional=True, is_new_time=True
 )
 
 
 def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """A form that names its meeting, and the meeting's clock if it asks for a time."""
+    """Builds a form whose introduction names the meeting, and its time zone if the form asks for a time."""
     meeting = ctx.tx.meetings.get(ctx.number("meeting"))
     if meeting is None:
         return build_form(ctx, ctx.command, values)
     has_time = any(param.takes is Takes.MOMENT for param in ctx.command.params)
-    clock = (". ", *say_clock(meeting.zone, ctx.l10n)) if has_time else ()
-    return build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(ctx.l10n.title(meeting), *clock),))
+    zone_note = (". ", *describe_time_zone(meeting.zone, ctx.l10n)) if has_time else ()
+    return build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(ctx.l10n.title(meeting), *zone_note),))
 
 
 def _read_first_sitting(ctx: Context) -> Sitting:
+    """Returns the times of a new meeting's first session. A date alone gets the community's usual hour."""
     community = ctx.tx.community
     hour = community.calendar.at if community.calendar else END_OF_WORKING_DAY
-    return read_times(
+    return read_session_times(
         ctx, Sitting(ctx.now, ctx.now + DEFAULT_SESSION_LENGTH, community.zone), is_new=True, hour=hour
     )
 
 
 def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    shown = {"zone": ctx.tx.community.zone, **values}
+    form_values = {"zone": ctx.tx.community.zone, **values}
     if values.get("date"):
         with suppress(Refusal):  # the form then shows the words as they were typed
             sitting = _read_first_sitting(ctx.with_values(**values))
-            shown["date"] = format_period(sitting.starts_at, sitting.ends_at, sitting.zone)
-            shown.pop("lasts", None)
-    return build_form(ctx, ctx.command, shown)
+            form_values["date"] = format_period(sitting.starts_at, sitting.ends_at, sitting.zone)
+            form_values.pop("lasts", None)
+    return build_form(ctx, ctx.command, form_values)
 
 
 def _require_room_in_calendar(ctx: Context) -> None:
-    if len(ctx.tx.meetings.upcoming()) >= MOST_AHEAD:
-        raise Refusal("You can schedule up to {count} meetings in advance.", count=MOST_AHEAD)
+    if len(ctx.tx.meetings.upcoming()) >= MAX_UPCOMING_MEETINGS:
+        raise Refusal("You can schedule up to {count} meetings in advance.", count=MAX_UPCOMING_MEETINGS)
 
 
 @router.command(
@@ -99,7 +110,7 @@ def _require_room_in_calendar(ctx: Context) -> None:
     example="plan-meeting Rome date 2027-05-14 09:00",
     params=(
         Param("title", Takes.LINE, "Title"),
-        PERIOD,
+        PERIOD_PARAM,
         Param(
             "days",
             Takes.WORD,
@@ -109,9 +120,9 @@ def _require_room_in_calendar(ctx: Context) -> None:
             hint="The same times apply to each day",
             is_common_word=True,
         ),
-        ZONE,
+        ZONE_PARAM,
         Param("lasts", Takes.LINE, "Duration", optional=True, keyword="lasts", typed_only=True),
-        *DETAILS,
+        *DETAIL_PARAMS,
     ),
     submit="Schedule meeting",
     form=_build_plan_form,
@@ -124,39 +135,42 @@ def add_meeting(ctx: Context) -> Reply:
     with blame_parameter("days"):
         sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
     starts_at = sitting.starts_at
-    key = join_key("single", fold_text(title), starts_at)  # planned twice, it is the same meeting
-    added = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
-    added = save_details(ctx, added, {name: text for name, text in details.items() if text})
-    keep_agenda_open(ctx.tx, added)
-    plan_meeting(ctx.tx, added)
+    key = join_key("single", fold_text(title), starts_at)  # the same title and start mean the same meeting
+    meeting = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
+    meeting = save_details(ctx, meeting, {name: text for name, text in details.items() if text})
+    keep_agenda_open(ctx.tx, meeting)
+    plan_meeting(ctx.tx, meeting)
     ctx.log(
-        "meeting-planned", Key.MEETING.of(added.id), title=ctx.quote_for_log(title), at=starts_at.isoformat()
+        "meeting-planned",
+        Key.MEETING.of(meeting.id),
+        title=ctx.quote_for_log(title),
+        at=starts_at.isoformat(),
     )
     ctx.propose(
         ctx.l10n.words("Schedule “{name}”?", name=title),
-        *(describe_sitting(planned, ctx.l10n) for planned in sittings),
-        *cards.render_details(ctx.tx, added, ctx.l10n),
+        *(describe_sitting(day_sitting, ctx.l10n) for day_sitting in sittings),
+        *cards.render_meeting_details(ctx.tx, meeting, ctx.l10n),
         yes=ctx.l10n.words("Schedule meeting"),
     )
     return ctx.done(
         "Meeting scheduled",
         ctx.l10n.text(
             "{meeting} starts on {at}. Its meeting number is {number}.",
-            meeting=Strong(ctx.l10n.title(added)),
-            at=added.starts_at,
-            number=added.id,
+            meeting=Strong(ctx.l10n.title(meeting)),
+            at=meeting.starts_at,
+            number=meeting.id,
         ),
-        *cards.render_details(ctx.tx, added, ctx.l10n),
+        *cards.render_meeting_details(ctx.tx, meeting, ctx.l10n),
         ctx.muted("You can now add venues and more sessions.") if uses_sessions(ctx.tx) else None,
-        ctx.button("View meeting", "meeting", str(added.id)),
-        ctx.button("Add a session", "session", str(added.id)),
-        ctx.button("Add venue", "site", str(added.id)),
+        ctx.button("View meeting", "meeting", str(meeting.id)),
+        ctx.button("Add a session", "session", str(meeting.id)),
+        ctx.button("Add venue", "site", str(meeting.id)),
     )
 
 
 def _read_saved_date(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     return StoredValues({"date": format_local_time(meeting.starts_at, meeting.zone)})
 
 
@@ -167,48 +181,54 @@ def _read_saved_date(ctx: Context) -> StoredValues:
     summary="Change date",
     example="move-meeting 1 date 2027-05-14 09:00",
     params=(
-        _MEETING,
+        _MEETING_PARAM,
         Param("date", Takes.MOMENT, "Date", keyword="date", is_time_optional=True, is_new_time=True),
-        replace(_WHEN, typed_only=True),
+        replace(_WHEN_PARAM, typed_only=True),
     ),
     submit="Reschedule meeting",
     stored=_read_saved_date,
     form=_build_meeting_form,
-    requires=find_coming_meeting,
+    requires=require_coming_meeting,
 )
 def change_date(ctx: Context) -> Reply:
-    before = find_coming_meeting(ctx)
-    hour = to_local(before.starts_at, before.zone).time()
-    # In “earlier by 2 days”, “by” is also the keyword of a phase.
-    words = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
+    old_meeting = require_coming_meeting(ctx)
+    hour = to_local(old_meeting.starts_at, old_meeting.zone).time()
+    # “by” is also the keyword of the parameter “when”, so “earlier by 2 days” arrives in two parts.
+    date_text = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
     with blame_parameter("date"):
-        date = read_new_time(ctx.with_values(date=words), "date", before.starts_at, before.zone)
-        starts_at = parse_new_time(date, before.starts_at, ctx.now, before.zone, hour)
-    ctx.pinned_values.update(date=format_local_time(starts_at, before.zone), when="")
-    if starts_at == before.starts_at:
+        date = read_new_time(ctx.with_values(date=date_text), "date", old_meeting.starts_at, old_meeting.zone)
+        starts_at = parse_new_time(date, old_meeting.starts_at, ctx.now, old_meeting.zone, hour)
+    ctx.pinned_values.update(date=format_local_time(starts_at, old_meeting.zone), when="")
+    if starts_at == old_meeting.starts_at:
         raise Refusal(
-            "{meeting} is already scheduled for that date. It starts on {at}.", meeting=before, at=starts_at
+            "{meeting} is already scheduled for that date. It starts on {at}.",
+            meeting=old_meeting,
+            at=starts_at,
         )
-    with announce_changes(ctx, before):
-        moved = move_meeting(ctx, before.id, starts_at)
-    question = ctx.l10n.words("Reschedule {meeting}?", meeting=moved)
+    with announce_changes(ctx, old_meeting):
+        moved_meeting = move_meeting(ctx, old_meeting.id, starts_at)
+    question = ctx.l10n.words("Reschedule {meeting}?", meeting=moved_meeting)
     yes = ctx.l10n.words("Reschedule meeting")
-    confirm_move(ctx, moved, question, ctx.l10n.title(moved), before.starts_at, starts_at, yes)
+    confirm_move(
+        ctx, moved_meeting, question, ctx.l10n.title(moved_meeting), old_meeting.starts_at, starts_at, yes
+    )
     return ctx.done(
         "Meeting rescheduled",
-        describe_moved(ctx.l10n.title(moved), before.starts_at, moved.starts_at, ctx.l10n),
+        describe_completed_move(
+            ctx.l10n.title(moved_meeting), old_meeting.starts_at, moved_meeting.starts_at, ctx.l10n
+        ),
         ctx.l10n.text(
             "The meeting’s sessions, deadlines and reminders have also been moved, along with any votes "
             "that open with it. Everyone who was told about the meeting will be notified."
         ),
-        *render_open_votes(ctx.tx, moved, ctx.l10n),
-        ctx.button("View meeting", "meeting", str(moved.id)),
+        *render_open_votes(ctx.tx, moved_meeting, ctx.l10n),
+        ctx.button("View meeting", "meeting", str(moved_meeting.id)),
     )
 
 
 def _read_saved_phase(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    meeting = find_held_meeting(ctx)
+    meeting = require_uncancelled_meeting(ctx)
     phase, _ = _read_phase(ctx)
     return StoredValues({"when": format_local_time(find_phases(ctx.tx, meeting)[phase], meeting.zone)})
 
@@ -217,9 +237,9 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("meeting") and ctx.text("phase")):
         return _build_meeting_form(ctx, values)
     phase, when = _read_phase(ctx)
-    shown = {**values, "phase": phase.value, "when": when or values["when"]}
-    params = (*(param for param in ctx.command.params if param.key), replace(_WHEN, optional=False))
-    form = _build_meeting_form(replace(ctx, command=replace(ctx.command, params=params)), shown)
+    form_values = {**values, "phase": phase.value, "when": when or values["when"]}
+    params = (*(param for param in ctx.command.params if param.key), replace(_WHEN_PARAM, optional=False))
+    form = _build_meeting_form(replace(ctx, command=replace(ctx.command, params=params)), form_values)
     name = ctx.l10n.paragraph(Strong(ctx.l10n.name("phase", phase.value).capitalize()))
     return replace(form, intro=(name, *form.intro))
 
@@ -231,7 +251,7 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Set a deadline",
     example="set-phase 1 phase papers by 2027-05-14",
     params=(
-        replace(ANY_MEETING, key=True),
+        replace(ANY_MEETING_PARAM, key=True),
         Param(
             "phase",
             Takes.LINE,
@@ -240,24 +260,24 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
             key=True,
             options=build_translated_options("phase", Phase),
         ),
-        _WHEN,
+        _WHEN_PARAM,
     ),
     submit="Save deadline",
     stored=_read_saved_phase,
     form=_build_phase_form,
-    requires=find_held_meeting,
+    requires=require_uncancelled_meeting,
 )
 def change_phase(ctx: Context) -> Reply:
-    meeting = find_held_meeting(ctx)
+    meeting = require_uncancelled_meeting(ctx)
     phase, when = _read_phase(ctx)
     if not when:
         return Reply(open_form(ctx, ctx.raw_values))
-    planned = find_phases(ctx.tx, meeting)
-    placed = replace(
+    deadlines = find_phases(ctx.tx, meeting)
+    phase_ctx = replace(
         ctx.with_values(when=when), raw_values={**ctx.raw_values, "phase": phase.value, "when": when}
     )
-    words = read_new_time(placed, "when", planned[phase], meeting.zone)
-    at = parse_postponement(words, planned[phase], ctx.now, meeting.zone, END_OF_WORKING_DAY)
+    date_text = read_new_time(phase_ctx, "when", deadlines[phase], meeting.zone)
+    at = parse_postponement(date_text, deadlines[phase], ctx.now, meeting.zone, END_OF_WORKING_DAY)
     ctx.pinned_values.update(phase=phase.value, when=format_local_time(at, meeting.zone))
     if not is_valid_phase_time(phase, at, meeting):
         raise Refusal(
@@ -284,29 +304,32 @@ def change_phase(ctx: Context) -> Reply:
         "Saved",
         ctx.l10n.text("The schedule for {meeting} is now:", meeting=Strong(ctx.l10n.title(meeting))),
         cards.render_deadlines(ctx.tx, meeting, ctx.l10n),
-        ctx.muted("Previously scheduled for {was}.", was=planned[phase]),
+        ctx.muted("Previously scheduled for {was}.", was=deadlines[phase]),
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
 def _read_phase(ctx: Context) -> tuple[Phase, str]:
-    """The phase and its time, from one parameter or two."""
+    """Returns the phase, and the text of its new time, which is empty if none was given.
+
+    The time has its own parameter, or follows the phase's name in the argument “phase”.
+    """
     words = ctx.text("phase").split()
     for length_of_name in range(min(len(words), 4), 0, -1):
         if phase := ctx.find_choice("phase", Phase, " ".join(words[:length_of_name])):
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
-    unknown = gettext_noop("“{word}” is not one of the meeting phases.")
-    return ctx.require_choice("phase", Phase, " ".join(words), unknown), ctx.text("when")
+    unknown_message = gettext_noop("“{word}” is not one of the meeting phases.")
+    return ctx.require_choice("phase", Phase, " ".join(words), unknown_message), ctx.text("when")
 
 
 def _require_cancellable(ctx: Context) -> None:
-    meeting = find_coming_meeting(ctx)
-    votes = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
-    if votes:
+    meeting = require_coming_meeting(ctx)
+    vote_numbers = [str(vote.id) for vote in list_dependent_votes(ctx.tx, meeting)]
+    if vote_numbers:
         raise Refusal(
             "{meeting} cannot be cancelled because these votes depend on it: {numbers}.",
             meeting=meeting,
-            numbers=", ".join(votes),
+            numbers=", ".join(vote_numbers),
             remedy="Reschedule the meeting instead, or cancel the votes first.",
         )
     if has_dependent_election(ctx.tx, meeting):
@@ -323,21 +346,21 @@ def _require_cancellable(ctx: Context) -> None:
     hidden=True,
     summary="Cancel meeting",
     example="cancel-meeting 1 drop Storm",
-    params=(_MEETING, Param("drop", Takes.LINE, "Reason", keyword="drop")),
+    params=(_MEETING_PARAM, Param("drop", Takes.LINE, "Reason", keyword="drop")),
     submit="Cancel meeting",
     form=_build_meeting_form,
     requires=_require_cancellable,
 )
 def cancel_meeting(ctx: Context) -> Reply:
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     reason = ctx.text("drop").strip()
     has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
-    loses = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
-    drop_meeting(ctx.tx, meeting, ctx.quote_for_log(reason), ctx.member.id)
+    loses_data = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
+    cancel_and_announce(ctx.tx, meeting, ctx.quote_for_log(reason), ctx.member.id)
     ctx.confirm(
         ctx.l10n.words("Cancel {meeting}?", meeting=meeting),
         ctx.l10n.text("The meeting’s agenda and sign-ups will be lost. You cannot undo this.")
-        if loses
+        if loses_data
         else None,
         ctx.l10n.text("Members will see your reason: {reason}", reason=reason),
         yes=ctx.l10n.words("Cancel meeting"),

@@ -1,4 +1,4 @@
-"""The secretary gives a meeting its place, its link and its chair (RULES §3)."""
+"""The command that sets a meeting's “details”: its location, its link and its chair (RULES §3)."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.refusal import blame_parameter
 from bot.facts.meetings import read_meeting
-from bot.meetings.cards.meetings import render_details
-from bot.meetings.meeting_choice import ANY_MEETING, find_coming_meeting, find_held_meeting
+from bot.meetings.cards.meetings import render_meeting_details
+from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_coming_meeting, require_uncancelled_meeting
 from bot.meetings.rescheduling import announce_changes
 from bot.minutes.versions import recheck_automatic_publishing
 from bot.requests import Reply
@@ -27,7 +27,7 @@ from bot.views import Form, Strong
 
 router = Router()
 
-DETAILS = (
+DETAIL_PARAMS = (
     Param(
         "place",
         Takes.LINE,
@@ -47,7 +47,10 @@ _CHECKS: Mapping[str, Callable[[str], str]] = {
 
 
 def read_details(ctx: Context) -> dict[str, str]:
-    """The details that the request gives, by parameter. An emptied input is an empty text."""
+    """Returns the validated details in the request, by parameter name.
+
+    An input that was emptied in the form gives "". A detail that was not sent is left out.
+    """
     details = {}
     for name, check in _CHECKS.items():
         if ctx.text(name).strip():
@@ -88,7 +91,7 @@ def _find_changed(meeting: Meeting, details: Mapping[str, str]) -> dict[str, str
 
 def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    return StoredValues(_collect_details(find_held_meeting(ctx)))
+    return StoredValues(_collect_details(require_uncancelled_meeting(ctx)))
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -103,27 +106,31 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Edit meeting details",
     example="change-meeting 1 link https://meet.example.org/global",
-    params=(replace(ANY_MEETING, key=True), *DETAILS),
+    params=(replace(ANY_MEETING_PARAM, key=True), *DETAIL_PARAMS),
     submit="Save meeting",
     stored=_read_saved,
     form=_build_form,
-    requires=find_held_meeting,
+    requires=require_uncancelled_meeting,
 )
 def change_details(ctx: Context) -> Reply:
-    """Place and chair can still be corrected after the meeting, because the minutes name them."""
+    """Saves a meeting's details.
+
+    The location and the chair can still be corrected after the meeting, because the minutes name them.
+    """
     details = read_details(ctx)
     if not details:
         return Reply(open_form(ctx, ctx.raw_values))
-    before = find_held_meeting(ctx)
-    if "link" in _find_changed(before, details):
-        before = find_coming_meeting(ctx)
-    meeting = save_details(ctx, before, details)
-    facts = render_details(ctx.tx, meeting, ctx.l10n)
+    old_meeting = require_uncancelled_meeting(ctx)
+    # The link can change only while the meeting is not over.
+    if "link" in _find_changed(old_meeting, details):
+        old_meeting = require_coming_meeting(ctx)
+    meeting = save_details(ctx, old_meeting, details)
+    detail_lines = render_meeting_details(ctx.tx, meeting, ctx.l10n)
     question = ctx.l10n.words("Save changes to “{name}”?", name=ctx.l10n.title(meeting))
-    ctx.propose(question, *facts, yes=ctx.l10n.words("Save meeting"))
+    ctx.propose(question, *detail_lines, yes=ctx.l10n.words("Save meeting"))
     return ctx.done(
         "Saved",
         ctx.l10n.text("Your changes to {meeting} have been saved.", meeting=Strong(ctx.l10n.title(meeting))),
-        *facts,
+        *detail_lines,
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )

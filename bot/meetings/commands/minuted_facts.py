@@ -1,4 +1,9 @@
-"""Commands of the minutes' editor that change the meeting: adding an action, and discarding corrections."""
+"""Commands of the minutes' editor that change the meeting: add an action item, or discard corrections.
+
+When minutes are sent for review, Plenary keeps a snapshot of each fact in them, a `MinutedFact`. A correction
+changes the real decision, action item or attendance. Discarding it therefore writes the snapshot's values
+back.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +23,12 @@ from bot.domain.refusal import Refusal
 from bot.facts.corrections import Difference, list_differences, save_current_facts
 from bot.facts.minutes import has_unsent_corrections
 from bot.facts.routine import replan_routine_steps
-from bot.meetings.commands.actions import PARAMS, give_action, restore_action, take_back_action
+from bot.meetings.commands.actions import (
+    ACTION_ITEM_PARAMS,
+    create_action,
+    restore_action,
+    store_action_withdrawal,
+)
 from bot.meetings.decisions import correct_entry
 from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minuted_meeting, require_minutes
 from bot.minutes.commands.saving import require_editable
@@ -35,13 +45,13 @@ router = Router()
     hidden=True,
     summary="Assign action item",
     example="minute-action 1 “Share the list of warehouses” “Ana Reyes” 2027-05-14",
-    params=(replace(MINUTES_MEETING_PARAM, key=True), *PARAMS),
+    params=(replace(MINUTES_MEETING_PARAM, key=True), *ACTION_ITEM_PARAMS),
     submit="Assign",
     requires=require_editable,
 )
-def minute_action(ctx: Context) -> Reply:
-    """Adds an action that belongs to no item."""
-    return give_action(ctx, require_minuted_meeting(ctx).id, None)
+def add_minuted_action(ctx: Context) -> Reply:
+    """Adds an action item to the minutes that belongs to no agenda item."""
+    return create_action(ctx, require_minuted_meeting(ctx).id, None)
 
 
 def _require_corrections(ctx: Context) -> None:
@@ -62,14 +72,15 @@ def _require_corrections(ctx: Context) -> None:
     requires=_require_corrections,
 )
 def discard_corrections(ctx: Context) -> Reply:
+    """Undoes all corrections that were made since the minutes were last sent."""
     minutes = require_minutes(ctx)
     corrections = [
-        one
-        for one in find_unsent_corrections(ctx.tx, minutes).corrections
-        if one.change is not CorrectionKind.RESULTS
+        correction
+        for correction in find_unsent_corrections(ctx.tx, minutes).corrections
+        if correction.change is not CorrectionKind.RESULTS
     ]
     for difference in list_differences(ctx.tx, minutes):
-        _restore(ctx, minutes.meeting_id, difference)
+        _restore_fact(ctx, minutes.meeting_id, difference)
     save_current_facts(ctx.tx, minutes.meeting_id)
     replan_routine_steps(ctx.tx)
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
@@ -85,51 +96,62 @@ def discard_corrections(ctx: Context) -> Reply:
     return ctx.done("Corrections discarded", ctx.button("Read the minutes", "note", str(minutes.meeting_id)))
 
 
-def _restore(ctx: Context, meeting_id: int, difference: Difference) -> None:
-    sent = difference.before
+def _restore_fact(ctx: Context, meeting_id: int, difference: Difference) -> None:
+    """Sets one fact back to its value in the sent minutes, or removes it if it was added later."""
+    sent_fact = difference.before
     key = difference.fact.key
     match difference.fact.kind:
         case FactKind.ENTRY:
-            _restore_entry(ctx, int(key), sent)
+            _restore_entry(ctx, int(key), sent_fact)
         case FactKind.TEXT:
-            _restore_text(ctx, meeting_id, key, sent)
-        case FactKind.ACTION if sent:
-            restore_action(ctx, sent)
+            _restore_text(ctx, meeting_id, key, sent_fact)
+        case FactKind.ACTION if sent_fact:
+            restore_action(ctx, sent_fact)
         case FactKind.ACTION:
-            take_back_action(ctx, expect(ctx.tx.actions.get(int(key))))
+            store_action_withdrawal(ctx, expect(ctx.tx.actions.get(int(key))))
         case FactKind.CHAIR:
-            ctx.tx.meetings.set_chair(meeting_id, expect(sent).text or "")
+            ctx.tx.meetings.set_chair(meeting_id, expect(sent_fact).text or "")
         case FactKind.PLACE:
-            ctx.tx.meetings.set_place(meeting_id, expect(sent).text or "")
+            ctx.tx.meetings.set_place(meeting_id, expect(sent_fact).text or "")
         case FactKind.ATTENDANCE:
-            ctx.tx.attendance.delete_after_first(meeting_id, int(expect(sent).detail))
+            # A correction only adds marks, and `detail` is how many there were.
+            ctx.tx.attendance.delete_after_first(meeting_id, int(expect(sent_fact).detail))
         case FactKind.APOLOGY:
             _restore_apology(ctx, meeting_id, difference)
         case FactKind.GUEST:
-            ctx.tx.guests.set_presence(int(key), Presence(sent.detail) if sent else Presence.ABSENT)
+            ctx.tx.guests.set_presence(int(key), Presence(sent_fact.detail) if sent_fact else Presence.ABSENT)
 
 
 def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> None:
     if difference.after:
         ctx.tx.sign_ups.delete_late_apology(int(difference.after.key))
-    if sent := difference.before:
-        ctx.tx.sign_ups.add_late_apology(meeting_id, int(sent.detail), expect(sent.member_id))
+    if sent_fact := difference.before:
+        ctx.tx.sign_ups.add_late_apology(meeting_id, int(sent_fact.detail), expect(sent_fact.member_id))
 
 
-def _restore_entry(ctx: Context, entry_id: int, sent: MinutedFact | None) -> None:
+def _restore_entry(ctx: Context, entry_id: int, sent_fact: MinutedFact | None) -> None:
+    """Restores a decision or note. One that the sent minutes did not have gets an empty text."""
     entry = expect(ctx.tx.decisions.get_by_id(entry_id))
-    text = (sent.text or "") if sent else ""
+    text = (sent_fact.text or "") if sent_fact else ""
     if (
-        sent and sent.detail == PLAIN_TEXT_DETAIL and not entry.is_decision
+        sent_fact and sent_fact.detail == PLAIN_TEXT_DETAIL and not entry.is_decision
     ):  # corrected notes are always Markdown
         text = escape_plain_text(text)
-    count = HandCount.from_json(sent.detail) if sent and sent.detail not in ("", PLAIN_TEXT_DETAIL) else None
+    # Any other `detail` is the decision's show of hands, as JSON.
+    count = (
+        HandCount.from_json(sent_fact.detail)
+        if sent_fact and sent_fact.detail not in ("", PLAIN_TEXT_DETAIL)
+        else None
+    )
     correct_entry(ctx.tx, entry, text, count, ctx.member.id)
 
 
-def _restore_text(ctx: Context, meeting_id: int, name: str, sent: MinutedFact | None) -> None:
-    key, _, language = name.partition(" ")
-    if sent:
-        ctx.tx.minute_texts.set(meeting_id, MinuteText(key, language, sent.text, sent.detail), ctx.member.id)
+def _restore_text(ctx: Context, meeting_id: int, fact_key: str, sent_fact: MinutedFact | None) -> None:
+    """Restores or removes a text of the minutes. `fact_key` is its key and language, separated by a space."""
+    key, _, language = fact_key.partition(" ")
+    if sent_fact:
+        ctx.tx.minute_texts.set(
+            meeting_id, MinuteText(key, language, sent_fact.text, sent_fact.detail), ctx.member.id
+        )
     else:
         ctx.tx.minute_texts.delete(meeting_id, key, language)

@@ -1,4 +1,9 @@
-"""The list of a meeting's participants, and the sign-ups and apologies that a secretary enters (RULES §3)."""
+"""Commands that list a meeting's participants, and enter sign-ups and apologies for others (RULES §3).
+
+An apology is the answer that somebody cannot attend. Until the meeting is over, it is stored like the
+person's own answer. Afterwards it is a “late apology”, which is stored separately and changes no sign-up.
+`tx.days` knows who belonged to which organisation on the day of the meeting.
+"""
 
 from __future__ import annotations
 
@@ -19,18 +24,18 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.participants import list_participants
-from bot.meetings.cards.meetings import MOST_NAMED, render_line
-from bot.meetings.cards.participants import build_list_buttons, render_participants
+from bot.meetings.cards.meetings import MAX_LISTED_NAMES, render_meeting_line
+from bot.meetings.cards.participants import build_participant_buttons, render_participants
 from bot.meetings.commands.sign_ups import store_answer
 from bot.meetings.meeting_choice import (
-    ANY_MEETING,
-    MEETING,
-    find_coming_meeting,
-    find_held_meeting,
-    find_meeting,
-    find_meeting_or_next,
+    ANY_MEETING_PARAM,
+    MEETING_PARAM,
+    require_coming_meeting,
+    require_meeting_or_next,
+    require_named_meeting,
+    require_uncancelled_meeting,
 )
-from bot.meetings.online import drop_online
+from bot.meetings.online import drop_online_option
 from bot.meetings.sign_up_reminders import AnswerEntered
 from bot.minutes.commands.minutes import render_unsent_corrections_notice
 from bot.minutes.commands.refusals import refuse_if_frozen
@@ -41,11 +46,14 @@ from bot.views import Button, Element, Form
 
 router = Router()
 
-MOST_BOXES = 100
-"""People in a form. More would not fit into a card of Teams, so a larger community types the names."""
-LONGEST_WAY = 3
-"""Words for a way to attend, in any language: “in the room”."""
-_WAYS = (Attendance.IN, Attendance.ONLINE)
+MAX_CHECKBOXES = 100
+"""The most people that a form offers.
+
+More would not fit into a Teams card, so a larger community types the names.
+"""
+MAX_ATTENDANCE_WORDS = 3
+"""The most words that a way of attending has in any language, as in “in the room”."""
+_WAYS_TO_ATTEND = (Attendance.IN, Attendance.ONLINE)
 
 
 @router.command(
@@ -53,61 +61,71 @@ _WAYS = (Attendance.IN, Attendance.ONLINE)
     Action.SEE,
     summary="See who is attending a meeting, or who attended",
     example="participants 1",
-    params=(replace(ANY_MEETING, optional=True),),
+    params=(replace(ANY_MEETING_PARAM, optional=True),),
     effect=Effect.READS,
 )
 def show_participants(ctx: Context) -> Reply:
-    meeting = find_meeting_or_next(ctx)
+    meeting = require_meeting_or_next(ctx)
     return ctx.show(
         ctx.l10n.words("Participants"),
-        render_line(meeting, ctx.l10n),
-        *render_participants(ctx.tx, meeting, ctx.l10n, names=True),
-        *(build_list_buttons(meeting, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else ()),
+        render_meeting_line(meeting, ctx.l10n),
+        *render_participants(ctx.tx, meeting, ctx.l10n, with_names=True),
+        *(build_participant_buttons(meeting, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else ()),
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
-def _list_people(ctx: Context) -> list[tuple[str, str]]:
+def _list_people_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns an option for each confirmed person, or none if there are too many for a form."""
     people = ctx.tx.people.list_all_confirmed()
-    if len(people) > MOST_BOXES:
+    if len(people) > MAX_CHECKBOXES:
         return []
     organisations = ctx.tx.organisations.by_id()
     options = []
-    for person in sorted(people, key=lambda one: fold_text(one.name)):
-        home = organisations[expect(person.organisation_id)]
-        options.append((f"#{person.id}", person.name if home.is_person else f"{person.name} ({home.name})"))
+    for person in sorted(people, key=lambda member: fold_text(member.name)):
+        organisation = organisations[expect(person.organisation_id)]
+        options.append(
+            (
+                f"#{person.id}",
+                person.name if organisation.is_person else f"{person.name} ({organisation.name})",
+            )
+        )
     return options
 
 
 def _list_missing_people(ctx: Context) -> list[tuple[str, str]]:
-    """The members of the meeting's day who have not come."""
+    """Returns options for the people who were members on the meeting's day and have not come."""
     if not (ctx.text("meeting") and ctx.is_allowed(Action.ADMINISTER)):
-        return _list_people(ctx)
-    meeting = find_meeting(ctx)
-    member_ids = {member_id for member_id, home, _ in ctx.tx.days.list_people(meeting.id) if home}
-    missing = {f"#{member_id}" for member_id in member_ids - _list_present_ids(ctx, meeting)}
-    return [(key, name) for key, name in _list_people(ctx) if key in missing]
+        return _list_people_options(ctx)
+    meeting = require_named_meeting(ctx)
+    member_ids = {
+        member_id for member_id, organisation_id, _ in ctx.tx.days.list_people(meeting.id) if organisation_id
+    }
+    missing_keys = {f"#{member_id}" for member_id in member_ids - _list_present_ids(ctx, meeting)}
+    return [(key, name) for key, name in _list_people_options(ctx) if key in missing_keys]
 
 
 def _list_late_apologisers(ctx: Context) -> list[tuple[str, str]]:
-    """The people whose apologies were recorded after the meeting."""
+    """Returns options for the people whose apologies were recorded after the meeting."""
     if not (ctx.text("meeting") and ctx.is_allowed(Action.ADMINISTER)):
-        return _list_people(ctx)
-    late = ctx.tx.sign_ups.list_late_apologies(find_meeting(ctx))
-    keys = {f"#{apology.member_id}" for apology in late.values()}
-    return [(key, name) for key, name in _list_people(ctx) if key in keys]
+        return _list_people_options(ctx)
+    late_apologies = ctx.tx.sign_ups.list_late_apologies(require_named_meeting(ctx))
+    keys = {f"#{apology.member_id}" for apology in late_apologies.values()}
+    return [(key, name) for key, name in _list_people_options(ctx) if key in keys]
 
 
 def _list_present_ids(ctx: Context, meeting: Meeting) -> set[int | None]:
     return {row.member_id for row in list_participants(ctx.tx, meeting) if row.has_come}
 
 
-_PEOPLE = Param("people", Takes.TEXT, "People", options=_list_people, allows_several=True)
+_PEOPLE_PARAM = Param("people", Takes.TEXT, "People", options=_list_people_options, allows_several=True)
 
 
 def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form = build_form(ctx, ctx.command, values)
-    return drop_online(ctx.tx, find_meeting(ctx), form, "how") if ctx.text("meeting") else form
+    return (
+        drop_online_option(ctx.tx, require_named_meeting(ctx), form, "how") if ctx.text("meeting") else form
+    )
 
 
 @router.command(
@@ -116,8 +134,8 @@ def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Sign other people up for a meeting",
     example="enter-sign-up 1 Ana Reyes as online",
     params=(
-        replace(MEETING, key=True),
-        _PEOPLE,
+        replace(MEETING_PARAM, key=True),
+        _PEOPLE_PARAM,
         Param(
             "how",
             Takes.LINE,
@@ -125,43 +143,50 @@ def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
             optional=True,
             keyword="as",
             hint="Leave empty if they are attending in person.",
-            options=build_translated_options("attendance", _WAYS),
+            options=build_translated_options("attendance", _WAYS_TO_ATTEND),
         ),
     ),
     title="Sign someone up",
     submit="Save sign-up",
     form=_build_sign_up_form,
-    requires=find_coming_meeting,
+    requires=require_coming_meeting,
 )
 def enter_sign_up(ctx: Context) -> Reply:
-    ctx = split_off_way(ctx, "people", "attendance", Attendance)
-    meeting = find_coming_meeting(ctx)
-    unknown = gettext_noop("“{word}” is not one of the attendance options.")
-    how = ctx.require_choice("attendance", _WAYS, ctx.text("how") or Attendance.IN, unknown)
+    ctx = split_off_attendance(ctx, "people", "attendance", Attendance)
+    meeting = require_coming_meeting(ctx)
+    unknown_message = gettext_noop("“{word}” is not one of the attendance options.")
+    attendance = ctx.require_choice(
+        "attendance", _WAYS_TO_ATTEND, ctx.text("how") or Attendance.IN, unknown_message
+    )
     people = _read_people(ctx)
-    _enter_answers(ctx, meeting, people, how)
-    way = ctx.l10n.name("attendance", how.value)
-    title = ctx.l10n.words("Signed up ({how}): {names}", how=way, names=_join_names(ctx, people))
-    return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people))
+    _enter_answers(ctx, meeting, people, attendance)
+    attendance_name = ctx.l10n.name("attendance", attendance.value)
+    title = ctx.l10n.words("Signed up ({how}): {names}", how=attendance_name, names=_join_names(ctx, people))
+    return show_changed_list(ctx, meeting, title, _render_notification_note(ctx, people))
 
 
-def split_off_way(ctx: Context, name: str, context: str, ways: Iterable[str]) -> Context:
-    """The request with the last words of a list as `how`: “Ana, Ben online”. A name has a capital letter."""
-    text = ctx.text(name).rstrip()
+def split_off_attendance(ctx: Context, param_name: str, context: str, ways: Iterable[str]) -> Context:
+    """Returns a context in which a way of attending has moved from the end of a list to the argument “how”.
+
+    For example, “Ana, Ben online” becomes “Ana, Ben” and “online”. Only lower-case words count, because a
+    name has a capital letter. `param_name` is the argument with the list, and `context` is the gettext
+    context of `ways`.
+    """
+    text = ctx.text(param_name).rstrip()
     if ctx.text("how"):
         return ctx
-    for length in range(LONGEST_WAY, 0, -1):
-        names, *last = text.rsplit(maxsplit=length) or [""]
-        way = " ".join(last)
+    for length in range(MAX_ATTENDANCE_WORDS, 0, -1):
+        names, *last_words = text.rsplit(maxsplit=length) or [""]
+        way = " ".join(last_words)
         if way.islower() and ctx.find_choice(context, ways, way):
-            split = {name: names, "how": way}
-            return replace(ctx.with_values(**split), raw_values={**ctx.raw_values, **split})
+            split_values = {param_name: names, "how": way}
+            return replace(ctx.with_values(**split_values), raw_values={**ctx.raw_values, **split_values})
     return ctx
 
 
-def require_open_list(ctx: Context) -> None:
+def require_editable_participants(ctx: Context) -> None:
     """Refuses if the meeting is cancelled, or if its minutes can no longer change."""
-    if minutes := ctx.tx.minutes.get(find_held_meeting(ctx).id):
+    if minutes := ctx.tx.minutes.get(require_uncancelled_meeting(ctx).id):
         refuse_if_frozen(ctx, minutes)
 
 
@@ -170,36 +195,36 @@ def require_open_list(ctx: Context) -> None:
     Action.ADMINISTER,
     summary="Record apologies for people who cannot attend",
     example="enter-apology 1 Ana Reyes",
-    params=(replace(ANY_MEETING, key=True), replace(_PEOPLE, options=_list_missing_people)),
+    params=(replace(ANY_MEETING_PARAM, key=True), replace(_PEOPLE_PARAM, options=_list_missing_people)),
     title="Record apologies",
     submit="Save apologies",
-    requires=require_open_list,
+    requires=require_editable_participants,
 )
 def enter_apology(ctx: Context) -> Reply:
-    meeting = find_held_meeting(ctx)
+    meeting = require_uncancelled_meeting(ctx)
     people = _read_people(ctx)
-    present = _list_present_ids(ctx, meeting)
-    if attending := [person for person in people if person.id in present]:
+    present_ids = _list_present_ids(ctx, meeting)
+    if attendees := [person for person in people if person.id in present_ids]:
         raise Refusal(
             "Already marked as present: {names}.",
-            names=_join_names(ctx, attending),
+            names=_join_names(ctx, attendees),
             remedy="No apologies were recorded. Correct the attendance record first.",
         )
     title = ctx.l10n.words("Apologies: {names}", names=_join_names(ctx, people))
     if meeting.is_ahead(ctx.now):
         _enter_answers(ctx, meeting, people, Attendance.NO)
-        unchanged = ctx.muted("Sending apologies does not cancel an organisation’s sign-up.")
-        note = None if ctx.tx.community.is_club else unchanged
-        return show_changed_list(ctx, meeting, title, _say_who_is_told(ctx, people), note)
-    added = _enter_late_apologies(ctx, meeting, people)
-    ids = ",".join(f"#{person.id}" for person in added[:MOST_BOXES])
-    undo = ctx.button("Undo", "withdraw-apology", str(meeting.id), ids) if added else None
+        sign_up_note = ctx.muted("Sending apologies does not cancel an organisation’s sign-up.")
+        note = None if ctx.tx.community.is_club else sign_up_note
+        return show_changed_list(ctx, meeting, title, _render_notification_note(ctx, people), note)
+    newly_excused = _enter_late_apologies(ctx, meeting, people)
+    ids = ",".join(f"#{person.id}" for person in newly_excused[:MAX_CHECKBOXES])
+    undo = ctx.button("Undo", "withdraw-apology", str(meeting.id), ids) if newly_excused else None
     return show_changed_list(ctx, meeting, title, undo)
 
 
 def _require_late_apologies(ctx: Context) -> None:
-    require_open_list(ctx)
-    if not (ctx.text("people") or ctx.tx.sign_ups.list_late_apologies(find_held_meeting(ctx))):
+    require_editable_participants(ctx)
+    if not (ctx.text("people") or ctx.tx.sign_ups.list_late_apologies(require_uncancelled_meeting(ctx))):
         raise Refusal("No apologies were recorded after this meeting.")
 
 
@@ -209,75 +234,89 @@ def _require_late_apologies(ctx: Context) -> None:
     hidden=True,
     summary="Remove a member’s apologies for absence from a past meeting",
     example="withdraw-apology 1 Ana Reyes",
-    params=(replace(ANY_MEETING, key=True), replace(_PEOPLE, options=_list_late_apologisers)),
+    params=(replace(ANY_MEETING_PARAM, key=True), replace(_PEOPLE_PARAM, options=_list_late_apologisers)),
     title="Withdraw apologies",
     requires=_require_late_apologies,
 )
 def withdraw_apology(ctx: Context) -> Reply:
-    meeting = find_held_meeting(ctx)
+    meeting = require_uncancelled_meeting(ctx)
     people = _read_people(ctx)
-    late = ctx.tx.sign_ups.list_late_apologies(meeting)
+    late_apologies = ctx.tx.sign_ups.list_late_apologies(meeting)
     for person in people:
-        own = [number for number, apology in late.items() if apology.member_id == person.id]
-        if not own:
+        apology_ids = [
+            apology_id for apology_id, apology in late_apologies.items() if apology.member_id == person.id
+        ]
+        if not apology_ids:
             raise Refusal(
                 "There are no apologies to withdraw for {person}. "
                 "Only apologies that were recorded after the meeting can be withdrawn.",
                 person=person.name,
             )
-        for number in own:
-            ctx.tx.sign_ups.delete_late_apology(number)
+        for apology_id in apology_ids:
+            ctx.tx.sign_ups.delete_late_apology(apology_id)
         ctx.log("apology-withdrawn", Key.MEETING.of(meeting.id), member=person.id)
     title = ctx.l10n.words("Apologies withdrawn: {names}", names=_join_names(ctx, people))
     return show_changed_list(ctx, meeting, title)
 
 
 def _read_people(ctx: Context) -> list[Member]:
-    people = find_people(ctx, _PEOPLE)
+    people = find_people(ctx, _PEOPLE_PARAM)
     for person in people:
         if person.organisation_id is None:
             raise Refusal("{person} is not a confirmed member, so nothing was saved.", person=person.name)
     return people
 
 
-def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], how: Attendance) -> None:
-    before = {
-        (one.member_id, one.organisation_id): one.attendance
-        for one in ctx.tx.sign_ups.list_explicit_answers(meeting.id)
+def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], attendance: Attendance) -> None:
+    """Stores an answer on behalf of each person, and notifies those whose answer has changed."""
+    previous_answers = {
+        (record.member_id, record.organisation_id): record.attendance
+        for record in ctx.tx.sign_ups.list_explicit_answers(meeting.id)
     }
-    changed = [one for one in people if before.get((one.id, expect(one.organisation_id))) is not how]
-    for person in changed:
-        store_answer(ctx, meeting, person, how, is_entered=True)
-    _announce_answers(ctx, meeting, changed, how)
+    changed_people = [
+        record
+        for record in people
+        if previous_answers.get((record.id, expect(record.organisation_id))) is not attendance
+    ]
+    for person in changed_people:
+        store_answer(ctx, meeting, person, attendance, is_entered=True)
+    _announce_answers(ctx, meeting, changed_people, attendance)
 
 
 def _enter_late_apologies(ctx: Context, meeting: Meeting, people: Sequence[Member]) -> list[Member]:
-    """Changes no registration, because the meeting's votes and minutes have counted those."""
-    homes = {member_id: home for member_id, home, _ in ctx.tx.days.list_people(meeting.id)}
-    excused = {row.member_id for row in list_participants(ctx.tx, meeting) if row.is_excused}
-    added = [person for person in people if person.id not in excused]
-    for person in added:
-        home = homes.get(person.id)
-        if home is None:
+    """Records apologies after the meeting, and returns the people who were not excused already.
+
+    It changes no sign-up, because the meeting's votes and minutes have counted those.
+    """
+    organisation_id_by_member = {
+        member_id: organisation_id for member_id, organisation_id, _ in ctx.tx.days.list_people(meeting.id)
+    }
+    excused_ids = {row.member_id for row in list_participants(ctx.tx, meeting) if row.is_excused}
+    newly_excused = [person for person in people if person.id not in excused_ids]
+    for person in newly_excused:
+        organisation_id = organisation_id_by_member.get(person.id)
+        if organisation_id is None:
             raise Refusal("{person} was not a member on that day.", person=person.name)
-        ctx.tx.sign_ups.add_late_apology(meeting.id, home, person.id)
-    _announce_answers(ctx, meeting, added, Attendance.NO)
-    return added
+        ctx.tx.sign_ups.add_late_apology(meeting.id, organisation_id, person.id)
+    _announce_answers(ctx, meeting, newly_excused, Attendance.NO)
+    return newly_excused
 
 
-def _announce_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], how: Attendance) -> None:
+def _announce_answers(
+    ctx: Context, meeting: Meeting, people: Sequence[Member], attendance: Attendance
+) -> None:
     for person in people:
-        ctx.log("answer-entered", Key.MEETING.of(meeting.id), member=person.id, how=how.value)
+        ctx.log("answer-entered", Key.MEETING.of(meeting.id), member=person.id, how=attendance.value)
     readers = {person.id for person in people} - {ctx.member.id}
     key = join_key(AnswerEntered.name, ctx.request_key)
-    AnswerEntered(meeting.id, how.value).send(ctx.tx, readers, key=key)
+    AnswerEntered(meeting.id, attendance.value).send(ctx.tx, readers, key=key)
 
 
 def _join_names(ctx: Context, people: Sequence[Member]) -> str:
-    return ctx.l10n.join_some([person.name for person in people[:MOST_NAMED]], len(people))
+    return ctx.l10n.join_some([person.name for person in people[:MAX_LISTED_NAMES]], len(people))
 
 
-def _say_who_is_told(ctx: Context, people: Sequence[Member]) -> Element | None:
+def _render_notification_note(ctx: Context, people: Sequence[Member]) -> Element | None:
     if [person.id for person in people] == [ctx.member.id]:
         return None
     return ctx.muted(
@@ -286,11 +325,11 @@ def _say_who_is_told(ctx: Context, people: Sequence[Member]) -> Element | None:
 
 
 def show_changed_list(ctx: Context, meeting: Meeting, title: str, *body: Element | Button | None) -> Reply:
-    """Brings the change into the minutes, and builds the receipt."""
+    """Updates the minutes after a change of participants or guests, and returns the reply."""
     handle_changed_participants(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     return ctx.show(
         title,
-        render_line(meeting, ctx.l10n),
+        render_meeting_line(meeting, ctx.l10n),
         *body,
         *render_unsent_corrections_notice(ctx, meeting.id),
         ctx.button("Participants", "participants", str(meeting.id)),

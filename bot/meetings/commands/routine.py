@@ -1,4 +1,9 @@
-"""*Wait for me*: a secretary keeps a routine step that Plenary has announced."""
+"""The command with which a secretary stops Plenary from taking a routine step automatically.
+
+If a community has `runs_itself`, Plenary makes results final and publishes minutes by itself. It first sends
+the secretaries a notice with the button *Do this manually*. That puts a “hold” on the step, which leaves it
+to them.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +33,7 @@ router = Router()
     submit="Do this manually",
 )
 def hold_step(ctx: Context) -> Reply:
+    """Puts a hold on a step. The argument “numbers” has comma-separated ids of votes or meetings."""
     ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
     if ctx.text("step") not in (Routine.FINAL, Routine.PUBLISH):
         raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text("step"))
@@ -50,11 +56,14 @@ def hold_step(ctx: Context) -> Reply:
     )
 
 
-def _is_pending(ctx: Context, routine: Routine, number: int) -> bool:
-    """Takes the lock that the step takes, so that Plenary is not taking it at this moment."""
+def _is_pending(ctx: Context, routine: Routine, subject_id: int) -> bool:
+    """Whether the vote's result is not final yet, or the meeting's minutes are not published yet.
+
+    It takes the same lock as the step, so that Plenary cannot be taking the step at this moment.
+    """
     if routine is Routine.FINAL:
-        vote = ctx.tx.votes.lock(number)
+        vote = ctx.tx.votes.lock(subject_id)
         return vote is not None and vote.result is not None and not is_final(vote)
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
-    minutes = ctx.tx.minutes.get(number)
+    minutes = ctx.tx.minutes.get(subject_id)
     return minutes is not None and minutes.number is None

@@ -1,4 +1,9 @@
-"""The secretary adds, changes and cancels a session, each with a command of its own (RULES §3)."""
+"""Commands with which a secretary adds, changes and cancels a session of a meeting (RULES §3).
+
+They are hidden, and buttons and forms use them. The typed command `session` in `sessions.py` shares their
+code. A `Session` is the stored record, and its `Sitting` is the part that people edit: times, time zone,
+title and venues (“sites”).
+"""
 
 from __future__ import annotations
 
@@ -22,36 +27,36 @@ from bot.facts.meetings import find_session_number, number_sessions, read_meetin
 from bot.meetings.cards import rescheduling
 from bot.meetings.cards import sessions as cards
 from bot.meetings.changes import list_informed
-from bot.meetings.meeting_choice import MEETING, find_coming_meeting
-from bot.meetings.rescheduling import announce_changes, confirm_move, follow_sessions
-from bot.meetings.sittings import PERIOD, ZONE, read_sites, read_times
+from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
+from bot.meetings.rescheduling import announce_changes, apply_session_changes, confirm_move
+from bot.meetings.sittings import PERIOD_PARAM, ZONE_PARAM, read_session_times, read_site_ids
 from bot.requests import Reply
 from bot.views import Button, Form, Strong, Style, Text, join_sentences
 
 router = Router()
 
 
-def _list_sessions(ctx: Context) -> list[tuple[str, str]]:
-    """The sessions of the given meeting, or else of all coming ones."""
+def _list_session_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns options for the sessions of the named meeting, or else of all upcoming meetings."""
     return [
-        (str(session.id), name_with_day(ctx, session, number))
+        (str(session.id), format_session_with_day(ctx, session, number))
         for meeting in ctx.tx.meetings.upcoming()
         if ctx.number("meeting") in (0, meeting.id)
         for number, session in number_sessions(ctx.tx, meeting)
     ]
 
 
-def name_with_day(ctx: Context, session: Session, number: int) -> str:
+def format_session_with_day(ctx: Context, session: Session, number: int) -> str:
     day = to_local(session.starts_at, session.sitting.zone).date()
-    return f"{cards.name_session(ctx.tx, session, number, ctx.l10n)} · {ctx.l10n.weekday(day)}"
+    return f"{cards.format_session_name(ctx.tx, session, number, ctx.l10n)} · {ctx.l10n.weekday(day)}"
 
 
-_SESSION = Param(
-    "session", Takes.NUMBER, "Session", key=True, options=_list_sessions, comes_from="add-session"
+_SESSION_PARAM = Param(
+    "session", Takes.NUMBER, "Session", key=True, options=_list_session_options, comes_from="add-session"
 )
-"""Its id, because its number changes with the order of the sessions."""
-_TITLE = Param("title", Takes.LINE, "Title", optional=True, keyword="titled")
-_SITES = Param(
+"""Takes the session's id, because its number changes with the order of the sessions."""
+_TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True, keyword="titled")
+_SITES_PARAM = Param(
     "sites",
     Takes.LINE,
     "Venues",
@@ -61,14 +66,15 @@ _SITES = Param(
     allows_several=True,
     is_rare=True,
 )
-_FIELDS = (_TITLE, PERIOD, replace(ZONE, is_rare=True), _SITES)
+_SITTING_PARAMS = (_TITLE_PARAM, PERIOD_PARAM, replace(ZONE_PARAM, is_rare=True), _SITES_PARAM)
 
 
-def _build_fields(ctx: Context, meeting: Meeting, values: Mapping[str, str], note: Text) -> Form:
-    names = [(site.name, site.name) for site in ctx.tx.sites.of_meeting(meeting.id)]
-    params = [param for param in ctx.command.params if param is not _SITES]
-    if names:
-        params.append(replace(_SITES, options=lambda _: names))
+def _build_session_form(ctx: Context, meeting: Meeting, values: Mapping[str, str], note: Text) -> Form:
+    """Builds the form for a new or changed session. It asks for venues only if the meeting has any."""
+    site_options = [(site.name, site.name) for site in ctx.tx.sites.of_meeting(meeting.id)]
+    params = [param for param in ctx.command.params if param is not _SITES_PARAM]
+    if site_options:
+        params.append(replace(_SITES_PARAM, options=lambda _: site_options))
     form = build_form(ctx, replace(ctx.command, params=tuple(params)), values, (note,))
     return replace(form, folded=("zone", *form.folded))
 
@@ -76,14 +82,19 @@ def _build_fields(ctx: Context, meeting: Meeting, values: Mapping[str, str], not
 def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
-    meeting = find_coming_meeting(ctx)
-    shown = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
-    if not shown.get("date"):
-        usual = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
-        shown["date"] = format_period(usual.starts_at, usual.ends_at, meeting.zone)
-    note = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)}. ", *cards.say_clock(shown["zone"], ctx.l10n))
-    change = ctx.button("Edit session", "change-session", str(meeting.id), form=True)
-    return replace(_build_fields(ctx, meeting, shown, note), others=(change,))
+    meeting = require_coming_meeting(ctx)
+    form_values = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
+    if not form_values.get("date"):
+        # Suggest the hours of the last session, one day later.
+        suggested_sitting = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
+        form_values["date"] = format_period(
+            suggested_sitting.starts_at, suggested_sitting.ends_at, meeting.zone
+        )
+    note = ctx.l10n.paragraph(
+        f"{ctx.l10n.title(meeting)}. ", *cards.describe_time_zone(form_values["zone"], ctx.l10n)
+    )
+    edit_button = ctx.button("Edit session", "change-session", str(meeting.id), form=True)
+    return replace(_build_session_form(ctx, meeting, form_values, note), others=(edit_button,))
 
 
 @router.command(
@@ -92,40 +103,43 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Add a session",
     example="add-session 1 date 2027-04-20 14:00",
-    params=(replace(MEETING, key=True), *_FIELDS),
+    params=(replace(MEETING_PARAM, key=True), *_SITTING_PARAMS),
     submit="Add session",
     form=_build_new_form,
-    requires=lambda ctx: _refuse_full(ctx, find_coming_meeting(ctx)),
+    requires=lambda ctx: _require_room_for_session(ctx, require_coming_meeting(ctx)),
 )
 def add_session(ctx: Context) -> Reply:
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     return add_sitting(ctx, meeting, read_new_sitting(ctx, meeting, ctx.text("title")))
 
 
 def read_new_sitting(ctx: Context, meeting: Meeting, title: str) -> Sitting:
     usual = Sitting(meeting.starts_at, meeting.starts_at + rules.DEFAULT_SESSION_LENGTH, meeting.zone)
     return replace(
-        read_times(ctx, usual, is_new=True),
+        read_session_times(ctx, usual, is_new=True),
         title=rules.check_session_title(title) if title else "",
-        sites=read_sites(ctx, meeting),
+        sites=read_site_ids(ctx, meeting),
     )
 
 
-def _refuse_full(ctx: Context, meeting: Meeting) -> None:
+def _require_room_for_session(ctx: Context, meeting: Meeting) -> None:
     if len(ctx.tx.sessions.of_meeting(meeting.id)) >= rules.MAX_SESSIONS:
         raise Refusal("A meeting can have at most {count} sessions.", count=rules.MAX_SESSIONS)
 
 
-def add_sitting(ctx: Context, before: Meeting, sitting: Sitting) -> Reply:
-    _refuse_full(ctx, before)
-    with announce_changes(ctx, before):
-        added = ctx.tx.sessions.add(before.id, sitting)
-    meeting = _follow_change(ctx, before, added)
+def add_sitting(ctx: Context, old_meeting: Meeting, sitting: Sitting) -> Reply:
+    """Adds a session with these times to the meeting, and returns the reply."""
+    _require_room_for_session(ctx, old_meeting)
+    with announce_changes(ctx, old_meeting):
+        added = ctx.tx.sessions.add(old_meeting.id, sitting)
+    meeting = _log_and_replan(ctx, old_meeting, added)
     title = ctx.l10n.words("Add a session to {meeting}?", meeting=meeting)
     yes = ctx.l10n.words("Add session")
     ctx.propose(title, cards.describe_sitting(sitting, ctx.l10n), yes=yes)
-    if meeting.starts_at != before.starts_at:
-        confirm_move(ctx, meeting, title, ctx.l10n.title(meeting), before.starts_at, meeting.starts_at, yes)
+    if meeting.starts_at != old_meeting.starts_at:
+        confirm_move(
+            ctx, meeting, title, ctx.l10n.title(meeting), old_meeting.starts_at, meeting.starts_at, yes
+        )
     return _show_changes(ctx, meeting)
 
 
@@ -143,7 +157,7 @@ def _read_saved(ctx: Context) -> StoredValues:
     sitting = session.sitting
     return StoredValues(
         {
-            "title": _write_title(ctx, session),
+            "title": _format_title(ctx, session),
             "date": format_period(sitting.starts_at, sitting.ends_at, sitting.zone),
             "zone": sitting.zone,
             "sites": ",".join(s.name for s in ctx.tx.sites.of_meeting(meeting.id) if s.id in sitting.sites),
@@ -151,31 +165,34 @@ def _read_saved(ctx: Context) -> StoredValues:
     )
 
 
-def _write_title(ctx: Context, session: Session) -> str:
+def _format_title(ctx: Context, session: Session) -> str:
     number = find_session_number(ctx.tx, session)
-    return session.sitting.title or cards.name_session(ctx.tx, session, number, ctx.l10n)
+    return session.sitting.title or cards.format_session_name(ctx.tx, session, number, ctx.l10n)
 
 
 def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("session"):
-        offered = _list_sessions(ctx)
-        if len(offered) == 1:
-            return open_subcommand_form(ctx, ctx.command.name, {**values, "session": offered[0][0]})
+        options = _list_session_options(ctx)
+        if len(options) == 1:
+            # There is only one session to choose, so its form opens at once.
+            return open_subcommand_form(ctx, ctx.command.name, {**values, "session": options[0][0]})
         return build_form(ctx, ctx.command, values)
     meeting, session = _find_session(ctx)
-    informed = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
-    told = len(informed - {ctx.member.id})
+    informed_ids = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
+    recipient_count = len(informed_ids - {ctx.member.id})
     warning = ctx.l10n.count(
         "{count} person will be notified if you change the start time.",
         "{count} people will be notified if you change the start time.",
-        told,
+        recipient_count,
     )
-    clock = cards.say_clock(values.get("zone") or session.sitting.zone, ctx.l10n)
-    note = ctx.l10n.paragraph(*join_sentences(clock, warning if told else ()), style=Style.MUTED)
+    zone_note = cards.describe_time_zone(values.get("zone") or session.sitting.zone, ctx.l10n)
+    note = ctx.l10n.paragraph(
+        *join_sentences(zone_note, warning if recipient_count else ()), style=Style.MUTED
+    )
     cancel = ctx.button("Cancel session", "cancel-session", str(session.id), style=Style.MUTED)
     return replace(
-        _build_fields(ctx, meeting, values, note),
-        title=cards.name_change(session, ctx.l10n),
+        _build_session_form(ctx, meeting, values, note),
+        title=cards.format_edit_title(session, ctx.l10n),
         others=(cancel,) if len(ctx.tx.sessions.of_meeting(meeting.id)) > 1 else (),
     )
 
@@ -186,7 +203,11 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Edit session",
     example="change-session 1 1 date 2027-04-20 14:00",
-    params=(replace(MEETING, key=True, optional=True), replace(_SESSION, is_subject=True), *_FIELDS),
+    params=(
+        replace(MEETING_PARAM, key=True, optional=True),
+        replace(_SESSION_PARAM, is_subject=True),
+        *_SITTING_PARAMS,
+    ),
     submit="Save session",
     stored=_read_saved,
     form=_build_change_form,
@@ -195,30 +216,31 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def change_session(ctx: Context) -> Reply:
     meeting, session = _find_session(ctx)
     sitting = read_changed_sitting(ctx, meeting, session, ctx.text("title"))
-    emptied = {name for name, text in ctx.request.args.fields.items() if not text.strip()}
-    if "title" in emptied:
+    emptied_fields = {name for name, text in ctx.request.args.fields.items() if not text.strip()}
+    if "title" in emptied_fields:
         sitting = replace(sitting, title="")
-    if "sites" in emptied:
+    if "sites" in emptied_fields:
         sitting = replace(sitting, sites=())
     return change_sitting(ctx, meeting, session, sitting)
 
 
 def read_changed_sitting(ctx: Context, meeting: Meeting, session: Session, title: str) -> Sitting:
-    """The session with the given values. Missing ones stay as they are."""
-    sitting = read_times(ctx, session.sitting, is_new=False)
-    if title and title != _write_title(ctx, session):
+    """Returns the session's sitting with the values of the request. Missing ones stay as they are."""
+    sitting = read_session_times(ctx, session.sitting, is_new=False)
+    if title and title != _format_title(ctx, session):
         sitting = replace(sitting, title=rules.check_session_title(title))
-    return replace(sitting, sites=read_sites(ctx, meeting)) if ctx.text("sites") else sitting
+    return replace(sitting, sites=read_site_ids(ctx, meeting)) if ctx.text("sites") else sitting
 
 
-def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sitting) -> Reply:
+def change_sitting(ctx: Context, old_meeting: Meeting, session: Session, sitting: Sitting) -> Reply:
+    """Stores the session's new sitting, and returns the reply."""
     if sitting == session.sitting:
-        return ctx.show(ctx.l10n.words("No changes were made"), *list_next_steps(ctx, before))
-    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
-    title = _write_title(ctx, session)
-    with announce_changes(ctx, before):
+        return ctx.show(ctx.l10n.words("No changes were made"), *build_schedule_buttons(ctx, old_meeting))
+    name = rescheduling.format_session_with_meeting(ctx.tx, session, ctx.l10n)
+    title = _format_title(ctx, session)
+    with announce_changes(ctx, old_meeting):
         ctx.tx.sessions.change(session, sitting)
-    meeting = _follow_change(ctx, before, session)
+    meeting = _log_and_replan(ctx, old_meeting, session)
     ctx.propose(
         ctx.l10n.words("Save changes to “{name}”?", name=title),
         cards.describe_sitting(sitting, ctx.l10n),
@@ -229,8 +251,8 @@ def change_sitting(ctx: Context, before: Meeting, session: Session, sitting: Sit
     question = ctx.l10n.words("Reschedule “{name}”?", name=title)
     yes = ctx.l10n.words("Reschedule session")
     confirm_move(ctx, meeting, question, name, session.starts_at, sitting.starts_at, yes)
-    moved = rescheduling.describe_moved(name, session.starts_at, sitting.starts_at, ctx.l10n)
-    return _show_changes(ctx, meeting, moved)
+    move_line = rescheduling.describe_completed_move(name, session.starts_at, sitting.starts_at, ctx.l10n)
+    return _show_changes(ctx, meeting, move_line)
 
 
 def refuse_only_session(ctx: Context, meeting: Meeting) -> None:
@@ -253,7 +275,7 @@ def _require_cancellable(ctx: Context) -> None:
     hidden=True,
     summary="Cancel session",
     example="cancel-session 2",
-    params=(replace(_SESSION, key=False),),
+    params=(replace(_SESSION_PARAM, key=False),),
     submit="Cancel session",
     requires=_require_cancellable,
 )
@@ -261,24 +283,29 @@ def cancel_session(ctx: Context) -> Reply:
     return drop_session(ctx, *_find_session(ctx))
 
 
-def drop_session(ctx: Context, before: Meeting, session: Session) -> Reply:
-    name = rescheduling.name_with_meeting(ctx.tx, session, ctx.l10n)
-    title = _write_title(ctx, session)
-    with announce_changes(ctx, before):
+def drop_session(ctx: Context, old_meeting: Meeting, session: Session) -> Reply:
+    name = rescheduling.format_session_with_meeting(ctx.tx, session, ctx.l10n)
+    title = _format_title(ctx, session)
+    with announce_changes(ctx, old_meeting):
         ctx.tx.sessions.cancel(session)
-    meeting = _follow_change(ctx, before, session)
+    meeting = _log_and_replan(ctx, old_meeting, session)
     ctx.confirm(
         ctx.l10n.words("Cancel “{name}”?", name=title),
         ctx.l10n.text("{name} will be cancelled.", name=Strong(name)),
         yes=ctx.l10n.words("Cancel session"),
         erases=True,
     )
-    return _show_changes(ctx, meeting, rescheduling.describe_cancelled(name, session.starts_at, ctx.l10n))
+    return _show_changes(
+        ctx, meeting, rescheduling.describe_cancelled_session(name, session.starts_at, ctx.l10n)
+    )
 
 
-def _follow_change(ctx: Context, before: Meeting, session: Session) -> Meeting:
-    ctx.log("sessions-changed", Key.MEETING.of(before.id), session=ctx.quote_for_log(session.sitting.title))
-    return follow_sessions(ctx, before)
+def _log_and_replan(ctx: Context, old_meeting: Meeting, session: Session) -> Meeting:
+    """Logs the change, updates everything that depends on the sessions, and returns the updated meeting."""
+    ctx.log(
+        "sessions-changed", Key.MEETING.of(old_meeting.id), session=ctx.quote_for_log(session.sitting.title)
+    )
+    return apply_session_changes(ctx, old_meeting)
 
 
 def _show_changes(ctx: Context, meeting: Meeting, change: Text | None = None) -> Reply:
@@ -288,15 +315,15 @@ def _show_changes(ctx: Context, meeting: Meeting, change: Text | None = None) ->
         ctx.l10n.text("Updated details for {meeting}:", meeting=Strong(ctx.l10n.title(meeting))),
         *cards.render_sessions(ctx.tx, meeting, ctx.l10n, ctx.url),
         *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
-        *list_next_steps(ctx, meeting),
+        *build_schedule_buttons(ctx, meeting),
     )
 
 
-def list_next_steps(ctx: Context, meeting: Meeting) -> tuple[Button, ...]:
-    number = str(meeting.id)
+def build_schedule_buttons(ctx: Context, meeting: Meeting) -> tuple[Button, ...]:
+    meeting_id = str(meeting.id)
     return (
-        ctx.button("Add a session", "session", number),
-        ctx.button("Edit session", "change-session", number, form=True),
-        ctx.button("Add venue", "site", number),
-        ctx.button("View meeting", "meeting", number),
+        ctx.button("Add a session", "session", meeting_id),
+        ctx.button("Edit session", "change-session", meeting_id, form=True),
+        ctx.button("Add venue", "site", meeting_id),
+        ctx.button("View meeting", "meeting", meeting_id),
     )

@@ -1,4 +1,12 @@
-"""People sign up for a meeting, which signs up their organisation, and check in (RULES §3)."""
+"""Commands with which people sign up for a meeting, check in, or cancel a sign-up (RULES §3).
+
+Each person gives an “answer”, an `Attendance`: in person, online or no. Their organisation's “registration”
+follows from these answers, and can decide whether it may vote. One person who comes signs the organisation
+up. It stays signed up if they decline later, unless that person is a member in their own name (`is_person`).
+The command `signoff` cancels an organisation's sign-up.
+
+While a session is open for check-in, `attend` also marks the sender as present.
+"""
 
 from __future__ import annotations
 
@@ -28,14 +36,20 @@ from bot.facts.meetings import (
     list_delegates,
 )
 from bot.facts.organisations import has_organisations, list_related_organisations
-from bot.meetings.announcements import follow_answer
+from bot.meetings.announcements import brief_after_sign_up
 from bot.meetings.cards import meetings
-from bot.meetings.cards.meetings import MOST_NAMED
-from bot.meetings.cards.sessions import name_session
-from bot.meetings.cards.sign_ups import name_not_coming, render_answers
+from bot.meetings.cards.meetings import MAX_LISTED_NAMES
+from bot.meetings.cards.sessions import format_session_name
+from bot.meetings.cards.sign_ups import format_decline_label, render_answers
 from bot.meetings.commands.check_out import leave_meeting
-from bot.meetings.meeting_choice import MEETING, SESSION, choose_session, find_coming_meeting, require_planned
-from bot.meetings.online import drop_online, list_answers
+from bot.meetings.meeting_choice import (
+    MEETING_PARAM,
+    SESSION_PARAM,
+    choose_session,
+    require_coming_meeting,
+    require_planned,
+)
+from bot.meetings.online import drop_online_option, list_attendance_options
 from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import appoint_delegate, can_appoint_delegate
@@ -46,32 +60,32 @@ from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, pl
 
 router = Router()
 
-REGISTERED = "registered"
-MOST_OTHERS = 2
-"""How many other meetings the form offers."""
+REGISTERED_EVENT = "registered"
+MAX_OTHER_MEETINGS = 2
+"""How many other meetings the form has a button for."""
 
 
-def _list_own_people(ctx: Context) -> list[tuple[str, str]]:
-    """The colleagues whom the reader may name or keep as delegate. The current delegate is marked."""
+def _list_delegate_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns options for the colleagues whom the sender may appoint or keep as delegate."""
     if ctx.member.organisation_id is None:
         return []
-    voting = set(_list_voters(ctx, ctx.own_organisation()))
+    voter_ids = set(_list_voters(ctx, ctx.own_organisation()))
     may_name_another = can_appoint_delegate(ctx, ctx.own_organisation())
-    offered = []
+    options = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
-        if member.id in voting:
-            offered.append(
+        if member.id in voter_ids:
+            options.append(
                 (
                     f"#{member.id}",
                     ctx.l10n.words("{name} (currently votes for your organisation)", name=member.name),
                 )
             )
         elif may_name_another:
-            offered.append((f"#{member.id}", member.name))
-    return offered
+            options.append((f"#{member.id}", member.name))
+    return options
 
 
-_DELEGATE = Param(
+_DELEGATE_PARAM = Param(
     "person",
     Takes.PERSON,
     "Who will vote for your organisation?",
@@ -81,22 +95,25 @@ _DELEGATE = Param(
         "Leave empty to keep the person who votes now. "
         "Your delegate or the secretariat can appoint someone else."
     ),
-    options=_list_own_people,
+    options=_list_delegate_options,
 )
 
 
-def drop_delegate(tx: Transaction, command: Command) -> Command:
-    """The command without the question who votes, in a community whose people vote for themselves."""
+def drop_delegate_param(tx: Transaction, command: Command) -> Command:
+    """Returns the command without its delegate parameter if people vote for themselves."""
     if has_organisations(tx):
         return command
-    return replace(command, params=tuple(param for param in command.params if param is not _DELEGATE))
+    return replace(command, params=tuple(param for param in command.params if param is not _DELEGATE_PARAM))
 
 
 def _find_meeting(ctx: Context) -> Meeting:
-    """The given meeting, or the next. In “attend online” the word in its place is the answer."""
-    words = ctx.text("meeting")
-    if words.isdecimal() or (words and not ctx.find_choice("attendance", Attendance, words)):
-        return find_coming_meeting(ctx)
+    """Returns the named meeting, or else the next one.
+
+    In “attend online”, the argument “meeting” has the answer instead of a meeting.
+    """
+    text = ctx.text("meeting")
+    if text.isdecimal() or (text and not ctx.find_choice("attendance", Attendance, text)):
+        return require_coming_meeting(ctx)
     return require_planned(next(iter(ctx.tx.meetings.upcoming()), None))
 
 
@@ -104,23 +121,25 @@ def _read_saved_answer(ctx: Context) -> StoredValues:
     ctx.authorise(Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     answer = find_own_answer(ctx.tx, meeting, ctx.member)
-    checks_in = any(
+    is_check_in_open = any(
         session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)
     )
-    return StoredValues({"how": answer.value if answer else ""}, is_draft=checks_in)
+    return StoredValues({"how": answer.value if answer else ""}, is_draft=is_check_in_open)
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The form for one meeting, with a button for the other coming ones."""
+    """Builds the form for one meeting, with buttons for other upcoming ones."""
     meeting = _find_meeting(ctx)
-    intro = (meetings.render_line(meeting, ctx.l10n),)
-    how = ctx.find_choice("attendance", Attendance, ctx.text("meeting")) or values["how"]
-    command = drop_delegate(ctx.tx, ctx.command)
-    form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": how}, intro)
-    form = drop_online(ctx.tx, meeting, form, "how")
-    if not (values.get(_DELEGATE.name) or _list_own_people(ctx)):
-        form = replace(form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE.name))
-    others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MOST_OTHERS]
+    intro = (meetings.render_meeting_line(meeting, ctx.l10n),)
+    attendance = ctx.find_choice("attendance", Attendance, ctx.text("meeting")) or values["how"]
+    command = drop_delegate_param(ctx.tx, ctx.command)
+    form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": attendance}, intro)
+    form = drop_online_option(ctx.tx, meeting, form, "how")
+    if not (values.get(_DELEGATE_PARAM.name) or _list_delegate_options(ctx)):
+        form = replace(
+            form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE_PARAM.name)
+        )
+    others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MAX_OTHER_MEETINGS]
     buttons = (Button(ctx.l10n.title(other), "attend", (str(other.id),), form=True) for other in others)
     if any(session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
         check_in = ctx.l10n.words("Check in")
@@ -140,10 +159,10 @@ def _require_meeting_to_attend(ctx: Context) -> None:
     summary="Say whether you will attend a meeting, or check in once it has started",
     example="attend 1 online",
     params=(
-        replace(MEETING, optional=True, key=True),
+        replace(MEETING_PARAM, optional=True, key=True),
         Param("how", Takes.LINE, "Attending", options=build_translated_options("attendance", Attendance)),
-        _DELEGATE,
-        replace(SESSION, typed_only=True),
+        _DELEGATE_PARAM,
+        replace(SESSION_PARAM, typed_only=True),
     ),
     title="Sign up",
     submit="Save response",
@@ -152,73 +171,80 @@ def _require_meeting_to_attend(ctx: Context) -> None:
     requires=_require_meeting_to_attend,
 )
 def attend(ctx: Context) -> Reply:
-    """During a session it checks the reader in, and registers too: only those organisations can vote."""
+    """Stores the sender's answer. During a session it checks them in, or for “no” marks them as having left.
+
+    A check-in also signs up their organisation, because only organisations that have signed up can vote.
+    """
     meeting = _find_meeting(ctx)
-    how = _read_attendance(ctx, meeting)
+    attendance = _read_attendance(ctx, meeting)
     organisation = ctx.own_organisation()
     ctx.pinned_values["meeting"] = str(meeting.id)
     if "person" in ctx.values:
-        _name_delegate(ctx, organisation)
-    if how is Attendance.NO and (left := leave_meeting(ctx, meeting)):
-        return left
-    current = [
+        _appoint_chosen_delegate(ctx, organisation)
+    if attendance is Attendance.NO and (leaving_reply := leave_meeting(ctx, meeting)):
+        return leaving_reply
+    open_sessions = [
         session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(ctx.now)
     ]
-    if current and (how is not Attendance.NO or _has_checked_in(ctx, meeting)):
-        return _check_in(ctx, meeting, choose_session(ctx, meeting, current), how)
-    store_answer(ctx, meeting, ctx.member, how)
-    _propose_answer(ctx, meeting, how)
-    own, *others = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
-    signing_off = _offer_signing_off(ctx, meeting, organisation) if how is Attendance.NO else []
-    voting = _say_who_votes(ctx, organisation)
+    if open_sessions and (attendance is not Attendance.NO or _has_checked_in(ctx, meeting)):
+        return _check_in(ctx, meeting, choose_session(ctx, meeting, open_sessions), attendance)
+    store_answer(ctx, meeting, ctx.member, attendance)
+    _propose_answer(ctx, meeting, attendance)
+    own_line, *other_lines = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
+    sign_off_offer = _offer_signing_off(ctx, meeting, organisation) if attendance is Attendance.NO else []
+    voter_lines = _render_who_votes(ctx, organisation)
     reply = ctx.show(
-        plain(own.spans),
-        *others,
-        meetings.render_line(meeting, ctx.l10n),
-        *signing_off,
-        *voting,
+        plain(own_line.spans),
+        *other_lines,
+        meetings.render_meeting_line(meeting, ctx.l10n),
+        *sign_off_offer,
+        *voter_lines,
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
-    if signing_off or any(isinstance(line, Text) and line.style is Style.NOTICE for line in voting):
+    if sign_off_offer or any(isinstance(line, Text) and line.style is Style.NOTICE for line in voter_lines):
         return reply  # the redrawn request would not show these warnings
     return replace(reply, is_redrawn=is_sign_up_request(ctx.tx, ctx.request.pressed, ctx.member.id))
 
 
-def _propose_answer(ctx: Context, meeting: Meeting, how: Attendance) -> None:
+def _propose_answer(ctx: Context, meeting: Meeting, attendance: Attendance) -> None:
     l10n = ctx.l10n
     title = l10n.words("Sign up for {meeting}?", meeting=meeting)
     yes = l10n.words("Sign up")
-    if how is Attendance.NO:
+    if attendance is Attendance.NO:
         title = l10n.words("Not coming to {meeting}?", meeting=meeting)
-        yes = name_not_coming(ctx.tx, l10n)
-    facts = join_facts(l10n.say("{at}", at=meeting.starts_at), (l10n.name("attendance", how.value),))
-    ctx.propose(title, l10n.paragraph(*facts), _name_given_delegate(ctx), yes=yes)
+        yes = format_decline_label(ctx.tx, l10n)
+    facts = join_facts(l10n.say("{at}", at=meeting.starts_at), (l10n.name("attendance", attendance.value),))
+    ctx.propose(title, l10n.paragraph(*facts), _render_chosen_delegate(ctx), yes=yes)
 
 
-def _name_given_delegate(ctx: Context) -> Text | None:
+def _render_chosen_delegate(ctx: Context) -> Text | None:
     if "person" not in ctx.values:
         return None
     return ctx.muted("Voting on behalf of your organisation: {names}.", names=ctx.person().name)
 
 
 def store_answer(
-    ctx: Context, meeting: Meeting, person: Member, how: Attendance, *, is_entered: bool = False
+    ctx: Context, meeting: Meeting, person: Member, attendance: Attendance, *, is_entered: bool = False
 ) -> None:
-    """Stores a person's answer, and what follows from it for their organisation.
+    """Stores a person's answer, and updates their organisation's registration.
 
-    An apology that a secretary has entered never declines for the organisation.
+    `is_entered` means that a secretary has entered the answer. Such an apology never declines for the
+    organisation.
     """
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
     store = ctx.tx.sign_ups
     registration = store.registration(meeting.id, organisation.id)
     answers = dict(store.answers(meeting.id, organisation.id))
-    if registration and registration.member_id in answers:  # earlier versions stored it nowhere else
+    # A registration from an earlier release may be the only record of its author's answer, so save that
+    # first.
+    if registration and registration.member_id in answers:
         store.set_answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
-    store.set_answer(meeting.id, organisation.id, how, person.id)
-    answers[person.id] = how
-    together = min(answers.values(), key=list(Attendance).index)
-    if together is not Attendance.NO or organisation.is_person:
-        is_changed = registration is None or registration.attendance is not together
+    store.set_answer(meeting.id, organisation.id, attendance, person.id)
+    answers[person.id] = attendance
+    # The organisation's answer is the best of its people's: in person, then online, then no.
+    combined_answer = min(answers.values(), key=list(Attendance).index)
+    if combined_answer is not Attendance.NO or organisation.is_person:
+        is_changed = registration is None or registration.attendance is not combined_answer
     else:
         is_changed = (
             registration is None
@@ -226,34 +252,49 @@ def store_answer(
             and _has_everybody_declined(ctx, organisation, set(answers))
         )
     if is_changed:
-        register_organisation(ctx, meeting, organisation, together, person)
-    follow_answer(ctx.tx, meeting, person)
+        register_organisation(ctx, meeting, organisation, combined_answer, person)
+    brief_after_sign_up(ctx.tx, meeting, person)
 
 
-def _has_everybody_declined(ctx: Context, organisation: Organisation, declined: set[int]) -> bool:
-    """Whether nobody is left to ask: of the people who vote for it, or of all if none of its own does."""
-    people = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
-    return (people.intersection(_list_voters(ctx, organisation)) or people) <= declined
+def _has_everybody_declined(ctx: Context, organisation: Organisation, declined_ids: set[int]) -> bool:
+    """Whether all of the organisation's people who vote for it have declined.
+
+    If none of its own people votes for it, all of them must have declined.
+    """
+    member_ids = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
+    return (member_ids.intersection(_list_voters(ctx, organisation)) or member_ids) <= declined_ids
 
 
 def register_organisation(
     ctx: Context,
     meeting: Meeting,
     organisation: Organisation,
-    how: Attendance,
+    attendance: Attendance,
     person: Member | None = None,
-    **facts: str,
+    **payload: str,
 ) -> None:
-    """Registers it in the name of `person`; by default in that of the sender."""
-    ctx.tx.sign_ups.register(meeting.id, organisation.id, how, (person or ctx.member).id)
-    ctx.log(REGISTERED, Key.MEETING.of(meeting.id), organisation=organisation.id, how=how.value, **facts)
+    """Stores the organisation's registration in the name of `person`, who is by default the sender.
+
+    `payload` is added to the event in the log.
+    """
+    ctx.tx.sign_ups.register(meeting.id, organisation.id, attendance, (person or ctx.member).id)
+    ctx.log(
+        REGISTERED_EVENT,
+        Key.MEETING.of(meeting.id),
+        organisation=organisation.id,
+        how=attendance.value,
+        **payload,
+    )
 
 
 def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation) -> list[Text | Button]:
-    """Tells somebody who does not come that their organisation stays signed up."""
+    """Returns a note for somebody who declines while their organisation stays signed up.
+
+    A button to cancel the sign-up follows if they may do that.
+    """
     if not is_signed_up(ctx.tx, meeting, organisation.id):
         return []
-    stays = ctx.l10n.text(
+    note = ctx.l10n.text(
         gettext_noop(
             "{organisation} is still signed up, so it can vote. "
             "Its delegate or alternate can cancel the sign-up."
@@ -264,23 +305,24 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
         ),
         organisation=organisation.name,
     )
-    if not ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation)):
-        return [stays]
-    return [stays, ctx.button("Cancel sign-up", "signoff", str(meeting.id), organisation.name)]
+    if not ctx.is_allowed(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation)):
+        return [note]
+    return [note, ctx.button("Cancel sign-up", "signoff", str(meeting.id), organisation.name)]
 
 
-def _build_target(ctx: Context, organisation: Organisation) -> Target:
-    own = list_delegates(ctx.tx, organisation.id, *Rank)
-    return Target(voters=frozenset((*own, *_list_voters(ctx, organisation))))
+def _build_sign_off_target(ctx: Context, organisation: Organisation) -> Target:
+    """Returns the permission target with the delegates and alternates who may cancel the sign-up."""
+    own_delegate_ids = list_delegates(ctx.tx, organisation.id, *Rank)
+    return Target(voters=frozenset((*own_delegate_ids, *_list_voters(ctx, organisation))))
 
 
 def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
     if ctx.member.organisation_id is None:
         return refusal
-    only = NotAllowed(
+    explanation = NotAllowed(
         "Only an organisation’s delegate, its alternate or the secretariat can cancel its sign-up."
     )
-    return only.offer("Respond for myself only", "attend")
+    return explanation.offer("Respond for myself only", "attend")
 
 
 def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
@@ -290,16 +332,16 @@ def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
     return [
         (organisation.name, organisation.name)
         for organisation in related
-        if ctx.is_allowed(Action.SIGN_OFF, _build_target(ctx, organisation))
+        if ctx.is_allowed(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation))
     ]
 
 
 def _require_right_to_sign_off(ctx: Context) -> None:
     if organisation := ctx.organisation():
-        ctx.authorise(Action.SIGN_OFF, _build_target(ctx, organisation))
+        ctx.authorise(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation))
     elif not ctx.tx.delegations.of_member(ctx.member.id):  # they vote for no organisation
         ctx.authorise(Action.SIGN_OFF)
-    find_coming_meeting(ctx)
+    require_coming_meeting(ctx)
 
 
 @router.command(
@@ -308,7 +350,7 @@ def _require_right_to_sign_off(ctx: Context) -> None:
     summary="Cancel an organisation’s sign-up for a meeting",
     example="signoff 1 “Blue Ridge Relief”",
     params=(
-        MEETING,
+        MEETING_PARAM,
         Param("organisation", Takes.ORGANISATION, "Organisation", options=_list_organisations_to_sign_off),
     ),
     title="Cancel sign-up",
@@ -318,16 +360,16 @@ def _require_right_to_sign_off(ctx: Context) -> None:
 )
 def sign_off(ctx: Context) -> Reply:
     organisation = expect(ctx.organisation())
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
-    attendees = list_attendees(ctx.tx, meeting, organisation.id)
-    for member_id in attendees:
+    attendee_ids = list_attendees(ctx.tx, meeting, organisation.id)
+    for member_id in attendee_ids:
         ctx.tx.sign_ups.set_answer(meeting.id, organisation.id, Attendance.NO, member_id)
     register_organisation(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
-        readers = {*attendees, *_build_target(ctx, organisation).voters} - {ctx.member.id}
+        readers = {*attendee_ids, *_build_sign_off_target(ctx, organisation).voters} - {ctx.member.id}
         SignUpWithdrawn(meeting.id).send(ctx.tx, readers, key=join_key("signed-off", ctx.request_key))
-        _confirm_signing_off(ctx, meeting, organisation, list(attendees))
+        _confirm_signing_off(ctx, meeting, organisation, list(attendee_ids))
     return ctx.show(
         ctx.l10n.words("{organisation} is no longer signed up", organisation=organisation.name),
         ctx.muted(
@@ -339,10 +381,10 @@ def sign_off(ctx: Context) -> Reply:
 
 
 def _confirm_signing_off(
-    ctx: Context, meeting: Meeting, organisation: Organisation, attendees: list[int]
+    ctx: Context, meeting: Meeting, organisation: Organisation, attendee_ids: list[int]
 ) -> None:
     l10n = ctx.l10n
-    names = [ctx.tx.people.member(member).name for member in attendees[:MOST_NAMED]]
+    names = [ctx.tx.people.member(member_id).name for member_id in attendee_ids[:MAX_LISTED_NAMES]]
     intro = [
         l10n.text(
             "{organisation} will not be able to vote at {meeting}, and no one will be expected to "
@@ -352,8 +394,10 @@ def _confirm_signing_off(
             meeting=meeting,
         )
     ]
-    if attendees and not organisation.is_person:
-        intro.append(l10n.text("Currently signed up: {names}.", names=l10n.join_some(names, len(attendees))))
+    if attendee_ids and not organisation.is_person:
+        intro.append(
+            l10n.text("Currently signed up: {names}.", names=l10n.join_some(names, len(attendee_ids)))
+        )
     title = l10n.words("Cancel the sign-up for {organisation}?", organisation=organisation.name)
     ctx.confirm(title, *intro, yes=l10n.words("Cancel sign-up"), erases=True)
 
@@ -362,14 +406,20 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
     return any(mark.member_id == ctx.member.id for mark in ctx.tx.attendance.of_meeting(meeting.id))
 
 
-def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance) -> Reply:
+def _check_in(ctx: Context, meeting: Meeting, session: Session, attendance: Attendance) -> Reply:
+    """Marks the sender's presence at a session, and returns the reply.
+
+    If they attend, it also signs up them and their organisation where that is still missing.
+    """
     organisation = ctx.own_organisation()
-    presence = PRESENCE_BY_ANSWER[how]
-    name = name_session(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
-    comes = how is not Attendance.NO
-    is_new = comes and not is_signed_up(ctx.tx, meeting, organisation.id)
-    if is_new or (comes and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)):
-        store_answer(ctx, meeting, ctx.member, how)
+    presence = PRESENCE_BY_ANSWER[attendance]
+    name = format_session_name(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
+    is_attending = attendance is not Attendance.NO
+    is_new_sign_up = is_attending and not is_signed_up(ctx.tx, meeting, organisation.id)
+    if is_new_sign_up or (
+        is_attending and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)
+    ):
+        store_answer(ctx, meeting, ctx.member, attendance)
     ctx.tx.attendance.mark(session.id, organisation.id, presence, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
         "checked-in",
@@ -381,8 +431,8 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     ctx.propose(
         ctx.l10n.words("Check in to {meeting}?", meeting=meeting),
         ctx.l10n.paragraph(*join_facts((name,), (ctx.l10n.name("presence", presence.value),))),
-        _name_given_delegate(ctx),
-        yes=ctx.l10n.words("Check in") if comes else name_not_coming(ctx.tx, ctx.l10n),
+        _render_chosen_delegate(ctx),
+        yes=ctx.l10n.words("Check in") if is_attending else format_decline_label(ctx.tx, ctx.l10n),
     )
     lines: list[Element] = [
         ctx.l10n.text(
@@ -396,7 +446,7 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
         lines.append(
             ctx.muted("Your organisation is counted once, no matter how many of its members attend.")
         )
-    if is_new and ctx.tx.community.needs_sign_up:
+    if is_new_sign_up and ctx.tx.community.needs_sign_up:
         lines.append(
             ctx.l10n.text(
                 "{organisation} is now signed up and can take part in votes that open from now on.",
@@ -406,20 +456,21 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, how: Attendance)
     return ctx.done(
         "Saved",
         *lines,
-        *_say_who_votes(ctx, organisation),
+        *_render_who_votes(ctx, organisation),
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
 
 def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
-    """The people who vote for an organisation at the global meeting, the delegate first."""
-    unit = list_related_organisations(ctx.tx, organisation)[0]
-    held = [d for d in ctx.tx.delegations.of_organisation(unit.id) if d.group_id is None]
-    return [d.member_id for d in sorted(held, key=lambda d: d.rank is not Rank.DELEGATE)]
+    """Returns the ids of an organisation's voters at the global meeting, the delegate first."""
+    # Related organisations share one vote, which the delegate of the topmost one casts.
+    top_organisation = list_related_organisations(ctx.tx, organisation)[0]
+    delegations = [d for d in ctx.tx.delegations.of_organisation(top_organisation.id) if d.group_id is None]
+    return [d.member_id for d in sorted(delegations, key=lambda d: d.rank is not Rank.DELEGATE)]
 
 
-def _name_delegate(ctx: Context, organisation: Organisation) -> None:
-    """Names the delegate given with the registration. Keeping the current one needs no permission."""
+def _appoint_chosen_delegate(ctx: Context, organisation: Organisation) -> None:
+    """Appoints the delegate who was chosen with the sign-up. Keeping the current one needs no permission."""
     person = ctx.person()
     if organisation.is_person and person.id != ctx.member.id:
         raise Refusal("In this community, everyone votes on their own behalf.").offer(
@@ -429,34 +480,42 @@ def _name_delegate(ctx: Context, organisation: Organisation) -> None:
         appoint_delegate(ctx, organisation, Rank.DELEGATE)
 
 
-def _say_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
+def _render_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
     if organisation.is_person:
         return []
     if not any(related.votes for related in list_related_organisations(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
-    voters = _list_voters(ctx, organisation)
-    if voters == [ctx.member.id]:
+    voter_ids = _list_voters(ctx, organisation)
+    if voter_ids == [ctx.member.id]:
         return [ctx.muted("You vote on behalf of {organisation}.", organisation=organisation.name)]
-    rename = ctx.button("Appoint delegate", "delegate", organisation.name)
-    able = [rename] if can_appoint_delegate(ctx, organisation) else []
-    if names := [ctx.tx.people.member(member).name for member in voters]:
-        return [ctx.muted("Voting on behalf of your organisation: {names}.", names=", ".join(names)), *able]
-    nobody = (
+    appoint_button = ctx.button("Appoint delegate", "delegate", organisation.name)
+    buttons = [appoint_button] if can_appoint_delegate(ctx, organisation) else []
+    if names := [ctx.tx.people.member(member_id).name for member_id in voter_ids]:
+        return [
+            ctx.muted("Voting on behalf of your organisation: {names}.", names=", ".join(names)),
+            *buttons,
+        ]
+    notice = (
         ctx.l10n.text("No one has been appointed to vote for your organisation yet.", Style.NOTICE)
-        if able
+        if buttons
         else ctx.l10n.text(
             "No one can vote for your organisation yet. Ask the secretariat to appoint someone.", Style.NOTICE
         )
     )
-    return [nobody, *able]
+    return [notice, *buttons]
 
 
 def _read_attendance(ctx: Context, meeting: Meeting) -> Attendance:
-    if how := ctx.find_choice("attendance", Attendance, ctx.text("how")):
-        return how
+    if attendance := ctx.find_choice("attendance", Attendance, ctx.text("how")):
+        return attendance
     refusal = Refusal(
         "“{word}” is not one of the attendance options.", word=ctx.text("how"), remedy="Choose one:"
     )
-    for how in list_answers(ctx.tx, meeting):
-        refusal.offer(phrase("{name}", name=ctx.l10n.name("attendance", how)), "attend", str(meeting.id), how)
+    for attendance in list_attendance_options(ctx.tx, meeting):
+        refusal.offer(
+            phrase("{name}", name=ctx.l10n.name("attendance", attendance)),
+            "attend",
+            str(meeting.id),
+            attendance,
+        )
     raise refusal

@@ -1,4 +1,8 @@
-"""The secretary adds, changes and removes the sites of a meeting (RULES §3)."""
+"""Commands with which a secretary adds, changes and removes the venues of a meeting (RULES §3).
+
+The code calls a venue a “site”; it has a name and a time zone. People type `site` for all three changes. The
+forms belong to the hidden commands `add-site` and `change-site`.
+"""
 
 from __future__ import annotations
 
@@ -19,17 +23,17 @@ from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
 from bot.domain.zones import parse_zone
 from bot.meetings.cards import sessions as cards
-from bot.meetings.commands.session_changes import list_next_steps
-from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.meetings.commands.session_changes import build_schedule_buttons
+from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.meetings.rescheduling import announce_changes
-from bot.meetings.sittings import ZONE
+from bot.meetings.sittings import ZONE_PARAM
 from bot.requests import Args, Reply
 from bot.views import Form, Strong, Style
 
 router = Router()
 
-_MEETING = replace(MEETING, key=True)
-_NAME = Param("name", Takes.LINE, "Venue")
+_MEETING_PARAM = replace(MEETING_PARAM, key=True)
+_NAME_PARAM = Param("name", Takes.LINE, "Venue")
 
 
 def _find_site(ctx: Context, meeting: Meeting, name: str) -> Site | None:
@@ -47,11 +51,12 @@ def _require_site(ctx: Context, meeting: Meeting) -> Site:
 
 
 def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Returns the form that changes the named venue, or else the one that adds a venue."""
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
-    meeting = find_coming_meeting(ctx)
-    job = "change-site" if _find_site(ctx, meeting, values.get("name", "")) else "add-site"
-    return open_subcommand_form(ctx, job, {**values, "meeting": str(meeting.id)})
+    meeting = require_coming_meeting(ctx)
+    command_name = "change-site" if _find_site(ctx, meeting, values.get("name", "")) else "add-site"
+    return open_subcommand_form(ctx, command_name, {**values, "meeting": str(meeting.id)})
 
 
 @router.command(
@@ -60,19 +65,19 @@ def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Set a venue for a meeting, with its time zone",
     example="site 1 Rome zone Europe/Rome",
     params=(
-        _MEETING,
-        _NAME,
-        ZONE,
+        _MEETING_PARAM,
+        _NAME_PARAM,
+        ZONE_PARAM,
         Param("drop", Takes.FLAG, "Remove from meeting", optional=True, keyword="drop"),
     ),
     title="Add venue",
     submit="Save venue",
     form=_choose_form,
-    requires=find_coming_meeting,
+    requires=require_coming_meeting,
 )
-def site(ctx: Context) -> Reply:
-    """The typed line for all three jobs."""
-    meeting = find_coming_meeting(ctx)
+def set_site(ctx: Context) -> Reply:
+    """Removes a venue if the flag “drop” is set. Otherwise changes it, or adds it if its name is new."""
+    meeting = require_coming_meeting(ctx)
     if "drop" in ctx.values:
         return _remove_site(ctx, meeting)
     return change_site(ctx) if _find_site(ctx, meeting, ctx.text("name")) else add_site(ctx)
@@ -81,11 +86,11 @@ def site(ctx: Context) -> Reply:
 def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     intro = (ctx.l10n.paragraph(ctx.l10n.title(meeting)),)
     form = build_form(ctx, ctx.command, {"zone": meeting.zone, **values}, intro)
-    change = ctx.button("Edit venue", "change-site", str(meeting.id), form=True)
-    return replace(form, others=(change,) if ctx.tx.sites.of_meeting(meeting.id) else ())
+    edit_button = ctx.button("Edit venue", "change-site", str(meeting.id), form=True)
+    return replace(form, others=(edit_button,) if ctx.tx.sites.of_meeting(meeting.id) else ())
 
 
 @router.command(
@@ -94,13 +99,13 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Add venue",
     example="add-site 1 Rome",
-    params=(_MEETING, _NAME, ZONE),
+    params=(_MEETING_PARAM, _NAME_PARAM, ZONE_PARAM),
     submit="Add venue",
     form=_build_new_form,
-    requires=find_coming_meeting,
+    requires=require_coming_meeting,
 )
 def add_site(ctx: Context) -> Reply:
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     name = rules.check_session_title(ctx.text("name"))
     if existing := _find_site(ctx, meeting, name):
         with blame_parameter("name"):
@@ -110,38 +115,38 @@ def add_site(ctx: Context) -> Reply:
     if len(ctx.tx.sites.of_meeting(meeting.id)) >= rules.MAX_SITES:
         raise Refusal("A meeting can have at most {count} venues.", count=rules.MAX_SITES)
     _save_site(ctx, meeting, name, _read_zone(ctx, meeting.zone))
-    return _show_sites(ctx, meeting, name)
+    return _log_and_show_sites(ctx, meeting, name)
 
 
 def _save_site(ctx: Context, meeting: Meeting, name: str, zone: str) -> None:
     with announce_changes(ctx, meeting):
         ctx.tx.sites.set(meeting.id, name, zone)
     title = ctx.l10n.words("Save the venue “{name}”?", name=name)
-    where = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)} · {zone}")
-    ctx.propose(title, where, yes=ctx.l10n.words("Save venue"))
+    summary = ctx.l10n.paragraph(f"{ctx.l10n.title(meeting)} · {zone}")
+    ctx.propose(title, summary, yes=ctx.l10n.words("Save venue"))
 
 
-def _read_zone(ctx: Context, otherwise: str) -> str:
+def _read_zone(ctx: Context, default_zone: str) -> str:
     with blame_parameter("zone"):
-        return parse_zone(ctx.text("zone")) if ctx.text("zone") else otherwise
+        return parse_zone(ctx.text("zone")) if ctx.text("zone") else default_zone
 
 
-def _list_sites(ctx: Context) -> list[tuple[str, str]]:
+def _list_site_options(ctx: Context) -> list[tuple[str, str]]:
     return [(site.name, site.name) for site in ctx.tx.sites.of_meeting(ctx.number("meeting"))]
 
 
 def _read_saved(ctx: Context) -> StoredValues:
     ctx.authorise(Action.ADMINISTER)
-    return StoredValues({"zone": _require_site(ctx, find_coming_meeting(ctx)).zone})
+    return StoredValues({"zone": _require_site(ctx, require_coming_meeting(ctx)).zone})
 
 
 def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("meeting") and ctx.text("name")):
         return build_form(ctx, ctx.command, values)
-    named = Args.from_names({"meeting": ctx.text("meeting"), "name": ctx.text("name"), "drop": "drop"})
-    remove = ctx.button("Remove venue", "site", *named.to_button(), style=Style.MUTED)
+    removal_args = Args.from_names({"meeting": ctx.text("meeting"), "name": ctx.text("name"), "drop": "drop"})
+    remove_button = ctx.button("Remove venue", "site", *removal_args.to_button(), style=Style.MUTED)
     form = build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(Strong(ctx.text("name"))),))
-    return replace(form, others=(remove,))
+    return replace(form, others=(remove_button,))
 
 
 @router.command(
@@ -150,17 +155,21 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Edit venue",
     example="change-site 1 Rome zone Europe/Rome",
-    params=(_MEETING, replace(_NAME, key=True, options=_list_sites), replace(ZONE, optional=False)),
+    params=(
+        _MEETING_PARAM,
+        replace(_NAME_PARAM, key=True, options=_list_site_options),
+        replace(ZONE_PARAM, optional=False),
+    ),
     submit="Save venue",
     stored=_read_saved,
     form=_build_change_form,
-    requires=find_coming_meeting,
+    requires=require_coming_meeting,
 )
 def change_site(ctx: Context) -> Reply:
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     existing = _require_site(ctx, meeting)
     _save_site(ctx, meeting, existing.name, _read_zone(ctx, existing.zone))
-    return _show_sites(ctx, meeting, existing.name)
+    return _log_and_show_sites(ctx, meeting, existing.name)
 
 
 def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
@@ -174,14 +183,14 @@ def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
         ctx.tx.sites.delete(existing)
     title = ctx.l10n.words("Remove the venue “{name}”?", name=existing.name)
     ctx.propose(title, yes=ctx.l10n.words("Remove venue"))
-    return _show_sites(ctx, meeting, existing.name)
+    return _log_and_show_sites(ctx, meeting, existing.name)
 
 
-def _show_sites(ctx: Context, meeting: Meeting, changed: str) -> Reply:
-    ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote_for_log(changed))
+def _log_and_show_sites(ctx: Context, meeting: Meeting, site_name: str) -> Reply:
+    ctx.log("site-set", Key.MEETING.of(meeting.id), site=ctx.quote_for_log(site_name))
     return ctx.done(
         "Venues updated",
         ctx.l10n.text("Updated details for {meeting}:", meeting=Strong(ctx.l10n.title(meeting))),
         *cards.render_local_times(ctx.tx, meeting, ctx.l10n),
-        *list_next_steps(ctx, meeting),
+        *build_schedule_buttons(ctx, meeting),
     )

@@ -13,7 +13,7 @@ from bot.domain.votes.stamps import format_stamped_number, parse_vote_number
 from bot.domain.votes.votes import Vote, VoteState
 from bot.facts.page_parts import render_or_default
 from bot.meetings.cards import meetings
-from bot.meetings.cards.sign_ups import ask_whether_coming, build_registration_buttons
+from bot.meetings.cards.sign_ups import build_registration_buttons, format_sign_up_question
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts import kinds
@@ -78,8 +78,8 @@ def _list_cards(
         return
     for meeting in tx.meetings.upcoming():
         yield l10n.card(
-            ask_whether_coming(tx, l10n),
-            meetings.render_line(meeting, l10n),
+            format_sign_up_question(tx, l10n),
+            meetings.render_meeting_line(meeting, l10n),
             build_registration_buttons(tx, meeting, l10n),
         )
 

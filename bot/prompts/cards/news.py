@@ -17,7 +17,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.news import News, WeeklyDigest, collect_news
 from bot.facts.votes import GROUP_NOTICE_KIND
 from bot.groups.cards.update_lists import render_digest_updates
-from bot.meetings.cards.rescheduling import describe_moved
+from bot.meetings.cards.rescheduling import describe_completed_move
 from bot.minutes.cards.actions import format_numbered_action
 from bot.minutes.cards.decisions import label_with_outcome
 from bot.phrases import Localizer
@@ -120,7 +120,7 @@ def _render_lines(
 
 def _describe_move(tx: Transaction, move: MeetingMove, l10n: Localizer) -> Spans:
     title = l10n.title(read_meeting(tx, move.meeting_id))
-    return describe_moved(title, move.was, move.becomes, l10n).spans
+    return describe_completed_move(title, move.was, move.becomes, l10n).spans
 
 
 def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:

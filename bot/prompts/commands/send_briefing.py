@@ -10,10 +10,10 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.briefing import list_manual_briefing_times
 from bot.facts.prompts import replan_prompts
-from bot.meetings.audience import write_stamp
-from bot.meetings.briefing import BriefingCopy, ScheduledBriefing, list_briefed
+from bot.meetings.audience import format_stamp
+from bot.meetings.briefing import BriefingCopy, ScheduledBriefing, list_briefing_readers
 from bot.meetings.cards.briefing_message import render_briefing
-from bot.meetings.meeting_choice import MEETING, find_coming_meeting
+from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.prompts import previews
 from bot.prompts.upcoming import count_audience
@@ -23,7 +23,7 @@ router = Router()
 
 
 def _require_briefing_to_send(ctx: Context) -> None:
-    meeting = find_coming_meeting(ctx)
+    meeting = require_coming_meeting(ctx)
     if meeting.starts_at <= ctx.now:
         raise Refusal("The briefing can no longer be sent because the meeting has started.")
     if not ScheduledBriefing.is_switched_on(ctx.tx):
@@ -39,16 +39,16 @@ def _require_briefing_to_send(ctx: Context) -> None:
     example="brief 1",
     title="Send briefing",
     submit="Send briefing",
-    params=(MEETING, CONFIRM_PARAM),
+    params=(MEETING_PARAM, CONFIRM_PARAM),
     writes_if=lambda ctx: ctx.has_confirmed,
     requires=_require_briefing_to_send,
 )
 def brief(ctx: Context) -> Reply:
     """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
-    tx, meeting = ctx.tx, find_coming_meeting(ctx)
+    tx, meeting = ctx.tx, require_coming_meeting(ctx)
     if not ctx.has_confirmed:
         channels = len(tx.conversations.list_followers(tx.groups.plenary.id))
-        briefed = list_recipients(tx, list_briefed(tx, meeting))
+        briefed = list_recipients(tx, list_briefing_readers(tx, meeting))
         readers = {
             ctx.member.id,
             *list_reached_ids(tx, ScheduledBriefing, briefed, meeting.id, can_send_email=ctx.can_send_email),
@@ -62,7 +62,7 @@ def brief(ctx: Context) -> Reply:
         )
         ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
     if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefing_times(tx, meeting)):
-        key = join_key(BriefingCopy.name, meeting.id, write_stamp(ctx.now))
+        key = join_key(BriefingCopy.name, meeting.id, format_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
         replan_prompts(tx)  # writes to the outbox cause no planning
     return ctx.done(

@@ -9,7 +9,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.typed_words import split_normalised
 from bot.domain.votes import stamps
-from bot.meetings.course import lead_on
+from bot.meetings.chairing import add_chair_controls
 from bot.meetings.room_questions import carries_question
 from bot.phrases import Localizer
 from bot.reading.intents import Intent, read_as_press
@@ -55,7 +55,7 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
     `open` and `close` cannot do this themselves, because `bot.votes` may not import `bot.meetings`.
     """
     if ctx.command.name in _CHAIR_COMMANDS and not (reply.is_question or carries_question(ctx.request.args)):
-        return lead_on(ctx, reply)
+        return add_chair_controls(ctx, reply)
     return reply
 
 

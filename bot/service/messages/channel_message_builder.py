@@ -14,7 +14,7 @@ from bot.domain.people.people import Platform
 from bot.domain.refusal import Refusal
 from bot.files.chat_lines import add_slack_links
 from bot.groups.call_planning import has_missed_call_start
-from bot.meetings.announcements import is_too_late
+from bot.meetings.announcements import is_stale_session_notice
 from bot.ports import ContentRejected, Missing, Transaction, Undelivered
 from bot.ports.outgoing import ChannelMessage, ShownContent
 from bot.sending import OutgoingMessage
@@ -38,7 +38,7 @@ def build_channel_message(
 
     Raises `Refusal` if there is nothing to show, and `MessageTooLate` if the message has missed its time.
     """
-    if not slot.reference and (is_too_late(tx, slot.key) or has_missed_call_start(tx, slot.key)):
+    if not slot.reference and (is_stale_session_notice(tx, slot.key) or has_missed_call_start(tx, slot.key)):
         raise MessageTooLate
     render = render_posted if slot.reference else render_notice
     card = render(tx, slot.key, slot.languages, builder.localizers, builder.url)

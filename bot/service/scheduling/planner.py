@@ -13,7 +13,7 @@ from functools import partial
 from math import inf
 
 from bot.domain.prompts.prompts import Prompt
-from bot.meetings.calendar_invitations import list_invitations
+from bot.meetings.calendar_invitations import build_invitation_prompts
 from bot.ports import Store, Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.timers import TimerKind
@@ -74,7 +74,7 @@ class Planner:
         await self._add_to_outbox(plan.prompts)
         await self.retrying_store.run(lambda tx: planning.finish_planning(tx, plan))
         if EMAIL_CONNECTION in self.sender.messengers:
-            invitations = await self.retrying_store.read(list_invitations)
+            invitations = await self.retrying_store.read(build_invitation_prompts)
             await self._add_to_outbox(invitations)
 
     async def _add_to_outbox(self, prompts: Sequence[Prompt]) -> None:

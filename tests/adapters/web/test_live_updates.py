@@ -155,7 +155,7 @@ def test_a_show_of_hands_reaches_all_pages_and_is_described_once(hall: Website, 
     streams = [follow(ana, PAGE) for _ in range(3)]
     chair.press(chair.says("ask the room 1 “Shall we take a break?”"), "Open voting")
 
-    with mock.patch.object(meeting, "summarise", wraps=meeting.summarise) as summarise:
+    with mock.patch.object(meeting, "summarise_briefing", wraps=meeting.summarise_briefing) as summarise:
         hall.wait(hall.jobs.tick())
         courses = [stream.read()["news"]["course"] for stream in streams]
 

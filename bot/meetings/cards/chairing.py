@@ -1,4 +1,8 @@
-"""The buttons with which the chair leads from item to item. A button that opens a vote says so."""
+"""Builds the buttons with which the chair moves from one agenda item to the next.
+
+In a community that runs itself, starting an item can also open its vote or hold its election. The label of
+the button then says so.
+"""
 
 from __future__ import annotations
 
@@ -19,19 +23,21 @@ from bot.views import Button, Style
 from bot.votes.cards.closing_buttons import build_closing_buttons
 from bot.votes.cards.entered_ballots import build_enter_ballot_buttons
 
-LONGEST_NAME = 45
-"""Characters of an item's title in a button."""
+MAX_BUTTON_TITLE_LENGTH = 45
+"""How many characters of an item's title a button shows."""
 
 
 def _will_hold_election(tx: Transaction, item: Item) -> bool:
-    has_election = any(one.item_id == item.id for one in list_elections_on_agenda(tx, item.meeting_id))
+    has_election = any(
+        election.item_id == item.id for election in list_elections_on_agenda(tx, item.meeting_id)
+    )
     return has_election and tx.community.runs_itself
 
 
-def name_arrival(tx: Transaction, item: Item, l10n: Localizer) -> str:
-    """The words after “Next:” or an arrow."""
-    title = l10n.excerpt(name_item(tx, item, l10n), LONGEST_NAME)
-    if _will_hold_election(tx, item):  # somebody without a rival needs no vote
+def describe_next_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
+    """Returns the text after “Next:” or an arrow: the item's title, and what starting it will do."""
+    title = l10n.excerpt(name_item(tx, item, l10n), MAX_BUTTON_TITLE_LENGTH)
+    if _will_hold_election(tx, item):  # not “open the vote”: an unopposed candidate needs none
         return l10n.words("hold the election “{title}”", title=title)
     return l10n.words("open the vote on “{title}”", title=title) if opens_with_item(tx, item) else title
 
@@ -43,21 +49,25 @@ def build_start_button(tx: Transaction, item: Item, l10n: Localizer) -> Button:
 
 
 def build_next_buttons(
-    tx: Transaction, meeting: Meeting, l10n: Localizer, *, names_item: bool = False
+    tx: Transaction, meeting: Meeting, l10n: Localizer, *, shows_title: bool = False
 ) -> tuple[Button, ...]:
-    """A button that starts the next item or ends the meeting, for people who lead it."""
+    """Returns the button that starts the next item or ends the meeting, or none if it is not under way.
+
+    With `shows_title`, the label always names the item.
+    """
     if not is_under_way(meeting, tx.now):
         return ()
     item = read_progress(tx, meeting).next
     if item is None:
         return (l10n.button("End meeting", "end-meeting", str(meeting.id)),)
-    if names_item or opens_with_item(tx, item) or _will_hold_election(tx, item):
-        label = l10n.words("Next: {title}", title=name_arrival(tx, item, l10n))
+    if shows_title or opens_with_item(tx, item) or _will_hold_election(tx, item):
+        label = l10n.words("Next: {title}", title=describe_next_item(tx, item, l10n))
         return (Button(label, "item-step", (str(item.id), "next"), Style.PRIMARY),)
     return (l10n.button("Next item", "item-step", str(item.id), "next", style=Style.PRIMARY),)
 
 
 def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Localizer) -> Iterator[Button]:
+    """Yields the actor's buttons for voting: to ask the room, to close votes, and to enter ballots."""
     if find_show_of_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
         yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):

@@ -1,4 +1,8 @@
-"""Answers to the person who runs a meeting. They name the current item and lead on."""
+"""Builds the replies for the person who chairs a meeting: the current agenda item and the next steps.
+
+On the web, the meeting's page has a “chair's desk” with these controls. In a chat they are added to the
+replies. “The room” means the people who are at the meeting.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ from bot.facts.decisions import list_unopposed_winners, list_unused_motions
 from bot.facts.meetings import find_current_meeting, read_meeting
 from bot.facts.proceedings import find_current_item, read_progress
 from bot.meetings.cards.agenda import render_progress
-from bot.meetings.cards.course import build_next_buttons, build_question_buttons
+from bot.meetings.cards.chairing import build_next_buttons, build_question_buttons
 from bot.minutes.cards.item_names import name_item
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Strong, Text
@@ -26,7 +30,7 @@ from bot.votes.lookup import may_open_vote, may_see_vote
 
 
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
-    """Where the room is. A chat offers what the chair's desk does."""
+    """Returns the reply that shows the current item. In a chat it has the buttons of the chair's desk."""
     item = read_progress(ctx.tx, meeting).current
     if item and ctx.request.args.pressed and not ctx.in_chat:  # the page has the rest
         title = ctx.l10n.words("Now: {title}", title=name_item(ctx.tx, item, ctx.l10n))
@@ -49,13 +53,14 @@ def show_progress(ctx: Context, meeting: Meeting) -> Reply:
 
 
 def _render_unopposed(ctx: Context, meeting: Meeting, item: Item) -> Iterator[Text]:
+    """Yields a line for each candidate who was elected unopposed under this item."""
     for winner in list_unopposed_winners(ctx.tx, meeting):
         if expect(ctx.tx.elections.get(winner.election_id)).item_id == item.id:
             yield ctx.l10n.paragraph(*describe_seat_outcome(ctx.tx, winner, ctx.l10n))
 
 
-def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
-    """Offers to cancel the item's motion, because the room has dealt with it in another way."""
+def offer_cancelling_motions(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
+    """Offers to cancel the item's motions in which nobody has voted, because a decision has replaced them."""
     item = ctx.tx.agenda.get(decision.item_id) if decision.item_id else None
     if item is None:
         return
@@ -70,32 +75,41 @@ def offer_cancelling(ctx: Context, decision: Entry) -> Iterator[Text | Button]:
             yield ctx.button("Cancel vote {number}", "void", str(vote.id), reason, number=vote.id)
 
 
-def lead_on(ctx: Context, reply: Reply, *, noted_id: int | None = None) -> Reply:
-    """Adds the current item and the next steps to an answer. `noted_id` is the item of a saved note."""
+def add_chair_controls(ctx: Context, reply: Reply, *, noted_item_id: int | None = None) -> Reply:
+    """Adds the current item and the buttons for the next steps to a reply, if its reader chairs from a chat.
+
+    `noted_item_id` is the id of the item under which a note has just been saved.
+    """
     card = reply.view
-    item = find_led_item(ctx)
+    item = find_chaired_item(ctx)
     if item is None or not isinstance(card, Card):
         return reply
     meeting = read_meeting(ctx.tx, item.meeting_id)
     name = name_item(ctx.tx, item, ctx.l10n)
-    steps = (
-        *build_next_buttons(ctx.tx, meeting, ctx.l10n, names_item=True),
+    step_buttons = (
+        *build_next_buttons(ctx.tx, meeting, ctx.l10n, shows_title=True),
         ctx.button("Add a note", "discussion", str(item.id), form=True),
         *build_question_buttons(ctx.tx, ctx.actor, item, ctx.l10n),
     )
     title = card.title
-    rows = [part for part in card.body if isinstance(part, Actions)]
-    body = [part for part in card.body if part not in rows]
-    if item.id == noted_id:
+    button_rows = [part for part in card.body if isinstance(part, Actions)]
+    body = [part for part in card.body if part not in button_rows]
+    if item.id == noted_item_id:
         number = [other.id for other in list_agenda_items(ctx.tx, meeting)].index(item.id) + 1
         title = ctx.l10n.words("Saved under agenda item {number}: {title}", number=number, title=name)
     else:
         body.append(ctx.l10n.text("Now: {title}", title=Strong(name)))
-    # It is no step any more, because the chair presses several of its buttons.
-    return replace(reply, view=replace(card, title=title, body=(*body, Actions(steps), *rows), is_step=False))
+    # A result must not replace this card, because the chair presses several of its buttons.
+    return replace(
+        reply,
+        view=replace(card, title=title, body=(*body, Actions(step_buttons), *button_rows), is_step=False),
+    )
 
 
-def find_led_item(ctx: Context) -> Item | None:
-    """The current item, if the reader runs the meeting from a chat. The pages have the desk."""
+def find_chaired_item(ctx: Context) -> Item | None:
+    """Returns the current item if the sender is in a chat and may run the meeting, and otherwise None.
+
+    The web pages have the chair's desk instead.
+    """
     meeting = find_current_meeting(ctx.tx) if ctx.in_chat and ctx.is_allowed(Action.DECIDE) else None
     return find_current_item(ctx.tx, meeting.id) if meeting else None
