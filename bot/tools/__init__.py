@@ -1,1 +1,1 @@
-"""Other tools of the community: tokens for reading, and webhooks for news."""
+"""Integrations with the community's other tools: API tokens, and webhooks that receive events."""

@@ -1,4 +1,9 @@
-"""Sends news from the record to webhooks, in order and independent of each other."""
+"""Sends the events in the record to webhooks.
+
+The record is the community's numbered log of events. Each webhook works through it in order, in a task of its
+own, so a slow webhook does not delay the others. To send an entry, a process leases the webhook, calls it
+outside any transaction, and then stores the outcome. The scheduler calls `round` regularly.
+"""
 
 from __future__ import annotations
 
@@ -17,39 +22,43 @@ from bot.sending import RetryingStore, log_failure
 
 log = logging.getLogger("plenary.tools")
 
-LEASE = timedelta(seconds=60)
-"""Longer than any call. After a crash, unfinished news is sent again when this ends."""
+LEASE_DURATION = timedelta(seconds=60)
+"""Longer than any call. After a crash, an unfinished event is sent again when the lease expires."""
 
 
 @dataclass(slots=True)
-class WebhookCaller:
+class WebhookSender:
     store: Store
     caller: WebhookCaller
+    """Makes the HTTP requests, and encrypts the webhooks' secrets."""
     url: str
+    """Plenary's base URL, for the links in events."""
     _retrying: RetryingStore = field(init=False)
     _is_resealed: bool = False
-    _stopping: bool = False
-    _under_way: dict[int, asyncio.Task[None]] = field(default_factory=dict)
+    _is_stopping: bool = False
+    _tasks: dict[int, asyncio.Task[None]] = field(default_factory=dict)
+    """The sending task of each webhook, by the webhook's id."""
 
     def __post_init__(self) -> None:
         self._retrying = RetryingStore(self.store)
 
     async def round(self) -> None:
-        """Starts sending to all webhooks that have news, and does not wait for them."""
+        """Starts sending to all webhooks that have pending events, and does not wait for them."""
         if not self._is_resealed:
             await self.store.run(self._reseal_secrets)
             self._is_resealed = True
-        self._under_way = {number: task for number, task in self._under_way.items() if not task.done()}
-        for number in await self.store.read(lambda tx: tx.webhooks.list_due_ids()):
-            if number not in self._under_way:
-                self._under_way[number] = asyncio.create_task(self._send_all(number))
+        self._tasks = {webhook_id: task for webhook_id, task in self._tasks.items() if not task.done()}
+        for webhook_id in await self.store.read(lambda tx: tx.webhooks.list_due_ids()):
+            if webhook_id not in self._tasks:
+                self._tasks[webhook_id] = asyncio.create_task(self._send_all(webhook_id))
 
     async def finish(self) -> None:
-        await asyncio.gather(*self._under_way.values())
+        """Waits until the running tasks are done."""
+        await asyncio.gather(*self._tasks.values())
 
     async def stop(self) -> None:
         """Starts nothing more, and waits for the current calls, so that their outcome is known."""
-        self._stopping = True
+        self._is_stopping = True
         await self.finish()
 
     def _reseal_secrets(self, tx: Transaction) -> None:
@@ -58,65 +67,89 @@ class WebhookCaller:
             if sealed := self.caller.reseal(webhook):
                 tx.webhooks.set_secret(webhook.id, sealed)
 
-    async def _send_all(self, number: int) -> None:
+    async def _send_all(self, webhook_id: int) -> None:
         try:
-            while not self._stopping and await self._send_next(number):
+            while not self._is_stopping and await self._send_next(webhook_id):
                 pass
-        except Exception as error:  # noqa: BLE001 - after any error, the news is sent again when the lease ends
-            log_failure(log, "telling a webhook failed", error, webhook=str(number))
+        # After any error, the event is sent again when the lease expires.
+        except Exception as error:  # noqa: BLE001
+            log_failure(log, "telling a webhook failed", error, webhook=str(webhook_id))
 
-    async def _send_next(self, number: int) -> bool:
-        claimed = await self._retrying.run(lambda tx: self._claim(tx, number))
+    async def _send_next(self, webhook_id: int) -> bool:
+        """Sends the webhook's next entry, or skips one that is not for it. Returns whether to continue."""
+        claimed = await self._retrying.run(lambda tx: self._claim(tx, webhook_id))
         if claimed is None:
             return False
-        call, content = claimed
-        if content is not None:
+        call, payload = claimed
+        if payload is not None:
             try:
-                await self.caller.send(call.webhook, f"msg_{call.entry.leaf[:32]}", content)
+                await self.caller.send(call.webhook, f"msg_{call.entry.leaf[:32]}", payload)
             except WebhookCallFailed as failure:
                 await self._handle_failure(call, failure)
                 return False
-        await self._retrying.run(lambda tx: tx.webhooks.mark_done(call, was_delivered=content is not None))
+        await self._retrying.run(lambda tx: tx.webhooks.mark_done(call, was_delivered=payload is not None))
         return True
 
-    def _claim(self, tx: Transaction, number: int) -> tuple[WebhookCall, Mapping[str, object] | None] | None:
-        call = tx.webhooks.claim(number, LEASE)
+    def _claim(
+        self, tx: Transaction, webhook_id: int
+    ) -> tuple[WebhookCall, Mapping[str, object] | None] | None:
+        """Leases the webhook's next entry, and returns it with its payload, which is None for an entry to
+        skip.
+
+        Returns None if there is nothing to lease. If the webhook's owner has left, it pauses the webhook and
+        returns None too.
+        """
+        call = tx.webhooks.claim(webhook_id, LEASE_DURATION)
         if call is None:
             return None
         if not tx.people.member(call.webhook.member_id).is_in_community:
             tx.webhooks.mark_failed(call, WebhookFailure.LEFT, None)
             return None
-        return call, describe_event(tx, call, self.url)
+        return call, build_event_payload(tx, call, self.url)
 
     async def _handle_failure(self, call: WebhookCall, failure: WebhookCallFailed) -> None:
+        """Schedules a retry. Pauses the webhook if it has failed for too long, or its server answers 410."""
         log.warning("a webhook did not hear", extra={"webhook": call.webhook.host, "reason": failure.trouble})
 
         def store_failure(tx: Transaction) -> None:
             retry_at = schedule_retry(
                 call.attempts, call.webhook.trouble_since or tx.now, tx.now, failure.wait
             )
-            tx.webhooks.mark_failed(call, failure.trouble, None if failure.trouble == GONE else retry_at)
+            tx.webhooks.mark_failed(call, failure.trouble, None if failure.trouble == HTTP_GONE else retry_at)
 
         await self._retrying.run(store_failure)
 
 
-GONE = "410"
-"""The HTTP status of a server that wants no more news."""
+HTTP_GONE = "410"
+"""The HTTP status of a server that wants no more events."""
 
 
-def describe_event(tx: Transaction, call: WebhookCall, url: str) -> Mapping[str, object] | None:
-    """The news about an entry: links, but no member's text. None if it is no news for this webhook."""
-    webhook, entry, news = call.webhook, call.entry, TOPIC_BY_EVENT[call.entry.kind]
-    about, key = split_key(entry.subject)
-    number = int(key)
+def build_event_payload(tx: Transaction, call: WebhookCall, base_url: str) -> Mapping[str, object] | None:
+    """Returns the JSON payload for a record entry, or None if the entry is not for this webhook.
+
+    The payload has links, but no text that a member has written.
+    """
+    webhook, entry, topic = call.webhook, call.entry, TOPIC_BY_EVENT[call.entry.kind]
+    subject_type, key = split_key(entry.subject)
+    subject_id = int(key)
     event = {"type": "ping", "timestamp": entry.at.isoformat(timespec="seconds").replace("+00:00", "Z")}
-    if news is None:
-        return {**event, "data": {}} if number == webhook.id else None
-    if news not in webhook.news:
+    # An entry without a topic is a test, which only the tested webhook gets.
+    if topic is None:
+        return {**event, "data": {}} if subject_id == webhook.id else None
+    if topic not in webhook.news:
         return None
-    if news is WebhookTopic.ENDORSED and not ((vote := tx.votes.get(number)) and gives_endorsement(vote)):
+    if topic is WebhookTopic.ENDORSED and not (
+        (vote := tx.votes.get(subject_id)) and gives_endorsement(vote)
+    ):
         return None
-    resource = {"note": "meetings", "vote": "results"}.get(about, f"{about}s")
-    data = {"id": number, "url": f"{url}/{about}s/{number}", "api_url": f"{url}/api/v1/{resource}/{number}"}
-    kind = f"{about}.{news}" if about in {"vote", "note"} else entry.kind.replace("-", ".")
-    return {**event, "type": kind, "data": data}
+    resource = {"note": "meetings", "vote": "results"}.get(subject_type, f"{subject_type}s")
+    data = {
+        "id": subject_id,
+        "url": f"{base_url}/{subject_type}s/{subject_id}",
+        "api_url": f"{base_url}/api/v1/{resource}/{subject_id}",
+    }
+    # For example "vote.endorsed" from the topic, or "update.posted" from the entry's kind.
+    event_type = (
+        f"{subject_type}.{topic}" if subject_type in {"vote", "note"} else entry.kind.replace("-", ".")
+    )
+    return {**event, "type": event_type, "data": data}

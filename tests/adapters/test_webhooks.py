@@ -17,7 +17,7 @@ from adapters.webhooks import CheckedResolver, Webhooks
 from bot.domain.tools.webhooks import Webhook, WebhookFailure, WebhookTopic, sign_message
 from bot.ports import Transaction
 from bot.ports.webhooks import WebhookCallFailed
-from bot.tools.webhook_calls import WebhookCaller
+from bot.tools.webhook_calls import WebhookSender
 from tests.rigs.office import Office
 from tests.rigs.room import Room
 from tests.rigs.stored_files import attach_file
@@ -36,7 +36,7 @@ class Tools:
 
     def __init__(self, office: Office, *receivers: Receiver) -> None:
         self.office, self.receivers = office, receivers
-        self.calling = WebhookCaller(office.store, caller(*receivers), "https://x.test")
+        self.calling = WebhookSender(office.store, caller(*receivers), "https://x.test")
         (clerk,) = office.do(lambda tx: tx.people.find_by_name("clerk")) or [
             office.member("clerk", "secretary")
         ]
@@ -323,16 +323,16 @@ def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Of
     with receiving(Receiver()) as tool:
         tools = Tools(office, tool)
         hosts = [f"127.0.0.1:{tool.port}"]
-        tools.calling = WebhookCaller(
+        tools.calling = WebhookSender(
             office.store, Webhooks(hosts, Vault(["newer", "a key"])), "https://x.test"
         )
         tools.round()
-        tools.calling = WebhookCaller(office.store, Webhooks(hosts, Vault(["newer"])), "https://x.test")
+        tools.calling = WebhookSender(office.store, Webhooks(hosts, Vault(["newer"])), "https://x.test")
         tools.happens("vote-opened")
         tools.round()
         assert len(tool.heard) == 1
 
-        tools.calling = WebhookCaller(office.store, caller(tool), "https://x.test")
+        tools.calling = WebhookSender(office.store, caller(tool), "https://x.test")
         tools.happens("vote-opened")
         tools.round()
 

@@ -287,7 +287,7 @@ def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
         line = l10n.words("{host} is no longer receiving events", host=webhook.host)
-        trouble = tools.explain_trouble(webhook, l10n)
+        trouble = tools.describe_webhook_failure(webhook, l10n)
         yield Task(TaskKind.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
     tokens = tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD)
     see = l10n.button("See integrations", "tools")
@@ -295,7 +295,7 @@ def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         line = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(ending))
         names = join_names([token.name for token in ending], l10n)
         yield Task(TaskKind.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
-    if orphaned := [token.name for token in tokens if tools.has_left(tx, token)]:
+    if orphaned := [token.name for token in tokens if tools.is_token_orphaned(tx, token)]:
         line = l10n.words("Someone who created an API token has left the secretariat")
         yield Task(TaskKind.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
 

@@ -40,7 +40,7 @@ from bot.service.messages.outbox import Deliverer
 from bot.service.messages.redrawing import Redrawer
 from bot.service.scheduling.account_checks import AccountChecker
 from bot.service.scheduling.planner import Planner
-from bot.tools.webhook_calls import WebhookCaller
+from bot.tools.webhook_calls import WebhookSender
 from bot.votes.closing import VOTE_TIMERS, list_fully_voted_ids, schedule_immediate_close
 
 log = logging.getLogger("plenary.duties")
@@ -77,7 +77,7 @@ class ScheduledJobs:
     url: str
     on_change: Callable[[], None]
     """Called when the web pages have something new to show."""
-    webhooks: WebhookCaller | None = None
+    webhooks: WebhookSender | None = None
     without_pages: frozenset[Platform] = frozenset()
     """The platforms whose users cannot reach the pages at `url`."""
     find_refused: FindRefusedButtons = field(kw_only=True)

@@ -1,4 +1,8 @@
-"""Makes, lists, ends and tests tokens and webhooks."""
+"""Commands to create, list, remove and test API tokens and webhooks.
+
+Each token or webhook has an owner, at first the secretary who created it. Its secret appears only in the
+reply to its creation. Setting `ctx.has_secret_reply` keeps that reply from being stored.
+"""
 
 from __future__ import annotations
 
@@ -38,18 +42,21 @@ from bot.facts.usage import uses_mandates
 from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.tools.cards import tools as cards
-from bot.tools.cards.tools import SEES
+from bot.tools.cards.tools import SCOPE_LABELS
 from bot.views import Code, Strong, Style
 
 router = Router()
 
 
-class Step(StrEnum):
-    """A step with a token or webhook, as it is typed."""
+class ToolAction(StrEnum):
+    """What to do with a token or webhook. The values are the words that people type."""
 
     STOP = "stop"
+    """Revoke a token, or delete a webhook."""
     KEEP = "keep"
+    """Take over a token as its new owner."""
     TRY = "try"
+    """Retry a failing webhook, or send a test event to a working one."""
 
 
 @router.command(
@@ -67,14 +74,14 @@ class Step(StrEnum):
     submit="Continue",
 )
 def tools(ctx: Context) -> Reply:
-    """Shows the list, or takes a step: “stop token 3”, “keep token 3”, “try webhook 2”."""
+    """Lists the tokens and webhooks, or acts on one: “stop token 3”, “keep token 3”, “try webhook 2”."""
     if "step" not in ctx.values:
         return _show_tools(ctx)
-    number, step = ctx.number("number"), ctx.find_choice("tool step", Step, ctx.text("step"))
+    number, step = ctx.number("number"), ctx.find_choice("tool step", ToolAction, ctx.text("step"))
     match step, ctx.find_choice("verb", ("token", "webhook"), ctx.text("what")):
-        case (Step.STOP | Step.KEEP, "token"):
+        case (ToolAction.STOP | ToolAction.KEEP, "token"):
             return _change_token(ctx, number, step)
-        case (Step.STOP | Step.TRY, "webhook"):
+        case (ToolAction.STOP | ToolAction.TRY, "webhook"):
             return _change_webhook(ctx, number, step)
         case _:
             raise Refusal("This is not a valid command for tokens or webhooks.").offer(
@@ -83,26 +90,27 @@ def tools(ctx: Context) -> Reply:
 
 
 def _show_tools(ctx: Context) -> Reply:
-    lines = tuple(cards.list_tools(ctx.tx, ctx.l10n))
-    none = ctx.l10n.text("There are no tokens or webhooks yet.")
+    lines = tuple(cards.render_integrations(ctx.tx, ctx.l10n))
+    empty_notice = ctx.l10n.text("There are no tokens or webhooks yet.")
     return ctx.done(
         "Integrations",
-        *(lines or (none,)),
+        *(lines or (empty_notice,)),
         ctx.button("New token", "token", form=True),
         ctx.button("New webhook", "webhook", form=True),
     )
 
 
-def _change_token(ctx: Context, number: int, step: Step) -> Reply:
+def _change_token(ctx: Context, number: int, step: ToolAction) -> Reply:
+    """Makes the sender the token's owner (`KEEP`), or revokes the token (`STOP`)."""
     token = ctx.tx.tokens.get(number)
     if token is None:
-        raise _refuse_unknown()
-    if step is Step.KEEP and token.can_post:
+        raise _build_unknown_refusal()
+    if step is ToolAction.KEEP and token.can_post:
         refusal = Refusal(
             "You cannot take over a token that has permission to post.", remedy="Create a new token instead."
         )
         raise refusal.offer("See integrations", "tools")
-    if step is Step.KEEP:
+    if step is ToolAction.KEEP:
         ctx.tx.tokens.set_owner(token.id, ctx.member.id)
         ctx.log("token-kept", Key.TOKEN.of(token.id))
         return _show_tools(ctx)
@@ -118,12 +126,16 @@ def _change_token(ctx: Context, number: int, step: Step) -> Reply:
     return ctx.done("Token revoked", headline, ctx.button("See integrations", "tools"))
 
 
-def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
+def _change_webhook(ctx: Context, number: int, step: ToolAction) -> Reply:
+    """Deletes the webhook (`STOP`), or retries or tests it (`TRY`).
+
+    With `TRY`, the sender also becomes its owner if the previous owner has left the community.
+    """
     webhook = ctx.tx.webhooks.get(number)
     if webhook is None:
-        raise _refuse_unknown()
-    host, see = Strong(webhook.host), ctx.button("See integrations", "tools")
-    if step is Step.STOP:
+        raise _build_unknown_refusal()
+    host, list_button = Strong(webhook.host), ctx.button("See integrations", "tools")
+    if step is ToolAction.STOP:
         ctx.confirm(
             ctx.l10n.words("Delete webhook {number}?", number=webhook.id),
             ctx.l10n.text("{host} will no longer receive events. You cannot undo this.", host=host),
@@ -133,24 +145,25 @@ def _change_webhook(ctx: Context, number: int, step: Step) -> Reply:
         ctx.tx.webhooks.delete(webhook.id)
         ctx.log("webhook-ended", Key.WEBHOOK.of(webhook.id), host=webhook.host)
         headline = ctx.l10n.text("{host} will no longer receive events.", host=host)
-        return ctx.done("Webhook deleted", headline, see)
+        return ctx.done("Webhook deleted", headline, list_button)
     if not ctx.tx.people.member(webhook.member_id).is_in_community:
         ctx.tx.webhooks.set_owner(webhook.id, ctx.member.id)
         ctx.log("webhook-kept", Key.WEBHOOK.of(webhook.id), host=webhook.host)
     ctx.tx.webhooks.retry_now(webhook.id)
     if webhook.trouble:
         headline = ctx.l10n.text("All pending events are being sent to {host}.", host=host)
-        return ctx.done("Retrying delivery", headline, see)
+        return ctx.done("Retrying delivery", headline, list_button)
+    # This log entry is itself the test event that the webhook receives.
     ctx.log(WEBHOOK_TEST_EVENT, Key.WEBHOOK.of(webhook.id))
     headline = ctx.l10n.text(
         "A test event is being sent to {host}. "
         "The list of integrations will soon show whether it was delivered.",
         host=host,
     )
-    return ctx.done("Sending a test event", headline, see)
+    return ctx.done("Sending a test event", headline, list_button)
 
 
-def _refuse_unknown() -> Refusal:
+def _build_unknown_refusal() -> Refusal:
     return Refusal("This token or webhook was not found. It may already have been removed.").offer(
         "See integrations", "tools"
     )
@@ -161,8 +174,11 @@ PREFIX = "plenary_"
 
 
 def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
-    reading = [(scope.value, ctx.l10n.words(SEES[scope])) for scope in TokenScope]
-    return [*reading, (POSTING_SCOPE, ctx.l10n.words("Read everything that all members can see, and post"))]
+    read_scopes = [(scope.value, ctx.l10n.words(SCOPE_LABELS[scope])) for scope in TokenScope]
+    return [
+        *read_scopes,
+        (POSTING_SCOPE, ctx.l10n.words("Read everything that all members can see, and post")),
+    ]
 
 
 @router.command(
@@ -194,16 +210,16 @@ def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
     submit="Create token",
 )
 def token(ctx: Context) -> Reply:
-    """Makes a token. Its secret is shown only here."""
+    """Creates an API token. Its secret is shown only in this reply."""
     name = _read_token_name(ctx)
     scope = _read_scope(ctx)
-    ends_at = _read_end(ctx)
+    ends_at = _read_expiry(ctx)
     can_post = scope == POSTING_SCOPE
-    sees = TokenScope.MEMBERS if can_post else TokenScope(scope)
+    read_scope = TokenScope.MEMBERS if can_post else TokenScope(scope)
     ctx.has_secret_reply, secret = True, PREFIX + secrets.token_urlsafe(32)
-    added = ctx.tx.tokens.add(name, sees, secret, ctx.member.id, ends_at, can_post=can_post)
-    ctx.log("token-made", Key.TOKEN.of(added.id), sees=scope)
-    posts = ctx.l10n.text(
+    new_token = ctx.tx.tokens.add(name, read_scope, secret, ctx.member.id, ends_at, can_post=can_post)
+    ctx.log("token-made", Key.TOKEN.of(new_token.id), sees=scope)
+    posting_notice = ctx.l10n.text(
         "This token can post updates, announcements and polls in your name, up to {most} a day. "
         "It will stop working if you leave the secretariat.",
         most=MAX_POSTS_PER_DAY,
@@ -213,8 +229,10 @@ def token(ctx: Context) -> Reply:
         ctx.l10n.text("Here is the token for {name}. Do not share it publicly:", name=Strong(name)),
         ctx.l10n.paragraph(Code(secret)),
         ctx.l10n.text("Copy this secret now. It will not be shown again.", Style.NOTICE),
-        ctx.l10n.text("Access: {sees}. Valid until {at}.", sees=ctx.l10n.words(SEES[sees]), at=ends_at),
-        posts if can_post else None,
+        ctx.l10n.text(
+            "Access: {sees}. Valid until {at}.", sees=ctx.l10n.words(SCOPE_LABELS[read_scope]), at=ends_at
+        ),
+        posting_notice if can_post else None,
         ctx.l10n.text("API reference: {url}", Style.MUTED, url=ctx.page_link("/api/v1/openapi.json")),
         ctx.button("See integrations", "tools"),
     )
@@ -224,34 +242,41 @@ def token(ctx: Context) -> Reply:
 def _read_token_name(ctx: Context) -> str:
     name = " ".join(ctx.text("name").split())
     if len(name) > MAX_TOKEN_NAME_LENGTH:
-        shorter = phrase("Use {most} characters or fewer.", most=MAX_TOKEN_NAME_LENGTH)
-        raise Refusal("The name is too long.", remedy=shorter)
+        remedy = phrase("Use {most} characters or fewer.", most=MAX_TOKEN_NAME_LENGTH)
+        raise Refusal("The name is too long.", remedy=remedy)
     return name
 
 
 @blame_parameter("sees")
 def _read_scope(ctx: Context) -> str:
+    """Returns the requested access: a `TokenScope` value, or the keyword for posting.
+
+    The default is public.
+    """
     word = fold_text(ctx.text("sees"))
-    unknown = gettext_noop("“{word}” is not one of the available options.")
+    unknown_message = gettext_noop("“{word}” is not one of the available options.")
     return str(
-        ctx.require_choice("sees", (*TokenScope, POSTING_SCOPE), word, unknown) if word else TokenScope.PUBLIC
+        ctx.require_choice("sees", (*TokenScope, POSTING_SCOPE), word, unknown_message)
+        if word
+        else TokenScope.PUBLIC
     )
 
 
 @blame_parameter("until")
-def _read_end(ctx: Context) -> datetime:
-    words, latest = ctx.text("until"), ctx.now + MAX_TOKEN_LIFETIME
-    ends_at = parse_instant(words, ctx.now, ctx.member.zone) if words else ctx.now + DEFAULT_TOKEN_LIFETIME
-    if ends_at > latest:
+def _read_expiry(ctx: Context) -> datetime:
+    text, latest_expiry = ctx.text("until"), ctx.now + MAX_TOKEN_LIFETIME
+    ends_at = parse_instant(text, ctx.now, ctx.member.zone) if text else ctx.now + DEFAULT_TOKEN_LIFETIME
+    if ends_at > latest_expiry:
         raise Refusal(
-            "A token can be valid for up to one year.", remedy=phrase("Choose a date before {at}.", at=latest)
+            "A token can be valid for up to one year.",
+            remedy=phrase("Choose a date before {at}.", at=latest_expiry),
         )
     return ends_at
 
 
-def _list_news(ctx: Context) -> list[tuple[str, str]]:
-    offered = (news for news in WebhookTopic if news is not WebhookTopic.ENDORSED or uses_mandates(ctx.tx))
-    return [(news.value, ctx.l10n.name("news", news.value).capitalize()) for news in offered]
+def _list_topics(ctx: Context) -> list[tuple[str, str]]:
+    topics = (topic for topic in WebhookTopic if topic is not WebhookTopic.ENDORSED or uses_mandates(ctx.tx))
+    return [(topic.value, ctx.l10n.name("news", topic.value).capitalize()) for topic in topics]
 
 
 @router.command(
@@ -267,7 +292,7 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
             "Events",
             optional=True,
             hint="If you select none, the webhook will receive all events.",
-            options=_list_news,
+            options=_list_topics,
             allows_several=True,
         ),
     ),
@@ -275,34 +300,37 @@ def _list_news(ctx: Context) -> list[tuple[str, str]]:
     submit="Create webhook",
 )
 def webhook(ctx: Context) -> Reply:
-    address, news = _read_address(ctx), _read_news(ctx)
+    url, topics = _read_webhook_url(ctx), _read_topics(ctx)
     ctx.has_secret_reply, secret = True, SECRET_PREFIX + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
-    added = ctx.tx.webhooks.add(
-        address, news, expect(ctx.webhook_caller).seal(secret, address), ctx.member.id
+    new_webhook = ctx.tx.webhooks.add(
+        url, topics, expect(ctx.webhook_caller).seal(secret, url), ctx.member.id
     )
-    ctx.log("webhook-made", Key.WEBHOOK.of(added.id), host=added.host)
+    ctx.log("webhook-made", Key.WEBHOOK.of(new_webhook.id), host=new_webhook.host)
     return ctx.done(
         "New webhook",
-        ctx.l10n.text("Events will now be sent to {host}, signed with this secret:", host=Strong(added.host)),
+        ctx.l10n.text(
+            "Events will now be sent to {host}, signed with this secret:", host=Strong(new_webhook.host)
+        ),
         ctx.l10n.paragraph(Code(secret)),
         ctx.l10n.text("Copy this secret now. It will not be shown again.", Style.NOTICE),
-        ctx.button("Send test event", "tools", "try", "webhook", str(added.id)),
+        ctx.button("Send test event", "tools", "try", "webhook", str(new_webhook.id)),
         ctx.button("See integrations", "tools"),
     )
 
 
 @blame_parameter("address")
-def _read_address(ctx: Context) -> str:
-    address = ctx.text("address").strip("<>")
-    hosts = ctx.webhook_caller.hosts if ctx.webhook_caller else ()
-    match find_url_problem(address, hosts):
+def _read_webhook_url(ctx: Context) -> str:
+    """Returns the new webhook's URL. Refuses one that is invalid, not allowed or already in use."""
+    url = ctx.text("address").strip("<>")
+    allowed_hosts = ctx.webhook_caller.hosts if ctx.webhook_caller else ()
+    match find_url_problem(url, allowed_hosts):
         case None:
             pass
         case WebhookFailure.UNLISTED:
             operator = choose_name(ctx.tx.community.operator, ctx.language)
             raise Refusal(
                 "Webhooks to {host} are not allowed.",
-                host=address.split("/")[2],
+                host=url.split("/")[2],
                 remedy=phrase(
                     "The operator, {operator}, can allow this host in the server settings.", operator=operator
                 ),
@@ -310,13 +338,16 @@ def _read_address(ctx: Context) -> str:
         case _:
             remedy = phrase("The URL must start with https:// and cannot contain spaces.")
             raise Refusal("This URL cannot be used for a webhook.", remedy=remedy)
-    if any(webhook.address == address for webhook in ctx.tx.webhooks.all()):
+    if any(webhook.address == url for webhook in ctx.tx.webhooks.all()):
         raise Refusal("There is already a webhook for this URL.").offer("See integrations", "tools")
-    return address
+    return url
 
 
 @blame_parameter("news")
-def _read_news(ctx: Context) -> list[WebhookTopic]:
+def _read_topics(ctx: Context) -> list[WebhookTopic]:
+    """Returns the topics that the request names, or all topics if it names none."""
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
-    unknown = gettext_noop("“{word}” is not one of the available options.")
-    return [ctx.require_choice("news", WebhookTopic, word, unknown) for word in words] or list(WebhookTopic)
+    unknown_message = gettext_noop("“{word}” is not one of the available options.")
+    return [ctx.require_choice("news", WebhookTopic, word, unknown_message) for word in words] or list(
+        WebhookTopic
+    )
