@@ -107,7 +107,9 @@ class Maintenance:
         ahead = timedelta(weeks=weeks)
         settings = read_settings()
         return run(
-            read_from_store(settings, lambda tx: forecast_prompts(tx, tx.now + ahead, mails=settings.mails))
+            read_from_store(
+                settings, lambda tx: forecast_prompts(tx, tx.now + ahead, can_send_email=settings.mails)
+            )
         )
 
     def forecast_erasures(self, weeks: int) -> ErasureForecast:

@@ -22,7 +22,7 @@ from bot.facts.meetings import read_meeting
 from bot.facts.votes import find_open_vote, list_open_votes
 from bot.meetings.cards.participants import render_participant_list
 from bot.ports import Transaction
-from bot.prompts.arrivals import count_recent_sendings
+from bot.prompts.arrivals import count_recent_deliveries
 from bot.prompts.cards.desk import describe_progress
 
 Count = Mapping[str, int | str]
@@ -66,7 +66,7 @@ def choose_page(site: Site, visit: Visit) -> Draw:
 def _draw_desk(tx: Transaction, visit: Visit, last: PageState) -> PageState | None:
     if not visit.runs:
         return None
-    sendings = share(tx, count_recent_sendings)
+    sendings = share(tx, count_recent_deliveries)
     keys = [key for key, _ in describe_progress(sendings, visit.l10n)]
     return PageState(last.shown, keys, is_eager=True, is_sending=any(one.is_under_way for one in sendings))
 
@@ -132,5 +132,5 @@ def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole:
             vote = find_open_vote(tx, int(number))
             return describe_turnout(tx, vote, l10n) if vote and vote.rule.kind is not Kind.CONSENSUS else None
         case _:
-            words = dict(describe_progress(share(tx, count_recent_sendings), l10n))
+            words = dict(describe_progress(share(tx, count_recent_deliveries), l10n))
             return {"said": words[key]} if key in words else None

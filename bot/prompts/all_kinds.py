@@ -91,7 +91,7 @@ from bot.people.cards.workspaces import (
     WorkspaceWaiting,
 )
 from bot.people.new_rules import CommunityRulesChanged, SettingsOverruled
-from bot.prompts.weekly_news import WeeklyGroupNews
+from bot.prompts.weekly_news import WeeklyDigest
 from bot.votes.cards.consensus_notices import ConsensusCallOpened, ObjectionRaised, ObjectionWithdrawn
 from bot.votes.cards.entered_ballots import BallotEntered
 from bot.votes.cards.minutes_news import MinutesCommented
@@ -145,7 +145,7 @@ REMINDER_KINDS: tuple[type[Reminder], ...] = (
     SignUpReminder,
     VacantRoleReminder,
     VoteReminder,
-    WeeklyGroupNews,
+    WeeklyDigest,
 )
 """The planner sends these at the times in the community file."""
 

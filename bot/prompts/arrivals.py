@@ -1,4 +1,4 @@
-"""Finds out whether reminders and invitations have arrived."""
+"""Finds out whether reminders and invitations have arrived, are still pending, or cannot be delivered."""
 
 from __future__ import annotations
 
@@ -13,58 +13,77 @@ from bot.people.unreachable import LatestInvitations, find_unreachable_reason
 from bot.ports import Transaction
 from bot.ports.messenger import EMAIL_CONNECTION
 from bot.ports.outgoing import PlannedPrompt, PromptState
-from bot.prompts.kinds import KINDS
+from bot.prompts.kinds import KINDS_BY_NAME
 from bot.prompts.planning import DAY, find_delivery_time, list_schedules
 
 
-def find_arrivals(tx: Transaction, sent: Mapping[int, PlannedPrompt]) -> dict[int, DeliveryStatus]:
-    tx.preload_people(sent)
-    invited = tx.deliveries.map_latest_by_member(InvitationMail.name)
-    return {reader: find_arrival(tx, posted, invited) for reader, posted in sent.items()}
+def find_arrivals(
+    tx: Transaction, planned_by_reader: Mapping[int, PlannedPrompt]
+) -> dict[int, DeliveryStatus]:
+    """Returns the delivery status of one prompt per member. Both mappings are keyed by member id."""
+    # If there are many readers, this loads all people at once instead of one by one.
+    tx.preload_people(planned_by_reader)
+    invitations = tx.deliveries.map_latest_by_member(InvitationMail.name)
+    return {
+        reader_id: find_arrival(tx, planned, invitations) for reader_id, planned in planned_by_reader.items()
+    }
 
 
 def find_arrival(
-    tx: Transaction, posted: PlannedPrompt, invited: LatestInvitations | None = None
+    tx: Transaction, planned: PlannedPrompt, invitations: LatestInvitations | None = None
 ) -> DeliveryStatus:
-    if posted.sent_at:
-        return DeliveryStatus(DeliveryStage.DELIVERED, posted.sent_at)
-    prompt = posted.prompt
+    """Returns the delivery status of a prompt, with the time at which it was sent or is expected.
+
+    `invitations` has each member's latest invitation. Passing it saves a query.
+    """
+    if planned.sent_at:
+        return DeliveryStatus(DeliveryStage.DELIVERED, planned.sent_at)
+    prompt = planned.prompt
     member = tx.people.member(expect(prompt.member_id))
-    why = find_unreachable_reason(tx, member, invited)
-    if why is UnreachableReason.INVITED and KINDS[prompt.kind].overrides("render_for_invited"):
-        why = None
-    if why or posted.state is PromptState.PARKED:
-        return DeliveryStatus(DeliveryStage.UNREACHED, prompt.due_at, why)
+    obstacle = find_unreachable_reason(tx, member, invitations)
+    # Some kinds also reach people who were invited and have never signed in.
+    if obstacle is UnreachableReason.INVITED and KINDS_BY_NAME[prompt.kind].overrides("render_for_invited"):
+        obstacle = None
+    if obstacle or planned.state is PromptState.PARKED:
+        return DeliveryStatus(DeliveryStage.UNREACHED, prompt.due_at, obstacle)
     at = max(prompt.due_at, find_delivery_time(tx, prompt, member, tx.now))
     return DeliveryStatus(DeliveryStage.POSTPONED if at > tx.now else DeliveryStage.UNDER_WAY, at)
 
 
 def _find_recent_arrivals(tx: Transaction) -> Mapping[int, DeliveryStatus]:
-    """How far the latest reminder of each member has come, among those of the last day."""
+    """Returns the status of each member's latest reminder of the last day, by member id.
+
+    Only reminders that the secretariat can also send with `nudge` count.
+    """
     newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
     for schedule in list_schedules(tx):
         if schedule.kind.can_nudge(tx, schedule.deadline):
-            for posted in tx.deliveries.list_recent(
+            for planned in tx.deliveries.list_recent(
                 schedule.kind.list_names(), schedule.deadline, tx.now - DAY
             ):
-                reader = posted.prompt.member_id
-                at = posted.sent_at or posted.prompt.due_at
-                if reader is not None and (reader not in newest or newest[reader][0] <= at):
-                    newest[reader] = at, posted
-    return find_arrivals(tx, {reader: posted for reader, (_, posted) in newest.items()})
+                reader_id = planned.prompt.member_id
+                at = planned.sent_at or planned.prompt.due_at
+                if reader_id is not None and (reader_id not in newest or newest[reader_id][0] <= at):
+                    newest[reader_id] = at, planned
+    return find_arrivals(tx, {reader_id: planned for reader_id, (_, planned) in newest.items()})
 
 
-_INVITED: Mapping[str, DeliveryStage] = {
+_STAGE_BY_INVITATION_STATE: Mapping[str, DeliveryStage] = {
     PromptState.NEW: DeliveryStage.UNDER_WAY,
     PromptState.SENT: DeliveryStage.DELIVERED,
     PromptState.PARKED: DeliveryStage.UNREACHED,
 }
 
 
-def count_recent_sendings(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
-    invited = tx.deliveries.map_latest_by_member(InvitationMail.name).values()
-    stages = dict(_INVITED)
+def count_recent_deliveries(tx: Transaction) -> tuple[SendingProgress, SendingProgress]:
+    """Returns the progress of the last day's reminders, and that of the last day's invitations."""
+    invitations = tx.deliveries.map_latest_by_member(InvitationMail.name).values()
+    stages = dict(_STAGE_BY_INVITATION_STATE)
     if EMAIL_CONNECTION in tx.senders.list_broken():
         stages[PromptState.NEW] = DeliveryStage.UNREACHED
-    fresh = [DeliveryStatus(stages[fate], at) for at, fate in invited if fate in stages and at > tx.now - DAY]
-    return summarise_deliveries(_find_recent_arrivals(tx).values()), summarise_deliveries(fresh)
+    recent_invitations = [
+        DeliveryStatus(stages[state], at)
+        for at, state in invitations
+        if state in stages and at > tx.now - DAY
+    ]
+    return summarise_deliveries(_find_recent_arrivals(tx).values()), summarise_deliveries(recent_invitations)

@@ -1,4 +1,8 @@
-"""Which reminders would be sent until a given day, if nobody acted."""
+"""Predicts which reminders each member would get until a given time, if nobody acted on them.
+
+It simulates `bot.prompts.planning`, which only plans the next hour, and it writes nothing. The `reminders`
+command and `plenary report` show the result.
+"""
 
 from __future__ import annotations
 
@@ -14,81 +18,95 @@ from bot.notifications.audience import Recipient, find_return_from_absence
 from bot.notifications.reminder import ReminderHistory
 from bot.ports import Transaction
 from bot.prompts.planning import (
-    TOGETHER,
+    MERGE_WINDOW,
     Schedule,
-    add_end_of_pause,
-    can_come_at,
+    add_time_after_pause,
+    build_reminder_prompt,
+    can_move_to,
     find_delivery_time,
     find_history,
     list_audience,
-    list_needed,
+    list_needed_times,
+    list_reader_times,
     list_schedules,
-    plan_prompt,
-    schedule_readers,
 )
 
 
 @dataclass(frozen=True, slots=True)
 class ForecastPrompt:
+    """A reminder that one member would get at the time `at`."""
+
     at: datetime
     member: Member
     rule: str
+    """The slug of its rule in the community file."""
     time_name: str
-    """which of the rule's times it is"""
+    """Which of the rule's times it is: a `SendTime.name`."""
     about: str
+    """The `name` of its `Reminder` class."""
     subject_id: int
     deadline: datetime
     data: str
+    """The reminder's other fields, as the outbox would store them."""
 
 
 def forecast_prompts(
-    tx: Transaction, until: datetime, *, mails: bool = True, reader: int | None = None
+    tx: Transaction, until: datetime, *, can_send_email: bool = True, reader_id: int | None = None
 ) -> list[ForecastPrompt]:
-    """The reminders of one `reader` or of all, in order. People who act in the meantime get none."""
+    """Returns the reminders of one member, or of everybody if `reader_id` is None, in order of time.
+
+    People who act in the meantime will not get theirs.
+    """
     forecast: list[ForecastPrompt] = []
     for schedule in list_schedules(tx):
         if schedule.times[0].at - rules.MAX_ADVANCE <= until:
-            forecast += _forecast_schedule(tx, schedule, until, reader, mails=mails)
+            forecast += _forecast_schedule(tx, schedule, until, reader_id, can_send_email=can_send_email)
     return sorted(
         forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)
     )
 
 
 def _forecast_schedule(
-    tx: Transaction, schedule: Schedule, until: datetime, reader: int | None, *, mails: bool
+    tx: Transaction, schedule: Schedule, until: datetime, reader_id: int | None, *, can_send_email: bool
 ) -> Iterator[ForecastPrompt]:
-    """The reminders of one schedule, assuming that nobody acts."""
+    """Yields the reminders of one schedule, assuming that nobody acts."""
     history = find_history(tx, schedule)
     rule = schedule.rule
     deadline = schedule.deadline
 
     def list_own_times(sent: ReminderHistory) -> Iterator[tuple[Recipient, tuple[rules.SendTime, ...]]]:
-        audience = list_audience(tx, schedule, sent, at=deadline.at, mails=mails)
-        reached = (one for one, way in audience if way.is_reachable and reader in (None, one.member.id))
-        return schedule_readers(tx, schedule, reached)
+        audience = list_audience(tx, schedule, sent, at=deadline.at, can_send_email=can_send_email)
+        reached = (
+            candidate
+            for candidate, reachability in audience
+            if reachability.is_reachable and reader_id in (None, candidate.member.id)
+        )
+        return list_reader_times(tx, schedule, reached)
 
     def list_coming(recipient: Recipient, times: tuple[rules.SendTime, ...]) -> Iterator[ForecastPrompt]:
-        ignored = {*history.get(recipient.member.id, ())}
+        ignored_times = {*history.get(recipient.member.id, ())}
         for time, at in _list_deliveries(tx, schedule, times, history, recipient):
-            if at <= until and rules.may_remind(rule, deadline, time, ignored - {at}):
-                ignored.add(at)
+            if at <= until and rules.may_remind(rule, deadline, time, ignored_times - {at}):
+                ignored_times.add(at)
                 yield ForecastPrompt(
                     at, recipient.member, rule.slug, time.name, rule.about,
                     deadline.subject_id, deadline.at, recipient.stored_data,
                 )  # fmt: skip
 
-    first_readers = list(list_own_times(history))
-    unanswered = {member: list(sent) for member, sent in history.items()}
-    for recipient, times in first_readers:
-        sent = unanswered.setdefault(recipient.member.id, [])
+    # The recipients can depend on earlier reminders. So they are listed twice: with the real history, and as
+    # if all coming reminders had been sent and ignored.
+    current_readers = list(list_own_times(history))
+    future_history = {member: list(sent) for member, sent in history.items()}
+    for recipient, times in current_readers:
+        sent = future_history.setdefault(recipient.member.id, [])
         sent += [time.at for time in times if tx.now < time.at <= until]
-    later_readers = list(list_own_times(unanswered))
-    for recipient, times in later_readers:
+    future_readers = list(list_own_times(future_history))
+    for recipient, times in future_readers:
         yield from list_coming(recipient, times)
     # Some kinds remind a person only once, such as that of a regular call.
-    later_ids = {recipient.member.id for recipient, _ in later_readers}
-    for recipient, times in first_readers:
-        if recipient.member.id not in later_ids:
+    future_reader_ids = {recipient.member.id for recipient, _ in future_readers}
+    for recipient, times in current_readers:
+        if recipient.member.id not in future_reader_ids:
             yield from islice(list_coming(recipient, times), 1)
 
 
@@ -99,50 +117,59 @@ def _list_deliveries(
     history: ReminderHistory,
     recipient: Recipient,
 ) -> Iterator[tuple[rules.SendTime, datetime]]:
-    """A reader's coming reminders, each with the time at which it arrives."""
+    """Yields a reader's coming reminders, each with the time at which it would arrive."""
     member = recipient.member
     start = find_return_from_absence(schedule.kind, member, tx.now) or tx.now
-    delayed: list[datetime] = []
-    for time in _list_left(start, schedule, times, history, recipient):
-        due = max(time.at, start)
-        at = find_delivery_time(tx, plan_prompt(schedule, recipient, time, due), member, due)
-        # A reminder that a pause has delayed stands for those that come with it, or soon after it.
-        if delayed and (at == delayed[-1] or time not in list_needed(schedule, times, delayed)):
+    last_delayed: list[datetime] = []
+    for time in _list_remaining_times(start, schedule, times, history, recipient):
+        due_at = max(time.at, start)
+        at = find_delivery_time(tx, build_reminder_prompt(schedule, recipient, time, due_at), member, due_at)
+        # A reminder that a pause has delayed replaces those that would arrive with it or soon after it.
+        if last_delayed and (
+            at == last_delayed[-1] or time not in list_needed_times(schedule, times, last_delayed)
+        ):
             continue
-        if at > due:
-            delayed = [at]
+        if at > due_at:
+            last_delayed = [at]
         yield time, at
 
 
-def _list_left(
+def _list_remaining_times(
     start: datetime,
     schedule: Schedule,
     times: tuple[rules.SendTime, ...],
     history: ReminderHistory,
     recipient: Recipient,
 ) -> list[rules.SendTime]:
-    """The latest time before `start` and those after it, unless something was sent for them."""
+    """Returns the reader's latest overdue time at `start` and all later ones.
+
+    A time is left out if a reminder that was already sent covers it.
+    """
     sent = history.get(recipient.member.id, ())
-    needed = list_needed(schedule, times, sent)
-    past = sum(time.at <= start for time in needed)
-    if past:  # the late one is sent at `start`, and may replace the next
+    needed = list_needed_times(schedule, times, sent)
+    overdue_count = sum(time.at <= start for time in needed)
+    if overdue_count:  # the overdue reminder is sent at `start`, and may replace the next one
         needed = [
-            *needed[:past],
-            *(time for time in needed[past:] if time in list_needed(schedule, times, [start])),
+            *needed[:overdue_count],
+            *(time for time in needed[overdue_count:] if time in list_needed_times(schedule, times, [start])),
         ]
     return [
         time
-        for time in add_end_of_pause(schedule, recipient, needed[max(past - 1, 0) :], sent, start)
-        if not any(at >= time.at - TOGETHER or can_come_at(schedule, recipient, time, at) for at in sent)
+        for time in add_time_after_pause(
+            schedule, recipient, needed[max(overdue_count - 1, 0) :], sent, start
+        )
+        if not any(at >= time.at - MERGE_WINDOW or can_move_to(schedule, recipient, time, at) for at in sent)
     ]
 
 
-def find_next_invitation(tx: Transaction, *, mails: bool) -> datetime | None:
-    """When the next person is asked to sign up for a meeting for the first time."""
+def find_next_sign_up_request_time(tx: Transaction, *, can_send_email: bool) -> datetime | None:
+    """Returns the next time at which somebody gets their first request to sign up for a meeting, if any."""
     times: list[datetime] = []
     for schedule in list_schedules(tx):
         if schedule.kind is SignUpReminder:
-            asked = find_history(tx, schedule)
-            prompts = _forecast_schedule(tx, schedule, schedule.deadline.at, None, mails=mails)
-            times += (prompt.at for prompt in prompts if not asked.get(prompt.member.id))
+            history = find_history(tx, schedule)
+            prompts = _forecast_schedule(
+                tx, schedule, schedule.deadline.at, None, can_send_email=can_send_email
+            )
+            times += (prompt.at for prompt in prompts if not history.get(prompt.member.id))
     return min(times, default=None)

@@ -1,4 +1,8 @@
-"""Keeps news until Monday for people who have had enough messages this week."""
+"""Postpones messages that can wait from Friday to Monday, for people who have had enough this week.
+
+A reader's week is “full” once they have had `FULL_WEEK_MESSAGE_COUNT` private messages since Monday. Only
+kinds with `Timing.UNLESS_WEEK_IS_FULL`, such as the weekly digest, are postponed.
+"""
 
 from __future__ import annotations
 
@@ -13,17 +17,22 @@ from bot.meetings.calendar_invitations import CalendarInvitation
 from bot.notifications.notification import MessageEdit
 from bot.notifications.options import Timing
 from bot.ports import Transaction
-from bot.prompts.kinds import KINDS, LOOKED_AT, WITH_SECRET
+from bot.prompts.kinds import KINDS_BY_NAME, KINDS_WITH_SECRET, MAX_RECENT_MESSAGES
 
-ENOUGH = 3
-"""How many private messages fill a week."""
-_COUNTED = tuple(name for name in KINDS if name != MessageEdit.name and name not in WITH_SECRET)
+FULL_WEEK_MESSAGE_COUNT = 3
+_COUNTED_KINDS = tuple(
+    name for name in KINDS_BY_NAME if name != MessageEdit.name and name not in KINDS_WITH_SECRET
+)
+"""Edits and emails with a secret code do not count towards a full week."""
 
 
 def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member: Member) -> datetime | None:
-    """Monday morning, if the reader's week is full and nearly over, and all of a message can wait."""
+    """Returns the reader's first working hour of next week, or None if the message should not wait.
+
+    It waits if it is Friday or later, the reader's week is full, and all its `prompts` can wait that long.
+    """
     today = to_local(tx.now, member.zone).date()
-    can_wait = all(KINDS[prompt.kind].timing is Timing.UNLESS_WEEK_IS_FULL for prompt in prompts)
+    can_wait = all(KINDS_BY_NAME[prompt.kind].timing is Timing.UNLESS_WEEK_IS_FULL for prompt in prompts)
     if today.weekday() < FRIDAY or not can_wait:
         return None
     monday = datetime.combine(today - timedelta(days=today.weekday()), MIDNIGHT)
@@ -32,14 +41,29 @@ def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member
     )
     if any(prompt.deadline <= at for prompt in prompts):
         return None
-    return at if _count_messages(tx, member, from_local(monday, member.zone)) >= ENOUGH else None
+    return (
+        at
+        if _count_messages(tx, member, from_local(monday, member.zone)) >= FULL_WEEK_MESSAGE_COUNT
+        else None
+    )
 
 
 def _count_messages(tx: Transaction, member: Member, since: datetime) -> int:
-    """Prompts that were sent together count once. An invitation counts as soon as it is due."""
-    sent = [one for one in tx.messages.list_sent_to(member.id, LOOKED_AT, _COUNTED) if one[1] >= since]
-    waiting = (one.prompt for one in tx.deliveries.list_pending_for(member.id) if one.prompt.due_at <= tx.now)
+    """Counts a member's messages. Prompts that were sent together count as one.
+
+    Each calendar invitation counts separately, as soon as it is due.
+    """
+    sent = [
+        entry
+        for entry in tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, _COUNTED_KINDS)
+        if entry[1] >= since
+    ]
+    pending = (
+        entry.prompt for entry in tx.deliveries.list_pending_for(member.id) if entry.prompt.due_at <= tx.now
+    )
     invitations = [
-        p for p in (*waiting, *(prompt for prompt, _ in sent)) if p.kind == CalendarInvitation.name
+        candidate
+        for candidate in (*pending, *(prompt for prompt, _ in sent))
+        if candidate.kind == CalendarInvitation.name
     ]
     return len(invitations) + len({at for prompt, at in sent if prompt.kind != CalendarInvitation.name})

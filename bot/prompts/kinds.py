@@ -1,4 +1,9 @@
-"""Looks up the kinds of private messages by name, and builds their cards."""
+"""Looks up the kinds of private messages by name, renders their cards, and lists a member's to-dos.
+
+A kind is a subclass of `Notification`. A `Prompt`, which is a row of the outbox, stores only the kind's name
+and fields. A question is a message that expects its reader to act. It is open for as long as its kind still
+renders a card for it, so a to-do list is built by rendering the member's questions again.
+"""
 
 from __future__ import annotations
 
@@ -30,81 +35,98 @@ from bot.people.cards.corrections import AccountLinkRequested
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.prompts.all_kinds import MESSAGE_KINDS, REMINDER_KINDS
-from bot.prompts.cards.reminders import gather_cards
+from bot.prompts.cards.reminders import merge_cards
 from bot.views import Card
 
-KINDS: Mapping[str, type[Notification]] = {kind.name: kind for kind in (*REMINDER_KINDS, *MESSAGE_KINDS)}
-"""All kinds, by their names in the database."""
-REMINDERS: Mapping[str, type[Reminder]] = {kind.name: kind for kind in REMINDER_KINDS}
-"""Kinds for which the community's file has rules."""
-ASKING: Mapping[str, type[Reminder]] = {
-    name: kind for kind in REMINDERS.values() if not kind.asks_nothing for name in kind.list_names()
+KINDS_BY_NAME: Mapping[str, type[Notification]] = {
+    kind.name: kind for kind in (*REMINDER_KINDS, *MESSAGE_KINDS)
 }
-"""The reminders that ask for something, by the names of their messages, including those at an opening."""
+"""All kinds, by their names in the database."""
+REMINDERS_BY_NAME: Mapping[str, type[Reminder]] = {kind.name: kind for kind in REMINDER_KINDS}
+"""The kinds that a rule in the community file can name."""
+ASKING_REMINDERS: Mapping[str, type[Reminder]] = {
+    name: kind for kind in REMINDERS_BY_NAME.values() if not kind.asks_nothing for name in kind.list_names()
+}
+"""The reminders that ask the reader to act, by name. Each is also listed under its `opening_kind`'s name."""
 
 
 def _list_names_with(timing: Timing) -> frozenset[str]:
-    return frozenset(kind.name for kind in KINDS.values() if kind.timing is timing)
+    return frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.timing is timing)
 
 
-WAITING = frozenset(kind.name for kind in KINDS.values() if kind.timing.waits_for_working_hours)
-COMBINED = WAITING - _list_names_with(Timing.ALONE_IN_WORKING_HOURS)
-AWAITED = _list_names_with(Timing.URGENT)
-TO_VOTERS = _list_names_with(Timing.VOTE_REQUEST)
-CHANGE_NOTICES = _list_names_with(Timing.AFTER_CORRECTIONS)
-WITH_SECRET = frozenset(kind.name for kind in KINDS.values() if kind.has_secret)
-ON_DESK = frozenset(kind.name for kind in KINDS.values() if kind.to_do is ToDo.ON_DESK)
-QUESTIONS = frozenset(kind.name for kind in KINDS.values() if kind.is_question())
-NOTING_DELIVERY = frozenset(kind.name for kind in KINDS.values() if kind.overrides("note_delivery"))
-_ASKING_SOME = frozenset(kind.name for kind in KINDS.values() if kind.overrides("asks_reader"))
-_FOR_NEWS = frozenset({UpdateRequested.name, ScheduledUpdateRequest.name, UpdateUnposted.name})
+# Each of these sets holds the names of kinds.
+WORKING_HOURS_KINDS = frozenset(
+    kind.name for kind in KINDS_BY_NAME.values() if kind.timing.waits_for_working_hours
+)
+COMBINABLE_KINDS = WORKING_HOURS_KINDS - _list_names_with(Timing.ALONE_IN_WORKING_HOURS)
+"""A reader's due prompts of these kinds are sent as one message."""
+URGENT_KINDS = _list_names_with(Timing.URGENT)
+VOTE_REQUEST_KINDS = _list_names_with(Timing.VOTE_REQUEST)
+CHANGE_NOTICE_KINDS = _list_names_with(Timing.AFTER_CORRECTIONS)
+KINDS_WITH_SECRET = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.has_secret)
+ON_DESK_KINDS = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.to_do is ToDo.ON_DESK)
+"""The secretariat's task list shows the same tasks as these messages."""
+QUESTION_KINDS = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.is_question())
+KINDS_NOTING_DELIVERY = frozenset(
+    kind.name for kind in KINDS_BY_NAME.values() if kind.overrides("note_delivery")
+)
+_SOMETIMES_ASKING_KINDS = frozenset(
+    kind.name for kind in KINDS_BY_NAME.values() if kind.overrides("asks_reader")
+)
+"""Only some messages of these kinds are questions; see `Notification.asks_reader`."""
+_UPDATE_REQUEST_KINDS = frozenset({UpdateRequested.name, ScheduledUpdateRequest.name, UpdateUnposted.name})
 
-LOOKED_AT = 50
+MAX_RECENT_MESSAGES = 50
 """How many of a member's latest messages are searched for open questions."""
 
 
 def load_notification(prompt: Prompt) -> Notification:
     """Turns a row of the outbox into an instance of its kind."""
-    return KINDS[prompt.kind].from_prompt(prompt)
+    return KINDS_BY_NAME[prompt.kind].from_prompt(prompt)
 
 
 def may_read(tx: Transaction, prompt: Prompt, member: Member) -> bool:
-    """Whether a member may read a message today, whatever they were when it was planned or sent."""
-    return has_right(tx, member, KINDS[prompt.kind].audience.right)
+    """Whether a member may read a message now, whatever their rights were when it was planned or sent."""
+    return has_right(tx, member, KINDS_BY_NAME[prompt.kind].audience.right)
 
 
 def render_prompt(
-    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str, *, mails: bool = True
+    tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str, *, can_send_email: bool = True
 ) -> Card | None:
-    """The current card of a message; None if there is nothing left to say to this reader."""
+    """Returns the current card of a message; None if it has nothing left to say or the member may not read
+    it.
+    """
     if not may_read(tx, prompt, member):
         return None
-    ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url, can_send_email=mails)
+    ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url, can_send_email=can_send_email)
     return _render_unless_gone(partial(load_notification(prompt).render, ctx))
 
 
 def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
-    """None if its subject no longer exists, such as a member who was merged into another."""
+    """Calls `render`, but returns None if the subject no longer exists, such as a member who was merged."""
     try:
         return render()
     except LookupError as error:
-        if type(error) is not LookupError:  # an index or a key, which would be our mistake
+        if type(error) is not LookupError:  # an IndexError or KeyError is a bug
             raise
         return None
 
 
 def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> str:
-    unnamed = l10n.words("Notification")
+    """Returns the topic of a message, or just “Notification” if the member may not read it or naming it
+    fails.
+    """
+    fallback = l10n.words("Notification")
     if not may_read(tx, prompt, member):
-        return unnamed
+        return fallback
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n)
-    return render_or_default(lambda: load_notification(prompt).name_topic(ctx), unnamed)
+    return render_or_default(lambda: load_notification(prompt).name_topic(ctx), fallback)
 
 
-def render_afterwards(
+def render_expired_prompt(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
-    """What an old message shows once it has nothing left to ask; None if its kind has no such card."""
+    """Returns the card that a sent message shows once it has nothing left to ask; None if there is none."""
     if not may_read(tx, prompt, member):
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
@@ -122,58 +144,81 @@ def adapt_for_mail(
 
 
 def join_cards(cards: Sequence[tuple[Prompt, Card]], l10n: Localizer, answered: Sequence[Card] = ()) -> Card:
-    """One message for several prompts. It asks nothing twice: a change or the later reminder asks it."""
-    changes = dict.fromkeys(card for prompt, card in cards if KINDS[prompt.kind].position is Position.FIRST)
-    cards = sorted(cards, key=lambda pair: KINDS[pair[0].kind].position is Position.LAST)
-    asking = {identify_part(prompt): card for prompt, card in cards if prompt.kind in ASKING}
-    questions = dict.fromkeys(_drop_repeated(asking.values(), changes))
-    news = (card for prompt, card in cards if prompt.kind not in ASKING and card not in changes)
-    notices = dict.fromkeys([*news, *_drop_repeated(answered, changes)])
-    return gather_cards(tuple(questions), tuple(notices), l10n, changes=tuple(changes))
+    """Joins the cards of several prompts into one message that asks nothing twice.
+
+    Of reminders with the same question, only the last is shown. A reminder is also dropped if a card with
+    `Position.FIRST`, which announces a change, has all its buttons. `answered` has the cards of questions
+    that are settled.
+    """
+    changes = dict.fromkeys(
+        card for prompt, card in cards if KINDS_BY_NAME[prompt.kind].position is Position.FIRST
+    )
+    cards = sorted(cards, key=lambda pair: KINDS_BY_NAME[pair[0].kind].position is Position.LAST)
+    cards_by_question = {
+        build_part_key(prompt): card for prompt, card in cards if prompt.kind in ASKING_REMINDERS
+    }
+    questions = dict.fromkeys(_drop_repeated(cards_by_question.values(), changes))
+    informing = (
+        card for prompt, card in cards if prompt.kind not in ASKING_REMINDERS and card not in changes
+    )
+    notices = dict.fromkeys([*informing, *_drop_repeated(answered, changes)])
+    return merge_cards(tuple(questions), tuple(notices), l10n, changes=tuple(changes))
 
 
 def _drop_repeated(cards: Iterable[Card], shown: Iterable[Card]) -> Iterator[Card]:
-    """Leaves out each card whose buttons are all in the cards that are shown anyway."""
+    """Leaves out each card whose buttons all appear in the `shown` cards. A card without buttons is kept."""
     offered = {(button.command, button.args) for card in shown for button in card.buttons}
     for card in cards:
         if not card.buttons or any((button.command, button.args) not in offered for button in card.buttons):
             yield card
 
 
-def identify_part(prompt: Prompt) -> Hashable:
-    """Reminders that ask the same are one part of a message."""
-    reminder = ASKING.get(prompt.kind)
+def build_part_key(prompt: Prompt) -> Hashable:
+    """Returns a key for a prompt's part of a message.
+
+    Reminders that ask the same question have equal keys.
+    """
+    reminder = ASKING_REMINDERS.get(prompt.kind)
     if reminder is None:
         return prompt.key
     return reminder.get_question_key(), prompt.subject_id, prompt.data, prompt.deadline
 
 
-def list_duties(
-    tx: Transaction, member: Member, l10n: Localizer, url: str, besides: Collection[str] = ()
+def list_to_dos(
+    tx: Transaction, member: Member, l10n: Localizer, url: str, excluded_kinds: Collection[str] = ()
 ) -> list[tuple[datetime, Card]]:
-    """The open questions to a member with their deadlines, the first deadline first, without some kinds."""
+    """Returns a member's to-do list as (due time, card) pairs, the earliest first.
+
+    `excluded_kinds` has the names of kinds to leave out. A card that fails to render is logged and skipped.
+    """
     all_prompts = render_or_default(lambda: [*_list_prompts(tx, member)], [])
     latest = {
-        (prompt.kind, prompt.subject_id): prompt for prompt in all_prompts if prompt.kind not in besides
+        (prompt.kind, prompt.subject_id): prompt
+        for prompt in all_prompts
+        if prompt.kind not in excluded_kinds
     }
-    due = {prompt: load_notification(prompt).find_due_time(tx, prompt.deadline) for prompt in latest.values()}
-    prompts = sorted(due, key=due.__getitem__)
-    cards = (_render_for_today(tx, duty, member, l10n, url) for duty in prompts)
-    return [(due[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
+    due_times = {
+        prompt: load_notification(prompt).find_due_time(tx, prompt.deadline) for prompt in latest.values()
+    }
+    prompts = sorted(due_times, key=due_times.__getitem__)
+    cards = (_render_for_today(tx, to_do, member, l10n, url) for to_do in prompts)
+    return [(due_times[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
 
 
 def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Card]:
-    """The questions that a member has got and not answered yet, the newest first."""
-    sent = [prompt for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT)]
-    asking = (
+    """Returns the cards of the questions that a member has got and not answered yet, the newest first."""
+    sent = [prompt for prompt, _ in tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES)]
+    questions = (
         prompt
         for prompt in sent
-        if prompt.kind in ASKING or prompt.kind in QUESTIONS or prompt.kind in _FOR_NEWS
+        if prompt.kind in ASKING_REMINDERS
+        or prompt.kind in QUESTION_KINDS
+        or prompt.kind in _UPDATE_REQUEST_KINDS
     )
     latest: dict[object, Prompt] = {}
-    for prompt in asking:
-        same = identify_part(prompt) if prompt.kind in ASKING else (prompt.kind, prompt.subject_id)
-        latest.setdefault(same, prompt)
+    for prompt in questions:
+        key = build_part_key(prompt) if prompt.kind in ASKING_REMINDERS else (prompt.kind, prompt.subject_id)
+        latest.setdefault(key, prompt)
     cards = (_render_for_today(tx, prompt, member, l10n, url) for prompt in latest.values())
     return [card for card in cards if card and card.buttons]
 
@@ -181,52 +226,61 @@ def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: s
 def _render_for_today(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
-    """A question as it would be sent now. A list has no date above it, as an old message has."""
+    """Renders a question as if it were sent now, because a list, unlike an old message, shows no date above
+    it.
+    """
     unsent = replace(prompt, sent_at=None)
     return render_or_default(partial(render_prompt, tx, unsent, member, l10n, url), None)
 
 
 def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
-    """All questions to a member, including those whose message is not sent yet."""
-    yield from _list_sent(tx, member)
-    due = find_open_duties(tx, member)
+    """Yields a prompt for everything that a member may have to do, even if no message about it was sent yet.
+
+    Some may need no action. Those render no card.
+    """
+    yield from _list_question_prompts(tx, member)
+    duties = find_open_duties(tx, member)
     meeting = tx.meetings.current_or_next()
     if meeting:
-        if due.registration:
+        if duties.registration:
             yield _build_prompt(SignUpReminder, meeting.id, meeting.starts_at, member)
         elif _is_last_call(tx, meeting, member):
             yield _build_prompt(SignUpLastCall, meeting.id, meeting.starts_at, member)
-        for group in due.updates:
+        for group in duties.updates:
             yield _build_prompt(ReportReminder, group.id, meeting.starts_at, member)
-    for action in due.actions:
+    for action in duties.actions:
         yield _build_prompt(ActionReminder, action.id, action.due_at, member)
     for candidate in tx.elections.list_candidacies(member.id):
-        asks = SeatOffered if candidate.seat else CandidateNominated
-        yield _build_prompt(asks, candidate.id, tx.now, member)
-    for claim in due.claims:
+        kind = SeatOffered if candidate.seat else CandidateNominated
+        yield _build_prompt(kind, candidate.id, tx.now, member)
+    for claim in duties.claims:
         yield _build_prompt(ClaimMade, claim.id, tx.now, member)
     yield _build_prompt(AccountLinkRequested, member.id, tx.now, member)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
-    """Whether a delegate or alternate must hear of a missing sign-up, although no request is open."""
+    """Whether the member is a delegate or alternate, and the meeting's last call to sign up has begun.
+
+    They must then learn of a missing sign-up, although no request to them is open.
+    """
     is_near = meeting.starts_at <= tx.now or have_reminders_begun(tx, meeting, SignUpLastCall.name)
     return is_near and member.id in list_delegates(tx, member.organisation_id or 0, *Rank)
 
 
-def _list_sent(tx: Transaction, member: Member) -> Iterator[Prompt]:
-    """Questions from the latest messages, and from messages that wait for the member's hours."""
-    sent = tx.messages
-    waiting = [posted.prompt for posted in tx.deliveries.list_pending_for(member.id)]
+def _list_question_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
+    """Yields the questions among the member's latest messages, and then those that are still pending."""
+    messages = tx.messages
+    pending = [posted.prompt for posted in tx.deliveries.list_pending_for(member.id)]
     all_prompts = (
-        *sent.list_sent_to(member.id, LOOKED_AT),
-        *sent.list_sent_to(member.id, LOOKED_AT, QUESTIONS),
+        *messages.list_sent_to(member.id, MAX_RECENT_MESSAGES),
+        *messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, QUESTION_KINDS),
     )
-    for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *waiting):
-        asks_reader = prompt.kind in _ASKING_SOME and load_notification(prompt).asks_reader
-        if asks_reader or prompt.kind in QUESTIONS:
+    for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *pending):
+        asks_reader = prompt.kind in _SOMETIMES_ASKING_KINDS and load_notification(prompt).asks_reader
+        if asks_reader or prompt.kind in QUESTION_KINDS:
             yield prompt
 
 
 def _build_prompt(kind: type[Notification], subject_id: int, deadline: datetime, member: Member) -> Prompt:
+    """Returns a prompt that is only for rendering. It has no key, and is never stored."""
     return Prompt("", kind.name, subject_id, deadline, deadline, "", member.id)

@@ -1,4 +1,8 @@
-"""What a mail says besides its card: who sends it and why, who reads replies, and its calendar invitation."""
+"""Builds what an email has besides its card: sender, footer, reply address and calendar invitation.
+
+These parts make up its `Envelope`. A `CalendarDifference` is an event that the reader's calendar lacks, has
+in an outdated form, or should not have. An email about such an event carries the invitation that corrects it.
+"""
 
 from __future__ import annotations
 
@@ -19,18 +23,19 @@ from bot.people.cards.code_mails import AccountCodeMail, AddressCodeMail
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.ports.messenger import Envelope
-from bot.prompts.kinds import ASKING, REMINDERS, WITH_SECRET, load_notification
+from bot.prompts.kinds import ASKING_REMINDERS, KINDS_WITH_SECRET, REMINDERS_BY_NAME, load_notification
 from bot.views import Card, Text
 
-AFTER_NOTICE = timedelta(seconds=5)
+DELAY_AFTER_NOTICE = timedelta(seconds=5)
+"""A postponed calendar invitation is retried this long after the email that could carry it is due."""
 
 
 def prepare_mail(
     tx: Transaction, prompts: Sequence[Prompt], card: Card, member: Member, l10n: Localizer, url: str
 ) -> tuple[Card, Envelope]:
-    """The card and the envelope of a mail, which takes a calendar invitation along if one is due."""
+    """Returns the card and the envelope of an email, with a calendar invitation if one is due."""
     envelope = build_envelope(tx, prompts, member, l10n)
-    difference = _find_difference(tx, prompts, member, l10n, url)
+    difference = _find_calendar_difference(tx, prompts, member, l10n, url)
     if difference is None:
         return card, envelope
     invitation = build_invitation(tx, difference, member, l10n, url)
@@ -41,17 +46,20 @@ def prepare_mail(
 
 def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer) -> Envelope:
     community = choose_name(tx.community.names, l10n.language)
-    explained = (
+    explanations = (
         load_notification(one).explain(RenderContext.from_prompt(tx, one, member, l10n)) for one in prompts
     )
-    reasons = [reason for reason in explained if reason] or [_explain_membership(tx, member, community, l10n)]
+    reasons = [reason for reason in explanations if reason] or [
+        _explain_membership(tx, member, community, l10n)
+    ]
     writers = (load_notification(prompt).find_writer(tx) for prompt in prompts)
     writer = next(filter(None, writers), None)
     reply_to, note = _route_replies(tx, writer, l10n)
     return Envelope(
         community,
         (*dict.fromkeys(reasons), note),
-        is_private=prompts[0].kind in WITH_SECRET,
+        is_private=prompts[0].kind in KINDS_WITH_SECRET,
+        # These two emails go to an address that is not the member's yet.
         member_id=0 if prompts[0].kind in (AccountCodeMail.name, AddressCodeMail.name) else member.id,
         reply_to=reply_to,
         is_quoted=writer is not None,
@@ -59,16 +67,19 @@ def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l
 
 
 def _route_replies(tx: Transaction, writer: Member | None, l10n: Localizer) -> tuple[tuple[str, ...], Text]:
-    """The addresses that get replies to a mail, and the sentence that says so."""
+    """Returns the email's Reply-To addresses, and the sentence that says who reads replies.
+
+    `writer` is the member whose text the email passes on, if any.
+    """
     secretariat = _list_addresses(tx.people.list_with_role("secretary"))
     if writer is None and secretariat:
         return secretariat, l10n.text(
             "Replies to this email go to the secretariat. A reply does not count as a vote."
         )
     if writer is None:
-        return (), say_replies_unread(l10n)
-    if own := _list_addresses([writer]):
-        return own, l10n.text(
+        return (), render_no_reply_note(l10n)
+    if writer_addresses := _list_addresses([writer]):
+        return writer_addresses, l10n.text(
             "Replies to this email go to {person}. "
             "Plenary cannot see them, so the question will stay on your to-do list.",
             person=writer.name,
@@ -78,14 +89,16 @@ def _route_replies(tx: Transaction, writer: Member | None, l10n: Localizer) -> t
     )
 
 
-def say_replies_unread(l10n: Localizer) -> Text:
+def render_no_reply_note(l10n: Localizer) -> Text:
     return l10n.text("Replies to this email are not monitored. A reply does not count as a vote.")
 
 
 def _list_addresses(members: Iterable[Member]) -> tuple[str, ...]:
-    """Addresses with other characters than ASCII are left out, because many servers would refuse the mail."""
-    known = (member.mail for member in members)
-    return tuple(dict.fromkeys(mail for mail in known if is_email_address(mail) and mail.isascii()))
+    """Returns the members' email addresses, except non-ASCII ones, which many servers would refuse."""
+    addresses = (member.mail for member in members)
+    return tuple(
+        dict.fromkeys(address for address in addresses if is_email_address(address) and address.isascii())
+    )
 
 
 def _explain_membership(tx: Transaction, member: Member, community: str, l10n: Localizer) -> Text:
@@ -98,29 +111,33 @@ def _explain_membership(tx: Transaction, member: Member, community: str, l10n: L
     )
 
 
-def _find_difference(
+def _find_calendar_difference(
     tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer, url: str
 ) -> CalendarDifference | None:
-    """The first event of these messages that the reader's calendar does not have as it is now.
+    """Returns the first event of these prompts that is missing or outdated in the reader's calendar.
 
-    A mail that asks something gets none, because mail programs delete it once they have used its invitation.
+    The result is None for an email that asks something, because email programs delete an email once they have
+    used its invitation.
     """
     if prompts[0].kind == CalendarInvitation.name:
         return CalendarInvitation.from_prompt(prompts[0]).find_difference(tx, member)
-    if any(prompt.kind in ASKING for prompt in prompts):
+    if any(prompt.kind in ASKING_REMINDERS for prompt in prompts):
         return None
-    uids = _list_uids(tx, prompts, member, l10n, url)
+    uids = _list_event_uids(tx, prompts, member, l10n, url)
     differences = list_calendar_differences(tx, member) if uids else ()
-    return next((one for one in differences if one.entry.uid in uids), None)
+    return next((difference for difference in differences if difference.entry.uid in uids), None)
 
 
-def _list_uids(
+def _list_event_uids(
     tx: Transaction, prompts: Iterable[Prompt], member: Member, l10n: Localizer, url: str
 ) -> set[str]:
-    """The events that these messages tell of. A reminder is no news, and may wait for days."""
+    """Returns the calendar UIDs of the events that these prompts are about.
+
+    Reminders are skipped, because they announce nothing new, and can be pending for days.
+    """
     uids: set[str] = set()
     for prompt in prompts:
-        if prompt.kind not in REMINDERS:
+        if prompt.kind not in REMINDERS_BY_NAME:
             ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
             uids.update(event.uid for event in load_notification(prompt).list_calendar_events(ctx))
     return uids
@@ -129,11 +146,14 @@ def _list_uids(
 def find_time_after_notice(
     tx: Transaction, invitation: Prompt, member: Member, l10n: Localizer, url: str
 ) -> datetime | None:
-    """When to look at an invitation again, if a waiting mail with the same news can take it along."""
+    """Returns the time until which to postpone a calendar invitation, or None to send it now.
+
+    It is postponed if a pending email about the same event can carry it.
+    """
     if reads_in_chat(tx, member):
         return None
     uid = CalendarInvitation.from_prompt(invitation).uid
-    for notice in (waiting.prompt for waiting in tx.deliveries.list_pending_for(member.id)):
-        if uid in _list_uids(tx, [notice], member, l10n, url):
-            return max(notice.due_at, tx.now) + AFTER_NOTICE
+    for notice in (planned.prompt for planned in tx.deliveries.list_pending_for(member.id)):
+        if uid in _list_event_uids(tx, [notice], member, l10n, url):
+            return max(notice.due_at, tx.now) + DELAY_AFTER_NOTICE
     return None

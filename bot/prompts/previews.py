@@ -1,4 +1,8 @@
-"""Shows who would get which message, before it is sent."""
+"""Shows a sender who would get which message, so that they can confirm before anything is sent.
+
+Commands such as `nudge` and `invitations` call `confirm_sending`, whose question has a checkbox for each
+recipient. Once the sender has confirmed, `list_chosen_readers` returns those who are still ticked.
+"""
 
 from __future__ import annotations
 
@@ -18,45 +22,52 @@ from bot.ports.messenger import EMAIL_CONNECTION
 from bot.prompts import kinds
 from bot.views import Card, Element, Several, Strong, Style, Text
 
-MOST_TICKS = 100
-"""How many people a form can offer to leave out. Platforms do not accept more."""
-MOST_NAMES = 8
-MOST_SHOWN = 3
-"""How many messages to show as they read. For others only the title is shown."""
+MAX_CHECKBOXES = 100
+"""With more recipients, the form has no checkboxes, because the platforms do not accept more."""
+MAX_NAMES_SHOWN = 8
+MAX_EXCERPTS = 3
+"""How many messages get an excerpt, and how many buttons each excerpt names. Other messages show a title."""
 
 
 @dataclass(frozen=True, slots=True)
-class Message:
+class MessagePreview:
     """A message to several people, as one of them would read it."""
 
     card: Card
     readers: tuple[int, ...]
 
 
-def select_arriving(ctx: Context, prompts: Sequence[Prompt]) -> list[Prompt]:
-    """The prompts that would reach their readers."""
+def select_deliverable(ctx: Context, prompts: Sequence[Prompt]) -> list[Prompt]:
+    """Returns the prompts that would reach their readers."""
     readers: dict[str, set[int]] = {}
     for prompt in prompts:
         if prompt.member_id is not None:
             readers.setdefault(prompt.kind, set()).add(prompt.member_id)
     reached = {
         name: list_reached_ids(
-            ctx.tx, kinds.KINDS[name], list_recipients(ctx.tx, ids), can_send_email=ctx.can_send_email
+            ctx.tx, kinds.KINDS_BY_NAME[name], list_recipients(ctx.tx, ids), can_send_email=ctx.can_send_email
         )
         for name, ids in readers.items()
     }
     return [prompt for prompt in prompts if prompt.member_id in reached.get(prompt.kind, ())]
 
 
-def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[Message]:
-    about: dict[tuple[str, int], list[Prompt]] = {}
+def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[MessagePreview]:
+    """Returns one preview per kind and subject, as its first reader would get it, in the sender's language.
+
+    Prompts to the sender are left out.
+    """
+    prompts_by_subject: dict[tuple[str, int], list[Prompt]] = {}
     for prompt in prompts:
         if prompt.member_id not in (None, ctx.member.id):
-            about.setdefault((prompt.kind, prompt.subject_id), []).append(prompt)
-    previews = ((alike, _render_card(ctx, alike[0])) for alike in about.values())
+            prompts_by_subject.setdefault((prompt.kind, prompt.subject_id), []).append(prompt)
+    previews = ((similar, _render_card(ctx, similar[0])) for similar in prompts_by_subject.values())
     return [
-        Message(card, tuple(dict.fromkeys(p.member_id for p in alike if p.member_id is not None)))
-        for alike, card in previews
+        MessagePreview(
+            card,
+            tuple(dict.fromkeys(sibling.member_id for sibling in similar if sibling.member_id is not None)),
+        )
+        for similar, card in previews
         if card
     ]
 
@@ -70,44 +81,65 @@ def _render_card(ctx: Context, prompt: Prompt) -> Card | None:
 def confirm_sending(
     ctx: Context,
     title: str,
-    yes: str,
-    messages: Sequence[Message],
-    ways: Mapping[int, str],
+    confirm_label: str,
+    messages: Sequence[MessagePreview],
+    delivery_notes: Mapping[int, str],
     notes: Iterable[Element] = (),
 ) -> None:
-    """Asks whether to send messages, and to whom. `ways` says how each person gets theirs."""
-    ticks = _build_ticks(ctx, ways) if 0 < len(ways) <= MOST_TICKS else ()
-    shown = describe_messages(ctx, messages, named=not ticks)
-    ctx.confirm(title, ctx.muted("Nothing has been sent yet."), *notes, *shown, yes=yes, inputs=ticks)
+    """Asks the sender whether to send the messages, and to whom. Returns only if they have confirmed.
+
+    `delivery_notes` says by member id how each recipient gets theirs, such as “Slack · English · now”.
+    """
+    checkboxes = _build_checkboxes(ctx, delivery_notes) if 0 < len(delivery_notes) <= MAX_CHECKBOXES else ()
+    excerpts = render_excerpts(ctx, messages, names_readers=not checkboxes)
+    ctx.confirm(
+        title,
+        ctx.muted("Nothing has been sent yet."),
+        *notes,
+        *excerpts,
+        yes=confirm_label,
+        inputs=checkboxes,
+    )
 
 
-def _build_ticks(ctx: Context, ways: Mapping[int, str]) -> tuple[Several]:
-    people = ((str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in ways)
-    options = tuple((value, f"{name} · {ways[int(value)]}") for value, name in people)
+def _build_checkboxes(ctx: Context, delivery_notes: Mapping[int, str]) -> tuple[Several]:
+    """Returns a field with one checkbox per recipient, all ticked."""
+    people = (
+        (str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in delivery_notes
+    )
+    options = tuple((value, f"{name} · {delivery_notes[int(value)]}") for value, name in people)
     return (Several("to", ctx.l10n.words("Recipients"), options, tuple(value for value, _ in options)),)
 
 
 @blame_parameter("to")
-def list_chosen(ctx: Context, readers: Collection[int]) -> list[int]:
-    """The readers who were selected; all of them if nobody was asked."""
+def list_chosen_readers(ctx: Context, readers: Collection[int]) -> list[int]:
+    """Returns the readers who are ticked in the form, or all of them if it had no checkboxes.
+
+    Raises a `Refusal` if none is ticked.
+    """
     ticked = ctx.request.args.by_name.get("to")
     if ticked is None:
         return [*readers]
-    left = [reader for reader in readers if str(reader) in ticked.split(",")]
-    if not left:
+    chosen = [reader for reader in readers if str(reader) in ticked.split(",")]
+    if not chosen:
         raise Refusal("No recipients are selected.", remedy="Choose at least one person.")
-    return left
+    return chosen
 
 
-def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool = False) -> Iterator[Element]:
-    """The messages, with the names of their readers if these are not shown elsewhere."""
-    for message in messages[:MOST_SHOWN]:
-        if named:
+def render_excerpts(
+    ctx: Context, messages: Sequence[MessagePreview], *, names_readers: bool = False
+) -> Iterator[Element]:
+    """Yields an excerpt of the first messages, and the title and readers of the others.
+
+    `names_readers` also names the readers of the first ones, for a preview that does not list them elsewhere.
+    """
+    for message in messages[:MAX_EXCERPTS]:
+        if names_readers:
             yield ctx.l10n.text("Message to {names}:", names=_join_readers(ctx, message.readers))
         yield from _render_excerpt(ctx, message.card)
-    if rest := messages[MOST_SHOWN:]:
-        also = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
-        yield ctx.l10n.fields(also)
+    if rest := messages[MAX_EXCERPTS:]:
+        title_rows = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
+        yield ctx.l10n.fields(title_rows)
     languages = {
         ctx.localizers(ctx.tx.people.member(r).language).language for m in messages for r in m.readers
     }
@@ -115,45 +147,51 @@ def describe_messages(ctx: Context, messages: Sequence[Message], *, named: bool 
         yield ctx.muted("Each person will receive the message in their own language.")
 
 
-def name_readers(ctx: Context, messages: Sequence[Message]) -> Iterator[Text]:
-    """Who would get which message. It shows only titles, because a message may say how its reader voted."""
-    for message in messages[:MOST_SHOWN]:
+def render_readers_and_titles(ctx: Context, messages: Sequence[MessagePreview]) -> Iterator[Text]:
+    """Yields who would get which message.
+
+    It shows only titles, because a message may say how its reader voted.
+    """
+    for message in messages[:MAX_EXCERPTS]:
         readers = ctx.l10n.say("Message to {names}:", names=_join_readers(ctx, message.readers))
         yield ctx.l10n.paragraph(*readers, " ", Strong(message.card.title))
-    yield from ctx.l10n.count_more(len(messages) - MOST_SHOWN)
+    yield from ctx.l10n.count_more(len(messages) - MAX_EXCERPTS)
 
 
 def _render_excerpt(ctx: Context, card: Card) -> Iterator[Element]:
-    """A message without its buttons, because pressing them here would be an answer of one's own."""
+    """Yields a message's title, its first two paragraphs, and the labels of its first buttons.
+
+    The buttons themselves are left out, because pressing one here would answer in the sender's own name.
+    """
     yield ctx.l10n.paragraph(Strong(card.title))
     yield from [part for part in card.body if isinstance(part, Text)][:2]
     labels = [button.label for button in card.buttons]
     if labels:
-        yield ctx.l10n.paragraph(" · ".join(labels[:MOST_SHOWN]), style=Style.MUTED)
+        yield ctx.l10n.paragraph(" · ".join(labels[:MAX_EXCERPTS]), style=Style.MUTED)
 
 
 def _join_readers(ctx: Context, readers: Sequence[int]) -> str:
-    names = [describe_member(ctx.tx, ctx.tx.people.member(reader)) for reader in readers[:MOST_NAMES]]
+    names = [describe_member(ctx.tx, ctx.tx.people.member(reader)) for reader in readers[:MAX_NAMES_SHOWN]]
     return ctx.l10n.join_some(names, len(readers))
 
 
-def describe_way(ctx: Context, member: Member, arrival: DeliveryStatus) -> str:
-    """How and when somebody gets a message: “Slack · English · now”."""
+def describe_delivery(ctx: Context, member: Member, arrival: DeliveryStatus) -> str:
+    """Returns how and when a member gets a message, such as “Slack · English · now”."""
     when = (
         ctx.l10n.words("after their quiet hours")
         if arrival.stage is DeliveryStage.POSTPONED
         else ctx.l10n.words("now")
     )
-    return " · ".join((_name_place(ctx, member), name_language(ctx, member), when))
+    return " · ".join((_describe_platform(ctx, member), describe_reader_language(ctx, member), when))
 
 
-def name_language(ctx: Context, member: Member) -> str:
+def describe_reader_language(ctx: Context, member: Member) -> str:
     return ctx.l10n.name("language", ctx.localizers(member.language).language)
 
 
-def _name_place(ctx: Context, member: Member) -> str:
-    way = find_private_address(ctx.tx, member, mails=ctx.can_send_email)
-    if way is None or way.connection == EMAIL_CONNECTION:
+def _describe_platform(ctx: Context, member: Member) -> str:
+    address = find_private_address(ctx.tx, member, mails=ctx.can_send_email)
+    if address is None or address.connection == EMAIL_CONNECTION:
         return ctx.l10n.words("by email")
-    platform, _ = way.connection
+    platform, _ = address.connection
     return ctx.l10n.words("on the web") if platform is Platform.WEB else platform.value.capitalize()

@@ -1,4 +1,8 @@
-"""What Plenary will send and do about a meeting, and when."""
+"""Predicts the messages and automatic steps of a meeting, for *What Plenary will do* on its page.
+
+The automatic (“routine”) steps are opening a vote, making its result final, drafting the minutes and
+publishing them. Before Plenary makes something final or public, it gives notice, and a secretary can stop it.
+"""
 
 from __future__ import annotations
 
@@ -18,103 +22,126 @@ from bot.notifications.audience import list_reached_ids
 from bot.notifications.reminder import PlanningContext
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.prompts.kinds import REMINDERS
-from bot.prompts.planning import Schedule, find_history, list_needed, list_schedules
+from bot.prompts.kinds import REMINDERS_BY_NAME
+from bot.prompts.planning import Schedule, find_history, list_needed_times, list_schedules
 
 
 @dataclass(frozen=True, slots=True)
-class Sending:
-    """A message that is still to come. Each reader gets it at the nearest time that suits them."""
+class UpcomingMessage:
+    """A message that is still to be sent. Each reader gets it at the nearest time in their working hours."""
 
     kind: str
-    first: datetime
-    last: datetime
-    """later than `first` if it comes before each session"""
+    """The `name` of its `Reminder` class."""
+    first_at: datetime
+    last_at: datetime
+    """Later than `first_at` only for the reminder that is repeated before each session."""
     readers: frozenset[int]
-    """the members who would get it if nobody acted"""
-    channels: int
+    """The ids of the members who would get it if nobody acted."""
+    channel_count: int
 
     def name(self, l10n: Localizer) -> str:
-        return l10n.words(REMINDERS[self.kind].label)
+        return l10n.words(REMINDERS_BY_NAME[self.kind].label)
 
 
 @dataclass(frozen=True, slots=True)
-class Forecast:
+class UpcomingStep:
     """A routine step that is still to come."""
 
     at: datetime
     name: str
     hold: tuple[Routine, int] | None = None
-    """the step and its subject, once a secretary can keep it with *Wait for me*"""
+    """The step and its subject's id, once a secretary can stop it with *Do this manually*; otherwise None."""
 
 
-def list_sendings(tx: Transaction, meeting: Meeting, *, mails: bool = True) -> list[Sending]:
-    """The coming messages in order. Requests that nobody needs any more are left out."""
-    merged: dict[tuple[str, datetime | None], Sending] = {}
-    listed = (schedule for schedule in list_schedules(tx) if schedule.kind.label)
-    schedules = (schedule for schedule in listed if schedule.kind.belongs_to(tx, schedule.deadline, meeting))
-    for sending in (sending for schedule in schedules for sending in _forecast(tx, schedule, mails=mails)):
-        key = sending.kind, None if sending.kind == SessionStartReminder.name else sending.first
-        known = merged.get(key, sending)
-        merged[key] = replace(known, last=sending.last, readers=known.readers | sending.readers)
-    return sorted(merged.values(), key=lambda sending: sending.first)
+def list_upcoming_messages(
+    tx: Transaction, meeting: Meeting, *, can_send_email: bool = True
+) -> list[UpcomingMessage]:
+    """Returns a meeting's coming messages in order of time. Requests that nobody needs are left out."""
+    merged: dict[tuple[str, datetime | None], UpcomingMessage] = {}
+    labelled = (schedule for schedule in list_schedules(tx) if schedule.kind.label)
+    schedules = (
+        schedule for schedule in labelled if schedule.kind.belongs_to(tx, schedule.deadline, meeting)
+    )
+    for message in (
+        message
+        for schedule in schedules
+        for message in _forecast_messages(tx, schedule, can_send_email=can_send_email)
+    ):
+        # Messages of one kind and time are one entry. The reminders before all sessions are one entry too.
+        key = message.kind, None if message.kind == SessionStartReminder.name else message.first_at
+        earlier = merged.get(key, message)
+        merged[key] = replace(earlier, last_at=message.last_at, readers=earlier.readers | message.readers)
+    return sorted(merged.values(), key=lambda message: message.first_at)
 
 
-def _forecast(tx: Transaction, schedule: Schedule, *, mails: bool) -> Iterator[Sending]:
+def _forecast_messages(
+    tx: Transaction, schedule: Schedule, *, can_send_email: bool
+) -> Iterator[UpcomingMessage]:
+    """Yields an entry for each future time of a schedule, assuming that the readers ignore every reminder."""
     history = find_history(tx, schedule)
-    concerned = [*schedule.kind.recipients(PlanningContext(tx, schedule.deadline, schedule.rule, history))]
-    ignored = {one.member.id: [*history.get(one.member.id, ())] for one in concerned}
+    candidates = [*schedule.kind.recipients(PlanningContext(tx, schedule.deadline, schedule.rule, history))]
+    ignored_times = {recipient.member.id: [*history.get(recipient.member.id, ())] for recipient in candidates}
     times = [replace(time, is_last=time == schedule.times[-1]) for time in schedule.times]
-    channels = (
+    channel_count = (
         len(tx.conversations.list_followers(tx.groups.plenary.id)) if schedule.is_posted_in_channels else 0
     )
     for time in (time for time in times if time.at > tx.now):
-        asked = (one for one in concerned if one.since <= time.at)
-        needing = (one for one in asked if time in list_needed(schedule, times, ignored[one.member.id]))
+        eligible = (recipient for recipient in candidates if recipient.since <= time.at)
+        to_remind = (
+            recipient
+            for recipient in eligible
+            if time in list_needed_times(schedule, times, ignored_times[recipient.member.id])
+        )
         readers = list_reached_ids(
-            tx, schedule.kind, needing, schedule.deadline.subject_id, at=time.at, can_send_email=mails
+            tx,
+            schedule.kind,
+            to_remind,
+            schedule.deadline.subject_id,
+            at=time.at,
+            can_send_email=can_send_email,
         )
         for reader in readers:
-            ignored[reader].append(time.at)
+            ignored_times[reader].append(time.at)
         if readers or schedule.kind.asks_nothing:
-            yield Sending(schedule.kind.name, time.at, time.at, frozenset(readers), channels)
+            yield UpcomingMessage(schedule.kind.name, time.at, time.at, frozenset(readers), channel_count)
 
 
-def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Forecast]:
-    """When Plenary expects to take each routine step of a meeting."""
-    starts = {
+def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[UpcomingStep]:
+    """Yields the routine steps that Plenary expects to take for a meeting, each with its time."""
+    vote_starts = {
         item.source.id: starts_at
         for item, starts_at in build_timetable(tx, meeting)
         if item.source and item.source.kind is SourceKind.VOTE
     }
     for vote in tx.votes.of_meeting(meeting.id):
-        yield from _forecast_vote(tx, vote, starts.get(vote.id) or meeting.ends_at, l10n)
+        yield from _forecast_vote(tx, vote, vote_starts.get(vote.id) or meeting.ends_at, l10n)
     if is_step_automatic(tx, Routine.DRAFT, meeting.id):
-        yield Forecast(meeting.ends_at, l10n.words("Draft the minutes"))
+        yield UpcomingStep(meeting.ends_at, l10n.words("Draft the minutes"))
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
     if notice and is_step_automatic(tx, Routine.PUBLISH, meeting.id):
         at = notice.announced_at + ROUTINE_NOTICE_PERIOD
-        yield Forecast(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
+        yield UpcomingStep(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
 
 
-def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localizer) -> Iterator[Forecast]:
+def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localizer) -> Iterator[UpcomingStep]:
+    """Yields the steps that open a vote and make its result final. `item_at` is when a draft would open."""
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
         profile = tx.community.find_profile(vote.rule.profile)
         if profile is None or not is_step_automatic(tx, Routine.OPEN, vote.id):
             return
-        yield Forecast(item_at, l10n.words("Open vote {number}", number=vote.id))
+        yield UpcomingStep(item_at, l10n.words("Open vote {number}", number=vote.id))
         closes_at = calculate_deadline(vote, profile, item_at)
     if is_step_automatic(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
         earliest = (notice.announced_at if notice else tx.now) + ROUTINE_NOTICE_PERIOD
         at = max(closes_at + vote.rule.challenge, earliest)
         hold = (Routine.FINAL, vote.id) if vote.result else None
-        yield Forecast(at, l10n.words("Make the results final"), hold)
+        yield UpcomingStep(at, l10n.words("Make the results final"), hold)
 
 
-def count_audience(people: int, channels: int, l10n: Localizer) -> str:
-    """For example “to 96 people and 2 channels”."""
-    readers = l10n.count_words("to {count} person", "to {count} people", people)
-    places = l10n.count_words("and {count} channel", "and {count} channels", channels)
-    return f"{readers} {places}" if channels else readers
+def describe_audience(people_count: int, channel_count: int, l10n: Localizer) -> str:
+    """Returns a text such as “to 96 people and 2 channels”."""
+    people_text = l10n.count_words("to {count} person", "to {count} people", people_count)
+    channels_text = l10n.count_words("and {count} channel", "and {count} channels", channel_count)
+    return f"{people_text} {channels_text}" if channel_count else people_text

@@ -1,4 +1,4 @@
-"""The week's news of a group, for the people whom its channels do not reach."""
+"""Sends a group's weekly digest to the members whom its channels do not reach."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from bot.notifications.notification import RenderContext
 from bot.notifications.options import Audience, IfAway, Position, Redraw, Timing
 from bot.notifications.reminder import PlanningContext, Reminder
 from bot.ports import Transaction
-from bot.prompts.cards.news import render_week
-from bot.prompts.cards.reminders import MOST_PARTS
+from bot.prompts.cards.news import render_weekly_digest
+from bot.prompts.cards.reminders import MAX_CARDS_PER_MESSAGE
 from bot.views import Card, Text
 
 
-class WeeklyGroupNews(Reminder):
+class WeeklyDigest(Reminder):
     """Tells the members of a group what has happened in it during the past week."""
 
     name = WEEKLY_DIGEST_KIND
@@ -40,37 +40,56 @@ class WeeklyGroupNews(Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        """The news of a week can be sent until the next one ends."""
-        ended = find_week_start(tx, tx.now)
+        """Yields two deadlines per group: for the digest of the last week, and for that of the current one.
+
+        A week's digest can be sent from the end of that week until the next week ends.
+        """
+        last_week_end = find_week_start(tx, tx.now)
         for group in tx.groups.all():
             if group.id != tx.groups.plenary.id:
                 yield from (
-                    Deadline(group.id, add_weeks(tx, ended, n), add_weeks(tx, ended, n + 1)) for n in (0, 1)
+                    Deadline(
+                        group.id,
+                        add_weeks(tx, last_week_end, offset),
+                        add_weeks(tx, last_week_end, offset + 1),
+                    )
+                    for offset in (0, 1)
                 )
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         tx = ctx.tx
         deadline = ctx.deadline
-        people = tx.memberships.list_ids_joined_before(deadline.subject_id, deadline.runs_from)
-        if not people:
+        member_ids = tx.memberships.list_ids_joined_before(deadline.subject_id, deadline.runs_from)
+        if not member_ids:
             return
         week = collect_weekly_digest(tx, deadline.subject_id, deadline.at)
         if week.updates or week.outputs or week.closed:
-            yield from list_recipients(tx, people)
+            yield from list_recipients(tx, member_ids)
 
     @classmethod
     def list_channel_groups(cls, _tx: Transaction, subject_id: int) -> tuple[int]:
         return (subject_id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The weeks of a reader's groups come in one message, so they share its room."""
+        """The digests of all of a reader's groups come in one message, so each gets a share of its size
+        limit.
+        """
         tx = ctx.tx
         reader = ctx.reader
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
-        busy = {update.group_id for update in updates if update.member_id != reader.id} | {self.group_id}
+        active_group_ids = {update.group_id for update in updates if update.member_id != reader.id} | {
+            self.group_id
+        }
         week = collect_weekly_digest(tx, self.group_id, ctx.deadline)
-        return render_week(tx, week, reader, ctx.l10n, ctx.url, MAX_LIST_WEIGHT // min(len(busy), MOST_PARTS))
+        return render_weekly_digest(
+            tx,
+            week,
+            reader,
+            ctx.l10n,
+            ctx.url,
+            MAX_LIST_WEIGHT // min(len(active_group_ids), MAX_CARDS_PER_MESSAGE),
+        )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("This content is no longer available."))

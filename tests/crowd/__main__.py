@@ -11,7 +11,7 @@ from concurrent.futures import Executor, ProcessPoolExecutor
 from datetime import timedelta
 from textwrap import indent
 
-from bot.prompts.kinds import KINDS
+from bot.prompts.kinds import KINDS_BY_NAME
 from tests.crowd import known
 from tests.crowd.judge import Breach
 from tests.crowd.life import MOST_BUTTONS, MOST_WEEKLY, Life, Plan, count_buttons, count_weekly_messages, live
@@ -115,7 +115,7 @@ def main() -> int:
         print_stories(pool, {one: earliest[one] for one in sorted(wanted, key=str)}, options.seconds)
     print_known(earliest)
     print_reach("Commands done", {name for life in lives for name in life.commands}, REGISTRY.commands)
-    print_reach("Kinds of messages", {kind for life in lives for kind in life.kinds}, KINDS)
+    print_reach("Kinds of messages", {kind for life in lives for kind in life.kinds}, KINDS_BY_NAME)
     routes = [(route, is_met) for life in lives for route, is_met in life.routes.items()]
     print_reach("Routes", {route for route, is_met in routes if is_met}, dict(routes))
     if options.tell and not wanted:

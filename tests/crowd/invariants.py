@@ -24,7 +24,7 @@ from bot.domain.votes.stamps import parse_vote_number
 from bot.facts.votes import read_vote
 from bot.home.grammar import NOUNS, Verb
 from bot.notifications.options import Timing
-from bot.prompts.kinds import ASKING, KINDS, load_notification
+from bot.prompts.kinds import ASKING_REMINDERS, KINDS_BY_NAME, load_notification
 from bot.service.diagnosis.problems import find_problems
 from bot.views import Card, Style, Text
 from tests.crowd import auditor, publishing, refused_forms, witnesses
@@ -369,7 +369,7 @@ def a_secretary_who_empties_a_seat_learns_how_to_fill_it(judge: Judge, act: Act)
 @invariant(9, ON_MESSAGE)
 def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
-    for kind in (KINDS[prompt.kind] for prompt in witnesses.list_prompts(judge.world, message)):
+    for kind in (KINDS_BY_NAME[prompt.kind] for prompt in witnesses.list_prompts(judge.world, message)):
         if member.wants_fewer and (kind.audience.is_optional or getattr(kind, "asks_nothing", False)):
             yield f"despite “fewer”: {kind.name}", message.text
         if member.has_stopped_mail and message.is_mail and kind.timing is not Timing.URGENT:
@@ -380,10 +380,10 @@ def nobody_gets_what_they_have_switched_off(judge: Judge, message: Message) -> F
 def a_reminder_that_can_wait_comes_in_its_readers_hours(judge: Judge, message: Message) -> Found:
     member = witnesses.find_recipient(judge.world, message)
     for prompt in witnesses.list_prompts(judge.world, message):
-        ignores_hours = KINDS[prompt.kind].overrides("list_awake")
+        ignores_hours = KINDS_BY_NAME[prompt.kind].overrides("list_awake")
         is_urgent = ignores_hours or prompt.deadline < message.at + timedelta(days=4)
         decent = find_next_within_hours(message.at - timedelta(minutes=5), member.zone, member.hours)
-        if prompt.kind in ASKING and not is_urgent and decent > message.at:
+        if prompt.kind in ASKING_REMINDERS and not is_urgent and decent > message.at:
             yield f"outside the reader's hours: {prompt.kind}", f"{message.at}, {member.zone}, {member.hours}"
 
 
@@ -395,7 +395,11 @@ def nothing_comes_more_often_than_the_docs_promise(judge: Judge, message: Messag
         if len(times) > len({*times}):
             yield f"twice at once: {prompt.kind}", message.text
         most = sum(len(rule.at) + len(rule.before) for rule in rules if rule.about == prompt.kind)
-        if prompt.kind in ASKING and not load_notification(prompt).asks_reader and 0 < most < len(times):
+        if (
+            prompt.kind in ASKING_REMINDERS
+            and not load_notification(prompt).asks_reader
+            and 0 < most < len(times)
+        ):
             yield f"more reminders than the file has: {prompt.kind}", f"{message.text}\n{times}"
 
 

@@ -293,17 +293,17 @@ def plan_no_prompt(patch: pytest.MonkeyPatch) -> None:
 
 
 def remind_nobody(patch: pytest.MonkeyPatch, kind: str) -> None:
-    patch.setattr(kinds.REMINDERS[kind], "recipients", staticmethod(lambda _: []))
+    patch.setattr(kinds.REMINDERS_BY_NAME[kind], "recipients", staticmethod(lambda _: []))
 
 
 def remind_late(patch: pytest.MonkeyPatch) -> None:
-    plan_prompt = planning.plan_prompt
+    plan_prompt = planning.build_reminder_prompt
 
     def delay(*details: Any) -> Any:
         prompt = plan_prompt(*details)
         return replace(prompt, due_at=prompt.due_at + timedelta(hours=1))
 
-    patch.setattr(planning, "plan_prompt", delay)
+    patch.setattr(planning, "build_reminder_prompt", delay)
 
 
 def ignore_edited_file(patch: pytest.MonkeyPatch) -> None:

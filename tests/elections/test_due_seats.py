@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.prompts.cards.tasks import list_tasks
+from bot.prompts.cards.tasks import list_secretariat_tasks
 from bot.requests import Args
 from bot.views import Button
 from tests.elections.electing import Founded, Harbour
@@ -32,7 +32,7 @@ def find_calls(text: str) -> list[str]:
 
 def read_tasks(office: Timely) -> dict[str, Button]:
     """The tasks that can call an election, with that button."""
-    tasks = office.do(lambda tx: list_tasks(tx, WORDS("en"), mails=True))
+    tasks = office.do(lambda tx: list_secretariat_tasks(tx, WORDS("en"), can_send_email=True))
     return {task.title: one for task in tasks for one in task.buttons if one.command == "call-election"}
 
 

@@ -10,7 +10,7 @@ from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
 from bot.elections.cards.notices import SeatOffered
 from bot.ports import Transaction
-from bot.prompts.kinds import render_afterwards
+from bot.prompts.kinds import render_expired_prompt
 from bot.views import Card
 from tests.elections.electing import Founded, Harbour
 from tests.rigs.guessing import save
@@ -77,7 +77,7 @@ def test_the_secretariat_is_told_before_a_term_ends(founded: Founded) -> None:
 def read_old_offer(harbour: Harbour, candidate: Candidate) -> str:
     def render(tx: Transaction) -> Card | None:
         prompt = Prompt("k", SeatOffered.name, candidate.id, tx.now, tx.now)
-        return render_afterwards(tx, prompt, tx.people.member(candidate.member_id), WORDS("en"), "")
+        return render_expired_prompt(tx, prompt, tx.people.member(candidate.member_id), WORDS("en"), "")
 
     return repr(harbour.do(render))
 

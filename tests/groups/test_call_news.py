@@ -11,7 +11,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.groups.cards.call_notifications import CallSeriesChanged
 from bot.ports import Transaction
-from bot.prompts.kinds import render_afterwards, render_prompt
+from bot.prompts.kinds import render_expired_prompt, render_prompt
 from tests.rigs.mail_office import MailOffice
 from tests.rigs.office import WORDS
 from tests.rigs.reading import lines
@@ -75,7 +75,7 @@ def test_an_old_change_does_not_mix_with_a_later_one(post: MailOffice) -> None:
     def redraw_first(tx: Transaction) -> str:
         prompt = tx.deliveries.list_about(CallSeriesChanged.list_names(), 1)[0].prompt
         about = (tx, prompt, tx.people.find_by_name("mia")[0], WORDS("en"), "")
-        return lines(expect(render_prompt(*about) or render_afterwards(*about)))
+        return lines(expect(render_prompt(*about) or render_expired_prompt(*about)))
 
     post.does("lea", SERIES)
     post.waits("mia")

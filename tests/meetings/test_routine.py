@@ -19,7 +19,7 @@ from bot.meetings.cards.tasks import list_meeting_tasks
 from bot.minutes.cards.steps import MinutesStepDue, find_next_minutes_step
 from bot.people.founding import load_community
 from bot.ports import Transaction
-from bot.prompts.kinds import render_afterwards
+from bot.prompts.kinds import render_expired_prompt
 from bot.prompts.upcoming import forecast_steps
 from bot.views import Button, to_plain_text
 from tests.meetings.noting import DELEGATES, HeldMeeting
@@ -291,7 +291,7 @@ def test_an_old_notice_offers_no_result_of_a_cancelled_vote(closed: HeldMeeting)
     def list_offered_commands(tx: Transaction) -> list[str]:
         (clerk,) = tx.people.find_by_name("clerk")
         notice = Prompt("notice", "routine-final", 1, tx.now, tx.now, member_id=clerk.id)
-        card = render_afterwards(tx, notice, clerk, WORDS("en"), "")
+        card = render_expired_prompt(tx, notice, clerk, WORDS("en"), "")
         return [button.command for button in card.buttons] if card else []
 
     assert closed.office.do(list_offered_commands) == ["result"]

@@ -16,7 +16,7 @@ from bot.people.cards.corrections import SamePersonSuspected
 from bot.people.organisation_import import import_organisations
 from bot.people.signing_in import sign_in
 from bot.ports import Transaction
-from bot.prompts.kinds import list_duties
+from bot.prompts.kinds import list_to_dos
 from bot.reply_json import encode_reply
 from bot.requests import Hints, Reply
 from bot.views import Card
@@ -254,7 +254,7 @@ def test_an_unused_code_for_a_secretary_does_not_stop_invitations(listed: Office
 def test_a_link_that_waits_for_its_confirmation_is_on_the_to_do_list(listed: Office) -> None:
     def list_titles(tx: Transaction) -> list[str]:
         (sol,) = tx.people.find_by_name("sol")
-        return [card.title for _, card in list_duties(tx, sol, WORDS("en"), "")]
+        return [card.title for _, card in list_to_dos(tx, sol, WORDS("en"), "")]
 
     code = code_in(listed.says("sol", "link"))
     assert "Link an account" not in listed.do(list_titles)

@@ -10,7 +10,7 @@ import pytest
 from adapters.formats import community
 from adapters.formats.community import read_community, write_community
 from bot.ports import Uncertain
-from bot.prompts.upcoming import list_sendings
+from bot.prompts.upcoming import list_upcoming_messages
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming
 
 pytestmark = pytest.mark.slow
@@ -135,9 +135,9 @@ def test_a_delegate_without_a_sign_up_has_something_to_do_during_the_meeting(com
 def test_the_secretary_sees_what_is_still_to_come(coming: Coming) -> None:
     coming.until(BEGINS - 20 * DAY)
 
-    sendings = coming.do(lambda tx: list_sendings(tx, tx.meetings.upcoming()[0]))
+    sendings = coming.do(lambda tx: list_upcoming_messages(tx, tx.meetings.upcoming()[0]))
 
-    rows = {one.kind: (one.first, len(one.readers), one.channels) for one in sendings}
+    rows = {one.kind: (one.first_at, len(one.readers), one.channel_count) for one in sendings}
     assert rows["briefing"] == (BEGINS - 7 * DAY - HOUR, 5, 1)
     assert rows["last-call"] == (BEGINS - 2 * DAY, 1, 0)
     assert [*rows][-2:] == ["session", "outcome"]

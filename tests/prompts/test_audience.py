@@ -22,7 +22,7 @@ from bot.people.stopped_mail import set_mail_stopped
 from bot.ports import EMAIL_TENANT, Gone, Transaction
 from bot.prompts.forecast import forecast_prompts
 from bot.prompts.planning import Schedule, list_audience
-from bot.prompts.upcoming import list_sendings
+from bot.prompts.upcoming import list_upcoming_messages
 from bot.requests import Hints
 from tests.prompts.prompted import BEGINS, DAY, HOUR, Coming, Prompted
 from tests.rigs.club import Club
@@ -258,7 +258,7 @@ def test_the_previews_count_exactly_those_who_get_the_message(inviting: Inviting
     inviting.says("al", "attend 1 no")
     inviting.later(days=3)
 
-    sendings = inviting.do(lambda tx: list_sendings(tx, tx.meetings.upcoming()[0]))
+    sendings = inviting.do(lambda tx: list_upcoming_messages(tx, tx.meetings.upcoming()[0]))
     forecast = inviting.do(lambda tx: forecast_prompts(tx, BEGINS))
     assert "to 4 people and 1 channel" in inviting.says("clerk", "brief 1")
     assert "Remind 2 people?" in inviting.says("clerk", "nudge for registration")
@@ -274,10 +274,10 @@ def test_the_previews_count_exactly_those_who_get_the_message(inviting: Inviting
 def test_the_previews_count_somebody_who_is_back_on_the_day_of_a_reminder(coming: Coming) -> None:
     coming.does("ben", "away until 2026-10-22")
 
-    sendings = coming.do(lambda tx: list_sendings(tx, tx.meetings.upcoming()[0]))
+    sendings = coming.do(lambda tx: list_upcoming_messages(tx, tx.meetings.upcoming()[0]))
 
     ben = find_id(coming, "ben")
-    asked = {f"{one.first:%m-%d}": ben in one.readers for one in sendings if one.kind == "registration"}
+    asked = {f"{one.first_at:%m-%d}": ben in one.readers for one in sendings if one.kind == "registration"}
     assert asked == {"10-20": False, "10-25": True}
 
 

@@ -14,7 +14,7 @@ from bot.facts.prompts import replan_prompts
 from bot.meetings.planning import plan_meeting
 from bot.ports import Transaction
 from bot.prompts.forecast import forecast_prompts
-from bot.prompts.upcoming import list_sendings
+from bot.prompts.upcoming import list_upcoming_messages
 from tests.prompts.prompted import DAY, HOUR, Prompted
 from tests.rigs.office import find_group
 
@@ -74,8 +74,8 @@ def test_what_plenary_will_do_leaves_out_the_third_request(with_ana: Prompted) -
     begins = plan(with_ana, 75)
 
     def list_days(tx: Transaction) -> list[int]:
-        sendings = list_sendings(tx, read_meeting(tx, 1))
-        return [(begins - one.first).days for one in sendings if one.kind == "registration"]
+        sendings = list_upcoming_messages(tx, read_meeting(tx, 1))
+        return [(begins - one.first_at).days for one in sendings if one.kind == "registration"]
 
     assert with_ana.do(list_days) == [70, 28, 2]
     with_ana.later(days=6)

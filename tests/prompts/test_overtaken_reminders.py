@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
 from bot.people.erasure import ERASURE_DELAY
 from bot.ports import Transaction
-from bot.prompts.kinds import REMINDERS, list_duties, render_afterwards, render_prompt
+from bot.prompts.kinds import REMINDERS_BY_NAME, list_to_dos, render_expired_prompt, render_prompt
 from bot.views import Actions, Card, Element, Style, Text
 from tests.crowd.screens import read_view
 from tests.prompts.events import HAPPENS, World
@@ -62,7 +62,7 @@ def send_reminder(tx: Transaction, office: Office, name: str) -> tuple[Prompt, C
     return replace(prompt, sent_at=tx.now), card
 
 
-@pytest.mark.parametrize("name", [*REMINDERS, *WITHOUT_RULE])
+@pytest.mark.parametrize("name", [*REMINDERS_BY_NAME, *WITHOUT_RULE])
 def test_every_kind_of_reminder_keeps_its_words(tmp_path: Path, name: str) -> None:
     with Office(tmp_path) as office:
         office.add_voting_lead("Ana")
@@ -76,7 +76,8 @@ def test_every_kind_of_reminder_keeps_its_words(tmp_path: Path, name: str) -> No
         def draw(tx: Transaction) -> list[Card | None]:
             reader = tx.people.member(expect(prompt.member_id))
             return [
-                render(tx, prompt, reader, WORDS("en"), URL) for render in (render_prompt, render_afterwards)
+                render(tx, prompt, reader, WORDS("en"), URL)
+                for render in (render_prompt, render_expired_prompt)
             ]
 
         cards = [card for card in office.do(draw) if card]
@@ -128,7 +129,7 @@ def test_a_late_action_keeps_its_message_and_is_late_on_the_to_do_list(coming: C
     coming.later(days=2)
 
     later = show_now(coming, reminder)
-    duties = coming.do(lambda tx: list_duties(tx, tx.people.find_by_name("ana")[0], WORDS("en"), URL))
+    duties = coming.do(lambda tx: list_to_dos(tx, tx.people.find_by_name("ana")[0], WORDS("en"), URL))
     assert later.title == "Your action item: Book the hall"
     assert "The deadline has passed." in read_view(later)
     assert "Done" in [button.label for button in later.buttons]

@@ -72,4 +72,4 @@ def test_the_plan_is_the_same_as_if_everybody_had_been_read(coming: Coming, zone
             complete = coming.do(planning.compute_plan)
 
         assert coming.do(planning.compute_plan) == complete
-        coming.now = max(complete.again, coming.now + timedelta(minutes=1))
+        coming.now = max(complete.next_planning_at, coming.now + timedelta(minutes=1))

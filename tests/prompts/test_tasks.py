@@ -12,14 +12,14 @@ from bot.domain.meetings.routine import Routine
 from bot.domain.people.organisations import UnlistedReason
 from bot.domain.people.people import Platform
 from bot.facts.tasks import Task
-from bot.prompts.cards.tasks import list_tasks
+from bot.prompts.cards.tasks import list_secretariat_tasks
 from tests.rigs.office import WORDS, Office
 
 LATER = ["No groups have been created yet", "No meeting is scheduled"]
 
 
 def read_tasks(office: Office) -> list[Task]:
-    return office.do(lambda tx: list_tasks(tx, WORDS("en"), mails=False))
+    return office.do(lambda tx: list_secretariat_tasks(tx, WORDS("en"), can_send_email=False))
 
 
 def read_titles(office: Office) -> list[str]:

@@ -8,7 +8,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from bot.prompts.kinds import KINDS
+from bot.prompts.kinds import KINDS_BY_NAME
 from tests.released.mailed import Mailed, words_of
 from tests.released.opening import DATABASE, MINUTES, Opened
 from tests.rigs.waiting import until
@@ -52,7 +52,7 @@ def test_every_stored_notification_is_read_and_written_back_unchanged(upgraded: 
         rows = database.execute("SELECT kind, subject_id, unit FROM deliveries").fetchall()
 
     assert rows
-    assert [(kind, *KINDS[kind].load(*stored).dump()) for kind, *stored in rows] == rows
+    assert [(kind, *KINDS_BY_NAME[kind].load(*stored).dump()) for kind, *stored in rows] == rows
 
 
 def test_every_fact_still_shows(upgraded: Opened, version: Path) -> None:

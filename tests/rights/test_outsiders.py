@@ -127,18 +127,22 @@ def draw_messages(tx: Transaction, reader: str, name: str) -> list[object]:
     for number in range(1, LAST_NUMBER + 1):
         prompt = Prompt("k", name, number, tx.now, tx.now, data, member.id)
         drawn.append(kinds.render_prompt(tx, prompt, member, l10n, ""))
-        drawn.append(kinds.render_afterwards(tx, prompt, member, l10n, ""))
+        drawn.append(kinds.render_expired_prompt(tx, prompt, member, l10n, ""))
         drawn.append(kinds.name_topic(tx, prompt, member, l10n))
     return drawn
 
 
 def test_only_messages_about_their_own_account_are_for_anybody() -> None:
-    assert {kind.name for kind in kinds.KINDS.values() if kind.audience.right is Action.HELP} == FOR_ANYBODY
+    assert {
+        kind.name for kind in kinds.KINDS_BY_NAME.values() if kind.audience.right is Action.HELP
+    } == FOR_ANYBODY
 
 
 @pytest.mark.parametrize("reader", OUTSIDERS)
 def test_no_message_shows_them_what_members_write(web_world: WebWorld, reader: str) -> None:
-    drawn = web_world.office.do(lambda tx: {name: draw_messages(tx, reader, name) for name in kinds.KINDS})
+    drawn = web_world.office.do(
+        lambda tx: {name: draw_messages(tx, reader, name) for name in kinds.KINDS_BY_NAME}
+    )
 
     assert {name for name, parts in drawn.items() if set(parts) != {None, "Notification"}} <= FOR_ANYBODY
     assert find_secrets(drawn, reader) == []

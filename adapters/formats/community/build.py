@@ -42,7 +42,7 @@ from bot.domain.people.retention import DEFAULT_RETENTION
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, Quorum, QuorumOf, Threshold
 from bot.domain.prompts.prompts import LAST_REPORT_NOTICE
 from bot.groups.cards.report_messages import ReportReminder
-from bot.prompts.kinds import REMINDERS
+from bot.prompts.kinds import REMINDERS_BY_NAME
 
 _CHALLENGE = timedelta(days=5)
 _SHORTEST = timedelta(hours=48)
@@ -162,7 +162,7 @@ def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape
 
 
 def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
-    whom = REMINDERS[entry.about].whom
+    whom = REMINDERS_BY_NAME[entry.about].whom
     before = entry.before
     if entry.about == ReportReminder.name and all(time > LAST_REPORT_NOTICE for time in before):
         before = (*before, LAST_REPORT_NOTICE)  # also for files whose times once counted from the meeting

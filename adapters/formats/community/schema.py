@@ -17,7 +17,7 @@ from bot.domain.community import GroupKind, Logo, MemberKind, Milestone, PhasePl
 from bot.domain.people.retention import DEFAULT_RETENTION, MIN_RETENTION, PersonalDataKind
 from bot.domain.profiles import Quorum
 from bot.domain.spelling import quote_text
-from bot.prompts.kinds import REMINDERS
+from bot.prompts.kinds import REMINDERS_BY_NAME
 
 _LEADS = "leads"
 """Prompts for these people go on to `_THEN` if nobody answers."""
@@ -196,9 +196,9 @@ class RecordShape(Entry):
 def _parse_kind(value: object) -> str:
     """Parses a kind of prompt. Older files call an update `meeting`."""
     word = "update" if value == "meeting" else str(value)
-    if word not in REMINDERS:
+    if word not in REMINDERS_BY_NAME:
         raise values.make_single_error(
-            f"{quote_text(word)} is not allowed here", suggest_word(word, REMINDERS)
+            f"{quote_text(word)} is not allowed here", suggest_word(word, REMINDERS_BY_NAME)
         )
     return word
 
@@ -211,17 +211,17 @@ def _list_words(among: Iterable[str]) -> WithJsonSchema:
 class PromptShape(Entry):
     """A rule of the prompt plan."""
 
-    about: Annotated[str, PlainValidator(_parse_kind), _list_words(REMINDERS)]
+    about: Annotated[str, PlainValidator(_parse_kind), _list_words(REMINDERS_BY_NAME)]
     at: tuple[Milestone, ...] = ()
     before: tuple[Duration, ...] = ()
     apart: Duration = timedelta(hours=24)
-    whom: Annotated[str | None, _list_words(kind.whom for kind in REMINDERS.values())] = None
+    whom: Annotated[str | None, _list_words(kind.whom for kind in REMINDERS_BY_NAME.values())] = None
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
     stops_after: int | None = Field(default=None, ge=1, le=99)
     sent: bool = True
 
     def list_faults(self) -> Iterator[Fault]:
-        kind = REMINDERS[self.about]
+        kind = REMINDERS_BY_NAME[self.about]
         whom = kind.whom
         if self.whom not in (None, whom):
             yield Fault(f"prompts about `{self.about}` go to {whom}", f"write `whom: {whom}`", ("whom",))
@@ -251,7 +251,13 @@ class PromptShape(Entry):
     @property
     def afterwards(self) -> tuple[str, ...]:
         """Who is asked next if nobody answers."""
-        return self.then if self.then is not None else _THEN if REMINDERS[self.about].whom == _LEADS else ()
+        return (
+            self.then
+            if self.then is not None
+            else _THEN
+            if REMINDERS_BY_NAME[self.about].whom == _LEADS
+            else ()
+        )
 
 
 class StandingShape(Entry):

@@ -23,7 +23,7 @@ from bot.domain.settings import (
     list_open_for_profiles,
     reminds_on_day_before,
 )
-from bot.prompts.kinds import REMINDERS
+from bot.prompts.kinds import REMINDERS_BY_NAME
 
 _NIGHT = timedelta(hours=13)
 """The last request to sign up is due this long after the briefing, so that both come in one message."""
@@ -98,7 +98,9 @@ def _switch_day_before(community: Community, reminders: RemindersShape) -> Commu
     rules = [rule for rule in community.prompts if rule.about != DAY_BEFORE_REMINDER]
     if reminders.day_before:
         slug = find_free_slug(DAY_BEFORE_REMINDER, {rule.slug for rule in rules})
-        rules.append(PromptRule(slug, DAY_BEFORE_REMINDER, (DAY,), REMINDERS[DAY_BEFORE_REMINDER].whom))
+        rules.append(
+            PromptRule(slug, DAY_BEFORE_REMINDER, (DAY,), REMINDERS_BY_NAME[DAY_BEFORE_REMINDER].whom)
+        )
     return replace(community, prompts=tuple(rules))
 
 

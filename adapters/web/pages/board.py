@@ -66,7 +66,7 @@ def _render_news(tx: Transaction, visit: Visit) -> Sequence[Element]:
     if visit.member is None or not visit.sees:
         return ()
     since = find_last_visit(tx, visit.member)
-    return news.render_news_lists(tx, collect_news(tx, visit.member, since), visit.l10n, HERE)
+    return news.render_whats_new_lists(tx, collect_news(tx, visit.member, since), visit.l10n, HERE)
 
 
 def _list_decided(tx: Transaction, visit: Visit) -> list[Piece]:

@@ -32,7 +32,7 @@ from bot.requests import Args, Reply
 def routes(site: Site) -> list[Route]:
     async def desk(_: HttpRequest, visit: Visit) -> Response:
         _refuse_others(visit)
-        content = await site.store.read(lambda tx: build_desk(tx, visit.l10n, mails=site.mails))
+        content = await site.store.read(lambda tx: build_desk(tx, visit.l10n, can_send_email=site.mails))
         return await site.page(visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER)
 
     async def upload(request: HttpRequest) -> Response:

@@ -37,8 +37,8 @@ from bot.groups.cards.joining import render_pending_claim
 from bot.meetings.cards.sign_ups import render_participation
 from bot.phrases import Localizer
 from bot.ports import Transaction
-from bot.prompts.cards.tasks import list_tasks
-from bot.prompts.kinds import ON_DESK, QUESTIONS, list_duties
+from bot.prompts.cards.tasks import list_secretariat_tasks
+from bot.prompts.kinds import ON_DESK_KINDS, QUESTION_KINDS, list_to_dos
 from bot.views import Button, Card, Spans, Text, plain
 from bot.votes.cards import quick_polls
 from bot.votes.cards.questions import describe_question
@@ -78,8 +78,14 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     l10n = visit.l10n
     open_votes = list_panels(tx, visit) if visit.sees else []
     waiting = [panel for panel in open_votes if panel["waiting"]]
-    tasks = render_or_default(lambda: list_tasks(tx, l10n, mails=mails), []) if visit.runs else []
-    duties = [card for _, card in list_duties(tx, member, l10n, HERE, besides=ON_DESK if tasks else ())]
+    tasks = (
+        render_or_default(lambda: list_secretariat_tasks(tx, l10n, can_send_email=mails), [])
+        if visit.runs
+        else []
+    )
+    duties = [
+        card for _, card in list_to_dos(tx, member, l10n, HERE, excluded_kinds=ON_DESK_KINDS if tasks else ())
+    ]
     sign_up = next(filter(_asks_to_sign_up, duties), None)
     number = len(waiting) + len(duties) + len(tasks)
     heading = l10n.count_words("{count} thing to do", "{count} things to do", number)
@@ -123,7 +129,7 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
 
 def fingerprint_home(tx: Transaction, member: Member, open_votes: Iterable[int]) -> str:
     """Changes with the open votes and with each new question or quick poll. Open pages compare it."""
-    sent = (at for _, at in tx.messages.list_sent_to(member.id, 1, QUESTIONS))
+    sent = (at for _, at in tx.messages.list_sent_to(member.id, 1, QUESTION_KINDS))
     asked = (poll.opened_at for poll in list_group_polls(tx, member)[:1])
     newest = max((*sent, *asked), default=None)
     numbers = "-".join(map(str, sorted(open_votes)))

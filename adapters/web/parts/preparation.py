@@ -12,8 +12,8 @@ from bot.facts.briefing import find_briefing_time
 from bot.facts.meetings import find_phases, list_votes_held
 from bot.facts.minutes import read_minutes_state
 from bot.ports import Transaction
-from bot.prompts.cards.tasks import list_tasks
-from bot.prompts.upcoming import Sending, count_audience, forecast_steps, list_sendings
+from bot.prompts.cards.tasks import list_secretariat_tasks
+from bot.prompts.upcoming import UpcomingMessage, describe_audience, forecast_steps, list_upcoming_messages
 
 Stage = tuple[str, str, str]
 """A stage of a meeting: its name, its days, and whether it is "done" or "now"."""
@@ -25,7 +25,11 @@ def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails:
     return {
         "stages": _list_stages(tx, meeting, visit),
         "now": tx.now,
-        "tasks": [task for task in list_tasks(tx, visit.l10n, mails=mails) if task.meeting_id == meeting.id],
+        "tasks": [
+            task
+            for task in list_secretariat_tasks(tx, visit.l10n, can_send_email=mails)
+            if task.meeting_id == meeting.id
+        ],
         "sendings": _list_plans(tx, meeting, visit, mails=mails),
     }
 
@@ -34,7 +38,10 @@ def _list_plans(
     tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool
 ) -> list[tuple[Plan, tuple[str, ...]]]:
     """The coming messages and routine steps in order, with the arguments of *Wait for me*."""
-    rows = [(one.first, _describe_sending(one, visit)) for one in list_sendings(tx, meeting, mails=mails)]
+    rows = [
+        (one.first_at, _describe_sending(one, visit))
+        for one in list_upcoming_messages(tx, meeting, can_send_email=mails)
+    ]
     holds: dict[Plan, tuple[str, ...]] = {}
     for step in forecast_steps(tx, meeting, visit.l10n):
         plan = (format_weekday(step.at, visit.zone, visit.l10n.language), step.name, "")
@@ -47,15 +54,15 @@ def _list_plans(
     return [(plan, holds.get(plan, ())) for plan in dict.fromkeys(plan for _, plan in rows)]
 
 
-def _describe_sending(sending: Sending, visit: Visit) -> Plan:
-    days = format_days(sending.first, sending.last, visit.zone, visit.l10n.language)
-    if sending.first == sending.last:
-        days = format_weekday(sending.first, visit.zone, visit.l10n.language)
-    audience = count_audience(len(sending.readers), sending.channels, visit.l10n)
+def _describe_sending(sending: UpcomingMessage, visit: Visit) -> Plan:
+    days = format_days(sending.first_at, sending.last_at, visit.zone, visit.l10n.language)
+    if sending.first_at == sending.last_at:
+        days = format_weekday(sending.first_at, visit.zone, visit.l10n.language)
+    audience = describe_audience(len(sending.readers), sending.channel_count, visit.l10n)
     return (
         days,
         sending.name(visit.l10n),
-        audience if sending.readers or sending.channels else "",  # nobody may have signed up yet
+        audience if sending.readers or sending.channel_count else "",  # nobody may have signed up yet
     )
 
 

@@ -40,7 +40,7 @@ LONGEST = 366
 )
 def catch_up(ctx: Context) -> Reply:
     """Shows the news. Afterwards only later events are new."""
-    card = news.render_news(ctx.tx, ctx.member, _read_since(ctx), ctx.l10n, ctx.url)
+    card = news.render_whats_new(ctx.tx, ctx.member, _read_since(ctx), ctx.l10n, ctx.url)
     ctx.tx.last_visits.record_visit(ctx.member.id)
     return Reply(card)
 

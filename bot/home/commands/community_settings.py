@@ -37,7 +37,7 @@ from bot.home.commands.settings import show_profile
 from bot.meetings.calendar import plan_calendar
 from bot.people.cards import community_settings as cards
 from bot.people.founding import change_settings
-from bot.prompts.forecast import find_next_invitation
+from bot.prompts.forecast import find_next_sign_up_request_time
 from bot.requests import Reply
 from bot.views import Form, Style, Text, plain
 from bot.votes.cards.rule_descriptions import name_share
@@ -121,7 +121,7 @@ def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
 
 
 def render_next_invitation(ctx: Context) -> Text | None:
-    at = find_next_invitation(ctx.tx, mails=ctx.can_send_email)
+    at = find_next_sign_up_request_time(ctx.tx, can_send_email=ctx.can_send_email)
     if at is None:
         return None
     if at <= ctx.now:

@@ -77,7 +77,7 @@ def show_profile(ctx: Context) -> Reply:
         (ctx.l10n.words("Groups"), groups or "—"),
         (ctx.l10n.words("Language"), ctx.l10n.name("language", member.language)),
         (ctx.l10n.words("Time zone"), member.zone),
-        *reminders.render_settings(member, ctx.now, ctx.l10n),
+        *reminders.render_reminder_settings(member, ctx.now, ctx.l10n),
         (ctx.l10n.words("Accounts"), accounts),
         *absences.render_absence(ctx.tx, member, ctx.l10n),
     )

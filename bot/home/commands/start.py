@@ -29,8 +29,8 @@ from bot.people.leaving import can_report_leaving
 from bot.people.start_codes import use_start_code
 from bot.phrases import Localizer
 from bot.prompts.cards.first_tasks import lacks_groups
-from bot.prompts.cards.tasks import list_tasks
-from bot.prompts.kinds import ON_DESK, list_duties
+from bot.prompts.cards.tasks import list_secretariat_tasks
+from bot.prompts.kinds import ON_DESK_KINDS, list_to_dos
 from bot.requests import Reply
 from bot.views import Actions, Button, Card, Form, Style
 
@@ -89,17 +89,21 @@ def _show_start(ctx: Context) -> Reply:
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
-    duties = list_duties(ctx.tx, ctx.member, ctx.l10n, ctx.url)
+    duties = list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url)
     if "everything" in ctx.values or not ctx.member.is_in_community:
         cards = [card for _, card in duties]
         return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards))
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
     tasks = (
-        render_or_default(lambda: list_tasks(ctx.tx, ctx.l10n, mails=ctx.can_send_email), [])
+        render_or_default(
+            lambda: list_secretariat_tasks(ctx.tx, ctx.l10n, can_send_email=ctx.can_send_email), []
+        )
         if is_secretary
         else []
     )
-    own = list_duties(ctx.tx, ctx.member, ctx.l10n, ctx.url, besides=ON_DESK) if tasks else duties
+    own = (
+        list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url, excluded_kinds=ON_DESK_KINDS) if tasks else duties
+    )
     card = to_do.build_to_do(ctx.tx, ctx.member, ctx.l10n, own, tasks, ctx.number("task"))
     if not _needs_first_steps(ctx):
         return Reply(card)

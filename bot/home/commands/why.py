@@ -25,7 +25,7 @@ from bot.notifications.notification import MessageEdit, RenderContext
 from bot.phrases import Localizer, gettext_noop
 from bot.ports.outgoing import PlannedPrompt, PromptState
 from bot.prompts.arrivals import find_arrival
-from bot.prompts.kinds import ASKING, KINDS
+from bot.prompts.kinds import ASKING_REMINDERS, KINDS_BY_NAME
 from bot.requests import Reply
 from bot.views import Element, Spans, Strong, Style, Text, plain
 from bot.votes.cards import consensus
@@ -117,9 +117,9 @@ def _explain_messages(ctx: Context) -> Reply:
 
 
 def _list_reasons(ctx: Context, prompt: Prompt) -> list[Element]:
-    kind = ASKING.get(prompt.kind)
+    kind = ASKING_REMINDERS.get(prompt.kind)
     rule = next((rule for rule in ctx.tx.community.prompts if kind and rule.about == kind.name), None)
-    notification = (kind or KINDS[prompt.kind]).from_prompt(prompt)
+    notification = (kind or KINDS_BY_NAME[prompt.kind]).from_prompt(prompt)
     reason = notification.explain(RenderContext.from_prompt(ctx.tx, prompt, ctx.member, ctx.l10n))
     if reason is None:
         return [ctx.l10n.text("This message was a notification about someone’s activity, not a reminder.")]

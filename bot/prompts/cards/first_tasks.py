@@ -1,4 +1,4 @@
-"""The first tasks in a new community: its people, a group and a meeting."""
+"""The secretariat's first tasks in a new community: add people, create a group and schedule a meeting."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         yield task
     if (
         lacks_groups(tx) and tx.meetings.current_or_last() is None
-    ):  # after a meeting, it is their choice to have none
+    ):  # after a meeting, having no groups is a choice
         create = l10n.button("Create a group", "new group", form=True)
         yield Task(TaskKind.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
     if tx.meetings.current_or_next() is None:
@@ -31,16 +31,24 @@ def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 
 def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
-    """How to bring in the first members. The people of a workspace are there already."""
-    load = l10n.button("Import a list", "load")
+    """Returns the task of adding the first organisations or members; None if that is not needed.
+
+    People in a connected Slack or Teams workspace need not be added.
+    """
+    import_button = l10n.button("Import a list", "load")
     if has_organisations(tx) and not tx.organisations.all_listed():
-        add = l10n.button("Add an organisation", "add organisation", form=True)
+        add_button = l10n.button("Add an organisation", "add organisation", form=True)
         about = l10n.say("An imported list can also include each organisation’s members.")
-        return Task(TaskKind.PEOPLE, l10n.words("Add your member organisations"), about, buttons=(load, add))
+        return Task(
+            TaskKind.PEOPLE,
+            l10n.words("Add your member organisations"),
+            about,
+            buttons=(import_button, add_button),
+        )
     if _has_workspace(tx) or _has_members(tx):
         return None
     invite = l10n.button("Invite a person", "invite")
-    return Task(TaskKind.PEOPLE, l10n.words("Add your members"), buttons=(load, invite))
+    return Task(TaskKind.PEOPLE, l10n.words("Add your members"), buttons=(import_button, invite))
 
 
 def _has_workspace(tx: Transaction) -> bool:
@@ -48,5 +56,6 @@ def _has_workspace(tx: Transaction) -> bool:
 
 
 def _has_members(tx: Transaction) -> bool:
+    """Whether the community has anybody besides its secretaries."""
     secretaries = {member.id for member in tx.people.list_with_role("secretary")}
     return not secretaries.issuperset(tx.people.list_ids_in_community())

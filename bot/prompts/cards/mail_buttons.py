@@ -1,4 +1,9 @@
-"""The page behind a button in a mail. Opening it changes nothing; it says what the button would do."""
+"""Renders the confirmation page that a button in an email leads to.
+
+Such a button is a link with a command and its arguments, and opening a link must change nothing. So the page
+shows what the button would do, and offers it again. To give it its context, this module searches the cards
+that the reader may have got for one with the same button.
+"""
 
 from __future__ import annotations
 
@@ -20,20 +25,21 @@ from bot.prompts import kinds
 from bot.views import Actions, Button, Card, Style
 from bot.votes.cards import ballots, own_ballots, questions
 
-LOOKED_AT = 50
+MAX_RECENT_MESSAGES = 50
 """How many of the reader's latest messages to search for the button."""
 
 
-def describe_press(ctx: Context) -> Card:
-    """The message that has this button, with it as the first one. Otherwise its command and values in words.
+def render_button_confirmation(ctx: Context) -> Card:
+    """Returns the card that has the pressed button, with that button first.
 
-    The labels never come from the link, so a link cannot say one thing and do another.
+    If no such card is found, the result describes the command and its values. Labels never come from the
+    link, so a link cannot say one thing and do another.
     """
     l10n = ctx.l10n
     pressed = Button(l10n.words("Send"), ctx.command.name, ctx.request.args.to_button(), Style.PRIMARY)
     note = ctx.muted("Nothing has been sent yet.")
-    for card in _list_cards(ctx.tx, pressed, ctx.member, l10n, ctx.url):
-        if chosen := next((button for button in card.buttons if _is_same(button, pressed)), None):
+    for card in _list_candidate_cards(ctx.tx, pressed, ctx.member, l10n, ctx.url):
+        if chosen := next((button for button in card.buttons if _is_same_button(button, pressed)), None):
             others = (b for b in card.buttons if b is not chosen and b.command == chosen.command)
             buttons = (
                 replace(chosen, style=Style.PRIMARY),
@@ -44,13 +50,18 @@ def describe_press(ctx: Context) -> Card:
     return l10n.card(l10n.words(ctx.command.summary), *describe_values(ctx, ctx.values), note, pressed)
 
 
-def _is_same(button: Button, pressed: Button) -> bool:
+def _is_same_button(button: Button, pressed: Button) -> bool:
     return (button.command, button.args) == (pressed.command, pressed.args) and not button.url
 
 
-def _list_cards(
+def _list_candidate_cards(
     tx: Transaction, pressed: Button, member: Member, l10n: Localizer, url: str
 ) -> Iterator[Card]:
+    """Yields the cards that the pressed button may have come from.
+
+    These are the ballot of an open vote, the offers to get fewer messages, the member's latest messages, and
+    the sign-ups for coming meetings.
+    """
     vote = tx.votes.get(parse_vote_number(pressed.args[0])) if pressed.args else None
     if vote and vote.state is VoteState.OPEN and pressed.command == "vote":
         yield from _render_ballot(tx, vote, pressed, member, l10n, url)
@@ -70,8 +81,8 @@ def _list_cards(
     yield l10n.card(
         l10n.words("Stop calendar invitations?"), l10n.button("Stop invitations", "calendar-mails", "off")
     )
-    for prompt, _ in tx.messages.list_sent_to(member.id, LOOKED_AT):
-        for render in (kinds.render_prompt, kinds.render_afterwards):
+    for prompt, _ in tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES):
+        for render in (kinds.render_prompt, kinds.render_expired_prompt):
             if card := render_or_default(partial(render, tx, prompt, member, l10n, url), None):
                 yield card
     if not member.organisation_id:
@@ -87,21 +98,25 @@ def _list_cards(
 def _render_ballot(
     tx: Transaction, vote: Vote, pressed: Button, member: Member, l10n: Localizer, url: str
 ) -> Iterator[Card]:
-    """A vote for somebody who can vote in it, also after they have. The pressed answer names their unit."""
-    acting = tx.voters.find_unit_of(vote, member.id)
-    if acting is None:
+    """Yields the vote's ballot if the member can vote in it, even if they already have.
+
+    The pressed answer names their unit, which is the organisation that they vote for.
+    """
+    unit_and_rank = tx.voters.find_unit_of(vote, member.id)
+    if unit_and_rank is None:
         return
     title = questions.name_question(vote.rule, l10n)
     buttons = [
-        replace(button, label=_name_ballot(vote, button, acting[0].name, l10n))
-        if _is_same(button, pressed) and not button.form
+        replace(button, label=_format_ballot_label(vote, button, unit_and_rank[0].name, l10n))
+        if _is_same_button(button, pressed) and not button.form
         else button
         for button in ballots.build_ballot_buttons(tx, vote, l10n).buttons
     ]
+    # The stamp in a button tells this vote from an earlier one that had the same number.
     if pressed.args[0] != format_stamped_number(vote):
         return
-    own = own_ballots.render_own_view(tx, vote, acting[0], member, l10n, url)
-    texts = (part for part in own.body if not isinstance(part, Actions))
+    own_view = own_ballots.render_own_view(tx, vote, unit_and_rank[0], member, l10n, url)
+    texts = (part for part in own_view.body if not isinstance(part, Actions))
     yield l10n.card(
         title,
         l10n.paragraph(*questions.describe_who_decides(tx, vote, l10n), style=Style.MUTED),
@@ -110,7 +125,7 @@ def _render_ballot(
     )
 
 
-def _name_ballot(vote: Vote, button: Button, organisation: str, l10n: Localizer) -> str:
+def _format_ballot_label(vote: Vote, button: Button, organisation: str, l10n: Localizer) -> str:
     if vote.rule.personal:
         return l10n.words("Vote {choice}", choice=button.label)
     return l10n.words(

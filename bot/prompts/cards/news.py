@@ -1,4 +1,4 @@
-"""What is new: since a member's last visit, and in a group's week."""
+"""Renders two summaries: “What's new” since a member's last visit, and a group's weekly digest."""
 
 from __future__ import annotations
 
@@ -28,21 +28,21 @@ from bot.votes.cards.results import describe_result_for_list
 
 T = TypeVar("T")
 Describe = Callable[[Transaction, T, Localizer], Spans]
+"""A function that returns the line for one entry of a list."""
 
-MOST = 5
-"""Most lines under a heading."""
-LONGEST = 140
-"""Longest text of such a line, in code points."""
-BELOW_LISTS = 5000
-"""The room for updates in a message that also has these lines."""
+MAX_LINES_PER_LIST = 5
+MAX_EXCERPT_LENGTH = 140
+"""The longest quoted text in one line of a list, in code points."""
+UPDATES_SIZE_LIMIT = 5000
+"""The space, roughly in characters, that is left for updates below the other lists of “What's new”."""
 
 
-def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer, url: str) -> Card:
-    new = collect_news(tx, member, at)
-    body = render_news_lists(tx, new, l10n, url) or [l10n.text("Nothing new.")]
+def render_whats_new(tx: Transaction, member: Member, since: datetime, l10n: Localizer, url: str) -> Card:
+    news = collect_news(tx, member, since)
+    body = render_whats_new_lists(tx, news, l10n, url) or [l10n.text("Nothing new.")]
     return l10n.card(
-        l10n.words(": ").join(filter(None, (l10n.words("What’s new"), _count_news(new, l10n)))),
-        l10n.text("Showing activity since {at}.", Style.MUTED, at=at),
+        l10n.words(": ").join(filter(None, (l10n.words("What’s new"), _describe_counts(news, l10n)))),
+        l10n.text("Showing activity since {at}.", Style.MUTED, at=since),
         *body,
         l10n.button("See votes", "votes"),
         l10n.button("Read updates", "updates"),
@@ -50,48 +50,59 @@ def render_news(tx: Transaction, member: Member, at: datetime, l10n: Localizer, 
     )
 
 
-def _count_news(new: News, l10n: Localizer) -> str:
-    """“2 votes, 5 updates”."""
-    votes = len({vote.id for vote in (*new.opened, *new.closed)})
-    decisions = len(new.decisions)
-    actions = len(new.actions)
-    updates = len(new.updates)
+def _describe_counts(news: News, l10n: Localizer) -> str:
+    """Returns a text such as “2 votes, 5 updates”; "" if there are none."""
+    votes = len({vote.id for vote in (*news.opened, *news.closed)})
+    decisions = len(news.decisions)
+    actions = len(news.actions)
+    updates = len(news.updates)
     figures = (
         (votes, l10n.count_words("{count} vote", "{count} votes", votes)),
         (decisions, l10n.count_words("{count} decision", "{count} decisions", decisions)),
         (actions, l10n.count_words("{count} action item", "{count} action items", actions)),
         (updates, l10n.count_words("{count} update", "{count} updates", updates)),
     )
-    return ", ".join(words for count, words in figures if count)
+    return ", ".join(text for count, text in figures if count)
 
 
-def render_news_lists(tx: Transaction, new: News, l10n: Localizer, url: str) -> list[Element]:
+def render_whats_new_lists(tx: Transaction, news: News, l10n: Localizer, url: str) -> list[Element]:
+    """Returns a heading and a list for each type of activity, without the empty lists."""
+
     def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
         return add_heading(heading, _render_lines(tx, entries, describe, l10n))
 
     def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
         return [l10n.paragraph(heading, style=Style.HEADING), *lines] if lines else []
 
-    updates = render_digest_updates(tx, new.updates, l10n, url, BELOW_LISTS)
+    updates = render_digest_updates(tx, news.updates, l10n, url, UPDATES_SIZE_LIMIT)
     return [
-        *render(l10n.words("New date for the meeting"), new.moves, _describe_move),
-        *render(l10n.words("Votes opened"), new.opened, _describe_opened),
-        *render(l10n.words("Votes closed"), new.closed, _describe_closed),
-        *render(l10n.words("Decisions made in the room"), new.decisions, _describe_decision),
-        *render(l10n.words("Action items assigned or completed"), new.actions, _describe_action),
+        *render(l10n.words("New date for the meeting"), news.moves, _describe_move),
+        *render(l10n.words("Votes opened"), news.opened, _describe_opened),
+        *render(l10n.words("Votes closed"), news.closed, _describe_closed),
+        *render(l10n.words("Decisions made in the room"), news.decisions, _describe_decision),
+        *render(l10n.words("Action items assigned or completed"), news.actions, _describe_action),
         *add_heading(l10n.words("Updates"), updates),
     ]
 
 
-def render_week(
-    tx: Transaction, week: WeeklyDigest, reader: Member, l10n: Localizer, url: str, room: int
+def render_weekly_digest(
+    tx: Transaction, week: WeeklyDigest, reader: Member, l10n: Localizer, url: str, size_limit: int
 ) -> Card | None:
-    """What others have done in a group; None if nothing."""
+    """Returns the digest of what other people have done in a group during a week; None if there is nothing.
+
+    `size_limit` is the space for the updates, roughly in characters.
+    """
     updates = [update for update in week.updates if update.member_id != reader.id]
-    posted = {update.output_id for update in week.updates}  # earlier releases posted no update for an output
-    outputs = [one for one in week.outputs if one.id not in posted and one.latest.member_id != reader.id]
-    is_mailed = bool(week.closed) and reader.id in tx.mailboxes.list_email_readers()  # they get each result
-    closed = [vote for vote in week.closed if not is_mailed and not _has_result(tx, vote, reader)]
+    # An output is listed separately only if no update announces it, as with outputs from earlier releases.
+    posted_output_ids = {update.output_id for update in week.updates}
+    outputs = [
+        output
+        for output in week.outputs
+        if output.id not in posted_output_ids and output.latest.member_id != reader.id
+    ]
+    # People who read by email get each result anyway.
+    gets_results_by_email = bool(week.closed) and reader.id in tx.mailboxes.list_email_readers()
+    closed = [vote for vote in week.closed if not gets_results_by_email and not _has_result(tx, vote, reader)]
     if not (updates or outputs or closed):
         return None
     title = l10n.words("{group} this week", group=week.group)
@@ -101,7 +112,7 @@ def render_week(
         title,
         *_render_lines(tx, outputs, _describe_output, l10n),
         *_render_lines(tx, closed, _describe_closed, l10n),
-        *render_digest_updates(tx, updates, l10n, url, room, week.group),
+        *render_digest_updates(tx, updates, l10n, url, size_limit, week.group),
         l10n.button("View group", "show", week.group.slug),
         l10n.button("Fewer messages", "fewer"),
     )
@@ -110,10 +121,14 @@ def render_week(
 def _render_lines(
     tx: Transaction, entries: Sequence[T], describe: Describe[T], l10n: Localizer
 ) -> list[Element]:
-    body: list[Element] = [l10n.paragraph(*describe(tx, entry, l10n)) for entry in entries[:MOST]]
-    if len(entries) > MOST:
+    body: list[Element] = [
+        l10n.paragraph(*describe(tx, entry, l10n)) for entry in entries[:MAX_LINES_PER_LIST]
+    ]
+    if len(entries) > MAX_LINES_PER_LIST:
         body.append(
-            l10n.count_text("{count} more item", "{count} more items", len(entries) - MOST, Style.MUTED)
+            l10n.count_text(
+                "{count} more item", "{count} more items", len(entries) - MAX_LINES_PER_LIST, Style.MUTED
+            )
         )
     return body
 
@@ -124,7 +139,9 @@ def _describe_move(tx: Transaction, move: MeetingMove, l10n: Localizer) -> Spans
 
 
 def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
-    """Whether the reader's request or notice has turned into the result."""
+    """Whether the reader already has the result, because their message about the vote was edited to
+    show it.
+    """
     if tx.voters.find_unit_of(vote, reader.id):
         return True
     return reader.id in tx.messages.list_readers([GROUP_NOTICE_KIND], vote.id)
@@ -147,24 +164,24 @@ def _name_vote(vote: Vote, l10n: Localizer) -> Spans:
 
 def _describe_decision(_: Transaction, decision: Entry, l10n: Localizer) -> Spans:
     markdown = decision.text if decision.is_markdown(decision.version) else escape_plain_text(decision.text)
-    excerpt = l10n.prose(markdown).excerpt(LONGEST)
+    excerpt = l10n.prose(markdown).excerpt(MAX_EXCERPT_LENGTH)
     return (f"{decision.reference} ", *label_with_outcome(decision, (excerpt,), l10n))
 
 
 def _describe_action(tx: Transaction, action: ActionPoint, l10n: Localizer) -> Spans:
     name = tx.people.member(action.member_id).name
-    words = (
+    status = (
         l10n.say("{owner}, completed {at}", owner=name, at=action.done_at)
         if action.done_at
         else l10n.say("{owner}, due {at}", owner=name, at=action.due_at)
     )
-    return (*format_numbered_action(action, l10n, _shorten(action.text, l10n)), " — ", *words)
+    return (*format_numbered_action(action, l10n, _shorten(action.text, l10n)), " — ", *status)
 
 
 def _describe_output(_: Transaction, output: Output, l10n: Localizer) -> Spans:
-    address = output.latest.url
-    return l10n.say("Published: {title}", title=Link(output.title, address) if address else output.title)
+    url = output.latest.url
+    return l10n.say("Published: {title}", title=Link(output.title, url) if url else output.title)
 
 
-def _shorten(words: str, l10n: Localizer) -> str:
-    return l10n.prose(escape_plain_text(words)).excerpt(LONGEST)
+def _shorten(text: str, l10n: Localizer) -> str:
+    return l10n.prose(escape_plain_text(text)).excerpt(MAX_EXCERPT_LENGTH)

@@ -1,4 +1,7 @@
-"""Joins a reader's reminders to one message, and says how many were sent and at which hours (RULES §3)."""
+"""Joins a reader's reminders into one message, and renders other cards about reminders (RULES §3).
+
+The other cards are the receipt of the secretariat's `nudge`, and a member's reminder settings.
+"""
 
 from __future__ import annotations
 
@@ -13,33 +16,39 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Actions, Button, Card, Divider, Element, Spans, Strong, Style, Text, plain
 
-MOST_PARTS = 6
-"""How many cards fit one message. Further ones get a message of their own."""
+MAX_CARDS_PER_MESSAGE = 6
+"""Further cards get a message of their own."""
 
 
-def gather_cards(
+def merge_cards(
     questions: Sequence[Card], notices: Sequence[Card], l10n: Localizer, *, changes: Sequence[Card] = ()
 ) -> Card:
-    """One message with changes first, then questions, then news. Each keeps its words and buttons."""
+    """Returns one card with the changes first, then the questions, then the notices.
+
+    Each keeps its text and buttons. The first one provides the title.
+    """
     first, *others = cards = (*changes, *questions, *notices)
     body = list(first.body)
-    for card in others[: MOST_PARTS - 1]:
+    for card in others[: MAX_CARDS_PER_MESSAGE - 1]:
         parts = (part for part in card.body if not _repeats_title(part, card))
         body += [Divider(), l10n.paragraph(Strong(card.title), style=Style.HEADING), *parts]
-    if len(cards) > MOST_PARTS:  # a message of an earlier version
+    if len(cards) > MAX_CARDS_PER_MESSAGE:  # only in messages that an earlier version sent
         body += [Divider(), Actions((l10n.button("Show all", "home"),))]
+    # `asks` says what a typed answer means. It is ambiguous if several cards have one.
     meanings = [card.asks for card in cards if card.asks]
-    gathered = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
-    return _add_menu(gathered, l10n) if questions else gathered
+    merged = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
+    return _add_menu(merged, l10n) if questions else merged
 
 
 def _repeats_title(part: Element, card: Card) -> bool:
-    """A mail about a vote has the question both in its subject and as its heading."""
+    """Whether a part is a heading that repeats the card's title, as in an email about a vote."""
     return isinstance(part, Text) and part.style is Style.HEADING and card.title.endswith(plain(part.spans))
 
 
 def _add_menu(card: Card, l10n: Localizer) -> Card:
-    """A message with requests. Its last buttons get a menu with what few people need."""
+    """Adds the rarely needed buttons *Why?* and *Pause* to the card's last row of buttons, or as a
+    new row.
+    """
     *before, last = card.body or (Actions(()),)
     if not isinstance(last, Actions):
         return replace(card, body=(*card.body, Actions(_build_menu(l10n))))
@@ -53,49 +62,56 @@ def _build_menu(l10n: Localizer) -> tuple[Button, ...]:
     )
 
 
-def render_sent(
+def render_nudge_receipt(
     tx: Transaction,
     arrivals: Collection[DeliveryStatus],
-    lost: unreachable.UnreachablePeople,
+    unreached: unreachable.UnreachablePeople,
     l10n: Localizer,
 ) -> Card:
-    count, waiting = len(arrivals), sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals)
+    """Returns the card that says how many people get a reminder, and who cannot be reached."""
+    count, delayed_count = (
+        len(arrivals),
+        sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals),
+    )
     body: list[Element] = [
         l10n.count_text(
             "{count} person will receive a reminder.", "{count} people will receive a reminder.", count
         )
     ]
-    if waiting:
+    if delayed_count:
         body.append(
             l10n.count_text(
                 "{count} reminder will be delivered later, after the recipient’s quiet hours.",
                 "{count} reminders will be delivered later, after the recipients’ quiet hours.",
-                waiting,
+                delayed_count,
             )
         )
-    body += render_lost(tx, lost, l10n)
+    body += render_unreached(tx, unreached, l10n)
     body.append(Actions((l10n.button("See progress", "desk"),)))
     return l10n.card(l10n.words("Reminders sent"), *body)
 
 
-def render_nobody_reached(tx: Transaction, lost: unreachable.UnreachablePeople, l10n: Localizer) -> Card:
+def render_nobody_reached(tx: Transaction, unreached: unreachable.UnreachablePeople, l10n: Localizer) -> Card:
     return l10n.card(
         l10n.words("None of the recipients can be reached"),
-        *render_lost(tx, lost, l10n),
+        *render_unreached(tx, unreached, l10n),
         l10n.button("See how to reach these people", "desk"),
     )
 
 
-def render_lost(tx: Transaction, lost: unreachable.UnreachablePeople, l10n: Localizer) -> list[Element]:
-    if not lost:
+def render_unreached(
+    tx: Transaction, unreached: unreachable.UnreachablePeople, l10n: Localizer
+) -> list[Element]:
+    if not unreached:
         return []
     summary = l10n.count_text(
-        "{count} person cannot be reached:", "{count} people cannot be reached:", len(lost), Style.NOTICE
+        "{count} person cannot be reached:", "{count} people cannot be reached:", len(unreached), Style.NOTICE
     )
-    return [summary, *unreachable.render_unreachable(tx, lost, l10n)]
+    return [summary, *unreachable.render_unreachable(tx, unreached, l10n)]
 
 
-def render_settings(member: Member, now: datetime, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
+def render_reminder_settings(member: Member, now: datetime, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
+    """Returns (label, value) pairs with the member's reminder hours, and the end of a current pause."""
     hours = f"{member.hours.start:%H:%M}-{member.hours.end:%H:%M}"
     when = hours if member.hours.weekends else l10n.words("{hours}, weekdays only", hours=hours)
     pairs: list[tuple[str, Spans]] = [(l10n.words("Reminder hours"), (when,))]

@@ -1,4 +1,8 @@
-"""The one list of the secretariat's tasks, each with the button that helps."""
+"""Collects the secretariat's tasks, each with the button that helps to do it.
+
+Tasks are not stored. Each `_list_…` function derives those of one topic from the current data, so a task
+disappears once it is done. A task's `TaskKind` and its deadline decide how urgent it is.
+"""
 
 from __future__ import annotations
 
@@ -52,44 +56,53 @@ from bot.votes.officers import list_challenged_votes, list_judges
 from bot.votes.switching import find_content_obstacle
 from bot.votes.version_requests import list_outdated_votes
 
-MOST_CLAIMS = 5
-MOST_VOTES = 50
+MAX_REQUESTS_SHOWN = 5
+"""How many pending confirmations, or accounts to link, one task shows."""
+MAX_CLOSED_VOTES = 50
+"""How many of the latest closed votes are searched for results to make final."""
 
 
-def list_tasks(tx: Transaction, l10n: Localizer, *, mails: bool) -> list[Task]:
-    """The tasks for which it is time, the most urgent first. Home, Secretariat and Meeting all show these."""
-    voting = facts.list_open_votes(tx)
-    parts: list[Callable[[], Iterable[Task]]] = [
+def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> list[Task]:
+    """Returns the current tasks, the most urgent first.
+
+    The home page, the secretariat's page and a meeting's page all show tasks from this list. If one topic
+    fails, the error is logged and the other topics are still listed.
+    """
+    open_votes = facts.list_open_votes(tx)
+    sources: list[Callable[[], Iterable[Task]]] = [
         lambda: list_first_tasks(tx, l10n),
-        lambda: _list_short_votes(tx, voting, l10n),
-        lambda: _list_waiting(tx, l10n),
-        lambda: _list_second_accounts(tx, l10n, mails=mails),
-        lambda: _list_closed_accounts(tx, l10n, mails=mails),
-        lambda: _list_cuts(tx, l10n),
+        lambda: _list_votes_without_quorum(tx, open_votes, l10n),
+        lambda: _list_admissions(tx, l10n),
+        lambda: _list_second_accounts(tx, l10n, can_send_email=can_send_email),
+        lambda: _list_closed_accounts(tx, l10n, can_send_email=can_send_email),
+        lambda: _list_broken_connections(tx, l10n),
         lambda: _list_expiring_secrets(tx, l10n),
-        lambda: _list_unreached(tx, voting, l10n, mails=mails),
+        lambda: _list_unreached(tx, open_votes, l10n, can_send_email=can_send_email),
         lambda: _list_replaced_versions(tx, l10n),
         lambda: _list_challenges(tx, l10n),
         lambda: _list_results(tx, l10n),
         lambda: _list_late_actions(tx, l10n),
         lambda: _list_ownerless_actions(tx, l10n),
-        lambda: _list_tool_needs(tx, l10n),
+        lambda: _list_integration_tasks(tx, l10n),
         lambda: _list_missing_leads(tx, l10n),
         lambda: list_seat_tasks(tx, l10n),
         lambda: _list_outdated_mandates(tx, l10n),
     ]
-    parts += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
-    tasks = [task for part in parts for task in render_or_default(lambda part=part: [*part()], [])]  # type: ignore[misc]
+    sources += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
+    tasks = [task for source in sources for task in render_or_default(lambda source=source: [*source()], [])]  # type: ignore[misc]
     return sorted(tasks, key=lambda task: rank_task(task.need, task.until, tx.now))
 
 
 def _list_meetings(tx: Transaction) -> list[Meeting]:
-    """The meetings that can have tasks: those with unpublished minutes, the latest, and the coming ones."""
-    begun = (
+    """Returns the meetings that can have tasks.
+
+    These are the meetings with unpublished minutes, the recent ones, the last one and the coming ones.
+    """
+    with_draft_minutes = (
         read_meeting(tx, minutes.meeting_id) for minutes in tx.minutes.list_latest() if not minutes.number
     )
     meetings = (
-        *begun,
+        *with_draft_minutes,
         *tx.meetings.list_ended(tx.now - DEFAULT_RESPONSE_TIME),
         tx.meetings.current_or_last(),
         *tx.meetings.upcoming(),
@@ -108,87 +121,101 @@ def _name_votes(votes: Iterable[Vote], l10n: Localizer) -> Spans:
     return join_names([plain(describe_numbered_question(vote, l10n)) for vote in votes], l10n, 2)
 
 
-def _list_short_votes(tx: Transaction, voting: Sequence[Vote], l10n: Localizer) -> Iterator[Task]:
-    """Open votes that close soon with too few ballots."""
-    soon = [vote for vote in voting if vote.closes_at <= tx.now + LOW_TURNOUT_NOTICE]
-    short = [vote for vote in soon if facts.count_missing_ballots(tx, vote)]
+def _list_votes_without_quorum(
+    tx: Transaction, open_votes: Sequence[Vote], l10n: Localizer
+) -> Iterator[Task]:
+    """Yields one task per meeting for the open votes that close soon and have too few ballots."""
+    closing_soon = [vote for vote in open_votes if vote.closes_at <= tx.now + LOW_TURNOUT_NOTICE]
+    without_quorum = [vote for vote in closing_soon if facts.count_missing_ballots(tx, vote)]
     remind = l10n.button("Send reminder", "nudge", "for", "vote")
-    for meeting_id, votes in _group_by_meeting(short).items():
-        line = l10n.count_words(
+    for meeting_id, votes in _group_by_meeting(without_quorum).items():
+        title = l10n.count_words(
             "{count} vote closes soon and has not reached quorum",
             "{count} votes close soon and have not reached quorum",
             len(votes),
         )
         names = _name_votes(votes, l10n)
-        yield Task(TaskKind.VOTES, line, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
+        yield Task(TaskKind.VOTES, title, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
 
 
-def _list_waiting(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """People and workspaces that only the secretariat can admit."""
-    waiting = tx.claims.list_open()
-    if waiting:
-        line = l10n.count_words(
+def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields tasks for the people and workspaces that only the secretariat can admit.
+
+    A claim is a person's unconfirmed statement that they belong to an organisation.
+    """
+    open_claims = tx.claims.list_open()
+    if open_claims:
+        title = l10n.count_words(
             "{count} person is awaiting confirmation",
             "{count} people are awaiting confirmation",
-            len(waiting),
+            len(open_claims),
         )
         entries = tuple(
-            part for claim in waiting[:MOST_CLAIMS] for part in claims.render_claim(tx, claim, l10n)
+            part
+            for claim in open_claims[:MAX_REQUESTS_SHOWN]
+            for part in claims.render_claim(tx, claim, l10n)
         )
-        everybody = l10n.button("Review pending requests", "claims")
-        buttons = (everybody,) if len(waiting) > MOST_CLAIMS else ()
-        yield Task(TaskKind.ADMISSION, line, buttons=buttons, more=entries)
+        review_button = l10n.button("Review pending requests", "claims")
+        buttons = (review_button,) if len(open_claims) > MAX_REQUESTS_SHOWN else ()
+        yield Task(TaskKind.ADMISSION, title, buttons=buttons, more=entries)
     for tenant in tx.tenants.list_pending():
         name = workspaces.format_workspace_name(tenant, tenant.platform, l10n)
         admit = l10n.button("Connect {tenant}", "admit", tenant.key, tenant=name)
-        who = l10n.button("View workspace", "workspace", tenant.key)
-        asks = l10n.words("{tenant} has asked to connect", tenant=name)
-        yield Task(TaskKind.ADMISSION, asks, buttons=(admit, who))
+        view_button = l10n.button("View workspace", "workspace", tenant.key)
+        tenant_title = l10n.words("{tenant} has asked to connect", tenant=name)
+        yield Task(TaskKind.ADMISSION, tenant_title, buttons=(admit, view_button))
 
 
-def _list_second_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
+def _list_second_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:
+    """Yields a task for Teams accounts that share a member's email address and may need to be linked."""
     sharing = tx.people.list_sharing_email()
-    if pairs := [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=mails)]:
-        line = l10n.count_words(
+    if pairs := [
+        pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=can_send_email)
+    ]:
+        title = l10n.count_words(
             "{count} Teams account needs to be linked", "{count} Teams accounts need to be linked", len(pairs)
         )
-        shown = pairs[:MOST_CLAIMS]
+        shown = pairs[:MAX_REQUESTS_SHOWN]
         entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
         more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
         yield Task(
-            TaskKind.ADMISSION, line, second_accounts.render_verification_advice(l10n).spans, more=more
+            TaskKind.ADMISSION, title, second_accounts.render_verification_advice(l10n).spans, more=more
         )
 
 
-def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, mails: bool) -> Iterator[Task]:
+def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:
+    """Yields a task for the people who may have left, because their chat account was closed."""
     if people := list_possible_leavers(tx):
-        line = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
+        title = l10n.count_words("{count} person may have left", "{count} people may have left", len(people))
         shown = people[: unreachable.MAX_PEOPLE_NAMED]
         entries = [
             part
-            for one in shown
-            for part in closed_accounts.render_desk_entry(tx, one, l10n, can_send_email=mails)
+            for member in shown
+            for part in closed_accounts.render_desk_entry(tx, member, l10n, can_send_email=can_send_email)
         ]
-        yield Task(TaskKind.CLOSED, line, more=(*entries, *l10n.count_more(len(people) - len(shown))))
+        yield Task(TaskKind.CLOSED, title, more=(*entries, *l10n.count_more(len(people) - len(shown))))
 
 
-def _list_cuts(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Cut connections. The reason of one is shown for all."""
-    cut = dict(tx.senders.list_broken())
-    if mail := cut.pop(EMAIL_CONNECTION, None):
-        more = workspaces.explain_repair(EMAIL_CONNECTION, mail, l10n)
+def _list_broken_connections(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task if emails are not being sent, and one for all disconnected workspaces.
+
+    The second task explains only the first workspace's problem.
+    """
+    broken = dict(tx.senders.list_broken())
+    if email_problem := broken.pop(EMAIL_CONNECTION, None):
+        more = workspaces.explain_repair(EMAIL_CONNECTION, email_problem, l10n)
         yield Task(TaskKind.UNREACHED, l10n.words("Emails are not being sent"), more=more)
-    if cut:
-        line = l10n.count_words(
-            "{count} workspace is disconnected", "{count} workspaces are disconnected", len(cut)
+    if broken:
+        title = l10n.count_words(
+            "{count} workspace is disconnected", "{count} workspaces are disconnected", len(broken)
         )
         titles = [
             workspaces.format_workspace_name(tx.tenants.get(*workspace), workspace[0], l10n)
-            for workspace in cut
+            for workspace in broken
         ]
         names = join_names(titles, l10n)
-        more = workspaces.explain_repair(*next(iter(cut.items())), l10n)
-        yield Task(TaskKind.UNREACHED, line, names, more=more)
+        more = workspaces.explain_repair(*next(iter(broken.items())), l10n)
+        yield Task(TaskKind.UNREACHED, title, names, more=more)
 
 
 def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -201,122 +228,140 @@ def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 
 def _list_unreached(
-    tx: Transaction, voting: Sequence[Vote], l10n: Localizer, *, mails: bool
+    tx: Transaction, open_votes: Sequence[Vote], l10n: Localizer, *, can_send_email: bool
 ) -> Iterator[Task]:
-    """People who act for others and cannot be reached, or have not come yet."""
-    # In a club the question whether somebody has left says it all. An organisation also needs a new voter.
-    asked_about = {member.id for member in list_possible_leavers(tx)} if tx.community.is_club else set()
-    lost = [(member, why) for member, why in list_unreachable(tx) if member.id not in asked_about]
+    """Yields tasks for people with voting rights or a role who cannot be reached, or have never signed in."""
+    # In a club, whose members are people, the task “may have left” is enough. An organisation also needs a
+    # new voter.
+    possibly_left_ids = {member.id for member in list_possible_leavers(tx)} if tx.community.is_club else set()
+    unreached = [
+        (member, reason) for member, reason in list_unreachable(tx) if member.id not in possibly_left_ids
+    ]
     meeting = tx.meetings.current_or_next()
-    ends = [vote.closes_at for vote in voting[:1]] + ([meeting.starts_at] if meeting else [])
-    until = min((at for at in ends if at > tx.now), default=None)
-    if troubled := unreachable.select_delivery_problems(lost):
-        line = l10n.count_words(
+    deadlines = [vote.closes_at for vote in open_votes[:1]] + ([meeting.starts_at] if meeting else [])
+    until = min((at for at in deadlines if at > tx.now), default=None)
+    if troubled := unreachable.select_delivery_problems(unreached):
+        title = l10n.count_words(
             "{count} person with a role cannot be reached",
             "{count} people with a role cannot be reached",
             len(troubled),
         )
-        remedies = tuple(unreachable.render_remedies(tx, lost, l10n))
-        yield Task(TaskKind.UNREACHED, line, until=until, more=remedies)
-    are_needed = any(at - MEETING_PREPARATION_PERIOD <= tx.now for at in ends)
-    uninvited = [(member, why) for member, why in lost if why is not UnreachableReason.INVITED]
-    if absent := unreachable.select_not_joined(lost if are_needed else uninvited):
-        yield _build_inviting_task(tx, absent, l10n, mails=mails)
+        remedies = tuple(unreachable.render_remedies(tx, unreached, l10n))
+        yield Task(TaskKind.UNREACHED, title, until=until, more=remedies)
+    # People who already have an invitation are only listed when a vote's deadline or the meeting is near.
+    is_deadline_near = any(at - MEETING_PREPARATION_PERIOD <= tx.now for at in deadlines)
+    uninvited = [(member, reason) for member, reason in unreached if reason is not UnreachableReason.INVITED]
+    if never_signed_in := unreachable.select_not_joined(unreached if is_deadline_near else uninvited):
+        yield _build_inviting_task(tx, never_signed_in, l10n, can_send_email=can_send_email)
 
 
-def _build_inviting_task(tx: Transaction, absent: Sequence[Member], l10n: Localizer, *, mails: bool) -> Task:
-    line = l10n.count_words(
+def _build_inviting_task(
+    tx: Transaction, members: Sequence[Member], l10n: Localizer, *, can_send_email: bool
+) -> Task:
+    title = l10n.count_words(
         "{count} person with voting rights or a role has not signed in yet",
         "{count} people with voting rights or a role have not signed in yet",
-        len(absent),
+        len(members),
     )
-    names = join_names([describe_member(tx, member) for member in absent], l10n)
-    if mails:
-        return Task(TaskKind.ABSENT, line, names, buttons=(l10n.button("Invite everyone", "invitations"),))
-    alone = l10n.say(
+    names = join_names([describe_member(tx, member) for member in members], l10n)
+    if can_send_email:
+        return Task(TaskKind.ABSENT, title, names, buttons=(l10n.button("Invite everyone", "invitations"),))
+    explanation = l10n.say(
         "You cannot invite everyone at once because no email server is set up. Ask the operator to add one."
     )
     invite = l10n.button("Invite a person", "invite")
-    return Task(TaskKind.ABSENT, line, (*names, ". ", *alone), buttons=(invite,))
+    return Task(TaskKind.ABSENT, title, (*names, ". ", *explanation), buttons=(invite,))
 
 
 def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Votes that would open on an earlier version, until a lead or a secretary has chosen."""
+    """Yields a task for each vote that would open on an outdated version of its document.
+
+    The task remains until a lead or a secretary has chosen a version.
+    """
     for vote in list_outdated_votes(tx):
-        news = render_latest_version(tx, expect(find_newer_version(tx, vote)), l10n)
+        latest_version = render_latest_version(tx, expect(find_newer_version(tx, vote)), l10n)
         switch, keep = build_choice_buttons(tx, vote, l10n)
         obstacle = find_content_obstacle(tx, vote)
         yield Task(
             TaskKind.VERSIONS,
             build_version_choice_title(tx, vote, l10n),
-            join_sentences(news.spans, l10n.explain(obstacle).spans if obstacle else ()),
+            join_sentences(latest_version.spans, l10n.explain(obstacle).spans if obstacle else ()),
             buttons=(keep,) if obstacle else (replace(switch, style=Style.NORMAL), keep),
             meeting_id=vote.meeting_id,
         )
 
 
 def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Challenged results. They hold up the minutes, so the secretariat sees who has to decide."""
+    """Yields a task for each challenged result. These delay the minutes, so the task says who must decide."""
     for vote in list_challenged_votes(tx):
-        line = l10n.words("The result of vote {number} has been challenged", number=vote.id)
+        title = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         if judges := list_judges(tx, vote):
             about = l10n.say("{person} will decide on the challenge.", person=judges[0].name)
             button = l10n.button("View result", "result", str(vote.id))
         else:
             about = l10n.say("The challenge must be decided by a chair who did not propose the vote.")
             button = l10n.button("Appoint chair", "office", form=True)
-        yield Task(TaskKind.RESULTS, line, about, buttons=(button,), meeting_id=vote.meeting_id)
+        yield Task(TaskKind.RESULTS, title, about, buttons=(button,), meeting_id=vote.meeting_id)
 
 
 def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Results that can no longer be challenged, and that Plenary does not make final itself."""
-    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MOST_VOTES, latest=True)
+    """Yields tasks for the results that can no longer be challenged, and that Plenary does not make final."""
+    closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_CLOSED_VOTES, latest=True)
     ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
-        line = l10n.count_words(
+        title = l10n.count_words(
             "{count} result is ready to be made final",
             "{count} results are ready to be made final",
             len(votes),
         )
         certify = l10n.button("Make vote {number} final", "certify", str(votes[0].id), number=votes[0].id)
         yield Task(
-            TaskKind.RESULTS, line, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id
+            TaskKind.RESULTS, title, _name_votes(votes, l10n), buttons=(certify,), meeting_id=meeting_id
         )
 
 
-def _list_tool_needs(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+def _list_integration_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields tasks for paused webhooks, and for API tokens that expire soon or whose creator has left."""
     for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
-        line = l10n.words("{host} is no longer receiving events", host=webhook.host)
+        title = l10n.words("{host} is no longer receiving events", host=webhook.host)
         trouble = tools.describe_webhook_failure(webhook, l10n)
-        yield Task(TaskKind.TOOLS, line, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
+        yield Task(TaskKind.TOOLS, title, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
     tokens = tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD)
-    see = l10n.button("See integrations", "tools")
-    if ending := [token for token in tokens if token.needs_replacement(tx.now)]:
-        line = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(ending))
-        names = join_names([token.name for token in ending], l10n)
-        yield Task(TaskKind.TOOLS, line, names, min(token.ends_at for token in ending), (see,))
+    view_button = l10n.button("See integrations", "tools")
+    if expiring := [token for token in tokens if token.needs_replacement(tx.now)]:
+        title = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(expiring))
+        names = join_names([token.name for token in expiring], l10n)
+        yield Task(TaskKind.TOOLS, title, names, min(token.ends_at for token in expiring), (view_button,))
     if orphaned := [token.name for token in tokens if tools.is_token_orphaned(tx, token)]:
-        line = l10n.words("Someone who created an API token has left the secretariat")
-        yield Task(TaskKind.TOOLS, line, join_names(orphaned, l10n), buttons=(see,))
+        title = l10n.words("Someone who created an API token has left the secretariat")
+        yield Task(TaskKind.TOOLS, title, join_names(orphaned, l10n), buttons=(view_button,))
 
 
 def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """One task for all groups without a lead, because a community can begin with many."""
+    """Yields one task for all groups without a lead, because a new community can have many.
+
+    Its button is for the largest of them.
+    """
     groups = [group for group in tx.groups.all() if Role.LEAD in list_vacant_roles(tx, group)]
     if not groups:
         return
     sizes = tx.memberships.count_people([group.id for group in groups])
-    first, *others = sorted(groups, key=lambda group: -sizes.get(group.id, 0))
+    largest, *others = sorted(groups, key=lambda group: -sizes.get(group.id, 0))
     names = plain(join_names([group.name_in(l10n.language) for group in others], l10n)) if others else ""
     about = l10n.say("Other groups without a lead: {groups}", groups=names) if others else ()
-    name = l10n.button("Appoint lead", "role", first.slug, "as", Role.LEAD.value, form=True)
-    yield Task(TaskKind.ROLES, l10n.words("Who leads {group}?", group=first), about, buttons=(name,))
+    appoint_button = l10n.button("Appoint lead", "role", largest.slug, "as", Role.LEAD.value, form=True)
+    yield Task(
+        TaskKind.ROLES, l10n.words("Who leads {group}?", group=largest), about, buttons=(appoint_button,)
+    )
 
 
 def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """The button extends them to the end of a year that leaves time to ask for their renewal."""
+    """Yields a task for the mandates that had already ended when they were imported.
+
+    Its button extends them to the end of a year that is late enough to leave time for a renewal.
+    """
     if groups := list_outdated_groups(tx):
-        line = l10n.count_words(
+        title = l10n.count_words(
             "{count} mandate had already ended when it was imported",
             "{count} mandates had already ended when they were imported",
             len(groups),
@@ -327,24 +372,24 @@ def _list_outdated_mandates(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
             "Extend to the end of {year}", "prolong", "until", f"{year}-12-31", year=str(year)
         )
         about = (*names, ". ", *l10n.say("In the meantime, these groups can continue working as usual."))
-        yield Task(TaskKind.ROLES, line, about, buttons=(extend,))
+        yield Task(TaskKind.ROLES, title, about, buttons=(extend,))
 
 
 def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     late = [action for action in tx.actions.list_open() if action.is_overdue(tx.now)]
     if late:
-        line = l10n.count_words(
+        title = l10n.count_words(
             "{count} action item is overdue", "{count} action items are overdue", len(late)
         )
         texts = join_names([action.text for action in late], l10n, 2)
-        yield Task(TaskKind.ACTIONS, line, texts, buttons=(l10n.button("Action items", "actions"),))
+        yield Task(TaskKind.ACTIONS, title, texts, buttons=(l10n.button("Action items", "actions"),))
 
 
 def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if actions := [action for action in tx.actions.list_open() if not has_owner(tx, action)]:
-        line = l10n.count_words(
+        title = l10n.count_words(
             "{count} action item has no owner", "{count} action items have no owner", len(actions)
         )
         texts = join_names([action.text for action in actions], l10n, 2)
-        give = l10n.button("Reassign", "reassign", str(actions[0].id), form=True)
-        yield Task(TaskKind.ACTIONS, line, texts, buttons=(give,))
+        reassign_button = l10n.button("Reassign", "reassign", str(actions[0].id), form=True)
+        yield Task(TaskKind.ACTIONS, title, texts, buttons=(reassign_button,))

@@ -1,4 +1,4 @@
-"""The secretariat invites everybody on the list by mail, and sees who has come."""
+"""The command with which the secretariat invites all listed people by email, and sees who has joined."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ router = Router()
     submit="Send invitations",
 )
 def invitations(ctx: Context) -> Reply:
-    """Shows who would be invited and how far invitations have come. “send” sends them."""
+    """Shows who would be invited, and the progress of earlier invitations. With “send”, it sends them."""
     if not ctx.can_send_email:
         raise Refusal(
             "Email is not set up for this community.",
@@ -44,27 +44,40 @@ def invitations(ctx: Context) -> Reply:
     progress = _find_progress(ctx)
     if progress.ready:
         _confirm_invitations(ctx, progress)
-        _send_invitations(ctx, previews.list_chosen(ctx, [member.id for member in progress.ready]))
+        _send_invitations(ctx, previews.list_chosen_readers(ctx, [member.id for member in progress.ready]))
         progress = _find_progress(ctx)
-    look = (ctx.button("Refresh", "invitations"),) if progress.queued or progress.sent else ()
-    cut = ctx.tx.senders.list_broken().get(EMAIL_CONNECTION)
-    trouble = workspaces.explain_repair(EMAIL_CONNECTION, cut, ctx.l10n) if cut and progress.queued else ()
+    refresh_buttons = (ctx.button("Refresh", "invitations"),) if progress.queued or progress.sent else ()
+    email_problem = ctx.tx.senders.list_broken().get(EMAIL_CONNECTION)
+    repair_advice = (
+        workspaces.explain_repair(EMAIL_CONNECTION, email_problem, ctx.l10n)
+        if email_problem and progress.queued
+        else ()
+    )
     return ctx.done(
-        "Invite everyone", *mail_cards.render_invitation_progress(ctx.tx, progress, ctx.l10n), *trouble, *look
+        "Invite everyone",
+        *mail_cards.render_invitation_progress(ctx.tx, progress, ctx.l10n),
+        *repair_advice,
+        *refresh_buttons,
     )
 
 
 def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
     title = ctx.l10n.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
-    until, first = ctx.now + INVITATION_LIFETIME, progress.ready[0]
-    invitation = render_invitation(ctx.tx, first, ctx.member, ctx.url, until, ctx.l10n)
-    messages = [previews.Message(invitation, tuple(member.id for member in progress.ready))]
-    ways = {member.id: f"{member.mail} · {previews.name_language(ctx, member)}" for member in progress.ready}
+    expires_at, first_member = ctx.now + INVITATION_LIFETIME, progress.ready[0]
+    invitation = render_invitation(ctx.tx, first_member, ctx.member, ctx.url, expires_at, ctx.l10n)
+    messages = [previews.MessagePreview(invitation, tuple(member.id for member in progress.ready))]
+    delivery_notes = {
+        member.id: f"{member.mail} · {previews.describe_reader_language(ctx, member)}"
+        for member in progress.ready
+    }
     notes = mail_cards.render_invitation_progress(ctx.tx, progress, ctx.l10n)
-    previews.confirm_sending(ctx, plain(title), ctx.l10n.words("Send invitations"), messages, ways, notes)
+    previews.confirm_sending(
+        ctx, plain(title), ctx.l10n.words("Send invitations"), messages, delivery_notes, notes
+    )
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:
+    """Sorts the people without an account by the state of their invitation. `ready` has those to invite."""
     invited = ctx.tx.deliveries.map_latest_by_member(InvitationMail.name)
     return build_invitation_progress(ctx.tx.people.list_without_account(), invited, ctx.now)
 

@@ -1,4 +1,8 @@
-"""The secretariat reminds everybody who has something to do."""
+"""The `nudge` command, with which the secretariat reminds everybody who still has something to do.
+
+It sends extra reminders, besides those that the rules plan. The secretary first sees a preview, in which they
+can untick recipients.
+"""
 
 from __future__ import annotations
 
@@ -21,8 +25,8 @@ from bot.ports.outgoing import PlannedPrompt
 from bot.prompts import previews
 from bot.prompts.arrivals import find_arrivals
 from bot.prompts.cards import reminders
-from bot.prompts.kinds import REMINDERS
-from bot.prompts.planning import list_reminders
+from bot.prompts.kinds import REMINDERS_BY_NAME
+from bot.prompts.planning import list_extra_reminders
 from bot.requests import Reply
 from bot.views import plain
 from bot.votes.lead_reminders import offer_lead_reminder
@@ -37,29 +41,35 @@ class Nudge:
 
     reply: Reply
     prompts: Sequence[Prompt] = ()
-    people: int = 0
+    recipient_count: int = 0
 
 
 def _prepare_nudge(ctx: Context) -> Nudge | None:
-    """Calculates a confirmed nudge on the snapshot, so that ballots do not wait.
+    """Calculates a confirmed nudge on a read-only snapshot, so that ballots need not wait for it.
 
-    If somebody acts in the meantime, their reminder is skipped when it is sent.
+    It runs before the handler, which gets the result as `ctx.writes_if_result`. Returns None if the sender
+    has not confirmed yet. If somebody acts in the meantime, their reminder is skipped when it is sent.
     """
     return _calculate_nudge(ctx) if ctx.has_confirmed else None
 
 
-def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
-    """A lead is also offered their own reminder."""
+def _offer_alternatives(ctx: Context, refusal: Refusal) -> Refusal:
+    """Adds helpful buttons to the refusal for a sender who may not use `nudge`.
+
+    They can see who has not voted. A group's lead can also send their own reminder.
+    """
     if not ctx.is_allowed(Action.SEE):
         return refusal
-    own = [vote for vote in list_open_votes(ctx.tx) if offer_lead_reminder(ctx.tx, vote, ctx.actor, ctx.l10n)]
-    if own:
+    remindable_votes = [
+        vote for vote in list_open_votes(ctx.tx) if offer_lead_reminder(ctx.tx, vote, ctx.actor, ctx.l10n)
+    ]
+    if remindable_votes:
         refusal = NotAllowed(
             "Only the secretariat can remind everybody.",
             remedy="You can send one reminder to your group’s voters.",
         )
-        number = [str(own[0].id)] if len(own) == 1 else []
-        refusal.offer("Remind non-responders", "remindvote", *number)
+        vote_args = [str(remindable_votes[0].id)] if len(remindable_votes) == 1 else []
+        refusal.offer("Remind non-responders", "remindvote", *vote_args)
     return refusal.offer("Who has not voted", "votes", "missing")
 
 
@@ -75,7 +85,7 @@ def _offer_missing(ctx: Context, refusal: Refusal) -> Refusal:
         Param("about", Takes.WORD, "Type of reminder", optional=True, keyword="for", key=True),
     ),
     writes_if=_prepare_nudge,
-    helps=_offer_missing,
+    helps=_offer_alternatives,
     title="Send reminders",
     submit="Send reminders",
     labels=("Remind non-responders",),
@@ -84,52 +94,67 @@ def nudge(ctx: Context) -> Reply:
     planned = ctx.writes_if_result if isinstance(ctx.writes_if_result, Nudge) else _calculate_nudge(ctx)
     if planned.prompts:
         ctx.tx.deliveries.plan(planned.prompts)
-        ctx.log("nudged", "community", people=planned.people)
+        ctx.log("nudged", "community", people=planned.recipient_count)
     return planned.reply
 
 
 def _calculate_nudge(ctx: Context) -> Nudge:
+    """Works out who gets which reminder, and stores nothing. Raises `MustAsk` if the sender must confirm."""
     vote_id = require_vote(ctx).id if "vote" in ctx.values else None
     about = "vote" if vote_id else ctx.text("about")
-    if about and about not in REMINDERS:
+    if about and about not in REMINDERS_BY_NAME:
         raise Refusal("“{word}” is not a valid option for this command.", word=about).offer(
             "See what is missing", "desk"
         )
-    only = REMINDERS.get(about)
+    only_kind = REMINDERS_BY_NAME.get(about)
     prompts = [
-        reminder for reminder in list_reminders(ctx.tx, only, vote_id) if reminder.member_id != ctx.member.id
+        reminder
+        for reminder in list_extra_reminders(ctx.tx, only_kind, vote_id)
+        if reminder.member_id != ctx.member.id
     ]
     if not prompts:
-        why = ctx.l10n.text("Everyone has either responded or been reminded in the last 24 hours.")
-        return Nudge(ctx.done("Nobody to remind", why, ctx.button("See what is missing", "desk")))
-    arriving = previews.select_arriving(ctx, prompts)
+        reason = ctx.l10n.text("Everyone has either responded or been reminded in the last 24 hours.")
+        return Nudge(ctx.done("Nobody to remind", reason, ctx.button("See what is missing", "desk")))
+    deliverable = previews.select_deliverable(ctx, prompts)
     reached = {
-        member: arrival for member, arrival in _foresee_arrivals(ctx, arriving).items() if not arrival.reason
+        member: arrival
+        for member, arrival in _predict_arrivals(ctx, deliverable).items()
+        if not arrival.reason
     }
-    others = {expect(prompt.member_id) for prompt in prompts} - reached.keys()
-    lost = select_unreachable(ctx.tx, ctx.tx.people.list_by_ids(others))
+    unreached_ids = {expect(prompt.member_id) for prompt in prompts} - reached.keys()
+    unreached = select_unreachable(ctx.tx, ctx.tx.people.list_by_ids(unreached_ids))
     if not reached:
-        return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, lost, ctx.l10n)))
+        return Nudge(Reply(reminders.render_nobody_reached(ctx.tx, unreached, ctx.l10n)))
     if not ctx.has_confirmed:
-        _confirm_reminders(ctx, [prompt for prompt in arriving if prompt.member_id in reached], reached, lost)
-    chosen = previews.list_chosen(ctx, reached)
-    # People whose connection is cut get their reminders once it works again.
-    reminded = {*chosen, *(member.id for member, why in lost if why in CONNECTION_REASONS)}
-    card = reminders.render_sent(ctx.tx, [reached[reader] for reader in chosen], lost, ctx.l10n)
-    return Nudge(Reply(card), [prompt for prompt in arriving if prompt.member_id in reminded], len(chosen))
+        _confirm_reminders(
+            ctx, [prompt for prompt in deliverable if prompt.member_id in reached], reached, unreached
+        )
+    chosen = previews.list_chosen_readers(ctx, reached)
+    # People whose workspace or email server is disconnected get their reminders once it works again.
+    reminded_ids = {*chosen, *(member.id for member, reason in unreached if reason in CONNECTION_REASONS)}
+    card = reminders.render_nudge_receipt(ctx.tx, [reached[reader] for reader in chosen], unreached, ctx.l10n)
+    return Nudge(
+        Reply(card), [prompt for prompt in deliverable if prompt.member_id in reminded_ids], len(chosen)
+    )
 
 
-def _foresee_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, DeliveryStatus]:
+def _predict_arrivals(ctx: Context, prompts: Iterable[Prompt]) -> dict[int, DeliveryStatus]:
+    """Returns, by member id, when each reader would get their reminder, or why they would not."""
     readers = {prompt.member_id: prompt for prompt in prompts if prompt.member_id is not None}
     return find_arrivals(ctx.tx, {member: PlannedPrompt(prompt) for member, prompt in readers.items()})
 
 
 def _confirm_reminders(
-    ctx: Context, prompts: list[Prompt], reached: Mapping[int, DeliveryStatus], lost: UnreachablePeople
+    ctx: Context, prompts: list[Prompt], reached: Mapping[int, DeliveryStatus], unreached: UnreachablePeople
 ) -> None:
     title = ctx.l10n.count("Remind {count} person?", "Remind {count} people?", len(reached))
     messages = previews.preview_messages(ctx, prompts)
-    listed = reached.items() if len(reached) <= previews.MOST_TICKS else ()
-    ways = {reader: previews.describe_way(ctx, ctx.tx.people.member(reader), c) for reader, c in listed}
-    notes = reminders.render_lost(ctx.tx, lost, ctx.l10n)
-    previews.confirm_sending(ctx, plain(title), ctx.l10n.words("Send reminders"), messages, ways, notes)
+    listed = reached.items() if len(reached) <= previews.MAX_CHECKBOXES else ()
+    delivery_notes = {
+        reader: previews.describe_delivery(ctx, ctx.tx.people.member(reader), arrival)
+        for reader, arrival in listed
+    }
+    notes = reminders.render_unreached(ctx.tx, unreached, ctx.l10n)
+    previews.confirm_sending(
+        ctx, plain(title), ctx.l10n.words("Send reminders"), messages, delivery_notes, notes
+    )

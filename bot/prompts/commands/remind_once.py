@@ -1,4 +1,4 @@
-"""A poll's author, or the lead of a group that votes, can once remind those who have not answered."""
+"""Lets a poll's author, or the lead of a group that is voting, send one reminder to non-responders."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from bot.facts.groups import list_polled_ids
 from bot.facts.votes import lock_vote
 from bot.notifications.reach import Reach, find_reach, render_reach
 from bot.ports.outgoing import PromptState
-from bot.prompts.planning import list_reminders
+from bot.prompts.planning import list_extra_reminders
 from bot.requests import Reply
 from bot.views import Strong, Text
 from bot.votes.cards.questions import name_question
@@ -41,11 +41,13 @@ router = Router()
 
 
 def _list_remindable(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the form's choices: the open polls for which the sender may send a reminder."""
     polls = (poll for poll in list_latest_polls(ctx) if poll.is_open(ctx.now))
     return [build_poll_menu_entry(poll) for poll in polls if may_remind_of_poll(ctx.tx, poll, ctx.member)]
 
 
-def _find_poll(ctx: Context) -> QuickPoll:
+def _require_remindable_poll(ctx: Context) -> QuickPoll:
+    """Locks and returns the poll. Raises a `Refusal` if the sender may not send a reminder for it."""
     ctx.tx.quick_polls.lock(ctx.number("poll"))
     poll = find_open_poll(ctx)
     check_may_remind(ctx.tx, poll, ctx.member)
@@ -62,41 +64,47 @@ def _find_poll(ctx: Context) -> QuickPoll:
     title="Send reminders",
     hidden=True,
     never_asks=True,
-    requires=_find_poll,
+    requires=_require_remindable_poll,
 )
 def remind_of_poll(ctx: Context) -> Reply:
-    poll = _find_poll(ctx)
-    people = _list_silent(ctx, poll)
-    show = ctx.button("View poll", "answers", str(poll.id), "own")
+    poll = _require_remindable_poll(ctx)
+    member_ids = _list_non_responders(ctx, poll)
+    view_button = ctx.button("View poll", "answers", str(poll.id), "own")
     reach = find_reach(
-        ctx.tx, PollReminder, people, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
+        ctx.tx, PollReminder, member_ids, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
     )
-    if not (people if poll.anonymous else reach.arrival_times):
+    # For an anonymous poll, the reply must not show whether the remaining people can be reached.
+    if not (member_ids if poll.anonymous else reach.arrival_times):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already answered, has paused reminders or will "
             "receive the poll soon."
         )
-        return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, show)
+        return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, view_button)
     if ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) is None:
         check_daily_limit(ctx)  # these are the poll's first private messages
-    readers = _say_readers(ctx, reach, is_secret=poll.anonymous)
+    reach_text = _describe_recipients(ctx, reach, is_secret=poll.anonymous)
     key = Key.POLL.of(poll.id)
-    _confirm(ctx, ctx.l10n.paragraph(Strong(poll.question)), readers, quotes=key)
-    PollReminder(poll.id).send(ctx.tx, people, key=join_key(key, "reminded"), deadline=poll.closes_at)
-    return ctx.show(ctx.l10n.words("Reminders sent"), readers, show)
+    _confirm(ctx, ctx.l10n.paragraph(Strong(poll.question)), reach_text, quotes=key)
+    PollReminder(poll.id).send(ctx.tx, member_ids, key=join_key(key, "reminded"), deadline=poll.closes_at)
+    return ctx.show(ctx.l10n.words("Reminders sent"), reach_text, view_button)
 
 
-def _list_silent(ctx: Context, poll: QuickPoll) -> set[int]:
-    """The people who have not answered, unless they have paused reminders or the poll is on its way."""
+def _list_non_responders(ctx: Context, poll: QuickPoll) -> set[int]:
+    """Returns the ids of the people who have not answered the poll.
+
+    People are left out if they have paused reminders, or if the poll's first message to them is still
+    pending.
+    """
     tx = ctx.tx
     first_messages = tx.deliveries.list_about([PollOpened.name], poll.id)
-    awaiting = {planned.prompt.member_id for planned in first_messages if planned.state is PromptState.NEW}
-    asked = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
-    silent = tx.people.list_by_ids(asked - tx.quick_polls.answers(poll.id).keys() - awaiting)
-    return {member.id for member in silent if (member.snoozed_until or ctx.now) <= ctx.now}
+    pending_ids = {planned.prompt.member_id for planned in first_messages if planned.state is PromptState.NEW}
+    polled_ids = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
+    non_responders = tx.people.list_by_ids(polled_ids - tx.quick_polls.answers(poll.id).keys() - pending_ids)
+    return {member.id for member in non_responders if (member.snoozed_until or ctx.now) <= ctx.now}
 
 
-def _find_vote(ctx: Context) -> Vote:
+def _require_remindable_vote(ctx: Context) -> Vote:
+    """Locks and returns the vote. Raises a `Refusal` if the sender may not send a reminder for it."""
     vote = require_vote(ctx)
     ctx.authorise(Action.RUN_GROUP, Target(group_id=vote.group_id))
     locked = lock_vote(ctx.tx, vote.id)
@@ -114,42 +122,52 @@ def _find_vote(ctx: Context) -> Vote:
     title="Send reminders",
     hidden=True,
     never_asks=True,
-    requires=_find_vote,
+    requires=_require_remindable_vote,
 )
 def remind_of_vote(ctx: Context) -> Reply:
-    """These are the reminders of the secretariat's `nudge`, under keys that show who has sent them."""
-    vote = _find_vote(ctx)
-    asked = list_notified_ids(ctx.tx, vote.id) - {ctx.member.id}
-    reminders = [one for one in list_reminders(ctx.tx, VoteReminder, vote.id) if one.member_id in asked]
-    people = {expect(reminder.member_id) for reminder in reminders}
-    awake = list_vote_session_attendees(ctx.tx, vote.id)
+    """Sends the same reminders as the secretariat's `nudge`, under keys that show that a lead has
+    sent them.
+    """
+    vote = _require_remindable_vote(ctx)
+    notified_ids = list_notified_ids(ctx.tx, vote.id) - {ctx.member.id}
+    reminders = [
+        prompt
+        for prompt in list_extra_reminders(ctx.tx, VoteReminder, vote.id)
+        if prompt.member_id in notified_ids
+    ]
+    member_ids = {expect(reminder.member_id) for reminder in reminders}
+    in_session_ids = list_vote_session_attendees(ctx.tx, vote.id)
     reach = find_reach(
         ctx.tx,
         VoteReminder,
-        people,
+        member_ids,
         None,
         deadline=vote.closes_at,
         can_send_email=ctx.can_send_email,
-        awake=awake,
+        awake=in_session_ids,
     )
     is_secret = vote.rule.secrecy is not Secrecy.OPEN
     details = ctx.button("Details", "vote", str(vote.id))
-    if not (people if is_secret else reach.arrival_times):
+    if not (member_ids if is_secret else reach.arrival_times):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already voted, was notified in the last 24 hours or "
             "will be notified soon."
         )
         return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, details)
-    readers = _say_readers(ctx, reach, is_secret=is_secret)
-    _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), readers)
+    reach_text = _describe_recipients(ctx, reach, is_secret=is_secret)
+    _confirm(ctx, ctx.l10n.paragraph(Strong(name_question(vote.rule, ctx.l10n))), reach_text)
     ctx.tx.deliveries.plan(
-        [replace(one, key=join_key(LEAD_REMINDER_KEY_PREFIX, one.key)) for one in reminders]
+        [replace(prompt, key=join_key(LEAD_REMINDER_KEY_PREFIX, prompt.key)) for prompt in reminders]
     )
-    return ctx.show(ctx.l10n.words("Reminders sent"), readers, details)
+    return ctx.show(ctx.l10n.words("Reminders sent"), reach_text, details)
 
 
-def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
-    """A secret question gets no numbers: a time zone or an unreachable person would show who is left."""
+def _describe_recipients(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
+    """Returns the text that says how many people get the reminder, and when.
+
+    For a secret question it has no numbers, because a time zone or an unreachable person would reveal who has
+    not answered.
+    """
     if is_secret:
         return ctx.muted(
             "Everyone who can be reached will receive one reminder, outside their quiet hours. "
@@ -158,12 +176,15 @@ def _say_readers(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
     return render_reach(reach, ctx.l10n, ctx.member.zone, shows_names=False)
 
 
-def _confirm(ctx: Context, question: Text, readers: Text | None, quotes: str = "") -> None:
-    """Call it before the reminders are planned, or the preview would list their readers."""
+def _confirm(ctx: Context, question: Text, reach_text: Text | None, quotes: str = "") -> None:
+    """Asks the sender to confirm.
+
+    Call it before the reminders are queued, or the preview would list their readers.
+    """
     ctx.confirm(
         ctx.l10n.words("Remind those who have not responded?"),
         question,
-        readers,
+        reach_text,
         ctx.muted("You can only send this reminder once."),
         yes=ctx.l10n.words("Send reminders"),
         quotes=quotes,

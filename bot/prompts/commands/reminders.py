@@ -16,18 +16,21 @@ from bot.groups.news_schedules import list_scheduled_requests
 from bot.notifications.notification import RenderContext
 from bot.phrases import gettext_noop
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
-from bot.prompts.kinds import REMINDERS
-from bot.prompts.upcoming import count_audience
+from bot.prompts.kinds import REMINDERS_BY_NAME
+from bot.prompts.upcoming import describe_audience
 from bot.requests import Reply
 from bot.views import Strong, Text
 
 router = Router()
 
 _HORIZONS = (timedelta(weeks=5), timedelta(weeks=53))
-"""The longer one costs more, so it is only used if the shorter one has too few reminders."""
-_FEW = 6
-_MOST = 10
-_NAMES = {
+"""How far to look ahead.
+
+The longer forecast is slower, so it is only used if the shorter one has too few rows.
+"""
+_MIN_ROWS = 6
+_MAX_ROWS = 10
+_LABEL_BY_KIND = {
     "mandate-expiring": gettext_noop("A mandate ends soon"),
     "missing": gettext_noop("Outstanding tasks for the meeting"),
     "review-due": gettext_noop("A mandate review is due"),
@@ -35,10 +38,10 @@ _NAMES = {
     "update": gettext_noop("A report is due"),
     "action-due": gettext_noop("An action item is due"),
 }
-"""For the reminders that have no label or topic that suits this list."""
+"""Labels for the reminders whose own label or topic does not suit this list."""
 
 _Row = tuple[datetime, str, int]
-"""When the first person gets it, its name, and how many people get it."""
+"""One reminder: when the first person gets it, its name, and how many people get it."""
 
 
 @router.command(
@@ -49,15 +52,15 @@ _Row = tuple[datetime, str, int]
     effect=Effect.READS,
 )
 def show_reminders(ctx: Context) -> Reply:
-    """A secretary sees everybody's."""
+    """Shows the sender's coming reminders. A secretary sees everybody's."""
     l10n = ctx.l10n
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    reader = None if is_secretary else ctx.member.id
+    reader_id = None if is_secretary else ctx.member.id
     for horizon in _HORIZONS:
-        rows = list(_list_reminders(ctx, reader, horizon))
-        if len(rows) >= _FEW:
+        rows = list(_list_reminders(ctx, reader_id, horizon))
+        if len(rows) >= _MIN_ROWS:
             break
-    rows = sorted([*rows, *_list_requests(ctx, reader)])
+    rows = sorted([*rows, *_list_update_requests(ctx, reader_id)])
     pause = _describe_pause(ctx)
     buttons = (
         ctx.button("Resume reminders", "snooze", "back") if pause else None,
@@ -71,8 +74,8 @@ def show_reminders(ctx: Context) -> Reply:
         if is_secretary
         else l10n.words("Your upcoming reminders"),
         pause,
-        *_render_days(ctx, rows[:_MOST], has_counts=is_secretary),
-        ctx.muted("More reminders are scheduled for later dates.") if len(rows) > _MOST else None,
+        *_render_days(ctx, rows[:_MAX_ROWS], shows_counts=is_secretary),
+        ctx.muted("More reminders are scheduled for later dates.") if len(rows) > _MAX_ROWS else None,
         ctx.muted("Reminders that are no longer needed will not be sent."),
         *buttons,
     )
@@ -89,46 +92,55 @@ def _describe_pause(ctx: Context) -> Text | None:
     )
 
 
-def _render_days(ctx: Context, rows: Sequence[_Row], *, has_counts: bool) -> Iterator[Text]:
-    """One line per day, because the reminders of a day usually come in one message."""
+def _render_days(ctx: Context, rows: Sequence[_Row], *, shows_counts: bool) -> Iterator[Text]:
+    """Yields one line per day, because the reminders of a day usually come in one message."""
     l10n = ctx.l10n
-    for day, of_day in groupby(rows, key=lambda row: to_local(row[0], ctx.member.zone).date()):
+    for day, day_rows in groupby(rows, key=lambda row: to_local(row[0], ctx.member.zone).date()):
         names = (
-            f"{name} ({count_audience(people, 0, l10n)})" if has_counts else name
-            for _, name, people in of_day
+            f"{name} ({describe_audience(people, 0, l10n)})" if shows_counts else name
+            for _, name, people in day_rows
         )
         yield l10n.paragraph(Strong(l10n.weekday(day)), l10n.words(": "), " · ".join(names))
 
 
-def _list_reminders(ctx: Context, reader: int | None, horizon: timedelta) -> Iterator[_Row]:
-    alike: dict[object, list[ForecastPrompt]] = {}
-    for one in forecast_prompts(ctx.tx, ctx.now + horizon, mails=ctx.can_send_email, reader=reader):
-        is_named_alike = one.about in _NAMES or REMINDERS[one.about].label
-        subject = one.deadline if is_named_alike else one.subject_id
-        alike.setdefault((one.about, one.time_name, subject), []).append(one)
-    for prompts in list(alike.values())[: _MOST + 1]:
-        yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({one.member.id for one in prompts})
+def _list_reminders(ctx: Context, reader_id: int | None, horizon: timedelta) -> Iterator[_Row]:
+    """Yields a row for each coming reminder of one member, or of everybody if `reader_id` is None.
+
+    It yields one row more than is shown, so that the caller can tell whether there are more.
+    """
+    prompts_by_row: dict[object, list[ForecastPrompt]] = {}
+    for prompt in forecast_prompts(
+        ctx.tx, ctx.now + horizon, can_send_email=ctx.can_send_email, reader_id=reader_id
+    ):
+        # Reminders with a fixed label share a row per deadline. The others get a row per subject.
+        has_fixed_label = prompt.about in _LABEL_BY_KIND or REMINDERS_BY_NAME[prompt.about].label
+        subject = prompt.deadline if has_fixed_label else prompt.subject_id
+        prompts_by_row.setdefault((prompt.about, prompt.time_name, subject), []).append(prompt)
+    for prompts in list(prompts_by_row.values())[: _MAX_ROWS + 1]:
+        yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({prompt.member.id for prompt in prompts})
 
 
-def _name_reminder(ctx: Context, one: ForecastPrompt) -> str:
-    kind = REMINDERS[one.about]
-    if label := _NAMES.get(one.about, kind.label):
+def _name_reminder(ctx: Context, forecast: ForecastPrompt) -> str:
+    kind = REMINDERS_BY_NAME[forecast.about]
+    if label := _LABEL_BY_KIND.get(forecast.about, kind.label):
         return ctx.l10n.words(label)
-    prompt = Prompt("", kind.name, one.subject_id, one.at, one.deadline, one.data, one.member.id)
+    prompt = Prompt(
+        "", kind.name, forecast.subject_id, forecast.at, forecast.deadline, forecast.data, forecast.member.id
+    )
     return kind.from_prompt(prompt).name_topic(
-        RenderContext.from_prompt(ctx.tx, prompt, one.member, ctx.l10n)
+        RenderContext.from_prompt(ctx.tx, prompt, forecast.member, ctx.l10n)
     )
 
 
-def _list_requests(ctx: Context, reader: int | None) -> Iterator[_Row]:
-    """The regular requests for news that leads have set."""
+def _list_update_requests(ctx: Context, reader_id: int | None) -> Iterator[_Row]:
+    """Yields a row for each group whose leads have set a recurring update request."""
     times: dict[int, list[datetime]] = {}
     for prompt in list_scheduled_requests(ctx.tx, late_by=timedelta(0)):
-        if reader in (None, prompt.member_id):
+        if reader_id in (None, prompt.member_id):
             times.setdefault(prompt.subject_id, []).append(prompt.due_at)
-    for group_id, due in times.items():
+    for group_id, due_times in times.items():
         yield (
-            min(due),
+            min(due_times),
             ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(group_id)),
-            len(due),
+            len(due_times),
         )

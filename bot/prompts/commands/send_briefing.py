@@ -1,4 +1,4 @@
-"""The secretariat sends the briefing of a meeting, earlier than planned or again."""
+"""The command with which the secretariat sends a meeting's briefing early, or sends it again."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bot.meetings.cards.briefing_message import render_briefing
 from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.notifications.audience import list_reached_ids, list_recipients
 from bot.prompts import previews
-from bot.prompts.upcoming import count_audience
+from bot.prompts.upcoming import describe_audience
 from bot.requests import Reply
 
 router = Router()
@@ -44,7 +44,10 @@ def _require_briefing_to_send(ctx: Context) -> None:
     requires=_require_briefing_to_send,
 )
 def brief(ctx: Context) -> Reply:
-    """Stores only the secretary's own copy. The planner adds the others in steps, so no ballot waits."""
+    """Queues only the secretary's own copy, which also records that the briefing was sent.
+
+    The planner then adds the other copies in batches, so that no ballot has to wait.
+    """
     tx, meeting = ctx.tx, require_coming_meeting(ctx)
     if not ctx.has_confirmed:
         channels = len(tx.conversations.list_followers(tx.groups.plenary.id))
@@ -53,18 +56,19 @@ def brief(ctx: Context) -> Reply:
             ctx.member.id,
             *list_reached_ids(tx, ScheduledBriefing, briefed, meeting.id, can_send_email=ctx.can_send_email),
         }
-        audience = count_audience(len(readers), channels, ctx.l10n)
-        message = previews.Message(render_briefing(tx, meeting, ctx.l10n), ())
+        audience = describe_audience(len(readers), channels, ctx.l10n)
+        message = previews.MessagePreview(render_briefing(tx, meeting, ctx.l10n), ())
         intro = (
             ctx.muted("Nothing has been sent yet."),
             ctx.l10n.text("The briefing will be sent {audience}.", audience=audience),
-            *previews.describe_messages(ctx, [message]),
+            *previews.render_excerpts(ctx, [message]),
         )
         ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
+    # A second press within a few minutes sends nothing.
     if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefing_times(tx, meeting)):
         key = join_key(BriefingCopy.name, meeting.id, format_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
-        replan_prompts(tx)  # writes to the outbox cause no planning
+        replan_prompts(tx)  # a write to the outbox does not trigger the planner
     return ctx.done(
         "Briefing",
         ctx.l10n.text("The briefing is on its way."),

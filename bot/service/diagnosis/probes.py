@@ -17,7 +17,7 @@ from bot.home.cards.trial import render_trial
 from bot.phrases import Localizer, Localizers
 from bot.ports import Address, Transaction
 from bot.ports.messenger import Envelope
-from bot.prompts.mail_envelopes import say_replies_unread
+from bot.prompts.mail_envelopes import render_no_reply_note
 from bot.views import Card
 
 
@@ -65,6 +65,6 @@ def _list_mailboxes(tx: Transaction, member: Member, l10n: Localizer) -> Iterato
             "You are receiving this message because you are a member of the secretariat and "
             "someone is testing Plenary."
         )
-        reasons = (reason, say_replies_unread(l10n))
+        reasons = (reason, render_no_reply_note(l10n))
         envelope = Envelope(choose_name(tx.community.names, l10n.language), reasons, is_private=True)
         yield replace(build_email_address(email, member), envelope=envelope)

@@ -44,7 +44,7 @@ from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.files.attaching import build_file_id_args, list_offered_ids
 from bot.notifications.notification import MessageEdit
 from bot.notifications.reach import render_reach
-from bot.prompts.previews import name_readers, preview_messages, select_arriving
+from bot.prompts.previews import preview_messages, render_readers_and_titles, select_deliverable
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import COMMANDS_SHOWING_TIME_ZONES
 from bot.views import Button, Element, Form, Paragraph, Several, Style
@@ -88,7 +88,7 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
 def _list_queued_messages(ctx: Context) -> list[Prompt]:
     """Returns the new messages that the handler has queued and that would reach their recipients."""
     prompts = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != MessageEdit.name]
-    return select_arriving(ctx, prompts)
+    return select_deliverable(ctx, prompts)
 
 
 def _count_recipients(ctx: Context, proposal: Proposal | None) -> int:
@@ -179,7 +179,7 @@ def _render_recipients(ctx: Context, proposal: Proposal) -> Iterator[Element]:
         return
     messages = preview_messages(ctx, _list_queued_messages(ctx))
     if proposal.is_warning and messages:
-        yield from name_readers(ctx, messages)
+        yield from render_readers_and_titles(ctx, messages)
     elif count := len({reader for message in messages for reader in message.readers}):
         yield ctx.l10n.count_text(
             "{count} person will receive a message.",

@@ -20,7 +20,7 @@ from bot.people.code_mails import activate_sign_in_link, make_sign_in_link
 from bot.phrases import Localizer
 from bot.ports import Gone, Transaction, Undelivered
 from bot.ports.outgoing import Delivery, PromptState
-from bot.prompts.kinds import KINDS, load_notification
+from bot.prompts.kinds import KINDS_BY_NAME, load_notification
 from bot.sending import OutgoingMessage
 from bot.views import Card
 
@@ -79,5 +79,5 @@ def build_fresh_invitation(
 
 def _rank_card(prompt: Prompt) -> tuple[bool, bool]:
     """Returns a sort key that puts changes first, and then questions."""
-    kind = KINDS[prompt.kind]
+    kind = KINDS_BY_NAME[prompt.kind]
     return kind.position is not Position.FIRST, not kind.is_question()

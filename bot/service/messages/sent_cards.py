@@ -41,7 +41,7 @@ def have_different_buttons(digest: str, other: str) -> bool:
 
 
 def _keeps_text(prompt: Prompt) -> bool:
-    return kinds.KINDS[prompt.kind].redraw is Redraw.BUTTONS_ONLY
+    return kinds.KINDS_BY_NAME[prompt.kind].redraw is Redraw.BUTTONS_ONLY
 
 
 def build_shown(prompt: Prompt, card: Card) -> ShownContent:
@@ -71,11 +71,11 @@ def render_sent_message(
         card = card.drop_buttons(find_refused(tx, reader, card.buttons))
         shown[prompt] = build_shown(prompt, card)
         # A mere notice keeps its position when it is outdated.
-        if is_current or prompt.kind not in kinds.ASKING:
+        if is_current or prompt.kind not in kinds.ASKING_REMINDERS:
             current_cards.append((prompt, card))
         else:
-            answered_by_part[kinds.identify_part(prompt)] = card
-    open_parts = {kinds.identify_part(prompt) for prompt, _ in current_cards}
+            answered_by_part[kinds.build_part_key(prompt)] = card
+    open_parts = {kinds.build_part_key(prompt) for prompt, _ in current_cards}
     answered = [card for part, card in answered_by_part.items() if part not in open_parts]
     if current_cards or answered:
         return kinds.join_cards(current_cards, l10n, answered), shown
@@ -86,8 +86,8 @@ def render_sent_prompt(
     tx: Transaction, prompt: Prompt, reader: Member, l10n: Localizer, url: str, *, mails: bool
 ) -> tuple[Card | None, bool]:
     """Returns the card that a sent prompt shows now, if any, and whether it would still be sent."""
-    current = kinds.render_prompt(tx, prompt, reader, l10n, url, mails=mails)
-    card = current or kinds.render_afterwards(tx, prompt, reader, l10n, url)
+    current = kinds.render_prompt(tx, prompt, reader, l10n, url, can_send_email=mails)
+    card = current or kinds.render_expired_prompt(tx, prompt, reader, l10n, url)
     if _keeps_text(prompt) and kinds.may_read(tx, prompt, reader):
         card = _restore_text(tx.drawings.get_sent_text(prompt), card)
     return card, current is not None

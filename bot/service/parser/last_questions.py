@@ -49,7 +49,10 @@ def find_replied_card(ctx: Context) -> Card | None:
     if message is None:
         return None
     cards = (
-        (prompt, render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, mails=ctx.can_send_email))
+        (
+            prompt,
+            render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, can_send_email=ctx.can_send_email),
+        )
         for prompt in message.prompts
     )
     open_cards = [(prompt, card) for prompt, card in cards if card]

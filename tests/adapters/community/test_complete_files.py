@@ -22,7 +22,7 @@ from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, find_group
 from bot.domain.profiles import Body, ElectionRules, Kind, Profile, QuorumOf, Secrecy, Share
 from bot.domain.spelling import fold_text
-from bot.prompts.kinds import REMINDERS
+from bot.prompts.kinds import REMINDERS_BY_NAME
 from manifest import list_communities
 from tests.adapters.community.conftest import COUNCIL
 
@@ -207,7 +207,7 @@ def test_what_a_file_leaves_out_has_a_meaning() -> None:
     ]  # fmt: skip
     assert [kind.votes for kind in community.kinds] == [True, False]
     assert community.calendar is None
-    assert {rule.about for rule in community.prompts} == set(REMINDERS)
+    assert {rule.about for rule in community.prompts} == set(REMINDERS_BY_NAME)
 
 
 def test_a_file_with_seats_may_leave_their_election_out() -> None:

@@ -82,7 +82,7 @@ def test_a_refused_secret_is_reported_although_no_message_waits(
     async def read_desk() -> str:
         store = open_store(database_url, parse=described, clock=lambda now: now)
         try:
-            return str(await store.read(lambda tx: build_desk(tx, WORDS("en"), mails=False)))
+            return str(await store.read(lambda tx: build_desk(tx, WORDS("en"), can_send_email=False)))
         finally:
             await store.close()
 
