@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from bot.home.commands.help import SUBJECTS
-from bot.home.grammar import NOUNS, Route, Verb, write_line
+from bot.home.commands.help import SUBJECT_TITLES
+from bot.home.grammar import NOUNS, Route, Verb, format_example_line
 from tests.rigs.office import REGISTRY, WORDS
 
 PAGE = Path(__file__).parents[1] / "docs" / "commands.md"
@@ -32,12 +32,12 @@ def _write_words(context: str, keys: Iterable[str]) -> str:
 
 def _name_commands(route: Route) -> str:
     own = f"`{route.command} … {route.suffix}`" if route.suffix else f"`{route.command}`"
-    return f"{own}, or else {_name_commands(route.otherwise)}" if route.otherwise else own
+    return f"{own}, or else {_name_commands(route.fallback)}" if route.fallback else own
 
 
 def _write_grammar() -> Iterator[str]:
     rows = (
-        (f"`{write_line(noun, verb, route, _NAMES['group'], WORDS('en'))}`", _name_commands(route))
+        (f"`{format_example_line(noun, verb, route, _NAMES['group'], WORDS('en'))}`", _name_commands(route))
         for noun, routes in NOUNS.items()
         for verb, route in routes.items()
     )
@@ -50,7 +50,7 @@ def _write_grammar() -> Iterator[str]:
 
 def _write_commands() -> Iterator[str]:
     listed = [command for _, command in sorted(REGISTRY.commands.items()) if not command.hidden]
-    for folder, title in SUBJECTS.items():
+    for folder, title in SUBJECT_TITLES.items():
         own = (command for command in listed if command.handler.__module__.split(".")[1] == folder)
         yield f"### {title}\n"
         rows = ((f"`{command.example.format(**_NAMES)}`", command.summary) for command in own)

@@ -25,7 +25,7 @@ from adapters.text.times import format_near
 from adapters.web.live_parts import name_parts
 from bot import views
 from bot.files.cards import upload_button
-from bot.home.commands.files import ADD_FILE
+from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_preview_button
 
@@ -293,8 +293,8 @@ class Renderer:
 
     def upload(self, subject: str, style: str = "") -> str:
         """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""
-        button = views.Button("", ADD_FILE, (subject,))
-        if self.keys is None or ADD_FILE in self.unused or button in self.refused:
+        button = views.Button("", ADD_FILE_COMMAND, (subject,))
+        if self.keys is None or ADD_FILE_COMMAND in self.unused or button in self.refused:
             return ""
         self.offered.add(button)
         link = upload_button(subject, self._reader.l10n)

@@ -23,7 +23,7 @@ from bot.domain.files import (
     format_file_ids,
     predict_file_problem,
 )
-from bot.home.commands.files import ADD_FILE
+from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.requests import FILE_IDS_FIELD, Args, Reply
@@ -104,7 +104,9 @@ class Upload:
             if not new:
                 return None
             args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new)})
-            reply = await self.site.dispatch(self.visit.request(secrets.token_hex(16), ADD_FILE, args))
+            reply = await self.site.dispatch(
+                self.visit.request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
+            )
         by_id = {file.id: file for file in await self._list_attached()}
         if not by_id.keys() >= set(new):
             return reply

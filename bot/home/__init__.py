@@ -1,1 +1,1 @@
-"""Commands about all subjects: start page, help, settings, invitations, catching up."""
+"""Features that span all subjects: the start page, help, search, settings and catching up."""

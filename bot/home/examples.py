@@ -1,4 +1,9 @@
-"""Finds the examples of the help that work for their reader now, with a real group or number."""
+"""Finds examples for the help that its reader can run right now, with a real group or number.
+
+An example is for a noun and a verb of `grammar.py`, such as “vote close 12”. A `Route` names the command
+behind that pair. This module tries groups or numbers against the command's preconditions, without running it,
+and uses the first that would not be refused.
+"""
 
 from __future__ import annotations
 
@@ -15,16 +20,20 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import can_be_joined
 from bot.facts.agenda import can_edit_agenda
 from bot.groups.destinations import list_sender_groups
-from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable, write_line
+from bot.home.grammar import NOUNS, Route, Verb, format_example_line, list_subject_options, list_usable_routes
 from bot.requests import Args
 
-MOST_TRIED = 20
-"""Groups or numbers for one example, because each needs some queries."""
+MAX_CANDIDATES = 20
+"""How many groups or numbers are tried for one example. Each try needs some queries."""
 _FIRST_NUMBER = re.compile(r"\D+ (\d+)(?!\S)")
+"""Matches an example up to its first number, if that is a word of its own: the 12 in “close 12”."""
 
 
 def can_post(ctx: Context) -> bool:
-    """Somebody without a group is asked to join one."""
+    """Whether the reader can post an update.
+
+    A group that they could join is enough, as they are then asked to join it.
+    """
     return bool(list_sender_groups(ctx)) or any(map(can_be_joined, ctx.tx.groups.all()))
 
 
@@ -33,91 +42,104 @@ def _can_add_item(ctx: Context) -> bool:
     return meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
 
 
-_IS_READY: Mapping[tuple[str, Verb], Callable[[Context], bool]] = {
+_EXTRA_CONDITIONS: Mapping[tuple[str, Verb], Callable[[Context], bool]] = {
     ("update", Verb.NEW): can_post,
     ("agenda", Verb.NEW): _can_add_item,
     ("report", Verb.NEW): lambda ctx: find_example(ctx, "report", Verb.EDIT) is not None,
     ("minutes", Verb.LIST): lambda ctx: bool(ctx.tx.minutes.list_latest(1)),
     ("minutes", Verb.NEW): lambda ctx: ctx.tx.meetings.current_or_last() is not None,
 }
-"""What these pairs need beyond their command's preconditions, which hold for all uses of the command."""
+"""What these nouns and verbs need beyond their command's preconditions, which apply to all its uses."""
 
 
 def find_example(ctx: Context, noun: str, verb: Verb) -> str | None:
-    """A line for this pair that Plenary would accept from the reader. None if there is none now."""
-    is_ready = _IS_READY.get((noun, verb))
+    """Returns a line with this noun and verb that Plenary would accept from the reader now, or None."""
+    is_ready = _EXTRA_CONDITIONS.get((noun, verb))
     if is_ready and not is_ready(ctx):
         return None
     lines = (
-        line for route in list_usable(ctx, NOUNS[noun][verb]) for line in _list_lines(ctx, noun, verb, route)
+        line
+        for route in list_usable_routes(ctx, NOUNS[noun][verb])
+        for line in _list_examples(ctx, noun, verb, route)
     )
     return next(lines, None)
 
 
-def _list_lines(ctx: Context, noun: str, verb: Verb, route: Route) -> Iterator[str]:
-    line = write_line(noun, verb, replace(route, sample=""), "", ctx.l10n)
-    trial = _prepare_trial(ctx, route.command, line)
-    if "{group}" in route.sample:
-        for name in _list_groups(trial):
-            yield write_line(noun, verb, route, name, ctx.l10n)
-    elif route.sample.isdecimal() or route.things:
-        for number in _list_numbers(trial, route):
+def _list_examples(ctx: Context, noun: str, verb: Verb, route: Route) -> Iterator[str]:
+    """Yields the route's examples that would be accepted, one for each suitable group or number."""
+    line = format_example_line(noun, verb, replace(route, example_args=""), "", ctx.l10n)
+    trial_ctx = _build_trial_context(ctx, route.command, line)
+    if "{group}" in route.example_args:
+        for name in _list_accepted_groups(trial_ctx):
+            yield format_example_line(noun, verb, route, name, ctx.l10n)
+    elif route.example_args.isdecimal() or route.subject_options:
+        for number in _list_accepted_numbers(trial_ctx, route):
             yield f"{line} {number}"
-    elif _can_begin(trial, route):
-        yield write_line(noun, verb, route, "", ctx.l10n)
+    elif _can_begin(trial_ctx, route):
+        yield format_example_line(noun, verb, route, "", ctx.l10n)
 
 
-def write_command_example(ctx: Context, command: Command) -> str:
-    """The command's own example, with the number of a real vote, meeting or other subject if there is one."""
+def format_command_example(ctx: Context, command: Command) -> str:
+    """Returns the command's own example, with the number of a real vote, meeting or other subject if there is
+    one.
+    """
     line = format_example(ctx.l10n, command, ctx.tx.community)
     subject = command.subject
-    sample = _FIRST_NUMBER.match(line)
+    match = _FIRST_NUMBER.match(line)
     has_picker = subject is not None and subject.options and subject.takes in (Takes.NUMBER, Takes.MEETING)
-    if not (sample and has_picker and command.is_open_to(ctx.actor)):
+    if not (match and has_picker and command.is_open_to(ctx.actor)):
         return line
-    numbers = _list_numbers(_prepare_trial(ctx, command.name, line), Route(command.name))
-    return line[: sample.start(1)] + next(numbers, sample[1]) + line[sample.end(1) :]
+    numbers = _list_accepted_numbers(_build_trial_context(ctx, command.name, line), Route(command.name))
+    # Replace the example's number with the first real one, or keep it if there is none.
+    return line[: match.start(1)] + next(numbers, match[1]) + line[match.end(1) :]
 
 
-def has_subject(ctx: Context, name: str) -> bool:
-    """Whether the reader could pick something for this command."""
-    return _can_begin(_prepare_trial(ctx, name, name), Route(name))
+def can_pick_subject(ctx: Context, command_name: str) -> bool:
+    """Whether the reader could start this command now, and has something to choose if it needs a subject."""
+    return _can_begin(_build_trial_context(ctx, command_name, command_name), Route(command_name))
 
 
-def _prepare_trial(ctx: Context, name: str, line: str) -> Context:
-    """The request counts as typed, because a typed number of an item is its place on the agenda."""
+def _build_trial_context(ctx: Context, command_name: str, line: str) -> Context:
+    """Returns a context in which the reader seems to have typed this line for the command.
+
+    It must count as typed, because a typed number of an agenda item means its position on the agenda.
+    """
     request = replace(ctx.request, args=Args(line=line))
-    return replace(ctx, command=ctx.commands[name], request=request, values={}, raw_values={})
+    return replace(ctx, command=ctx.commands[command_name], request=request, values={}, raw_values={})
 
 
-def _list_groups(ctx: Context) -> Iterator[str]:
-    """The names of the groups that the command accepts: working groups first, and of these the reader's."""
-    own = list_own_group_ids(ctx)
+def _list_accepted_groups(ctx: Context) -> Iterator[str]:
+    """Yields the names of the groups that the command accepts: working groups first, and of these the
+    reader's own.
+    """
+    own_group_ids = list_own_group_ids(ctx)
     options = ctx.command.params[0].options
     offered = dict(options(ctx)) if options else None
     groups = [group for group in ctx.tx.groups.all() if offered is None or group.slug in offered]
-    groups.sort(key=lambda group: (group.kind is not GroupKind.WORKING, group.id not in own))
-    for group in groups[:MOST_TRIED]:
+    groups.sort(key=lambda group: (group.kind is not GroupKind.WORKING, group.id not in own_group_ids))
+    for group in groups[:MAX_CANDIDATES]:
         if _is_accepted(ctx, group.slug):
             yield format_one_word_name(group.entry, ctx.language)
 
 
-def _list_numbers(ctx: Context, route: Route) -> Iterator[str]:
+def _list_accepted_numbers(ctx: Context, route: Route) -> Iterator[str]:
+    """Yields the numbers of the votes, meetings or other things that the command accepts."""
     if route.command == "read-update":  # it has no picker
         return (str(update.id) for update in ctx.tx.updates.list_latest(None, 1))
-    things = islice(list_things(route, ctx, is_named=True), MOST_TRIED)
-    return (value for value, _ in things if _is_accepted(ctx, value))
+    options = islice(list_subject_options(route, ctx, is_named=True), MAX_CANDIDATES)
+    return (value for value, _ in options if _is_accepted(ctx, value))
 
 
 def _can_begin(ctx: Context, route: Route) -> bool:
-    """Whether the command is accepted without a subject, and has one to offer if it needs one."""
+    """Whether the command is accepted without arguments, and has a subject to offer if it needs one."""
     subject = ctx.command.subject
     if predict_refusal(ctx, {}):
         return False
     if subject is None or subject.optional or subject.options is None:
         return True
-    return any(_list_numbers(ctx, route))
+    return any(_list_accepted_numbers(ctx, route))
 
 
 def _is_accepted(ctx: Context, value: str) -> bool:
+    """Whether the command's preconditions hold with this value as its first argument."""
     return predict_refusal(ctx, {ctx.command.params[0].name: value}) is None

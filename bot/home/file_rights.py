@@ -1,4 +1,7 @@
-"""Decides which members may download a file: those who may read something that it is attached to."""
+"""Decides which members may download a file: those who may read something that it is attached to.
+
+A file's *subjects* are the keys of those things, such as "update:12" or "vote:3".
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from bot.votes.lookup import may_see_vote
 
 
 def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
-    """Until a file is posted, only its sender may."""
+    """Whether the actor may download the file. Until it is attached to something, only its sender may."""
     if not is_allowed(actor, Action.SEE):
         return False
     subjects = tx.files.list_subjects(file.id)
@@ -22,12 +25,15 @@ def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
 
 
 def may_all_members_read(tx: Transaction, file: StoredFile) -> bool:
-    """Whether members without an office may, and therefore a token `as members`."""
+    """Whether members without an office may download the file.
+
+    An API token `as members` has the same rights.
+    """
     return any(_is_for_all_members(tx, subject) for subject in tx.files.list_subjects(file.id))
 
 
 def is_posted(tx: Transaction, file: StoredFile) -> bool:
-    """Whether it is attached to something that has not been withdrawn."""
+    """Whether the file is attached to something that has not been withdrawn."""
     return any(not _is_withdrawn(tx, subject) for subject in tx.files.list_subjects(file.id))
 
 
@@ -37,7 +43,10 @@ def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
 
 
 def _is_for_all_members(tx: Transaction, subject: str) -> bool:
-    """The briefing shows the background of a draft that is on the agenda."""
+    """Whether every member may read the subject.
+
+    For a vote's draft that is true once it has been on an agenda, because the briefing shows its background.
+    """
     draft = _find_draft(tx, subject)
     return was_on_agenda(tx, draft) if draft else not _is_withdrawn(tx, subject)
 
@@ -49,6 +58,10 @@ def _find_draft(tx: Transaction, subject: str) -> Vote | None:
 
 
 def _is_withdrawn(tx: Transaction, subject: str) -> bool:
+    """Whether the subject is a withdrawn update, or a vote that was discarded before others saw it.
+
+    An update or vote that does not exist counts as withdrawn.
+    """
     kind, number = split_key(subject)
     if kind == Key.UPDATE:
         update = tx.updates.get(int(number))

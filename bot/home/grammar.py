@@ -1,7 +1,8 @@
-"""The grammar of slash commands: `/wg NOUN VERB`. Each pair leads to a command that also has its own name.
+"""The grammar of slash commands, `/wg NOUN VERB`, as a table of the command that each pair runs.
 
-The parser, the help and docs/commands.md all read this table. The catalogues have the words of each language,
-under “noun” and “noun verb”.
+For example, `/wg poll close 3` runs the command `endpoll`, which people can also type by its own name. The
+parser, the help and docs/commands.md all read this table. The translation catalogues have each language's
+words under the contexts “noun” and “noun verb”.
 """
 
 from __future__ import annotations
@@ -32,30 +33,36 @@ class Verb(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Route:
-    """The command for a noun and a verb."""
+    """The command that a noun and a verb run."""
 
     command: str
-    sample: str = ""
-    """what follows the verb in its example. `{group}` is one of the community's groups"""
+    example_args: str = ""
+    """The text after the verb in the help's example.
+
+    `{group}` is replaced with one of the community's groups.
+    """
     suffix: str = ""
-    """a word that the command needs after the number"""
-    things: ListOptions | None = None
-    """what it can be about, if the command's first parameter does not list that"""
-    right: Action | None = None
-    """what the sender must be allowed to do, if the command does several things"""
-    otherwise: Route | None = None
-    """the route to take if the sender cannot use this one, or if it has nothing that fits"""
+    """A word that the command needs after the number. The parser appends it."""
+    subject_options: ListOptions | None = None
+    """Lists what the pair can be about, if the options of the command's first parameter do not."""
+    required_action: Action | None = None
+    """The permission that the sender needs, if the command does several things."""
+    fallback: Route | None = None
+    """The route to take if the sender cannot use this one, or if none of its subjects fits."""
 
 
-def _list_items(ctx: Context) -> list[tuple[str, str]]:
-    """The items of the next meeting, by the numbers that its agenda shows."""
+def _list_agenda_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the next meeting's agenda items as (position on the agenda, label) pairs."""
     meeting = ctx.tx.meetings.current_or_next() if ctx.is_allowed(Action.SEE) else None
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
-    return [(str(place), name_item(ctx.tx, item, ctx.l10n)) for place, item in enumerate(items, 1)]
+    return [(str(position), name_item(ctx.tx, item, ctx.l10n)) for position, item in enumerate(items, 1)]
 
 
 def _list_last_meeting(ctx: Context) -> list[tuple[str, str]]:
-    """Before the first meeting it lists the next, so that the refusal can say when that begins."""
+    """Returns the last meeting as the only option.
+
+    Before the first meeting it returns the next one, so that the refusal can say when that begins.
+    """
     meeting = ctx.tx.meetings.current_or_last() or ctx.tx.meetings.current_or_next()
     return [(str(meeting.id), ctx.l10n.title(meeting))] if meeting else []
 
@@ -68,7 +75,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "group": {
         Verb.LIST: Route("groups"),
         Verb.SHOW: Route("show", "{group}"),
-        Verb.NEW: Route("new group", otherwise=Route("propose")),
+        Verb.NEW: Route("new group", fallback=Route("propose")),
         Verb.EDIT: Route("edit group", "{group}"),
         Verb.CLOSE: Route("close group", "{group}"),
     },
@@ -92,14 +99,14 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
         Verb.SHOW: Route(
             "vote",
             "12",
-            things=_OPEN_VOTES,
-            right=Action.SEE,
-            otherwise=Route("result", things=_CLOSED_VOTES),
+            subject_options=_OPEN_VOTES,
+            required_action=Action.SEE,
+            fallback=Route("result", subject_options=_CLOSED_VOTES),
         ),
         Verb.NEW: Route("motion", gettext_noop("Adopt the work plan?")),
-        Verb.EDIT: Route("redraft", "12", otherwise=Route("change", "12", things=_OPEN_VOTES)),
+        Verb.EDIT: Route("redraft", "12", fallback=Route("change", "12", subject_options=_OPEN_VOTES)),
         Verb.CLOSE: Route("close", "12"),
-        Verb.DELETE: Route("void", "12", otherwise=Route("discard", "12")),
+        Verb.DELETE: Route("void", "12", fallback=Route("discard", "12")),
     },
     "call": {
         Verb.LIST: Route("calls"),
@@ -111,7 +118,7 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "meeting": {
         Verb.LIST: Route("meetings"),
         Verb.SHOW: Route("meeting", "1"),
-        Verb.NEW: Route("plan-meeting", otherwise=_NEW_CALL),
+        Verb.NEW: Route("plan-meeting", fallback=_NEW_CALL),
         Verb.EDIT: Route("change-meeting", "1"),
         Verb.CLOSE: Route("end-meeting"),
         Verb.DELETE: Route("cancel-meeting", "1"),
@@ -120,15 +127,23 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
         Verb.LIST: Route("agenda"),
         Verb.SHOW: Route("agenda", "1"),
         Verb.NEW: Route("item", gettext_noop("Budget for next year")),
-        Verb.EDIT: Route("time-item", "4", things=_list_items, right=Action.RUN_GROUP),
+        Verb.EDIT: Route(
+            "time-item", "4", subject_options=_list_agenda_options, required_action=Action.RUN_GROUP
+        ),
         Verb.CLOSE: Route("freeze"),
-        Verb.DELETE: Route("item-step", "4", suffix="drop", things=_list_items, right=Action.RUN_GROUP),
+        Verb.DELETE: Route(
+            "item-step",
+            "4",
+            suffix="drop",
+            subject_options=_list_agenda_options,
+            required_action=Action.RUN_GROUP,
+        ),
     },
     "report": {
         Verb.LIST: Route("digest"),
         Verb.SHOW: Route("report", "{group}"),
-        Verb.NEW: Route("report", right=Action.REPORT),
-        Verb.EDIT: Route("report", "{group}", right=Action.REPORT),
+        Verb.NEW: Route("report", required_action=Action.REPORT),
+        Verb.EDIT: Route("report", "{group}", required_action=Action.REPORT),
     },
     "action": {
         Verb.LIST: Route("actions"),
@@ -146,32 +161,43 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
     "minutes": {
         Verb.LIST: Route("note"),
         Verb.SHOW: Route("note", "1"),
-        Verb.NEW: Route("note", suffix="draft", things=_list_last_meeting, right=Action.ADMINISTER),
+        Verb.NEW: Route(
+            "note", suffix="draft", subject_options=_list_last_meeting, required_action=Action.ADMINISTER
+        ),
         Verb.EDIT: Route("edit-minutes"),
     },
 }
-"""A pair that is missing shows the noun's help."""
+"""The route for each noun and verb. If a verb is missing, typing it shows the noun's help."""
 
 
-def list_usable(ctx: Context, first: Route) -> list[Route]:
-    """The route and its alternatives, as far as the sender may use them in this community."""
-    command = ctx.commands[first.command]
-    has_right = can_be_allowed(ctx.actor, first.right) if first.right else command.is_open_to(ctx.actor)
-    own = [first] if has_right and command.is_offered(ctx.tx) else []
-    return own + list_usable(ctx, first.otherwise) if first.otherwise else own
+def list_usable_routes(ctx: Context, route: Route) -> list[Route]:
+    """Returns those of the route and its fallbacks that the sender may use in this community."""
+    command = ctx.commands[route.command]
+    has_right = (
+        can_be_allowed(ctx.actor, route.required_action)
+        if route.required_action
+        else command.is_open_to(ctx.actor)
+    )
+    usable = [route] if has_right and command.is_offered(ctx.tx) else []
+    return usable + list_usable_routes(ctx, route.fallback) if route.fallback else usable
 
 
-def list_things(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:
-    """A command with an optional first parameter has its own default, such as the next meeting."""
-    if route.things:
-        return route.things(ctx)
-    first = next(iter(ctx.command.params), None)
-    if first is None or first.options is None or (first.optional and not is_named):
+def list_subject_options(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:
+    """Returns what the route can be about, such as the open votes, as (value, label) pairs.
+
+    `ctx.command` must be the route's command. `is_named` says that the sender has named a subject. If they
+    have not and the first parameter is optional, the result is empty, because the command has its own
+    default, such as the next meeting.
+    """
+    if route.subject_options:
+        return route.subject_options(ctx)
+    first_param = next(iter(ctx.command.params), None)
+    if first_param is None or first_param.options is None or (first_param.optional and not is_named):
         return ()
-    return first.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
+    return first_param.options(ctx) if ctx.command.is_open_to(ctx.actor) else ()
 
 
-def write_line(noun: str, verb: Verb, route: Route, group: str, l10n: Localizer) -> str:
-    """An example that can be typed after `/wg`."""
-    sample = l10n.words(route.sample, group=group) if route.sample else ""
+def format_example_line(noun: str, verb: Verb, route: Route, group: str, l10n: Localizer) -> str:
+    """Returns an example that can be typed after `/wg`. `group` is the name to use for `{group}`."""
+    sample = l10n.words(route.example_args, group=group) if route.example_args else ""
     return f"{l10n.name('noun', noun)} {l10n.name('noun verb', verb)} {sample}".strip()

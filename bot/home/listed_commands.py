@@ -1,4 +1,4 @@
-"""The commands that the help lists, and that a guess may offer."""
+"""Decides which commands and parameters the help lists, and which commands a guess may offer."""
 
 from __future__ import annotations
 
@@ -13,15 +13,17 @@ from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
 
 def is_in_use(tx: Transaction, command: Command) -> bool:
+    """Whether this community has a use for the command, and uses the feature that it belongs to."""
     return command.is_offered(tx) and not is_command_unused(tx, command.name)
 
 
 def is_listed(tx: Transaction, command: Command) -> bool:
+    """Whether the help and the suggestions for a mistyped command include it."""
     return not command.hidden and is_in_use(tx, command)
 
 
-def list_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
-    """The parameters of a command that this community has a use for."""
+def list_relevant_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
+    """Returns the parameters of a command that this community has a use for."""
     params = drop_delegate_param(tx, drop_endorsement_params(tx, command)).params
     if has_organisations(tx):
         return tuple(param for param in params if param is not TWO_THIRDS_PARAM)

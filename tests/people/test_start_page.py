@@ -11,8 +11,8 @@ from bot.domain.community import GroupKind
 from bot.domain.groups.groups import Role
 from bot.domain.people.people import IdentityKey, Platform
 from bot.domain.prompts.prompts import Prompt
-from bot.home.cards.to_do import LINES, WIDTH
-from bot.home.commands.why import REASONS
+from bot.home.cards.to_do import PHONE_LINE_LENGTH, PHONE_LINES
+from bot.home.commands.why import MAX_BRIEF_REFUSAL_REASONS
 from bot.ports import Transaction
 from bot.requests import Args, ConversationKey, Request, split_command
 from bot.views import Actions, Text, plain
@@ -84,7 +84,7 @@ def test_what_waits_fits_a_phone_with_the_first_deadline_first(office: Office) -
     texts = [plain(part.spans) for part in tasks.body if isinstance(part, Text)]
     rows = sum(isinstance(part, Actions) for part in tasks.body)
     assert "Mandate" in texts[0]
-    assert 1 + sum(ceil(len(text) / WIDTH) for text in texts) + rows <= LINES
+    assert 1 + sum(ceil(len(text) / PHONE_LINE_LENGTH) for text in texts) + rows <= PHONE_LINES
     others = next(part for part in tasks.body if isinstance(part, Actions) and part.menu)
     assert others.menu == f"{len(others.buttons)} more items on your to-do list"
 
@@ -123,7 +123,7 @@ def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(offi
     brief = office.chats("ana", "why")
     said = [plain(part.spans) for part in brief.body if isinstance(part, Text)]
 
-    assert len(said) == REASONS
+    assert len(said) == MAX_BRIEF_REFUSAL_REASONS
     assert said[0].startswith("Only the secretariat can do that. Close agenda and")
     assert "Invite a person" in str(office.chats("ana", brief.buttons[0]).body)
 

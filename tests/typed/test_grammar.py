@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.expecting import expect
 from bot.home.aliases import Alias
-from bot.home.grammar import NOUNS, Route, Verb, write_line
+from bot.home.grammar import NOUNS, Route, Verb, format_example_line
 from bot.views import Text, Typed
 from tests import command_reference
 from tests.crowd.screens import read_view
@@ -18,7 +18,7 @@ from tests.typed.slash import CHANNEL, slash
 
 
 def list_commands(route: Route | None) -> set[str]:
-    return {route.command, *list_commands(route.otherwise)} if route else set()
+    return {route.command, *list_commands(route.fallback)} if route else set()
 
 
 def list_expected(noun: str, verb: Verb) -> set[str]:
@@ -51,7 +51,7 @@ def test_every_noun_takes_every_verb_in_both_orders(
 def test_every_example_reaches_its_command(team: Office, language: str) -> None:
     for noun, routes in NOUNS.items():
         for verb, route in routes.items():
-            line = write_line(noun, verb, route, "training", WORDS(language))
+            line = format_example_line(noun, verb, route, "training", WORDS(language))
             typed = slash(team, "Sam", line)
             assert typed.command in list_commands(route), line
             assert not re.search("was not recognised|is not a valid", str(typed.reply.view)), line

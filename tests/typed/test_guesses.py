@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from bot.commands.proposals import SENTENCE_FIELD
-from bot.home.cards.offers import ENDING, OFFERS, TELLING
+from bot.home.cards.offers import DESTRUCTIVE_INTENTIONS, INTENTIONS_WITH_TEXT, OFFERS
 from bot.requests import Args
 from bot.views import Card, Prose, to_plain_text
 from tests.rigs.office import REGISTRY, WORDS, Office, as_card, as_form, read_untouched
@@ -27,7 +27,7 @@ def ask(stage: Stage, line: str, who: str = "delegate") -> Card:
 def test_every_intention_has_buttons_and_examples_and_no_button_casts_or_confirms() -> None:
     taught = {intention for intention, _ in WORDS("en").vocabulary.examples}
     assert OFFERS.keys() <= taught | REGISTRY.commands.keys()
-    assert taught | ENDING | TELLING <= OFFERS.keys() | REGISTRY.commands.keys()
+    assert taught | DESTRUCTIVE_INTENTIONS | INTENTIONS_WITH_TEXT <= OFFERS.keys() | REGISTRY.commands.keys()
     for offer in (offer for offers in OFFERS.values() for offer in offers):
         assert offer.command in REGISTRY.commands
         assert "yes" not in offer.args.split()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.home.cards.impossible import IMPOSSIBLE
+from bot.home.cards.impossible import EXPLANATIONS
 from bot.home.cards.offers import OFFERS
 from tests.crowd.screens import read_view
 from tests.rigs.office import REGISTRY, Office, as_card, as_form, read_untouched
@@ -14,8 +14,8 @@ NOTICE = "Tell all members that the car park is closed"
 
 
 def test_every_entry_is_an_intention_and_offers_commands() -> None:
-    assert IMPOSSIBLE.keys() <= OFFERS.keys()
-    assert {offer.command for _, offers in IMPOSSIBLE.values() for offer in offers} <= {*REGISTRY.commands}
+    assert EXPLANATIONS.keys() <= OFFERS.keys()
+    assert {offer.command for _, offers in EXPLANATIONS.values() for offer in offers} <= {*REGISTRY.commands}
 
 
 @pytest.mark.parametrize(

@@ -147,6 +147,6 @@ def judge_guess(stage: Stage, tx: Transaction, line: Line) -> bool | None:
     request = Request("1", sender, chat, *split_command(line.typed), is_addressed=True)
     ctx = stage.office._dispatch.build_context(tx, request)
     guess = prepare_message(line.typed, ctx, REGISTRY).guess
-    offered = {offer.command for offer in list_offers(guess.certain, ctx.commands)}
+    offered = {offer.command for offer in list_offers(guess.certain_intention, ctx.commands)}
     meant, _ = REGISTRY.resolve(*split_command(line.command))
-    return meant is not None and meant.name in offered if offered and not guess.is_withheld else None
+    return meant is not None and meant.name in offered if offered and not guess.is_too_weak_to_show else None

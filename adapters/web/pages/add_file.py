@@ -29,7 +29,7 @@ from bot.files.cards import (
     render_file_links,
     render_file_receipt,
 )
-from bot.home.commands.files import ADD_FILE
+from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.phrases import Localizer, gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Card, Text
@@ -86,7 +86,7 @@ async def _render(
 async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
     """Why the reader cannot add any file now."""
     l10n = visit.l10n
-    question = visit.request("", ADD_FILE, Args.from_names({"subject": subject.key}))
+    question = visit.request("", ADD_FILE_COMMAND, Args.from_names({"subject": subject.key}))
     reply = await site.dispatch(replace(question, is_link=True))
     if reply.refused and isinstance(reply.view, Card):
         cause = l10n.paragraph(reply.view.title)

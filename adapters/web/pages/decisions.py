@@ -149,7 +149,9 @@ def _read_search(tx: Transaction, query: Query, visit: Visit, site: Site) -> Sea
     if query.endorsed:
         only = _intersect(list_endorsed_pieces(tx), only)
     wanted = replace(
-        search.read_search(tx, query.q, site.localizers), allowed_numbers=only, puts_decisions_first=True
+        search.parse_search_query(tx, query.q, site.localizers),
+        allowed_numbers=only,
+        puts_decisions_first=True,
     )
     if not (query.q or query.is_narrowed):
         return replace(wanted, kinds=(*DECISION_KINDS, PieceKind.OUTPUT))
@@ -232,7 +234,7 @@ def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:
         Row(
             hit,
             format_day_of(hit.at, visit.zone, visit.l10n.language).replace(" ", "\u00a0"),
-            hit.path if visit.sees or hit.final else "",
+            hit.path if visit.sees or hit.is_final else "",
         )
         for hit in hits
     ]

@@ -1,1 +1,1 @@
-"""Cards for commands about all subjects."""
+"""Cards for the features that span all subjects, such as the start page, the help and the search."""

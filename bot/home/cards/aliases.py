@@ -1,4 +1,4 @@
-"""Answers to names from other bots, where no single command does the same."""
+"""Replies to command names from other bots, such as “undo”, where no single command does the same."""
 
 from __future__ import annotations
 
@@ -14,38 +14,43 @@ from bot.requests import Args, Reply
 from bot.views import Actions, Element, Typed
 from bot.votes.cards.questions import describe_question
 
-_MOST_BALLOTS = 5
+_MAX_VOTES_SHOWN = 5
 
 
 def explain_undo(ctx: Context) -> Reply:
+    """Answers “undo” if the sender has posted nothing recently, with the commands for older posts."""
     l10n = ctx.l10n
 
-    def write(noun: str, verb: Verb) -> Typed:
+    def format_command(noun: str, verb: Verb) -> Typed:
         return Typed(f"{l10n.name('noun', noun)} {l10n.name('noun verb', verb)}")
 
     card = l10n.card(
         l10n.words("You have posted no update or poll in the last hour"),
-        l10n.text("Withdraw an older update: {command}", command=write("update", Verb.DELETE)),
-        l10n.text("Delete an older poll: {command}", command=write("poll", Verb.DELETE)),
+        l10n.text("Withdraw an older update: {command}", command=format_command("update", Verb.DELETE)),
+        l10n.text("Delete an older poll: {command}", command=format_command("poll", Verb.DELETE)),
         l10n.text("Change your vote: {command}", command=Typed(l10n.name("alias", Alias.UNDO_VOTE))),
     )
     return Reply(card, refused=True)
 
 
-def list_own_ballots(ctx: Context) -> Reply:
-    """The open votes in which the reader has voted. Their choices may be secret, so it shows none."""
+def explain_vote_undo(ctx: Context) -> Reply:
+    """Answers “vote undo” with the open votes in which the sender has voted, and buttons to change each
+    ballot.
+
+    It shows no choices, because they may be secret.
+    """
     l10n = ctx.l10n
-    voted = [
+    votes = [
         vote
         for vote, unit, rank in list_own_votes(ctx.tx, ctx.member)
         if vote.rule.kind is not Kind.CONSENSUS and find_own_ballot(ctx.tx, vote, unit, rank)
     ]
     body: list[Element] = []
-    for vote in voted[:_MOST_BALLOTS]:
+    for vote in votes[:_MAX_VOTES_SHOWN]:
         change = ctx.button("Change my choice in vote {number}", "change", str(vote.id), number=vote.id)
         body += [l10n.paragraph(*describe_question(vote.rule, l10n)), Actions((change,))]
-    body += l10n.count_more(len(voted) - _MOST_BALLOTS)
-    if voted:
+    body += l10n.count_more(len(votes) - _MAX_VOTES_SHOWN)
+    if votes:
         title = l10n.words("You cannot withdraw your vote, but you can change it until the deadline")
     else:
         title = l10n.words("You have not voted in any open vote")
@@ -54,18 +59,23 @@ def list_own_ballots(ctx: Context) -> Reply:
     return ctx.show(title, *body, ctx.button("See votes", "votes"), cancel)
 
 
-def explain_standup(ctx: Context, words: str) -> Reply:
-    """The answer to somebody who leads no group. Their words may be an update."""
+def explain_standup(ctx: Context, rest: str) -> Reply:
+    """Answers “standup …” from a member who leads no group.
+
+    It offers to post the rest of the line as an update.
+    """
     l10n = ctx.l10n
-    text = convert_to_markdown(ctx, words)
-    if " " in words and len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:  # one word is rather a verb: “standup skip”
-        write = ctx.button("Post as update", "preview-update", *Args.from_names({"text": text}).to_button())
+    text = convert_to_markdown(ctx, rest)
+    if " " in rest and len(text) <= MAX_BUTTON_ARGUMENT_LENGTH:  # one word is probably a verb: “standup skip”
+        update_button = ctx.button(
+            "Post as update", "preview-update", *Args.from_names({"text": text}).to_button()
+        )
     else:
-        write = ctx.button("Write an update", "update")
+        update_button = ctx.button("Write an update", "update")
     card = l10n.card(
         l10n.words("A stand-up is called an update request here"),
         l10n.text("A group’s lead sets up update requests. You can post an update at any time."),
-        write,
+        update_button,
         ctx.button("Read updates", "updates"),
     )
     return Reply(card, refused=True)

@@ -1,4 +1,4 @@
-"""What a new secretary reads first."""
+"""Renders the first steps for a new secretary, such as adding members and creating a group."""
 
 from __future__ import annotations
 
@@ -14,34 +14,55 @@ from bot.votes.cards.channel_people import build_add_people_button
 
 
 def render_first_steps(
-    tx: Transaction, request: Request, l10n: Localizer, more: Button | None = None
+    tx: Transaction, request: Request, l10n: Localizer, to_do_button: Button | None = None
 ) -> Card:
-    here = request.conversation
-    people = build_add_people_button(tx, request, l10n)
+    """Renders the card, whose main button is for the step that comes next.
+
+    `to_do_button` leads to the usual to-do list. It is only shown while the community has no group.
+    """
+    conversation = request.conversation
+    add_people = build_add_people_button(tx, request, l10n)
     community = choose_name(tx.community.names, l10n.language)
     title = l10n.words("You are the secretary of {community}", community=community)
-    plan = l10n.button("Schedule a meeting", "plan-meeting", form=True)
-    channel = _offer_channel(tx, here, l10n)
+    plan_meeting = l10n.button("Schedule a meeting", "plan-meeting", form=True)
+    link_channel = _render_channel_step(tx, conversation, l10n)
     if not lacks_groups(tx):
-        desk = l10n.button("Open secretariat to-do list", "desk", style=Style.PRIMARY)
-        return l10n.card(title, desk, l10n.button("See groups", "groups"), plan, channel, people)
+        open_desk = l10n.button("Open secretariat to-do list", "desk", style=Style.PRIMARY)
+        return l10n.card(
+            title, open_desk, l10n.button("See groups", "groups"), plan_meeting, link_channel, add_people
+        )
     if task := find_people_task(tx, l10n):
-        return l10n.card(title, *render_task(task.highlight(), tx.now, l10n), channel, more)
-    create = l10n.button("Create a group", "new group", style=Style.PRIMARY, form=True)
-    return l10n.card(title, _explain_new_group(here.platform, l10n), create, plan, channel, people, more)
+        return l10n.card(title, *render_task(task.highlight(), tx.now, l10n), link_channel, to_do_button)
+    create_group = l10n.button("Create a group", "new group", style=Style.PRIMARY, form=True)
+    return l10n.card(
+        title,
+        _explain_new_group(conversation.platform, l10n),
+        create_group,
+        plan_meeting,
+        link_channel,
+        add_people,
+        to_do_button,
+    )
 
 
-def _offer_channel(tx: Transaction, here: ConversationKey, l10n: Localizer) -> Button | Text | None:
-    """How to show the meetings in a channel, unless one shows them. A button works only in that channel."""
+def _render_channel_step(
+    tx: Transaction, conversation_key: ConversationKey, l10n: Localizer
+) -> Button | Text | None:
+    """Returns a button or an instruction to announce meetings in a channel, or None if one already shows
+    them.
+
+    The button only works in the channel itself, so a private chat gets the instruction. There is neither on
+    the web, or in a channel that follows another group.
+    """
     plenary = tx.groups.plenary
-    if here.platform is Platform.WEB or tx.conversations.list_followers(plenary.id):
+    if conversation_key.platform is Platform.WEB or tx.conversations.list_followers(plenary.id):
         return None
-    if here.personal:
+    if conversation_key.personal:
         return l10n.text(
             "To receive meeting announcements in a channel, add me to that channel and type {command} in it.",
             command=l10n.write_command("follow", plenary.slug),
         )
-    conversation = tx.conversations.get(here)
+    conversation = tx.conversations.get(conversation_key)
     if conversation and conversation.follows:  # a channel shows only one group
         return None
     return l10n.button("Link this channel to meetings", "follow", plenary.slug)

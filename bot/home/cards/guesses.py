@@ -1,4 +1,10 @@
-"""The buttons for what a sentence may mean, filled with its values."""
+"""Builds the buttons for what a sentence may mean, filled with the values that it contains.
+
+For each guess, `bot/home/reading/guesses.py` passes an `Offer`, which is the template of a button, such as
+“Join {group}”. `values` has what was found in the sentence, by *kind*: "group", "person", "date" and so on.
+Its "text" is the whole sentence, and `labels` has the values as a button shows them. A value either fills a
+placeholder of the offer, or a matching parameter in the form of the offer's command.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +23,7 @@ from bot.phrases import Localizer
 from bot.requests import Args, Reply
 from bot.views import Button
 
-_KEPT: Mapping[str, tuple[Takes, ...]] = {
+_ESSENTIAL_KINDS: Mapping[str, tuple[Takes, ...]] = {
     "group": (Takes.GROUP,),
     "person": (Takes.PERSON,),
     "colleague": (Takes.PERSON,),
@@ -26,10 +32,13 @@ _KEPT: Mapping[str, tuple[Takes, ...]] = {
     "link": (),
     "repeat": (),
 }
-"""What a proposal or a form keeps of a sentence, with the kinds of parameters that can take it."""
-_FILLED: Mapping[str, tuple[Takes, ...]] = {**_KEPT, "vote": ()}
-"""The same with what a command may do without."""
-_SAME = {
+"""The kinds of values that a proposal or a form must keep, each with the parameter types that can take it.
+
+A parameter with the kind's name can always take it.
+"""
+_FILLABLE_KINDS: Mapping[str, tuple[Takes, ...]] = {**_ESSENTIAL_KINDS, "vote": ()}
+"""All kinds that are filled into parameters. That includes the vote, which a command may do without."""
+_KINDS_BY_PLACEHOLDER = {
     "own": ("group",),
     "other": ("group",),
     "address": ("person",),
@@ -39,15 +48,20 @@ _SAME = {
     "call": ("group", "date", "repeat"),
     "dated": ("group", "date", "repeat"),
 }
-"""Placeholders that stand for one of these."""
+"""The essential kinds that each of these placeholders covers. For example, `{own}` is a group."""
 
 
-def can_use(offer: Offer, ctx: Context, group_id: int | None = None) -> bool:
-    """Whether the community has a use for it, and the reader may do it in this group or else anywhere."""
+def can_use_offer(offer: Offer, ctx: Context, group_id: int | None = None) -> bool:
+    """Whether the community uses the offer's command, and the reader may run it.
+
+    With a `group_id`, they must be allowed to in that group. Otherwise any group will do.
+    """
     command = ctx.commands[offer.command]
-    meant = ctx.commands.get(offer.args, command) if offer.command == "help" else command
-    is_in_club = ctx.tx.community.is_club and ctx.member.organisation_id is not None
-    if not is_in_use(ctx.tx, meant) or (is_in_club and meant.name == "organisation"):  # there it asks to join
+    # An offer that opens the help on a command depends on that command.
+    target_command = ctx.commands.get(offer.args, command) if offer.command == "help" else command
+    is_club_member = ctx.tx.community.is_club and ctx.member.organisation_id is not None
+    # In a club, the command `organisation` asks to join, which is of no use to a member.
+    if not is_in_use(ctx.tx, target_command) or (is_club_member and target_command.name == "organisation"):
         return False
     actions = (offer.action,) if offer.action else command.actions
     return any(_may_do(action, ctx, group_id) for action in actions)
@@ -60,48 +74,61 @@ def _may_do(action: Action, ctx: Context, group_id: int | None) -> bool:
 
 
 def _takes_values(offer: Offer, command: Command) -> bool:
-    """An offer with words of its own takes no further ones."""
+    """Whether the sentence's values may be filled into the command's parameters.
+
+    They are not if the command only shows something, or if the offer has more arguments than a single group,
+    date or vote.
+    """
     return not command.answers_questions and offer.args in ("", "{group}", "{date}", "{vote}")
 
 
 def _list_kinds(values: Mapping[str, str]) -> set[str]:
-    """A deadline and a new date are dates too, although only some commands can take them."""
+    """Returns the kinds of the values. "deadline" and "new date" count as "date", although only some commands
+    take them.
+    """
     return {"date" if kind in ("deadline", "new date") else kind for kind in values}
 
 
-def _find_params(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, Param]:
-    """The parameter for each value of the sentence."""
+def _match_params(offer: Offer, command: Command, values: Mapping[str, str]) -> dict[str, Param]:
+    """Returns the command's parameter for each kind of value in the sentence that it can take."""
     if not _takes_values(offer, command):
         return {}
-    found = {}
-    kinds = _FILLED.keys() & _list_kinds(values)
+    params_by_kind = {}
+    kinds = _FILLABLE_KINDS.keys() & _list_kinds(values)
     if "number" not in values and "vote" not in offer.placeholders:
-        kinds -= {"vote"}  # it was guessed among the open votes, and the command may need a closed one
+        kinds -= {"vote"}  # guessed among the open votes, but the command may need a closed one
     for kind in kinds:
         fitting = (
             param
             for param in command.params
-            if param.name in (kind, f"{kind}s") or param.takes in _FILLED[kind]
-            if not (param.typed_only and param.takes is Takes.RHYTHM)  # “move the weekly call” sets no rhythm
+            if param.name in (kind, f"{kind}s") or param.takes in _FILLABLE_KINDS[kind]
+            # “move the weekly call” sets no recurrence.
+            if not (param.typed_only and param.takes is Takes.RHYTHM)
         )
         if param := next(fitting, None):
-            found[kind] = param
-    since = next((param for param in command.params if param.name == "since"), None)
-    if since and "date" in found and "until" not in values:  # “away from Friday” has no last day
-        found["date"] = since
-    call = next((param for param in command.params if param.name == "call"), None)
-    if call and command.stored and "dated" in values:  # the form of the call on the named day
-        found["dated"] = call
-    return found
+            params_by_kind[kind] = param
+    since_param = next((param for param in command.params if param.name == "since"), None)
+    if (
+        since_param and "date" in params_by_kind and "until" not in values
+    ):  # “away from Friday” has no last day
+        params_by_kind["date"] = since_param
+    call_param = next((param for param in command.params if param.name == "call"), None)
+    if call_param and command.stored and "dated" in values:  # edit the call on the day that was named
+        params_by_kind["dated"] = call_param
+    return params_by_kind
 
 
-def list_lost(offer: Offer, command: Command, values: Mapping[str, str]) -> set[str]:
-    """What the sentence names and the offer has no place for."""
-    kept = {kind for name in offer.placeholders for kind in _SAME.get(name, (name,))}
-    return _KEPT.keys() & _list_kinds(values) - kept - _find_params(offer, command, values).keys()
+def list_lost_kinds(offer: Offer, command: Command, values: Mapping[str, str]) -> set[str]:
+    """Returns the essential kinds of values in the sentence that fit neither a placeholder nor a
+    parameter.
+    """
+    covered = {kind for name in offer.placeholders for kind in _KINDS_BY_PLACEHOLDER.get(name, (name,))}
+    return (
+        _ESSENTIAL_KINDS.keys() & _list_kinds(values) - covered - _match_params(offer, command, values).keys()
+    )
 
 
-def build_button(
+def build_offer_button(
     offer: Offer,
     values: Mapping[str, str],
     labels: Mapping[str, str],
@@ -109,45 +136,60 @@ def build_button(
     *,
     opens_form: bool = True,
 ) -> Button:
-    """The offer with the sentence's values. If its command takes more of them, they fill in its form."""
+    """Builds the offer's button with the sentence's values.
+
+    If the command takes more values than the offer has placeholders for, the button opens its form with them
+    filled in. With `opens_form=False`, it runs the command with them instead, and fills in no free text.
+    """
     label = ctx.l10n.words(offer.label, meeting=ctx.tx.groups.plenary, **labels)
     if offer.command == "miss call" and "call" in labels:  # a call for all members has its own name
         label = ctx.l10n.words("Not attending: {name}", name=labels["call"])
     command = ctx.commands[offer.command]
-    params = _find_params(offer, command, values)
-    named = {
+    params = _match_params(offer, command, values)
+    named_args = {
         param.name: _choose_value(kind, param, command, values) for kind, param in sorted(params.items())
     }
-    texts = _fill_text(command, values, ctx) if _takes_values(offer, command) and opens_form else {}
-    is_written = any(param.takes not in CHOICE_TYPES for param in command.params)
-    has_form = _takes_values(offer, command) and is_written and not command.lists
-    said = {SENTENCE_FIELD: values["text"]} if has_form and "text" in values else {}
-    if params.keys() <= offer.placeholders - {"date"} and not texts:
-        if said:
-            return Button(label, offer.command, Args.from_names({**named, **said}).to_button())
+    text_args = _build_text_args(command, values, ctx) if _takes_values(offer, command) and opens_form else {}
+    has_typed_param = any(param.takes not in CHOICE_TYPES for param in command.params)
+    has_form = _takes_values(offer, command) and has_typed_param and not command.lists
+    # A form shows the original sentence above its inputs.
+    sentence_arg = {SENTENCE_FIELD: values["text"]} if has_form and "text" in values else {}
+    # The offer's own placeholders cover all values, and none is a date, so there is no form to fill in.
+    if params.keys() <= offer.placeholders - {"date"} and not text_args:
+        if sentence_arg:
+            return Button(label, offer.command, Args.from_names({**named_args, **sentence_arg}).to_button())
         return Button(label, offer.command, tuple(word.format_map(values) for word in offer.args.split()))
-    args = {**named, **texts, **({OPEN_FORM_FIELD: "yes"} if opens_form else {})}
-    is_in_field = values.get("text") in args.values()
-    size = sum(map(len, (*args.values(), *said.values())))
-    if not is_in_field and size <= MAX_BUTTON_ARGUMENT_LENGTH:
-        args |= said
+    args = {**named_args, **text_args, **({OPEN_FORM_FIELD: "yes"} if opens_form else {})}
+    is_sentence_in_input = values.get("text") in args.values()
+    size = sum(map(len, (*args.values(), *sentence_arg.values())))
+    if not is_sentence_in_input and size <= MAX_BUTTON_ARGUMENT_LENGTH:
+        args |= sentence_arg
     return Button(label, offer.command, Args.from_names(args).to_button(), form=opens_form)
 
 
 def _choose_value(kind: str, param: Param, command: Command, values: Mapping[str, str]) -> str:
+    """Returns the sentence's value for a parameter.
+
+    A date has several variants, depending on the parameter.
+    """
     if kind != "date":
         return values[kind]
     if command.stored and param.is_new_time:  # “to 3pm” keeps the stored day
         return values.get("new date", "")
-    if param.takes is Takes.WHEN:  # “book the bus for 14 March by 1 February”
+    if param.takes is Takes.WHEN:  # the deadline in “book the bus for 14 March by 1 February”
         return values.get("deadline") or values.get(kind, "")
     return values.get(kind, "")
 
 
-def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dict[str, str]:
-    """A text or a reason gets the whole sentence, and a short field what is quoted or follows a colon."""
-    free = (p for p in command.params if p.takes in FREE_TEXT_TYPES and not p.options)
-    param = next((p for p in free if p.name == "reason" or not (p.optional or p.keyword)), None)
+def _build_text_args(command: Command, values: Mapping[str, str], ctx: Context) -> dict[str, str]:
+    """Returns the argument for the command's free text, as a dictionary with at most one entry.
+
+    A long text or a reason gets the sentence, without the command's name if it begins with that. A short
+    field only gets what is quoted or follows a colon (`values["marked"]`). The stored text of something that
+    is being edited is never replaced.
+    """
+    free_params = (p for p in command.params if p.takes in FREE_TEXT_TYPES and not p.options)
+    param = next((p for p in free_params if p.name == "reason" or not (p.optional or p.keyword)), None)
     if param is None or (command.stored and param.name != "reason"):
         return {}
     if param.takes is not Takes.TEXT and param.name not in ("text", "reason"):
@@ -156,14 +198,19 @@ def _fill_text(command: Command, values: Mapping[str, str], ctx: Context) -> dic
     return {param.name: convert_to_markdown(ctx, text) if param.is_rich_text else text} if text else {}
 
 
-def offer_secretariat(typed: str, l10n: Localizer) -> Button:
-    """The button that passes the words on. With too many, it opens a form."""
+def contact_secretariat_button(typed_text: str, l10n: Localizer) -> Button:
+    """Returns the button that sends the typed text to the secretariat.
+
+    If the text is too long, it opens a form.
+    """
     return l10n.button(
-        "Contact the secretariat", "contact", *([typed] if len(typed) <= MAX_BUTTON_ARGUMENT_LENGTH else ())
+        "Contact the secretariat",
+        "contact",
+        *([typed_text] if len(typed_text) <= MAX_BUTTON_ARGUMENT_LENGTH else ()),
     )
 
 
-def ask_what_is_meant(buttons: Sequence[Button], typed: str, l10n: Localizer) -> Reply:
-    """The guesses, and a way to reach a person."""
+def ask_what_is_meant(buttons: Sequence[Button], typed_text: str, l10n: Localizer) -> Reply:
+    """Returns the reply with a button for each guess, and one to contact the secretariat."""
     title = l10n.words("What would you like to do?")
-    return Reply(l10n.card(title, *buttons, offer_secretariat(typed, l10n)), refused=True)
+    return Reply(l10n.card(title, *buttons, contact_secretariat_button(typed_text, l10n)), refused=True)

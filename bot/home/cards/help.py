@@ -1,4 +1,4 @@
-"""Commands to copy: the main ones, and those of one noun."""
+"""Renders the help's example commands: the main ones, and those for one noun of `/wg NOUN VERB`."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from bot.domain.policy import Action
 from bot.domain.profiles import BallotForm
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.home.examples import can_post, find_example
-from bot.home.grammar import NOUNS, Verb, list_usable
+from bot.home.grammar import NOUNS, Verb, list_usable_routes
 from bot.phrases import gettext_noop
 from bot.views import Card, Text, Typed
 from bot.votes.cards.ballots import format_example_command
@@ -23,7 +23,7 @@ SHORT_FORMS = {
     "update": gettext_noop("update The course is confirmed"),
     "poll": gettext_noop("poll Lunch? Pizza, Curry"),
 }
-"""What people do most often with a noun. It needs no verb."""
+"""For each noun, an example of what people do most often with it. These need no verb."""
 
 
 def render_main_commands(ctx: Context) -> Iterator[Text]:
@@ -36,26 +36,29 @@ def render_main_commands(ctx: Context) -> Iterator[Text]:
         yield l10n.paragraph(meetings)
     else:
         yield l10n.paragraph(l10n.write_command("votes"), " · ", meetings)
-    word = l10n.name("noun verb", Verb.HELP)
+    help_word = l10n.name("noun verb", Verb.HELP)
     yield ctx.muted(
         "For more information, add “{word}” to any of these commands. For example: {command}",
-        word=word,
-        command=l10n.write_command("poll", word),
+        word=help_word,
+        command=l10n.write_command("poll", help_word),
     )
 
 
 def render_noun_help(ctx: Context, noun: str) -> Card:
-    """An example for each verb that works for the reader now. Their other verbs are only named."""
+    """Renders an example for each verb that works for the reader now.
+
+    Verbs that they may use, but not at the moment, are only named.
+    """
     l10n = ctx.l10n
     lines = [*_render_short_form(ctx, noun)]
-    later = []
-    for verb, first in NOUNS[noun].items():
+    unavailable_verbs = []
+    for verb, route in NOUNS[noun].items():
         if example := find_example(ctx, noun, verb):
             lines.append(l10n.paragraph(Typed(example)))
-        elif list_usable(ctx, first):
-            later.append(l10n.name("noun verb", verb))
-    if later:
-        lines.append(ctx.muted("Not available right now: {verbs}", verbs=", ".join(later)))
+        elif list_usable_routes(ctx, route):
+            unavailable_verbs.append(l10n.name("noun verb", verb))
+    if unavailable_verbs:
+        lines.append(ctx.muted("Not available right now: {verbs}", verbs=", ".join(unavailable_verbs)))
     if noun == "poll":
         anonymous, several, limit = (l10n.name("poll setting", name) for name in POLL_SETTINGS)
         lines.append(
@@ -70,13 +73,24 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
 
 
 def _render_short_form(ctx: Context, noun: str) -> list[Text]:
+    """Renders the noun's short example if the reader can use it.
+
+    For “vote”, that is a ballot in a pending vote.
+    """
     if noun == "vote":
-        waiting = list_votes_awaiting_ballot(ctx.tx, ctx.member)
-        asked = [vote for vote in waiting if vote.rule.kind.ballot_form is not BallotForm.NOTHING]
-        return [ctx.l10n.paragraph(Typed(format_example_command(vote, ctx.l10n))) for vote in asked[:1]]
-    own = list_own_group_ids(ctx)
-    joinable = (group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own)
-    group = next((format_one_word_name(one.entry, ctx.language) for one in joinable), "")
+        pending_votes = list_votes_awaiting_ballot(ctx.tx, ctx.member)
+        votes_with_ballot = [
+            vote for vote in pending_votes if vote.rule.kind.ballot_form is not BallotForm.NOTHING
+        ]
+        return [
+            ctx.l10n.paragraph(Typed(format_example_command(vote, ctx.l10n)))
+            for vote in votes_with_ballot[:1]
+        ]
+    own_group_ids = list_own_group_ids(ctx)
+    joinable = (
+        group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own_group_ids
+    )
+    group = next((format_one_word_name(candidate.entry, ctx.language) for candidate in joinable), "")
     if noun not in SHORT_FORMS or (noun == "group" and not group) or (noun == "update" and not can_post(ctx)):
         return []
     if noun != "poll" and not ctx.is_allowed(Action.TAKE_PART):

@@ -1,4 +1,9 @@
-"""Says what Plenary cannot do for the reader, and offers the nearest thing."""
+"""Explains that Plenary cannot do what a sentence asks for, and offers the nearest alternatives.
+
+An *intention* is what the classifier takes a sentence to mean, such as "proxy" for a request to vote by
+proxy. An `Offer` is the template of a button. Some intentions are impossible for everybody, and others only
+for readers who lack a permission.
+"""
 
 from __future__ import annotations
 
@@ -10,15 +15,15 @@ from bot.commands.rich_text import convert_to_markdown
 from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
-from bot.home.cards.guesses import can_use, offer_secretariat
+from bot.home.cards.guesses import can_use_offer, contact_secretariat_button
 from bot.home.cards.offers import OFFERS, Offer
 from bot.phrases import gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Button
 
 
-def _open_form(**values: str) -> str:
-    """The arguments of an offer that opens its form with these values."""
+def _format_form_args(**values: str) -> str:
+    """Returns the `args` of an offer that opens its command's form with these values."""
     return " ".join(Args.from_names({**values, OPEN_FORM_FIELD: "yes"}).to_button())
 
 
@@ -36,14 +41,14 @@ _NO_CLOSING = (
     gettext_noop("Only the secretariat can pause, close or reopen a group"),
     (Offer(gettext_noop("Review a mandate"), "review"),),
 )
-IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
+EXPLANATIONS: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     "proxy": _NO_PROXY,
     "alternate": _NO_PROXY,
     "tell all": (gettext_noop("Only the secretariat can send a message to all members"), (_POST,)),
     "own reminder": (
         gettext_noop("Personal reminders are not available"),
         (
-            Offer(gettext_noop("Assign action item"), "action", _open_form(text="{text}")),
+            Offer(gettext_noop("Assign action item"), "action", _format_form_args(text="{text}")),
             Offer(gettext_noop("My to-do list"), "home"),
         ),
     ),
@@ -94,16 +99,16 @@ IMPOSSIBLE: Mapping[str, tuple[str, tuple[Offer, ...]]] = {
     ),
     "errand": (gettext_noop("I cannot book, order or pay for anything"), ()),
 }
-"""A sentence and the nearest offers, for readers who may use none of the intention's `OFFERS`."""
+"""For each intention, the explanation and the alternatives for a reader who can use none of its `OFFERS`."""
 
 
-def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None:
-    """Returns None if Plenary can do what the reader wants."""
-    if intention not in IMPOSSIBLE or any(can_use(offer, ctx) for offer in OFFERS[intention]):
+def explain_impossible(intention: str, typed_text: str, ctx: Context) -> Reply | None:
+    """Returns the explanation, or None if the intention has none or Plenary can do what the reader wants."""
+    if intention not in EXPLANATIONS or any(can_use_offer(offer, ctx) for offer in OFFERS[intention]):
         return None
-    sentence, offers = IMPOSSIBLE[intention]
+    explanation, offers = EXPLANATIONS[intention]
     l10n = ctx.l10n
-    text = convert_to_markdown(ctx, typed)
+    text = convert_to_markdown(ctx, typed_text)
     values = _collect_values(text, ctx)
     buttons = (
         Button(
@@ -113,14 +118,17 @@ def explain_impossible(intention: str, typed: str, ctx: Context) -> Reply | None
             form=OPEN_FORM_FIELD in offer.args,
         )
         for offer in offers
-        if values.keys() >= offer.placeholders and can_use(offer, ctx)
+        if values.keys() >= offer.placeholders and can_use_offer(offer, ctx)
     )
-    contact = None if ctx.is_allowed(Action.ADMINISTER) else offer_secretariat(typed, l10n)
-    return Reply(l10n.card(l10n.words(sentence), l10n.prose(text), *buttons, contact), refused=True)
+    contact = None if ctx.is_allowed(Action.ADMINISTER) else contact_secretariat_button(typed_text, l10n)
+    return Reply(l10n.card(l10n.words(explanation), l10n.prose(text), *buttons, contact), refused=True)
 
 
 def _collect_values(text: str, ctx: Context) -> dict[str, str]:
-    """The placeholders of the offers."""
+    """Returns the values for the offers' placeholders, unless the text is too long for a button.
+
+    "news" is only set if the reader can post an update, so that others are not offered that button.
+    """
     values = {"text": text}
     if list_postable_groups(ctx.tx, ctx.member):
         values["news"] = text

@@ -1,4 +1,16 @@
-"""What Plenary offers for each intention in `bot/locales/examples/`."""
+"""Lists the buttons that Plenary offers for each intention that it can guess from a sentence.
+
+A classifier compares a typed sentence with the examples in `bot/locales/examples/`, and returns an
+*intention* such as "join". `bot/home/reading/guesses.py` then takes the first of that intention's offers that
+the reader may use and whose placeholders the sentence can fill. These placeholders are not obvious:
+
+- `{own}`, `{other}`: a group that is, or is not, one of the sender's.
+- `{text}`: the whole sentence. `{marked}`: the part in quotation marks or after a colon.
+- `{call}`, `{dated}`, `{series}`: the call or the series of calls that is meant.
+- `{soon}`: a call in the near future, if the sentence names no event.
+- `{running}`, `{live}`: the meeting, and the call, at which the sender can check in now.
+- `{update}`: the sender's latest update. `{address}`: an email address. `{place}`: a time zone.
+"""
 
 from __future__ import annotations
 
@@ -12,26 +24,36 @@ from bot.phrases import gettext_noop
 
 @dataclass(frozen=True, slots=True)
 class Offer:
-    """A button. It never casts a vote, erases anything or ends a role, but may open the question for that."""
+    """The template of a button.
+
+    It never casts a vote, erases anything or ends a role, but may open the question that asks whether to do
+    so.
+    """
 
     label: str
     command: str
     args: str = ""
-    """separated by blanks. It is only offered if the sentence has a value for each placeholder"""
-    acts: bool = False
-    """whether it is a whole command, which Plenary can propose. It needs a certain guess"""
+    """The command's arguments, separated by spaces.
+
+    The sentence must have a value for each `{placeholder}`.
+    """
+    is_proposable: bool = False
+    """Whether it is a complete command, which Plenary can propose.
+
+    It is only used if the guess is certain.
+    """
     action: Action | None = None
-    """what the reader must be allowed to do, if the command does several things"""
-    accompanies: bool = False
-    """whether it is shown next to an earlier offer, because people ask for both in the same words"""
+    """The permission that the reader needs, if the command does several things."""
+    is_companion: bool = False
+    """Whether it is shown next to an earlier offer, because people ask for both in the same words."""
 
     @property
     def placeholders(self) -> set[str]:
         return {word[1:-1] for word in self.args.split() if word[0] == "{"}
 
 
-def _also(*offers: Offer) -> tuple[Offer, ...]:
-    return tuple(replace(offer, accompanies=True) for offer in offers)
+def _as_companions(*offers: Offer) -> tuple[Offer, ...]:
+    return tuple(replace(offer, is_companion=True) for offer in offers)
 
 
 _VOTES = Offer(gettext_noop("See votes"), "votes")
@@ -45,7 +67,7 @@ _UPDATES = (
     Offer(gettext_noop("Updates: {group}"), "updates", "{group}"),
     Offer(gettext_noop("Read updates"), "updates"),
 )
-POST = Offer(gettext_noop("Post as update"), "preview-update", "{text}")
+POST_UPDATE_OFFER = Offer(gettext_noop("Post as update"), "preview-update", "{text}")
 _REGULAR_MEETINGS = Offer(gettext_noop("Regular meetings"), "set-meetings")
 _WRITE = Offer(gettext_noop("Write an update"), "update")
 _REPORT = Offer(gettext_noop("Report from {group}"), "report", "{group}")
@@ -65,13 +87,20 @@ _DESK = Offer(gettext_noop("See what is missing"), "desk")
 _QUIET = Offer(gettext_noop("Quiet hours"), "quiet")
 _FEWER = Offer(gettext_noop("Fewer messages"), "unsubscribe")
 
-# The reader sees the first offer of an intention that fits the sentence.
+# The reader sees an intention's first offer that fits the sentence, and the companions after it that fit too.
 OFFERS: Mapping[str, tuple[Offer, ...]] = {
     # votes
-    "ballot": (*_VOTE, *_also(Offer(gettext_noop("Record a vote"), "ballot", "{vote} {organisation}"))),
+    "ballot": (
+        *_VOTE,
+        *_as_companions(Offer(gettext_noop("Record a vote"), "ballot", "{vote} {organisation}")),
+    ),
     "vote": _VOTE,
     "votes": (_VOTES,),
-    "result": (Offer(gettext_noop("Result of vote {number}"), "result", "{vote}"), *_also(_VOTE[0]), _VOTES),
+    "result": (
+        Offer(gettext_noop("Result of vote {number}"), "result", "{vote}"),
+        *_as_companions(_VOTE[0]),
+        _VOTES,
+    ),
     "turnout": (
         Offer(gettext_noop("Turnout"), "result", "{vote} turnout"),
         Offer(gettext_noop("Turnout"), "votes", "turnout"),
@@ -82,11 +111,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "comment": (
         Offer(gettext_noop("Comment on vote {number}"), "comment", "{vote}"),
-        *_also(_VOTE[0]),
+        *_as_companions(_VOTE[0]),
         _VOTES,
     ),
     "motion": (
-        Offer(gettext_noop("Prepare this vote in {group}"), "motion", "{group} {marked}", acts=True),
+        Offer(gettext_noop("Prepare this vote in {group}"), "motion", "{group} {marked}", is_proposable=True),
         Offer(gettext_noop("Start a vote"), "motion"),
     ),
     "drafts": (Offer(gettext_noop("My drafts"), "drafts"),),
@@ -109,21 +138,21 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "group": (_GROUP, _GROUPS),
     "members": (
         Offer(gettext_noop("View members of {group}"), "show", "{group} everything"),
-        *_also(_GROUP),
+        *_as_companions(_GROUP),
         Offer(gettext_noop("People"), "people"),
     ),
     "join": (
-        Offer(gettext_noop("Join {group}"), "join", "{other}", acts=True),
+        Offer(gettext_noop("Join {group}"), "join", "{other}", is_proposable=True),
         _GROUP,
         Offer(gettext_noop("Join a group"), "join"),
     ),
     "observe": (
         Offer(gettext_noop("Follow {group} as an observer"), "join", "{other} as observer"),
         Offer(gettext_noop("Join a group"), "join"),
-        *_also(_UPDATES[0]),
+        *_as_companions(_UPDATES[0]),
     ),
     "leave": (
-        Offer(gettext_noop("Leave {group}"), "leave", "{own}", acts=True),
+        Offer(gettext_noop("Leave {group}"), "leave", "{own}", is_proposable=True),
         _GROUP,
         Offer(gettext_noop("Leave a group"), "leave"),
     ),
@@ -133,7 +162,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "propose": (
         Offer(gettext_noop("Create a group"), "new group"),
-        *_also(Offer(gettext_noop("Propose a group"), "propose")),
+        *_as_companions(Offer(gettext_noop("Propose a group"), "propose")),
     ),
     "edit group": (Offer(gettext_noop("Edit group"), "edit group"),),
     "pause group": (Offer(gettext_noop("Change group status"), "group"),),
@@ -146,7 +175,7 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
             gettext_noop("Appoint {person} as {role} in {group}"),
             "role",
             "{group} {person} as {role}",
-            acts=True,
+            is_proposable=True,
         ),
         Offer(gettext_noop("Assign role"), "role"),
     ),
@@ -156,8 +185,15 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "hand over": (Offer(gettext_noop("Assign role"), "role", action=Action.ADMINISTER),),
     "end role": (
-        Offer(gettext_noop("Remove {person}’s role"), "end role", "{group} {person} as {role}", acts=True),
-        Offer(gettext_noop("Remove {person} from {group}"), "end role", "{group} {person}", acts=True),
+        Offer(
+            gettext_noop("Remove {person}’s role"),
+            "end role",
+            "{group} {person} as {role}",
+            is_proposable=True,
+        ),
+        Offer(
+            gettext_noop("Remove {person} from {group}"), "end role", "{group} {person}", is_proposable=True
+        ),
         Offer(gettext_noop("Change a role"), "role", "{group}"),
         Offer(gettext_noop("Change a role"), "role"),
     ),
@@ -166,11 +202,11 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Participation"), "standing"),
     ),
     "outputs": (_OUTPUTS,),
-    "output": (Offer(gettext_noop("Publish an output"), "output"), *_also(_OUTPUTS)),
+    "output": (Offer(gettext_noop("Publish an output"), "output"), *_as_companions(_OUTPUTS)),
     "endorse": (
         Offer(gettext_noop("Outputs: {group}"), "outputs", "{group}"),
         _OUTPUTS,
-        *_also(
+        *_as_companions(
             Offer(gettext_noop("Publish an output"), "output"), Offer(gettext_noop("Start a vote"), "motion")
         ),
     ),
@@ -179,18 +215,18 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Group links"), "links"),
     ),
     # updates, reports and calls
-    "news": (POST, _WRITE),
+    "news": (POST_UPDATE_OFFER, _WRITE),
     "update": (_WRITE,),
-    "tell": (POST, _WRITE),
+    "tell": (POST_UPDATE_OFFER, _WRITE),
     "late": (
         Offer(gettext_noop("Check in"), "attend", "{running}"),
-        *_also(Offer(gettext_noop("I am here"), "in call", "{live}")),
-        POST,
+        *_as_companions(Offer(gettext_noop("I am here"), "in call", "{live}")),
+        POST_UPDATE_OFFER,
         _WRITE,
     ),
     "no news": (
-        Offer(gettext_noop("Nothing to report"), "no-news", "{own}", acts=True),
-        Offer(gettext_noop("Nothing to report"), "no-news", acts=True),
+        Offer(gettext_noop("Nothing to report"), "no-news", "{own}", is_proposable=True),
+        Offer(gettext_noop("Nothing to report"), "no-news", is_proposable=True),
     ),
     "updates": _UPDATES,
     "catch up": (_UPDATES[0], Offer(gettext_noop("Catch up"), "catch up")),
@@ -202,7 +238,10 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     ),
     "report due": (Offer(gettext_noop("See report deadline"), "digest", "due"),),
     "read report": (_REPORT, _BRIEFING),
-    "progress": (POST, *_also(Offer(gettext_noop("View group report"), "report", action=Action.REPORT))),
+    "progress": (
+        POST_UPDATE_OFFER,
+        *_as_companions(Offer(gettext_noop("View group report"), "report", action=Action.REPORT)),
+    ),
     "ask for news": _ASK_FOR_NEWS,
     "who has no news": (
         _DESK,
@@ -215,70 +254,74 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
         Offer(gettext_noop("Expected attendees"), "calls", "{group} expected"),
         Offer(gettext_noop("Expected attendees"), "calls", "expected"),
     ),
-    "call notes": (*_UPDATES, *_also(_MINUTES)),
+    "call notes": (*_UPDATES, *_as_companions(_MINUTES)),
     "call": (
-        Offer(gettext_noop("Schedule a call: {date}"), "call", "{date}", acts=True),
+        Offer(gettext_noop("Schedule a call: {date}"), "call", "{date}", is_proposable=True),
         Offer(gettext_noop("Schedule a call: {group}"), "call", "{group}"),
         Offer(gettext_noop("Schedule a call"), "call"),
-        *_also(_CALLS),
+        *_as_companions(_CALLS),
     ),
     "move call": (
         Offer(gettext_noop("Edit call"), "move call"),
-        *_also(Offer(gettext_noop("Edit series"), "move calls", "{series}"), _CALLS),
+        *_as_companions(Offer(gettext_noop("Edit series"), "move calls", "{series}"), _CALLS),
     ),
     "move calls": (
         Offer(gettext_noop("Edit series"), "move calls"),
-        *_also(
+        *_as_companions(
             Offer(gettext_noop("Edit call"), "move call"),
             Offer(gettext_noop("Schedule a call"), "call"),
             _CALLS,
         ),
     ),
     "cancel call": (
-        Offer(gettext_noop("Cancel call"), "cancel call", "{dated}", acts=True),
+        Offer(gettext_noop("Cancel call"), "cancel call", "{dated}", is_proposable=True),
         Offer(gettext_noop("Cancel call"), "cancel call", "{dated}"),
         Offer(gettext_noop("Cancel call"), "cancel call"),
-        *_also(Offer(gettext_noop("Cancel series"), "cancel calls", "{series}"), _CALLS),
+        *_as_companions(Offer(gettext_noop("Cancel series"), "cancel calls", "{series}"), _CALLS),
     ),
-    "cancel calls": (Offer(gettext_noop("Cancel series"), "cancel calls"), *_also(_CALLS)),
+    "cancel calls": (Offer(gettext_noop("Cancel series"), "cancel calls"), *_as_companions(_CALLS)),
     # meetings
     "meeting": (_MEETING,),
     "who comes": (_MEETING,),
     "move meeting": (
         _MEETING,
-        *_also(Offer(gettext_noop("Change date"), "meeting", "{meeting} date", action=Action.ADMINISTER)),
-        *_also(_REGULAR_MEETINGS),
+        *_as_companions(
+            Offer(gettext_noop("Change date"), "meeting", "{meeting} date", action=Action.ADMINISTER)
+        ),
+        *_as_companions(_REGULAR_MEETINGS),
     ),
     "change-meeting": (
         Offer(gettext_noop("Edit meeting details"), "change-meeting", "{meeting}"),
-        *_also(_REGULAR_MEETINGS),
-        *_also(_MEETING),
+        *_as_companions(_REGULAR_MEETINGS),
+        *_as_companions(_MEETING),
     ),
     "cancel-meeting": (
         Offer(gettext_noop("Cancel meeting"), "cancel-meeting", "{meeting}"),
-        *_also(_MEETING),
+        *_as_companions(_MEETING),
     ),
     "plan meeting": (Offer(gettext_noop("Schedule a meeting"), "plan-meeting"),),
     "sign up": (_SIGN_UP,),
     "in the room": (
-        Offer(gettext_noop("Attend {meeting} in person"), "attend", "{meeting} in", acts=True),
+        Offer(gettext_noop("Attend {meeting} in person"), "attend", "{meeting} in", is_proposable=True),
         _SIGN_UP,
     ),
     "online": (
-        Offer(gettext_noop("Attend {meeting} online"), "attend", "{meeting} online", acts=True),
+        Offer(gettext_noop("Attend {meeting} online"), "attend", "{meeting} online", is_proposable=True),
         _SIGN_UP,
     ),
     "not coming": (
-        Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}", acts=True),
+        Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}", is_proposable=True),
         Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}"),
         Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{soon}"),
-        *_also(Offer(gettext_noop("Send apologies for {meeting}"), "attend", "{meeting} no", acts=True)),
+        *_as_companions(
+            Offer(gettext_noop("Send apologies for {meeting}"), "attend", "{meeting} no", is_proposable=True)
+        ),
         Offer(gettext_noop("Sign up for {meeting}"), "attend", "{meeting}"),
         _CALLS,
     ),
     "session": (
         Offer(gettext_noop("Edit session"), "change-session"),
-        *_also(
+        *_as_companions(
             Offer(gettext_noop("Add a session"), "add-session"),
             Offer(gettext_noop("Cancel a session"), "cancel-session"),
         ),
@@ -287,17 +330,17 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "item": (Offer(gettext_noop("Propose an item"), "item"),),
     "paper": (Offer(gettext_noop("Submit a paper"), "paper"),),
     "briefing": (_BRIEFING,),
-    "brief": (Offer(gettext_noop("Send briefing"), "brief"), *_also(_BRIEFING)),
-    "decisions": (Offer(gettext_noop("Decisions"), "decisions"), *_also(_SEARCH)),
+    "brief": (Offer(gettext_noop("Send briefing"), "brief"), *_as_companions(_BRIEFING)),
+    "decisions": (Offer(gettext_noop("Decisions"), "decisions"), *_as_companions(_SEARCH)),
     "decide": (Offer(gettext_noop("Record a decision"), "decide"),),
     "minutes": (_MINUTES,),
     "correct": (
         Offer(gettext_noop("Correct minutes"), "edit-minutes"),
         Offer(gettext_noop("Object"), "object"),
-        *_also(_MINUTES),
+        *_as_companions(_MINUTES),
     ),
     "actions": (_ACTIONS,),
-    "done": (Offer(gettext_noop("Mark action item as done"), "done"), *_also(_ACTIONS)),
+    "done": (Offer(gettext_noop("Mark action item as done"), "done"), *_as_companions(_ACTIONS)),
     "action": (Offer(gettext_noop("Assign action item"), "action"),),
     "calendar": (Offer(gettext_noop("Add to my calendar"), "calendar"),),
     "find": (Offer(gettext_noop("Search"), "find"),),
@@ -309,26 +352,33 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "contact details": (Offer(gettext_noop("People"), "people", action=Action.ADMINISTER),),
     "organisations": (Offer(gettext_noop("Organisations and people"), "people"),),
     "organisation": (
-        Offer(gettext_noop("I work for {organisation}"), "organisation", "{organisation}", acts=True),
+        Offer(
+            gettext_noop("I work for {organisation}"), "organisation", "{organisation}", is_proposable=True
+        ),
         Offer(gettext_noop("My organisation"), "organisation"),
     ),
     "delegates": (_DELEGATES, _ME),
-    "delegate": (Offer(gettext_noop("Appoint delegate"), "delegate"), *_also(_DELEGATES)),
+    "delegate": (Offer(gettext_noop("Appoint delegate"), "delegate"), *_as_companions(_DELEGATES)),
     "alternate": (
         Offer(
             gettext_noop("Appoint {person} as alternate"),
             "delegate",
             "{organisation} {person} alternate",
-            acts=True,
+            is_proposable=True,
         ),
-        Offer(gettext_noop("Appoint {person} as alternate"), "delegate", "{person} alternate", acts=True),
+        Offer(
+            gettext_noop("Appoint {person} as alternate"),
+            "delegate",
+            "{person} alternate",
+            is_proposable=True,
+        ),
         Offer(gettext_noop("Appoint alternate"), "delegate", "alternate"),
     ),
     "invite": (Offer(gettext_noop("Invite a person"), "invite"),),
     "invitations": (Offer(gettext_noop("Invite everyone"), "invitations"),),
     "handover": (Offer(gettext_noop("Handover sheet"), "handover"),),
     "claims": (Offer(gettext_noop("Review pending requests"), "claims"),),
-    "left": (Offer(gettext_noop("I have left my job"), "left", "me", acts=True), _FEWER),
+    "left": (Offer(gettext_noop("I have left my job"), "left", "me", is_proposable=True), _FEWER),
     "somebody left": (
         Offer(gettext_noop("{person} has left"), "left", "{person}"),
         Offer(gettext_noop("Record a departure"), "left"),
@@ -336,49 +386,57 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "nudge": (Offer(gettext_noop("Send reminders"), "nudge"),),
     "nudge reports": (Offer(gettext_noop("Remind leads"), "nudge", "for update"), *_ASK_FOR_NEWS),
     "nudge sign-ups": (Offer(gettext_noop("Send sign-up reminder"), "nudge", "for registration"),),
-    "desk": (_DESK, Offer(gettext_noop("Reports"), "digest"), *_also(_MEETING)),
-    # oneself
+    "desk": (_DESK, Offer(gettext_noop("Reports"), "digest"), *_as_companions(_MEETING)),
+    # the sender's own account and settings
     "home": (Offer(gettext_noop("My to-do list"), "home"),),
     "help": (Offer(gettext_noop("Help"), "help"),),
     "me": (_ME,),
     "name": (Offer(gettext_noop("Change my name"), "name"),),
     "mail": (
-        Offer(gettext_noop("Use {person} as my email address"), "mail", "{address}", acts=True),
+        Offer(gettext_noop("Use {person} as my email address"), "mail", "{address}", is_proposable=True),
         Offer(gettext_noop("My email address"), "mail"),
     ),
     "web": (Offer(gettext_noop("Open on the web"), "web"),),
     "link": (Offer(gettext_noop("Link an account"), "link"),),
     "language": (
-        Offer(gettext_noop("Switch to {language}"), "language", "{language}", acts=True),
+        Offer(gettext_noop("Switch to {language}"), "language", "{language}", is_proposable=True),
         Offer(gettext_noop("Change language"), "language"),
     ),
     "timezone": (
-        Offer(gettext_noop("Set time zone to {place}"), "timezone", "{place}", acts=True),
+        Offer(gettext_noop("Set time zone to {place}"), "timezone", "{place}", is_proposable=True),
         Offer(gettext_noop("Change time zone"), "timezone"),
     ),
     "away": (
-        Offer(gettext_noop("Away from {since} to {until}"), "away", "from {since} until {until}", acts=True),
-        Offer(gettext_noop("Away until {until}"), "away", "until {until}", acts=True),
-        Offer(gettext_noop("Away on {day}"), "away", "from {day} until {day}", acts=True),
+        Offer(
+            gettext_noop("Away from {since} to {until}"),
+            "away",
+            "from {since} until {until}",
+            is_proposable=True,
+        ),
+        Offer(gettext_noop("Away until {until}"), "away", "until {until}", is_proposable=True),
+        Offer(gettext_noop("Away on {day}"), "away", "from {day} until {day}", is_proposable=True),
         Offer(gettext_noop("Set away dates"), "away"),
-        *_also(Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}")),
+        *_as_companions(Offer(gettext_noop("Send apologies for the {group} call"), "miss call", "{call}")),
     ),
-    "back": (Offer(gettext_noop("I am back"), "back", acts=True),),
-    "snooze": (Offer(gettext_noop("Pause reminders until {date}"), "snooze", "{date}", acts=True), _FEWER),
+    "back": (Offer(gettext_noop("I am back"), "back", is_proposable=True),),
+    "snooze": (
+        Offer(gettext_noop("Pause reminders until {date}"), "snooze", "{date}", is_proposable=True),
+        _FEWER,
+    ),
     "fewer": (_FEWER,),
     "quiet": (
-        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours}", acts=True),
+        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours}", is_proposable=True),
         _QUIET,
     ),
     "quiet weekends": (
-        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours} weekends", acts=True),
-        Offer(gettext_noop("No reminders at weekends"), "quiet", "weekends", acts=True),
+        Offer(gettext_noop("Set quiet hours to {hours}"), "quiet", "{hours} weekends", is_proposable=True),
+        Offer(gettext_noop("No reminders at weekends"), "quiet", "weekends", is_proposable=True),
         Offer(gettext_noop("No reminders at weekends"), "quiet", "weekends"),
-        *_also(_QUIET),
+        *_as_companions(_QUIET),
     ),
     "my data": (_MY_DATA,),
     "why": (Offer(gettext_noop("Why?"), "why", "{vote}"), Offer(gettext_noop("Why?"), "why")),
-    "forget": (Offer(gettext_noop("Erase my data"), "forget", acts=True), _MY_DATA),
+    "forget": (Offer(gettext_noop("Erase my data"), "forget", is_proposable=True), _MY_DATA),
     "tools": (Offer(gettext_noop("Integrations"), "tools"),),
     "tell all": (
         Offer(gettext_noop("Make an announcement"), "announce", "{text}"),
@@ -399,26 +457,33 @@ OFFERS: Mapping[str, tuple[Offer, ...]] = {
     "contact": (),
     "other": (),
 }
-ENDING = frozenset({
+DESTRUCTIVE_INTENTIONS = frozenset({
     "leave", "withdraw", "forget", "left", "somebody left", "end membership", "close", "void",
     "recuse", "discard", "cancel call", "cancel-election", "hide update", "freeze", "signoff", "refuse",
     "unlink", "unfollow", "end role", "close group", "cancel calls", "cancel-meeting",
 })  # fmt: skip
 """Intentions that end or remove something. They get a button only if the guess is sure."""
-TELLING = frozenset({
+INTENTIONS_WITH_TEXT = frozenset({
     "tell", "tell all", "contact", "report", "decide", "item", "motion", "poll", "comment", "action",
 })  # fmt: skip
-"""Intentions whose sentences may go on with any text."""
-TEXTS = frozenset({"news", "tell", "report", "progress", "late"})
-"""Intentions of lines that are themselves the text."""
-ASKING_TO_WRITE = frozenset({"contact", "report"})
-"""Intentions whose sentences begin with their command's word, and have no text: “contact the secretariat”."""
-SEARCHES = frozenset({"find", "decisions"})
+"""Intentions whose sentences may continue with any text, as in “tell Training that …”."""
+TEXT_INTENTIONS = frozenset({"news", "tell", "report", "progress", "late"})
+"""Intentions of lines that are themselves a text for others, rather than a request to Plenary."""
+WRITING_REQUEST_INTENTIONS = frozenset({"contact", "report"})
+"""Intentions whose sentences begin with their command's name, but lack the text that it takes.
+
+For example, “contact the secretariat” is not the command `contact` with the message “the secretariat”.
+"""
+SEARCH_INTENTIONS = frozenset({"find", "decisions"})
 """Intentions of questions about the past."""
 
 
 def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer, ...]:
-    """An intention that is not in the table is a command. Its button opens the form, or else the help."""
+    """Returns the offers for an intention, and none for the empty string.
+
+    An intention that is not in `OFFERS` is the name of a command. Its button runs that command if it only
+    reads or will open a form. Otherwise the button opens the command's help.
+    """
     if intention in OFFERS or not intention:
         return OFFERS.get(intention, ())
     command = commands[intention]

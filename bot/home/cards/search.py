@@ -1,4 +1,8 @@
-"""Cards for search results."""
+"""Turns a question into search criteria, and the entries that the search finds into results.
+
+A `Piece` identifies an entry of the search index by its kind and number, such as vote 12. A `Hit` has the
+texts with which the chat and the web pages list it. An *output* is a document that a group has published.
+"""
 
 from __future__ import annotations
 
@@ -44,28 +48,37 @@ from bot.votes.cards.results import describe_outcome
 
 @dataclass(frozen=True, slots=True)
 class Hit:
+    """One search result, in the reader's language."""
+
     piece: Piece
     name: str
-    whose: str
+    """Its kind and number, such as “Update 12”."""
+    source_name: str
+    """The name of the group or meeting that it belongs to."""
     at: datetime
-    says: Spans
-    """a short text, in which matches are strong"""
-    stands: Spans
-    """how binding it is"""
-    final: bool = True
-    """whether it is final, which a result is once it is certified"""
+    excerpt: Spans
+    """Its question, its title or part of its text, with the matches in bold."""
+    status: Spans
+    """Its state and how binding it is, such as a vote's outcome or an endorsement. It may be empty."""
+    is_final: bool = True
+    """False only for a vote whose result has not been certified."""
 
     @property
     def path(self) -> str:
+        """The URL path of its web page. Both editions of the minutes have the same one."""
         kind = PieceKind.MINUTES if self.piece.kind in EDITION_BY_PIECE_KIND else self.piece.kind
         return f"/{kind}s/{self.piece.number}"
 
 
-def read_search(tx: Transaction, text: str, localizers: Localizers) -> SearchCriteria:
-    """The search for a question: its important words in any language of the community, or a group."""
-    spoken = (localizers(code).vocabulary for code in tx.community.languages)
+def parse_search_query(tx: Transaction, text: str, localizers: Localizers) -> SearchCriteria:
+    """Returns the criteria for a question: its significant words, and the groups whose names they match.
+
+    It drops the filler words of all the community's languages.
+    """
+    vocabularies = (localizers(code).vocabulary for code in tx.community.languages)
     terms = parse_terms(
-        text, frozenset().union(*(words.words("small", "courtesy", "asking") for words in spoken))
+        text,
+        frozenset().union(*(vocabulary.words("small", "courtesy", "asking") for vocabulary in vocabularies)),
     )
     return SearchCriteria(
         terms, [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
@@ -81,27 +94,34 @@ def list_hits(
     *,
     only_endorsed: bool = False,
 ) -> Iterator[Hit]:
-    """The search results. Questions and titles are complete, other texts are shortened."""
+    """Yields a hit for each piece, except those that do not exist or were withdrawn.
+
+    Questions and titles are complete, and other texts are shortened. `terms` are highlighted. With
+    `only_endorsed`, an output only has its endorsed versions, and is skipped if there are none.
+    """
     for piece in pieces:
         match piece.kind:
             case PieceKind.VOTE if vote := tx.votes.get(piece.number):
-                yield _describe_vote(tx, piece, vote, l10n, terms)
+                yield _build_vote_hit(tx, piece, vote, l10n, terms)
             case PieceKind.DECISION if entry := tx.decisions.get_by_id(piece.number):
-                yield _describe_decision(tx, piece, entry, l10n, terms)
+                yield _build_decision_hit(tx, piece, entry, l10n, terms)
             case PieceKind.OUTPUT if output := _read_output(tx, piece, only_endorsed=only_endorsed):
-                yield _describe_output(tx, piece, output, l10n, url, terms)
+                yield _build_output_hit(tx, piece, output, l10n, url, terms)
             case PieceKind.UPDATE if (update := tx.updates.get(piece.number)) and not update.withdrawn_at:
-                yield _describe_update(tx, piece, update, l10n, terms)
+                yield _build_update_hit(tx, piece, update, l10n, terms)
             case PieceKind.CALL if call := tx.calls.get(piece.number):
-                yield _describe_call(tx, piece, call, l10n, terms)
+                yield _build_call_hit(tx, piece, call, l10n, terms)
             case PieceKind.MINUTES | PieceKind.PUBLIC_MINUTES:
-                yield _describe_minutes(tx, piece, l10n, terms)
+                yield _build_minutes_hit(tx, piece, l10n, terms)
 
 
 def render_piece(
     tx: Transaction, piece: Piece, reader: Member | None, l10n: Localizer, url: str, *, only_endorsed: bool
 ) -> Card | None:
-    """A complete result that is not a vote; None if it does not exist."""
+    """Renders a decision, output, update or call in full.
+
+    Returns None for other kinds, or if it does not exist.
+    """
     match piece.kind:
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
             return decisions.render_decision(tx, entry, l10n)
@@ -121,53 +141,56 @@ def _read_output(tx: Transaction, piece: Piece, *, only_endorsed: bool) -> Outpu
     return filter_endorsed_versions(tx, output) if output and only_endorsed else output
 
 
-def _mark_matches(text: str, terms: Collection[Term], longest: int = MAX_TEXT_LENGTH) -> Spans:
-    return tuple(Strong(words) if hit else words for words, hit in cut_excerpt(text, terms, longest))
+def _highlight_matches(text: str, terms: Collection[Term], max_length: int = MAX_TEXT_LENGTH) -> Spans:
+    return tuple(
+        Strong(fragment) if is_match else fragment
+        for fragment, is_match in cut_excerpt(text, terms, max_length)
+    )
 
 
-def _describe_vote(
+def _build_vote_hit(
     tx: Transaction, piece: Piece, vote: Vote, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
-    group = tx.groups.get(vote.group_id).name_in(l10n.language)
+    group_name = tx.groups.get(vote.group_id).name_in(l10n.language)
     question = plain(questions.describe_question(vote.rule, l10n))
-    worth = _describe_result(tx, vote, l10n)
+    status = _describe_vote_status(tx, vote, l10n)
     if is_endorsing(tx, vote):
-        worth = (Strong(l10n.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *worth)
+        status = (Strong(l10n.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *status)
     at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
     return Hit(
         piece,
         name_vote(vote, l10n),
-        group,
+        group_name,
         at,
-        _mark_matches(question, terms),
-        worth,
+        _highlight_matches(question, terms),
+        status,
         vote.state is VoteState.CERTIFIED,
     )
 
 
-def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+def _describe_vote_status(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.VOID:
         return l10n.say("This vote has been cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
         if vote.rule.kind is Kind.CONSENSUS:
             return consensus.describe_call_end(tx, vote, l10n)
         return l10n.say("Closes {at}.", at=vote.closes_at)
-    worth = (text.spans for text in endorsements.render_endorsement_note(tx, vote, l10n))
-    return join_sentences(describe_outcome(tx, vote, l10n), *worth)
+    endorsement_notes = (text.spans for text in endorsements.render_endorsement_note(tx, vote, l10n))
+    return join_sentences(describe_outcome(tx, vote, l10n), *endorsement_notes)
 
 
-def _describe_decision(
+def _build_decision_hit(
     tx: Transaction, piece: Piece, entry: Entry, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
     meeting = read_meeting(tx, entry.meeting_id)
     name = l10n.words("Decision {number}", number=entry.reference)
-    hands = describe_show_of_hands(entry.count, l10n) if entry.count else ()
-    worth = join_sentences(hands, decisions.render_not_endorsed_note([entry], l10n).spans)
-    excerpt = label_with_outcome(entry, _mark_matches(entry.text, terms, EXCERPT_LENGTH), l10n)
-    return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, worth)
+    show_of_hands = describe_show_of_hands(entry.count, l10n) if entry.count else ()
+    status = join_sentences(show_of_hands, decisions.render_not_endorsed_note([entry], l10n).spans)
+    excerpt = label_with_outcome(entry, _highlight_matches(entry.text, terms, EXCERPT_LENGTH), l10n)
+    return Hit(piece, name, l10n.title(meeting), entry.at, excerpt, status)
 
 
-def _describe_output(
+def _build_output_hit(
     tx: Transaction, piece: Piece, output: Output, l10n: Localizer, url: str, terms: Collection[Term]
 ) -> Hit:
     latest = output.latest
@@ -177,36 +200,42 @@ def _describe_output(
         l10n.words("Output {number}, version {version}", number=output.id, version=latest.number),
         tx.groups.get(output.group_id).name_in(l10n.language),
         latest.at,
-        _mark_matches(output.title, terms),
+        _highlight_matches(output.title, terms),
         endorsements.describe_endorsement(tx, endorsement, l10n, url),
     )
 
 
-def _describe_update(
+def _build_update_hit(
     tx: Transaction, piece: Piece, update: Update, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
-    group = tx.groups.get(update.group_id).name_in(l10n.language)
+    group_name = tx.groups.get(update.group_id).name_in(l10n.language)
     name = l10n.words("Update {number}", number=update.id)
     if update.is_report:
         name = l10n.words("Report {number}", number=update.id)
-    excerpt = _mark_matches(f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT_LENGTH)
-    return Hit(piece, name, group, update.posted_at, excerpt, ())
+    excerpt = _highlight_matches(
+        f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT_LENGTH
+    )
+    return Hit(piece, name, group_name, update.posted_at, excerpt, ())
 
 
-def _describe_minutes(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:
+def _build_minutes_hit(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:
     minutes = expect(tx.minutes.get(piece.number))
     name = f"{name_minutes(tx, l10n)} {format_minutes_number(tx, minutes)}"
     meeting = l10n.title(read_meeting(tx, piece.number))
-    excerpt = _mark_matches(format_searchable_minutes(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH)
+    excerpt = _highlight_matches(
+        format_searchable_minutes(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH
+    )
     return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
 
 
-def _describe_call(
+def _build_call_hit(
     tx: Transaction, piece: Piece, call: Call, l10n: Localizer, terms: Collection[Term]
 ) -> Hit:
-    group = tx.groups.get(call.group_id).name_in(l10n.language)
+    group_name = tx.groups.get(call.group_id).name_in(l10n.language)
     if is_for_everybody(tx, call.group_id):
-        group = l10n.words("All members")
-    excerpt = _mark_matches(call.topic or calls.name_call(tx, call, l10n), terms)
-    state = l10n.say("This call has been cancelled.") if call.cancelled_at else ()
-    return Hit(piece, l10n.words("Call {number}", number=call.id), group, call.starts_at, excerpt, state)
+        group_name = l10n.words("All members")
+    excerpt = _highlight_matches(call.topic or calls.name_call(tx, call, l10n), terms)
+    status = l10n.say("This call has been cancelled.") if call.cancelled_at else ()
+    return Hit(
+        piece, l10n.words("Call {number}", number=call.id), group_name, call.starts_at, excerpt, status
+    )

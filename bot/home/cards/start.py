@@ -1,4 +1,9 @@
-"""The start page: things to do, news, groups, the next meeting, and the member's settings."""
+"""Renders the start page: things to do, updates, groups, the next meeting and the member's profile.
+
+`duties` are the cards of the member's to-do list, such as the question whether they will attend a meeting.
+Most sections are wrapped in `render_or_default`, which logs an exception and leaves the section out, so that
+the rest of the page still appears.
+"""
 
 from __future__ import annotations
 
@@ -28,21 +33,24 @@ from bot.views import Actions, Button, Card, Divider, Element, Strong, Style, Te
 from bot.votes.cards import ballots as ballot_cards
 from bot.votes.cards import endorsements, questions, votes
 
-MOST_VOTES = 5
-NEWS_ROOM = 5000
+MAX_VOTES_SHOWN = 5
+MAX_UPDATES_SIZE = 5000
 """How much of the start page its updates can fill."""
 
 
-def render_start(
+def render_start_page(
     tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer, url: str, duties: Sequence[Card]
 ) -> Card:
-    """The start page, which Slack, Teams, typed commands and the web share."""
+    """Renders the start page for Slack, Teams, typed commands and the web.
+
+    A newcomer only gets a greeting.
+    """
     title = choose_name(tx.community.names, l10n.language)
     if not member.is_in_community:
-        return _greet(tx, member, localizers, l10n)
+        return _render_greeting(tx, member, localizers, l10n)
     body: list[Element] = [
-        *render_or_default(lambda: _render_waiting(tx, member, l10n, url, duties), []),
-        *render_or_default(lambda: _render_news(tx, member, l10n, url), []),
+        *render_or_default(lambda: _render_to_do(tx, member, l10n, url, duties), []),
+        *render_or_default(lambda: _render_updates(tx, member, l10n, url), []),
         Divider(),
         *render_or_default(lambda: _render_groups(tx, member, l10n, url), []),
         *render_or_default(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
@@ -50,16 +58,16 @@ def render_start(
     ]
     meeting = tx.meetings.current_or_next()
     if meeting:
-        is_asked = any(button.command == "attend" for duty in duties for button in duty.buttons)
+        is_sign_up_in_to_do = any(button.command == "attend" for duty in duties for button in duty.buttons)
         body += [
             Divider(),
             l10n.text("Next meeting", Style.HEADING),
             meetings.render_meeting_line(meeting, l10n),
-            *(() if is_asked else render_participation(tx, member, meeting, l10n)),
+            *(() if is_sign_up_in_to_do else render_participation(tx, member, meeting, l10n)),
             Actions((l10n.button("Agenda", "agenda"),)),
         ]
     if "secretary" in member.community_roles:
-        body += [Divider(), l10n.text("Secretariat", Style.HEADING), _build_office_buttons(l10n)]
+        body += [Divider(), l10n.text("Secretariat", Style.HEADING), _build_secretariat_buttons(l10n)]
     body += [
         Divider(),
         *render_or_default(lambda: render_profile(tx, member, l10n), []),
@@ -68,29 +76,34 @@ def render_start(
     return l10n.card(title, *body)
 
 
-def _render_news(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
-    """The button for an update, and the latest ones of the member's groups or to everybody."""
-    groups = tx.memberships.list_group_ids(member.id)
-    if not (groups or has_right(tx, member, Action.SEE)):
+def _render_updates(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
+    """Renders the button to write an update, and the latest updates of the member's groups and the
+    plenary.
+    """
+    group_ids = tx.memberships.list_group_ids(member.id)
+    if not (group_ids or has_right(tx, member, Action.SEE)):
         return []
-    latest = tx.updates.list_of_groups([tx.groups.plenary.id, *groups], UPDATES_PER_PAGE + 1)
-    if not (groups or latest):
+    latest = tx.updates.list_of_groups([tx.groups.plenary.id, *group_ids], UPDATES_PER_PAGE + 1)
+    if not (group_ids or latest):
         return []
-    news, rest = render_update_list(tx, latest, l10n, url, NEWS_ROOM)
-    writing = [Actions((write_update_button(tx, member, None, l10n),))] if groups else []
-    older = (
-        [Actions((l10n.button("Older updates", "updates", *build_list_start_args(rest[0])),))] if rest else []
+    update_parts, older_updates = render_update_list(tx, latest, l10n, url, MAX_UPDATES_SIZE)
+    write_row = [Actions((write_update_button(tx, member, None, l10n),))] if group_ids else []
+    older_row = (
+        [Actions((l10n.button("Older updates", "updates", *build_list_start_args(older_updates[0])),))]
+        if older_updates
+        else []
     )
     return [
         Divider(),
         l10n.text("Latest updates", Style.HEADING),
-        *writing,
-        *(news or [l10n.text("No updates yet.")]),
-        *older,
+        *write_row,
+        *(update_parts or [l10n.text("No updates yet.")]),
+        *older_row,
     ]
 
 
 def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element]:
+    """Renders the next call for all members, if there is one."""
     call = tx.calls.get_next(tx.groups.plenary.id)
     if call is None:
         return []
@@ -102,26 +115,26 @@ def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element
     ]
 
 
-def _build_office_buttons(l10n: Localizer) -> Actions:
+def _build_secretariat_buttons(l10n: Localizer) -> Actions:
     return Actions(
         (l10n.button("Open secretariat to-do list", "desk"), l10n.button("Enter report", "report"))
     )
 
 
-def _greet(tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer) -> Card:
-    """One question to somebody new: for whom they work."""
-    others = [
+def _render_greeting(tx: Transaction, member: Member, localizers: Localizers, l10n: Localizer) -> Card:
+    """Asks a newcomer which organisation they work for, or says that their answer awaits confirmation."""
+    language_buttons = [
         Button(localizers(code).name("language", code).capitalize(), "language", (code,))
         for code in tx.community.languages
         if code != l10n.language
     ]
     if claim := find_claim(tx, member):
-        return joining.render_pending_claim(tx, claim, l10n, *others)
+        return joining.render_pending_claim(tx, claim, l10n, *language_buttons)
     return l10n.card(
         l10n.words("Which organisation do you work for?"),
         explain_plenary(tx, l10n),
         *joining.build_newcomer_buttons(l10n),
-        *others,
+        *language_buttons,
     )
 
 
@@ -132,33 +145,34 @@ def explain_plenary(tx: Transaction, l10n: Localizer) -> Text:
     )
 
 
-def introduce(tx: Transaction, member: Member, l10n: Localizer, to_do: Card | None) -> Card:
-    """The first message to somebody who is known: what Plenary is, for whom they act, and what to do."""
+def render_introduction(tx: Transaction, member: Member, l10n: Localizer, to_do: Card | None) -> Card:
+    """Renders the first message to a known member: what Plenary is, whom they represent, and what to do."""
     lines = [explain_plenary(tx, l10n)]
     if member.organisation_id is not None:
         lines.append(l10n.paragraph(*describe_affiliation(tx, member, l10n)))
     if to_do:
         return replace(to_do, body=(*lines, *to_do.body))
-    see = l10n.button("See groups", "groups", style=Style.PRIMARY)
+    groups_button = l10n.button("See groups", "groups", style=Style.PRIMARY)
     title = l10n.words("Welcome, {name}", name=member.name)
-    return l10n.card(title, *lines, see, l10n.button("Help", "help"))
+    return l10n.card(title, *lines, groups_button, l10n.button("Help", "help"))
 
 
-def _render_waiting(
+def _render_to_do(
     tx: Transaction, member: Member, l10n: Localizer, url: str, duties: Iterable[Card]
 ) -> list[Element]:
-    waiting = list_votes_awaiting_ballot(tx, member)
-    asked = [part for duty in duties for part in render_duty(duty, l10n)]
-    if not waiting and not asked:
+    """Renders the member's duties, and the votes that await their ballot."""
+    pending_votes = list_votes_awaiting_ballot(tx, member)
+    duty_parts = [part for duty in duties for part in render_duty(duty, l10n)]
+    if not pending_votes and not duty_parts:
         return [
             l10n.text("Nothing to do.", Style.HEADING),
             Actions((l10n.button("See votes", "votes"), l10n.button("Help", "help"))),
         ]
-    elements: list[Element] = [l10n.text("To do", Style.HEADING), *asked]
-    if len(waiting) > 1:
-        fill = l10n.button("Vote on all questions", "fill", style=Style.PRIMARY, form=True)
-        elements.append(Actions((fill,)))
-    for vote in waiting[:MOST_VOTES]:
+    elements: list[Element] = [l10n.text("To do", Style.HEADING), *duty_parts]
+    if len(pending_votes) > 1:
+        vote_all_button = l10n.button("Vote on all questions", "fill", style=Style.PRIMARY, form=True)
+        elements.append(Actions((vote_all_button,)))
+    for vote in pending_votes[:MAX_VOTES_SHOWN]:
         elements.append(questions.render_vote_line(vote, votes.describe_closing(tx, vote, l10n), l10n))
         elements += [
             *endorsements.render_subject(tx, vote, l10n, url),
@@ -168,9 +182,9 @@ def _render_waiting(
 
 
 def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
-    pairs: list[tuple[str, Cell]] = [
+    fields: list[tuple[str, Cell]] = [
         (l10n.words("Name"), Strong(member.name)),
-        *_list_organisation(tx, member, l10n),
+        *_list_organisation_field(tx, member, l10n),
         *list_seat_fields(tx, member, l10n),
         (l10n.words("Language"), l10n.name("language", member.language)),
         (l10n.words("Time zone"), member.zone),
@@ -188,22 +202,22 @@ def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> list[Ele
         buttons.insert(0, l10n.button("My organisation", "organisation", style=Style.PRIMARY))
     return [
         l10n.text("About you", Style.HEADING),
-        l10n.fields(pairs),
+        l10n.fields(fields),
         *_render_vacancy(tx, member, l10n),
         Actions(tuple(buttons)),
     ]
 
 
 def _render_vacancy(tx: Transaction, member: Member, l10n: Localizer) -> list[Element]:
-    """Says that nobody votes for the member's organisation, if it would have a vote."""
+    """Renders the notice that nobody votes for the member's organisation, if it is entitled to a vote."""
     if member.organisation_id is None:
         return []
     organisation = tx.organisations.get(member.organisation_id)
     return render_vacancy(tx, organisation, member, l10n) if has_a_vote(tx, member, organisation) else []
 
 
-def _list_organisation(tx: Transaction, member: Member, l10n: Localizer) -> list[tuple[str, Cell]]:
-    """The field with the member's organisation. A confirmed person who is a member themselves has none."""
+def _list_organisation_field(tx: Transaction, member: Member, l10n: Localizer) -> list[tuple[str, Cell]]:
+    """Returns the profile's field “Organisation”. A confirmed member of a community of people has none."""
     if member.organisation_id is not None:
         name = name_organisation(tx, member.organisation_id)
     elif claim := find_claim(tx, member):
@@ -215,15 +229,17 @@ def _list_organisation(tx: Transaction, member: Member, l10n: Localizer) -> list
 
 
 def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
-    mine = tx.memberships.list_group_ids(member.id)
-    joinable = joining.list_open_groups(tx, mine)
-    states = l10n.words("open to join"), l10n.words("you are a member")
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    joinable = joining.list_open_groups(tx, own_group_ids)
+    state_labels = l10n.words("open to join"), l10n.words("you are a member")
     lines: list[Element] = [
         l10n.text("Groups", Style.HEADING),
-        l10n.fields((g.name_in(l10n.language), states[g.id in mine]) for g in joinable),
+        l10n.fields(
+            (group.name_in(l10n.language), state_labels[group.id in own_group_ids]) for group in joinable
+        ),
     ]
     lines += endorsements.render_endorsed_mandates(tx, joinable, l10n, url)
-    buttons = [joining.join_or_view_button(g, mine, l10n) for g in joinable]
+    buttons = [joining.join_or_view_button(group, own_group_ids, l10n) for group in joinable]
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
 

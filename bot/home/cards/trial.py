@@ -1,20 +1,23 @@
-"""The test message of `plenary doctor --try`."""
+"""Renders the test message that `plenary doctor --try` sends."""
 
 from __future__ import annotations
 
 from bot.phrases import Localizer
 from bot.views import Card, Style
 
-ANY_PAGE = "https://example.org"
-"""The link of an installation whose pages a phone cannot open."""
+FALLBACK_URL = "https://example.org"
+"""The test link for an installation without HTTPS, whose own pages a phone cannot open."""
 
 
-def render_trial(code: str, l10n: Localizer, url: str) -> Card:
-    """It has what platforms most often show wrongly: a list, a link, an ampersand and an accent."""
+def render_test_message(code: str, l10n: Localizer, url: str) -> Card:
+    """Renders a card with what platforms most often get wrong: a list, a link, an ampersand and an accent.
+
+    Its button sends `code` back, to confirm that the message has arrived.
+    """
     items = (
         l10n.words("“M&E” should appear with an ampersand."),
         l10n.words("The word “café” should appear with an accent."),
-        f"[{l10n.words('This is a test link.')}]({url if url.startswith('https://') else ANY_PAGE})",
+        f"[{l10n.words('This is a test link.')}]({url if url.startswith('https://') else FALLBACK_URL})",
     )
     return l10n.card(
         l10n.words("A test message from Plenary"),

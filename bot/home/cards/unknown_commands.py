@@ -1,4 +1,4 @@
-"""Answers to a line after `/wg` that is no command."""
+"""Replies to a line after `/wg` that is not a command, with a suggestion or some help."""
 
 from __future__ import annotations
 
@@ -8,23 +8,28 @@ from bot.commands.command import Command
 from bot.commands.context import Context
 from bot.commands.params import format_example
 from bot.domain.policy import Action
-from bot.home.cards.guesses import offer_secretariat
+from bot.home.cards.guesses import contact_secretariat_button
 from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.requests import Reply
 from bot.views import Button, Element, Typed
 
-_LONGEST_QUOTE = 50
+_MAX_QUOTE_LENGTH = 50
 
 
-def suggest_command(ctx: Context, unknown: str, corrected: str, button: Button) -> Reply:
-    question = ctx.l10n.text("Did you mean {command}?", command=Typed(corrected))
-    return _refuse(ctx, unknown, (question,), (button, ctx.button("Help", "help")))
+def suggest_command(ctx: Context, unknown_words: str, corrected_line: str, button: Button) -> Reply:
+    """Refuses a misspelt command, and asks whether the sender meant `corrected_line`."""
+    question = ctx.l10n.text("Did you mean {command}?", command=Typed(corrected_line))
+    return _build_reply(ctx, unknown_words, (question,), (button, ctx.button("Help", "help")))
 
 
 def refuse_command(
-    ctx: Context, unknown: str, typed: str, topic: str | Command | None, offers: Sequence[Button]
+    ctx: Context, unknown_words: str, typed_text: str, topic: str | Command | None, buttons: Sequence[Button]
 ) -> Reply:
-    """`topic` is the noun or command with which the line begins. Its help replaces the short help."""
+    """Refuses an unknown command, and shows help.
+
+    The title quotes `unknown_words`, and a button sends the whole `typed_text` to the secretariat. `topic` is
+    the noun or command with which the line begins, if any. Its help is shown instead of the main commands.
+    """
     l10n = ctx.l10n
     body: Sequence[Element] = ()
     if isinstance(topic, str):
@@ -33,8 +38,8 @@ def refuse_command(
         body = _render_example(ctx, topic)
     elif ctx.is_allowed(Action.SEE):
         body = tuple(render_main_commands(ctx))
-    contact = () if ctx.is_allowed(Action.ADMINISTER) else (offer_secretariat(typed, l10n),)
-    return _refuse(ctx, unknown, body, (*offers, ctx.button("Help", "help"), *contact))
+    contact = () if ctx.is_allowed(Action.ADMINISTER) else (contact_secretariat_button(typed_text, l10n),)
+    return _build_reply(ctx, unknown_words, body, (*buttons, ctx.button("Help", "help"), *contact))
 
 
 def _render_example(ctx: Context, command: Command) -> Sequence[Element]:
@@ -42,7 +47,11 @@ def _render_example(ctx: Context, command: Command) -> Sequence[Element]:
     return ctx.l10n.text(command.summary), ctx.l10n.paragraph(example)
 
 
-def _refuse(ctx: Context, unknown: str, body: Sequence[Element], buttons: Sequence[Button]) -> Reply:
+def _build_reply(
+    ctx: Context, unknown_words: str, body: Sequence[Element], buttons: Sequence[Button]
+) -> Reply:
     l10n = ctx.l10n
-    title = l10n.words("I do not know the command “{words}”", words=l10n.excerpt(unknown, _LONGEST_QUOTE))
+    title = l10n.words(
+        "I do not know the command “{words}”", words=l10n.excerpt(unknown_words, _MAX_QUOTE_LENGTH)
+    )
     return Reply(l10n.card(title, *body, *buttons), refused=True)

@@ -1,4 +1,8 @@
-"""*Add to calendar*, which starts invitations by mail or gives a file, and the way to stop them."""
+"""The button *Add to calendar*, and the command that turns calendar invitations by email on or off.
+
+An `Appointment` is an upcoming call of a group, or one session of a meeting. The button names its event by a
+path: "calls/7", "sessions/3", or "meetings/1" for all sessions of that meeting.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.facts.addresses import find_calendar_address
-from bot.home.commands.settings import give_private_link
+from bot.home.commands.settings import reply_with_sign_in_link
 from bot.meetings.calendar_entries import (
     Appointment,
     list_appointments,
@@ -34,26 +38,33 @@ router = Router()
     params=(Param("event", Takes.WORD, "Call or meeting"),),
 )
 def add_to_calendar(ctx: Context) -> Reply:
-    """Mails this event and the reader's others from now on. If it cannot, it gives the file."""
+    """Emails an invitation to this event, and turns on invitations for the member's other events.
+
+    It offers an .ics file instead if the member cannot be reached by email, or does not take part in the
+    event.
+    """
     folder, _, number = ctx.text("event").partition("/")
     path = f"{folder}/{read_number(number)}"
-    coming = [one for one in list_appointments(ctx.tx).values() if path in _list_paths(one)]
-    if not coming:
+    appointments = [item for item in list_appointments(ctx.tx).values() if path in _list_paths(item)]
+    if not appointments:
         raise Refusal("This call or meeting has ended or been cancelled.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member) if ctx.can_send_email else None
-    if address is None or coming[0].participation.get(ctx.member.id) is False:
+    # `answers` has False for a member who does not take part, and no entry if the event does not concern
+    # them.
+    if address is None or appointments[0].participation.get(ctx.member.id) is False:
         return _offer_file(ctx, f"calendar/{path}.ics")
-    request_invitations(ctx.tx, ctx.member.id, coming)
-    _choose_invitations(ctx, is_wanted=True)
-    uids = {one.subject.uid for one in coming}
-    missing = [one for one in list_calendar_differences(ctx.tx, ctx.member) if one.entry.uid in uids]
-    invite_now(ctx.tx, missing)
-    to = Strong(address.conversation.id)
+    request_invitations(ctx.tx, ctx.member.id, appointments)
+    _set_wants_invitations(ctx, is_wanted=True)
+    uids = {item.subject.uid for item in appointments}
+    # A difference is something that the member's calendar has not been sent yet.
+    unsent = [item for item in list_calendar_differences(ctx.tx, ctx.member) if item.entry.uid in uids]
+    invite_now(ctx.tx, unsent)
+    recipient = Strong(address.conversation.id)
     return ctx.done(
         "Calendars",
-        ctx.l10n.text("The invitation is being sent to {address}.", address=to)
-        if missing
-        else ctx.l10n.text("The invitation has already been sent to {address}.", address=to),
+        ctx.l10n.text("The invitation is being sent to {address}.", address=recipient)
+        if unsent
+        else ctx.l10n.text("The invitation has already been sent to {address}.", address=recipient),
         _explain_invitations(ctx),
         ctx.button("Details", "calendar"),
         ctx.button("Stop invitations", "calendar-mails", "off"),
@@ -61,16 +72,18 @@ def add_to_calendar(ctx: Context) -> Reply:
 
 
 def _list_paths(appointment: Appointment) -> tuple[str, ...]:
+    """Returns the paths by which a button can name this appointment."""
     subject = appointment.subject
     if isinstance(subject, Call):
         return (f"calls/{subject.id}",)
     return f"sessions/{subject.id}", f"meetings/{subject.meeting_id}"
 
 
-def _offer_file(ctx: Context, file: str) -> Reply:
+def _offer_file(ctx: Context, path: str) -> Reply:
+    """Replies with a link to a calendar file. In a chat, the link also signs the member in."""
     if ctx.in_chat:
-        return give_private_link(ctx, file)
-    return ctx.done("Your calendar file", ctx.button("Add to calendar", "web", file, style=Style.PRIMARY))
+        return reply_with_sign_in_link(ctx, path)
+    return ctx.done("Your calendar file", ctx.button("Add to calendar", "web", path, style=Style.PRIMARY))
 
 
 def _explain_invitations(ctx: Context) -> Text:
@@ -80,7 +93,8 @@ def _explain_invitations(ctx: Context) -> Text:
     )
 
 
-def _choose_invitations(ctx: Context, *, is_wanted: bool) -> None:
+def _set_wants_invitations(ctx: Context, *, is_wanted: bool) -> None:
+    """Stores whether the member wants invitations, and reloads `ctx.member` so that it has the new value."""
     ctx.tx.people.set(ctx.member.id, wants_invitations=is_wanted)
     ctx.member = ctx.tx.people.member(ctx.member.id)
 
@@ -94,18 +108,19 @@ def _choose_invitations(ctx: Context, *, is_wanted: bool) -> None:
     params=(Param("answer", Takes.WORD, "Answer", optional=True, typed_only=True),),
     submit="Continue",
 )
-def set_calendar_mails(ctx: Context) -> Reply:
-    word = ctx.text("answer")
-    if ctx.is_word_for("mail answer", "off", word):
-        _choose_invitations(ctx, is_wanted=False)
+def set_calendar_emails(ctx: Context) -> Reply:
+    """Turns invitations off if the argument is “off”, and on if there is no argument."""
+    answer = ctx.text("answer")
+    if ctx.is_word_for("mail answer", "off", answer):
+        _set_wants_invitations(ctx, is_wanted=False)
         return ctx.done(
             "Calendars",
             ctx.l10n.text("You will no longer receive calendar invitations."),
             ctx.l10n.text("Existing events will stay in your calendar, but they will no longer be updated."),
             ctx.button("Undo", "calendar-mails"),
         )
-    if word:
-        raise Refusal("“{word}” is not a valid option for this command.", word=word).offer(
+    if answer:
+        raise Refusal("“{word}” is not a valid option for this command.", word=answer).offer(
             "See calendars", "calendar"
         )
     if not ctx.can_send_email:
@@ -113,7 +128,7 @@ def set_calendar_mails(ctx: Context) -> Reply:
     address = find_calendar_address(ctx.tx, ctx.member)
     if address is None:
         raise Refusal("Plenary cannot reach you by email.").offer("My email address", "mail")
-    _choose_invitations(ctx, is_wanted=True)
+    _set_wants_invitations(ctx, is_wanted=True)
     return ctx.done(
         "Calendars",
         ctx.l10n.text(

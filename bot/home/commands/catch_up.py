@@ -17,8 +17,7 @@ from bot.requests import Reply
 router = Router()
 
 
-LONGEST = 366
-"""Most days to look back."""
+MAX_DAYS_BACK = 366
 
 
 @router.command(
@@ -39,21 +38,23 @@ LONGEST = 366
     only_shows=True,
 )
 def catch_up(ctx: Context) -> Reply:
-    """Shows the news. Afterwards only later events are new."""
+    """Shows what is new, and records this moment as the member's last visit."""
     card = news.render_whats_new(ctx.tx, ctx.member, _read_since(ctx), ctx.l10n, ctx.url)
     ctx.tx.last_visits.record_visit(ctx.member.id)
     return Reply(card)
 
 
 def _read_since(ctx: Context) -> datetime:
+    """Returns the start of the period to show: the given number of days ago, or otherwise the last visit."""
     word = ctx.text("days").strip()
     if not word:
         return find_last_visit(ctx.tx, ctx.member)
+    # Accept a unit after the number: “7d”, or “7j” in French.
     days = read_number(word.rstrip("dDjJ"))
-    if not 1 <= days <= LONGEST:
+    if not 1 <= days <= MAX_DAYS_BACK:
         raise Refusal(
             "“{word}” is not a valid number of days.",
             word=word,
-            remedy=phrase("Enter a number from 1 to {limit}.", limit=LONGEST),
+            remedy=phrase("Enter a number from 1 to {limit}.", limit=MAX_DAYS_BACK),
         )
     return ctx.now - timedelta(days=days)

@@ -1,4 +1,12 @@
-"""Commands with which a secretary sees the community's settings, and changes its reminders and votes."""
+"""Commands with which a secretary views the community's settings, and changes reminders and voting rules.
+
+A `Setting` is a key of the community file that can also be changed in chat. It is read-only if a form cannot
+express its value, or if a vote profile in the file overrides it. A club is a community whose members are
+people, not organisations.
+
+The handlers save first and then call `ctx.confirm`, so that the question can describe the new state. Until
+the secretary confirms, the change is rolled back. `meeting_settings.py` shares the public helpers.
+"""
 
 from __future__ import annotations
 
@@ -44,16 +52,18 @@ from bot.votes.cards.rule_descriptions import name_share
 
 router = Router()
 
-_MOST_DAYS = 365
-_LARGEST_QUORUM = 30
-"""The menu's largest fixed number. The file can have any."""
-_SHARES = (
+_MAX_PERIOD_DAYS = 365
+_MAX_FIXED_QUORUM = 30
+"""The largest fixed number of members that the menu offers as a quorum. The community file can set any."""
+_QUORUM_SHARES = (
     *(Share(Fraction(1, parts), at_least=True) for parts in (20, 10, 5, 4, 3, 2)),
     Share(Fraction(1, 2), at_least=False),
     Share(Fraction(2, 3), at_least=True),
     Share(Fraction(3, 4), at_least=True),
 )
-_REMINDERS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
+"""The shares of the voters that the menu offers as a quorum. `at_least=False` means “more than”."""
+_REMINDER_SETTINGS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
+"""How long before a meeting the invitation is sent, reports are due and the briefing is sent."""
 
 
 @router.command(
@@ -65,13 +75,14 @@ _REMINDERS = (Setting.NOTICE, Setting.REPORTS, Setting.BRIEFING)
     effect=Effect.READS,
 )
 def show_settings(ctx: Context) -> Reply:
+    """Shows the community's settings to a secretary. Anybody else gets their own profile."""
     if not ctx.is_allowed(Action.ADMINISTER):
         return show_profile(ctx)
     name = choose_name(ctx.tx.community.names, ctx.language)
-    return show_overview(ctx, ctx.l10n.words("Settings for {community}", community=name))
+    return show_settings_overview(ctx, ctx.l10n.words("Settings for {community}", community=name))
 
 
-def show_overview(ctx: Context, title: str) -> Reply:
+def show_settings_overview(ctx: Context, title: str) -> Reply:
     return ctx.show(
         title,
         *cards.render_overview(ctx.tx, ctx.l10n),
@@ -82,16 +93,21 @@ def show_overview(ctx: Context, title: str) -> Reply:
     )
 
 
-def save_settings(ctx: Context, wanted: Settings) -> Settings:
-    """Applies the values that differ from today's, and returns them."""
+def save_settings(ctx: Context, requested: Settings) -> Settings:
+    """Saves the settings that differ from the current ones, and replans the meetings.
+
+    Returns the changed settings, which are empty if nothing differs. Refuses if the community file does not
+    allow the change.
+    """
     if ctx.occurrences is None:
         raise Refusal("This feature is not available in this community.")
     current = describe_settings(ctx.tx.community)
-    changes = {setting: value for setting, value in wanted.items() if value != current[setting]}
+    changes = {setting: value for setting, value in requested.items() if value != current[setting]}
     if not changes:
         return changes
+    # A new recurrence rule is always saved with its first date, even if that date is unchanged.
     if changes.get(Setting.RULE):
-        changes[Setting.FIRST] = wanted[Setting.FIRST]
+        changes[Setting.FIRST] = requested[Setting.FIRST]
     refusal = Refusal(
         "This change conflicts with the community’s configuration file.",
         remedy="Ask the person who runs Plenary to make the change in the configuration file.",
@@ -99,10 +115,11 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
     if changes.keys() & list_read_only_settings(ctx.tx.community):
         raise refusal
     try:
-        # One value can move another, as the briefing moves reports without a time of their own.
+        # One setting can move another: the report deadline follows the briefing unless it has a time of its
+        # own. A requested value that would move like this is saved explicitly too.
         result = describe_settings(ctx.tx.plan_settings(changes).after)
-        moved = {setting: value for setting, value in wanted.items() if value != result[setting]}
-        change_settings(ctx.tx, changes | moved)
+        displaced = {setting: value for setting, value in requested.items() if value != result[setting]}
+        change_settings(ctx.tx, changes | displaced)
     except CommunityFileRefused:
         raise refusal from None
     plan_calendar(ctx.tx, ctx.occurrences)
@@ -110,7 +127,7 @@ def save_settings(ctx: Context, wanted: Settings) -> Settings:
     return changes
 
 
-def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
+def render_read_only_setting(ctx: Context, setting: Setting, value: str) -> Text:
     label = cards.format_setting_label(setting, ctx.l10n)
     return ctx.l10n.text(
         "{label}: {value}. This setting can only be changed in the community’s configuration file "
@@ -121,6 +138,7 @@ def render_read_only(ctx: Context, setting: Setting, value: str) -> Text:
 
 
 def render_next_invitation(ctx: Context) -> Text | None:
+    """Returns a sentence about when the next meeting invitation will be sent, or None if none is due."""
     at = find_next_sign_up_request_time(ctx.tx, can_send_email=ctx.can_send_email)
     if at is None:
         return None
@@ -128,69 +146,79 @@ def render_next_invitation(ctx: Context) -> Text | None:
         return ctx.l10n.text(
             "The invitation to the next meeting will be sent now because its send date has already passed."
         )
-    return ctx.l10n.text("The next invitation will be sent on {day}.", day=name_day(ctx, at))
+    return ctx.l10n.text("The next invitation will be sent on {day}.", day=format_community_day(ctx, at))
 
 
-def name_day(ctx: Context, at: datetime) -> str:
+def format_community_day(ctx: Context, at: datetime) -> str:
+    """Returns the date in the community's time zone, with its weekday if it is in the current year."""
     day = to_local(at, ctx.tx.community.zone).date()
-    words = ctx.l10n.weekday(day) if day.year == ctx.now.year else ctx.l10n.day(day)
-    return words.removesuffix(".")  # « 17 sept. » often ends a sentence
+    text = ctx.l10n.weekday(day) if day.year == ctx.now.year else ctx.l10n.day(day)
+    return text.removesuffix(".")  # avoids two full stops if “17 sept.” ends a sentence
 
 
-def _list_settings(ctx: Context) -> list[Setting]:
-    """The settings of the running command. Its parameters have their names."""
+def _list_command_settings(ctx: Context) -> list[Setting]:
+    """Returns the settings that the running command changes.
+
+    Each parameter is named after a setting's key.
+    """
     names = {param.name for param in ctx.command.params}
     return [setting for setting in Setting if setting.key in names]
 
 
 def _read_saved(ctx: Context) -> StoredValues:
+    """Returns the current values of the command's editable settings, with periods as numbers of days."""
     ctx.authorise(Action.ADMINISTER)
     values = describe_settings(ctx.tx.community)
     values |= {setting: str(period.days) for setting, period in collect_periods(ctx.tx.community).items()}
-    fixed = list_read_only_settings(ctx.tx.community)
+    read_only = list_read_only_settings(ctx.tx.community)
     return StoredValues(
-        {setting.key: values[setting] for setting in _list_settings(ctx) if setting not in fixed}
+        {setting.key: values[setting] for setting in _list_command_settings(ctx) if setting not in read_only}
     )
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds a form with a required input for each editable setting, and a note for each read-only one."""
     editable = _read_saved(ctx).values
-    params = tuple(replace(one, optional=False) for one in ctx.command.params if one.name in editable)
-    fixed = (setting for setting in _list_settings(ctx) if setting.key not in editable)
-    intro = tuple(render_read_only(ctx, setting, _name_fixed(ctx, setting)) for setting in fixed)
+    params = tuple(replace(param, optional=False) for param in ctx.command.params if param.name in editable)
+    read_only = (setting for setting in _list_command_settings(ctx) if setting.key not in editable)
+    intro = tuple(
+        render_read_only_setting(ctx, setting, _format_read_only_value(ctx, setting)) for setting in read_only
+    )
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
-def _name_fixed(ctx: Context, setting: Setting) -> str:
+def _format_read_only_value(ctx: Context, setting: Setting) -> str:
     if setting is Setting.QUORUM:
         quorums = dict.fromkeys(profile.quorum for profile in ctx.tx.community.plenary_profiles)
-        voters = cards.count_voters(ctx.tx)
-        return " / ".join(_name_quorum(ctx, quorum, voters) for quorum in quorums)
+        voter_count = cards.count_voters(ctx.tx)
+        return " / ".join(_describe_quorum(ctx, quorum, voter_count) for quorum in quorums)
     period = collect_periods(ctx.tx.community).get(setting)
     return "—" if period is None else cards.format_period(period, ctx.l10n)
 
 
 def _show_form(ctx: Context) -> Reply:
+    """Replies with the command's form, or only with its notes if all settings are read-only."""
     form = open_form(ctx, ctx.raw_values)
     return Reply(form) if form.inputs else ctx.show(form.title, *form.intro)
 
 
 def _read_days(ctx: Context, setting: Setting) -> timedelta:
-    """Reads “14”, and also “14 days” or “2 weeks”."""
-    words = shorten_units(ctx.text(setting.key), ctx.l10n.vocabulary)
-    typed = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", words.strip())
-    days = int(typed[1]) * (7 if typed[2] == "w" else 1) if typed else 0
-    if not 1 <= days <= _MOST_DAYS:
+    """Returns the period that was entered for a setting, such as “14”, “14 days” or “2 weeks”."""
+    # This turns the unit, in the sender's language, into “d” or “w”.
+    text = shorten_units(ctx.text(setting.key), ctx.l10n.vocabulary)
+    match = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", text.strip())
+    days = int(match[1]) * (7 if match[2] == "w" else 1) if match else 0
+    if not 1 <= days <= _MAX_PERIOD_DAYS:
         with blame_parameter(setting.key):
-            raise Refusal("Enter a number of days between 1 and {most}.", most=_MOST_DAYS)
+            raise Refusal("Enter a number of days between 1 and {most}.", most=_MAX_PERIOD_DAYS)
     return timedelta(days=days)
 
 
-def _list_switches(ctx: Context) -> list[tuple[str, str]]:
+def _list_send_options(ctx: Context) -> list[tuple[str, str]]:
     return [("yes", ctx.l10n.words("Send")), ("no", ctx.l10n.words("Do not send"))]
 
 
-_PERIODS = tuple(
+_PERIOD_PARAMS = tuple(
     Param(
         one.key,
         Takes.WORD,
@@ -198,15 +226,15 @@ _PERIODS = tuple(
         optional=True,
         hint="Number of days before the meeting",
     )
-    for one in _REMINDERS
+    for one in _REMINDER_SETTINGS
 )
-_DAY_BEFORE = Param(
+_DAY_BEFORE_PARAM = Param(
     "day_before",
     Takes.WORD,
     "Reminder the day before",
     optional=True,
     hint="Sent to people who have signed up",
-    options=_list_switches,
+    options=_list_send_options,
 )
 
 
@@ -215,7 +243,7 @@ _DAY_BEFORE = Param(
     Action.ADMINISTER,
     summary="Set when invitations are sent, when reports are due and when the briefing is sent",
     example="set-reminders",
-    params=(*_PERIODS, _DAY_BEFORE),
+    params=(*_PERIOD_PARAMS, _DAY_BEFORE_PARAM),
     title="Meeting reminders",
     submit="Preview",
     hidden=True,
@@ -225,13 +253,13 @@ _DAY_BEFORE = Param(
 def set_reminders(ctx: Context) -> Reply:
     if not ctx.values:
         return _show_form(ctx)
-    wanted = {setting: _read_days(ctx, setting) for setting in _REMINDERS if ctx.text(setting.key)}
-    _check_order(collect_periods(ctx.tx.community) | wanted)
-    values = {setting: format_period_setting(period) for setting, period in wanted.items()}
-    if ctx.text(_DAY_BEFORE.name):
-        values[Setting.DAY_BEFORE] = read_option(ctx, _DAY_BEFORE)
+    periods = {setting: _read_days(ctx, setting) for setting in _REMINDER_SETTINGS if ctx.text(setting.key)}
+    _check_deadline_order(collect_periods(ctx.tx.community) | periods)
+    values = {setting: format_period_setting(period) for setting, period in periods.items()}
+    if ctx.text(_DAY_BEFORE_PARAM.name):
+        values[Setting.DAY_BEFORE] = read_option(ctx, _DAY_BEFORE_PARAM)
     if not save_settings(ctx, values):
-        return show_overview(ctx, ctx.l10n.words("No changes were made"))
+        return show_settings_overview(ctx, ctx.l10n.words("No changes were made"))
     ctx.confirm(
         ctx.l10n.words("Change the reminder schedule?"),
         ctx.l10n.text("New schedule: {times}.", times=cards.describe_reminders(ctx.tx.community, ctx.l10n)),
@@ -239,10 +267,14 @@ def set_reminders(ctx: Context) -> Reply:
         *_render_deadlines(ctx),
         yes=ctx.l10n.words("Change reminders"),
     )
-    return show_overview(ctx, ctx.l10n.words("Settings saved"))
+    return show_settings_overview(ctx, ctx.l10n.words("Settings saved"))
 
 
-def _check_order(periods: Mapping[Setting, timedelta]) -> None:
+def _check_deadline_order(periods: Mapping[Setting, timedelta]) -> None:
+    """Refuses if the invitation or the report deadline would come after the briefing.
+
+    The periods count back from the meeting, so a shorter one is later.
+    """
     briefing = periods[Setting.BRIEFING]
     for setting in (Setting.NOTICE, Setting.REPORTS):
         if periods.get(setting, briefing) < briefing:
@@ -256,15 +288,18 @@ def _check_order(periods: Mapping[Setting, timedelta]) -> None:
 
 
 def _render_deadlines(ctx: Context) -> Iterator[Text]:
+    """Yields the report deadline and briefing date of the next meetings whose briefing is not due yet."""
     for meeting in ctx.tx.meetings.upcoming()[:MIN_PLANNED_MEETINGS]:
         briefing = find_briefing_time(ctx.tx, meeting)
         if briefing > ctx.now:
             yield ctx.l10n.text(
                 "For the meeting on {day}, reports are due by {reports} and the briefing will "
                 "be sent on {briefing}.",
-                day=name_day(ctx, meeting.starts_at),
-                reports=name_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
-                briefing=name_day(ctx, find_next_within_hours(briefing, ctx.member.zone, ctx.member.hours)),
+                day=format_community_day(ctx, meeting.starts_at),
+                reports=format_community_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
+                briefing=format_community_day(
+                    ctx, find_next_within_hours(briefing, ctx.member.zone, ctx.member.hours)
+                ),
             )
             if has_no_time_for_papers(ctx.tx, meeting):
                 yield ctx.muted(
@@ -273,41 +308,47 @@ def _render_deadlines(ctx: Context) -> Iterator[Text]:
                 )
 
 
-def _name_quorum(ctx: Context, quorum: Quorum, voters: int) -> str:
+def _describe_quorum(ctx: Context, quorum: Quorum, voter_count: int) -> str:
     l10n = ctx.l10n
     if quorum.of is QuorumOf.NONE:
         return l10n.words("no quorum")
     if quorum.share is None:
         return l10n.count_words("fixed at {count} member", "fixed at {count} members", quorum.number)
     share = plain(l10n.phrase(name_share(quorum.share)))
-    needed = count_needed(quorum, voters)
+    needed = count_needed(quorum, voter_count)
     return (
-        l10n.words("{share} (currently {needed} of {all})", share=share, needed=needed, all=voters)
-        if voters
+        l10n.words("{share} (currently {needed} of {all})", share=share, needed=needed, all=voter_count)
+        if voter_count
         else share
     )
 
 
 def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
-    voters = cards.count_voters(ctx.tx)
+    """Returns the options of the quorum menu. They include the current quorum, even if it is unusual."""
+    voter_count = cards.count_voters(ctx.tx)
     quorums = (
-        *(Quorum(QuorumOf.CAST, share) for share in _SHARES),
+        *(Quorum(QuorumOf.CAST, share) for share in _QUORUM_SHARES),
         Quorum(QuorumOf.NONE),
-        *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, _LARGEST_QUORUM + 1)),
+        *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, _MAX_FIXED_QUORUM + 1)),
         *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
     )
     return list(
-        {format_quorum_setting(quorum): _name_quorum(ctx, quorum, voters) for quorum in quorums}.items()
+        {
+            format_quorum_setting(quorum): _describe_quorum(ctx, quorum, voter_count) for quorum in quorums
+        }.items()
     )
 
 
 def _explain_quorum(ctx: Context) -> Text | None:
-    """What the usual quorum means in the room, or that the club is too small for it."""
-    voters = cards.count_voters(ctx.tx)
-    needed = count_needed(ctx.tx.community.plenary_profiles[0].quorum, voters)
-    if not (voters and needed):
+    """Explains how many members must be present for a vote in the room, or warns that the club is too small.
+
+    Returns None if there is no quorum, or if there are no voters.
+    """
+    voter_count = cards.count_voters(ctx.tx)
+    needed = count_needed(ctx.tx.community.plenary_profiles[0].quorum, voter_count)
+    if not (voter_count and needed):
         return None
-    if needed > voters:
+    if needed > voter_count:
         return ctx.l10n.text(
             "The community has fewer members than this quorum, so no vote could pass yet.", Style.NOTICE
         )
@@ -324,7 +365,7 @@ def _require_club_votes(ctx: Context) -> None:
         raise Refusal("This feature is not available in this community.")
 
 
-_QUORUM = Param(
+_QUORUM_PARAM = Param(
     "quorum",
     Takes.WORD,
     "Quorum",
@@ -335,7 +376,7 @@ _QUORUM = Param(
     ),
     options=_list_quorums,
 )
-_OPEN_FOR = Param(
+_VOTING_PERIOD_PARAM = Param(
     "open_for",
     Takes.WORD,
     "Voting period (days)",
@@ -352,7 +393,7 @@ _OPEN_FOR = Param(
     Action.ADMINISTER,
     summary="Set the quorum and how long votes stay open",
     example="set-votes",
-    params=(_QUORUM, _OPEN_FOR),
+    params=(_QUORUM_PARAM, _VOTING_PERIOD_PARAM),
     title="Community-wide votes",
     submit="Preview",
     hidden=True,
@@ -363,20 +404,22 @@ _OPEN_FOR = Param(
 def set_votes(ctx: Context) -> Reply:
     if not ctx.values:
         return _show_form(ctx)
-    wanted = {}
-    if ctx.text(_QUORUM.name):
-        wanted[Setting.QUORUM] = read_option(ctx, _QUORUM)
-    if ctx.text(_OPEN_FOR.name):
-        wanted[Setting.OPEN_FOR] = format_period_setting(_read_days(ctx, Setting.OPEN_FOR))
-    if not save_settings(ctx, wanted):
-        return show_overview(ctx, ctx.l10n.words("No changes were made"))
+    requested = {}
+    if ctx.text(_QUORUM_PARAM.name):
+        requested[Setting.QUORUM] = read_option(ctx, _QUORUM_PARAM)
+    if ctx.text(_VOTING_PERIOD_PARAM.name):
+        requested[Setting.OPEN_FOR] = format_period_setting(_read_days(ctx, Setting.OPEN_FOR))
+    if not save_settings(ctx, requested):
+        return show_settings_overview(ctx, ctx.l10n.words("No changes were made"))
     closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
     ctx.confirm(
         ctx.l10n.words("Change the voting rules?"),
         ctx.l10n.paragraph(*cards.describe_voting_rules(ctx.tx, ctx.l10n)),
         _explain_quorum(ctx),
-        ctx.l10n.text("A vote that opens today would close on {day}.", day=name_day(ctx, closes_at)),
+        ctx.l10n.text(
+            "A vote that opens today would close on {day}.", day=format_community_day(ctx, closes_at)
+        ),
         ctx.muted("Votes that are already open will keep their current rules."),
         yes=ctx.l10n.words("Change rules"),
     )
-    return show_overview(ctx, ctx.l10n.words("Settings saved"))
+    return show_settings_overview(ctx, ctx.l10n.words("Settings saved"))

@@ -1,4 +1,8 @@
-"""Commands with which a secretary removes any file, and an author one of their update."""
+"""Commands that remove a file: a secretary can remove any file, and an author those of their own updates.
+
+A file's subjects are the keys of the things to which it is attached, such as "update:12". It has none until
+it is posted.
+"""
 
 from __future__ import annotations
 
@@ -26,11 +30,11 @@ from bot.views import Element, Form, Style, Text
 
 router = Router()
 
-MOST_OFFERED = 20
+MAX_FILES_IN_MENU = 20
 
 
-def _list_removable(ctx: Context) -> list[tuple[str, str]]:
-    files = ctx.tx.files.list_latest_posted(MOST_OFFERED)
+def _list_removable_files(ctx: Context) -> list[tuple[str, str]]:
+    files = ctx.tx.files.list_latest_posted(MAX_FILES_IN_MENU)
     return [(str(file.id), f"{file.id} · {_describe_file(ctx, file)}") for file in files]
 
 
@@ -38,7 +42,8 @@ def _describe_file(ctx: Context, file: StoredFile) -> str:
     return f"{format_file_name(file, ctx.l10n)} · {ctx.tx.people.member(file.member_id).name}"
 
 
-def _find_removable(ctx: Context) -> StoredFile:
+def _require_removable_file(ctx: Context) -> StoredFile:
+    """Locks and returns the requested file. Refuses if it is unknown, not posted or already removed."""
     file = ctx.tx.files.lock(ctx.number("file"))
     if file is None or not ctx.tx.files.list_subjects(file.id):
         remedy = phrase("You can find a file’s number at the end of its link.")
@@ -48,12 +53,13 @@ def _find_removable(ctx: Context) -> StoredFile:
     return file
 
 
-def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
+def _render_removal_warning(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
+    """Renders what the secretary should know first: the file, where it is attached, and any votes on it."""
     subjects = ctx.tx.files.list_subjects(file.id)
     return (
         ctx.l10n.paragraph(_describe_file(ctx, file)),
         *(ctx.l10n.paragraph(describe_attachment_subject(ctx.tx, subject, ctx.l10n)) for subject in subjects),
-        *(warning for subject in subjects for warning in _warn_of_votes(ctx, subject)),
+        *(warning for subject in subjects for warning in _render_vote_warnings(ctx, subject)),
         ctx.muted(
             "The file and its name will be deleted. Only its hash (a digital fingerprint) will be kept. "
             "You cannot undo this."
@@ -61,7 +67,8 @@ def _warn_of_removal(ctx: Context, file: StoredFile) -> tuple[Element, ...]:
     )
 
 
-def _warn_of_votes(ctx: Context, subject: str) -> Iterator[Text]:
+def _render_vote_warnings(ctx: Context, subject: str) -> Iterator[Text]:
+    """Yields a warning for each vote on exactly this version of an output, except cancelled votes."""
     if split_key(subject)[0] != Key.OUTPUT:
         return
     for vote in ctx.tx.votes.about_subject(EndorsementSubject.parse(subject).unversioned):
@@ -70,11 +77,14 @@ def _warn_of_votes(ctx: Context, subject: str) -> Iterator[Text]:
 
 
 def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """It contains the warning, so that sending it needs no further question."""
+    """Builds the form that asks for the reason.
+
+    Once the file is known, the form contains the warning, so submitting it counts as the confirmation.
+    """
     if "file" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     ctx.authorise(Action.ADMINISTER)
-    form = build_form(ctx, ctx.command, values, _warn_of_removal(ctx, _find_removable(ctx)))
+    form = build_form(ctx, ctx.command, values, _render_removal_warning(ctx, _require_removable_file(ctx)))
     return replace(form, args=(*form.args, (AGREEMENT_FIELD, WARNING_ACCEPTED)))
 
 
@@ -84,20 +94,21 @@ def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Remove a member’s file and give a reason",
     example="remove file 7 It shows a private person.",
     params=(
-        Param("file", Takes.NUMBER, "File", options=_list_removable, key=True),
+        Param("file", Takes.NUMBER, "File", options=_list_removable_files, key=True),
         Param("reason", Takes.TEXT, "Reason", hint="Everyone will be able to see this reason."),
     ),
     title="Remove a file",
     submit="Remove file",
     form=_build_removal_form,
-    requires=_find_removable,
+    requires=_require_removable_file,
 )
 def remove_any_file(ctx: Context) -> Reply:
-    file = _find_removable(ctx)
+    """Removes a file for the secretariat, and notifies the member who shared it."""
+    file = _require_removable_file(ctx)
     reason = check_reason(ctx.text("reason"))
     ctx.confirm(
         ctx.l10n.words("Remove this file?"),
-        *_warn_of_removal(ctx, file),
+        *_render_removal_warning(ctx, file),
         ctx.l10n.text("Everyone will be able to see your reason: {reason}", reason=reason),
         yes=ctx.l10n.words("Remove file"),
         erases=True,
@@ -109,10 +120,13 @@ def remove_any_file(ctx: Context) -> Reply:
     return ctx.show(ctx.l10n.words("File removed"))
 
 
-def _find_deletable(ctx: Context) -> StoredFile:
-    """The file of an output or a background stays, because it may be what people vote on."""
+def _require_deletable_file(ctx: Context) -> StoredFile:
+    """Returns the requested file if it is attached only to updates that the sender may edit.
+
+    Refuses the file of an output or a background, because it may be what people vote on.
+    """
     ctx.authorise(Action.TAKE_PART if ctx.is_allowed(Action.TAKE_PART) else Action.ADMINISTER)
-    file = _find_removable(ctx)
+    file = _require_removable_file(ctx)
     for kind, number in map(split_key, ctx.tx.files.list_subjects(file.id)):
         if kind != Key.UPDATE:
             raise Refusal("Only the secretariat can remove this file.")
@@ -132,10 +146,10 @@ def _find_deletable(ctx: Context) -> StoredFile:
     params=(Param("file", Takes.NUMBER, "File", key=True),),
     title="Remove a file",
     submit="Remove file",
-    requires=_find_deletable,
+    requires=_require_deletable_file,
 )
-def delete_file(ctx: Context) -> Reply:
-    file = _find_deletable(ctx)
+def delete_update_file(ctx: Context) -> Reply:
+    file = _require_deletable_file(ctx)
     ctx.confirm(
         ctx.l10n.words("Remove this file?"),
         ctx.l10n.paragraph(format_file_name(file, ctx.l10n)),

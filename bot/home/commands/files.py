@@ -1,4 +1,8 @@
-"""Commands to add a file to an update, an output or a background."""
+"""Commands to attach a file to an update, an output or a background.
+
+The subject is the thing that gets the file. It is identified by a key, such as "update:12". The offered files
+are those that come with the request: they are in the sender's message, or a button or form carries their ids.
+"""
 
 from __future__ import annotations
 
@@ -30,21 +34,23 @@ from bot.views import Asks, Button, TextAnswer
 
 router = Router()
 
-ADD_FILE = "add-file"
-OFFER_FILES = "offer-files"
-RECENT = timedelta(days=1)
-"""For this long, a file without a text may be meant for its sender's latest update."""
+ADD_FILE_COMMAND = "add-file"
+OFFER_FILES_COMMAND = "offer-files"
+RECENT_UPDATE_WINDOW = timedelta(days=1)
+"""For this long after posting an update, a member who sends only a file is offered to add it there."""
 
 
 def _find_subject(ctx: Context) -> tuple[str, str]:
-    """The key and the title of the subject. Refuses unless the sender may add a file to it now."""
-    kind, number = split_key(ctx.text("subject").replace("-", ":"))  # as in the upload page's URL
+    """Returns the key and the title of the subject. Refuses unless the sender may add a file to it now."""
+    # The upload page's URL has "update-12" for the key "update:12".
+    kind, number = split_key(ctx.text("subject").replace("-", ":"))
     if kind == Key.UPDATE:
         ctx.tx.updates.lock(read_number(number))
         update = require_editable_update(ctx.with_values(update=number))
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
     if kind == Key.OUTPUT:
         return require_version_for_file(ctx, ctx.text("subject"))
+    # `BackgroundSubject` lists the kinds of things that can have a background.
     if kind in tuple(BackgroundSubject):
         about, subject_id, title = backgrounds.find_background_subject(
             ctx.with_values(about=kind, number=number)
@@ -54,7 +60,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
 
 
 @router.command(
-    ADD_FILE,
+    ADD_FILE_COMMAND,
     Action.EDIT_UPDATE,
     Action.REPORT,
     *backgrounds.BACKGROUND_ACTIONS,
@@ -69,7 +75,10 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     requires=_find_subject,
 )
 def add_file(ctx: Context) -> Reply:
-    """Without a file, it only shows the subject with its files. The upload page begins with that."""
+    """Attaches the offered files to the subject.
+
+    Without a file, it only shows the subject's title and its files. The upload page uses that when it opens.
+    """
     subject, title = _find_subject(ctx)
     if not ctx.stores_files:
         raise Refusal(
@@ -88,7 +97,7 @@ def add_file(ctx: Context) -> Reply:
 
 
 @router.command(
-    OFFER_FILES,
+    OFFER_FILES_COMMAND,
     Action.BASICS,
     hidden=True,
     effect=Effect.READS,
@@ -97,25 +106,31 @@ def add_file(ctx: Context) -> Reply:
     takes_files=True,
 )
 def offer_files(ctx: Context) -> Reply:
-    """Answers a message that has files and no words."""
+    """Answers a message that has files but no text, by asking where to share them."""
     files = list_offered_files(ctx)
     if not files:
         raise Refusal("Only confirmed members can share files.")
     title = ctx.l10n.words("Where do you want to share {names}?", names=join_file_names(files, ctx.l10n))
-    card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_offer_places(ctx))
-    text = TextAnswer("preview-update", "text", tuple(build_file_id_args(list_offered_ids(ctx)).items()))
-    return Reply(replace(card, asks=Asks(NEVER_MIND_BUTTON, text)), is_question=True)
+    card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_build_destination_buttons(ctx))
+    # Text that the sender types next becomes the preview of an update with these files.
+    text_answer = TextAnswer(
+        "preview-update", "text", tuple(build_file_id_args(list_offered_ids(ctx)).items())
+    )
+    return Reply(replace(card, asks=Asks(NEVER_MIND_BUTTON, text_answer)), is_question=True)
 
 
-def _offer_places(ctx: Context) -> Iterator[Button]:
-    carried = build_file_id_args(list_offered_ids(ctx))
-    args = Args.from_names(carried).to_button()
+def _build_destination_buttons(ctx: Context) -> Iterator[Button]:
+    """Yields a button for each way to share the files: a new update, the sender's recent one, or an
+    output.
+    """
+    file_args = build_file_id_args(list_offered_ids(ctx))
+    args = Args.from_names(file_args).to_button()
     yield ctx.button("Write an update", "update", *args, form=True)
     for latest in ctx.tx.updates.list_by_author(ctx.member.id, 1):
-        if latest.posted_at > ctx.now - RECENT:
-            adding = Args.from_names({"subject": Key.UPDATE.of(latest.id), **carried}).to_button()
-            yield ctx.button("Add to my update", ADD_FILE, *adding)
+        if latest.posted_at > ctx.now - RECENT_UPDATE_WINDOW:
+            add_args = Args.from_names({"subject": Key.UPDATE.of(latest.id), **file_args}).to_button()
+            yield ctx.button("Add to my update", ADD_FILE_COMMAND, *add_args)
     if publish_output_button(ctx, ctx.tx.groups.all()):
         title = split_extension(list_offered_files(ctx)[0].name)[0]
-        titled = Args.from_names({"title": title, **carried, OPEN_FORM_FIELD: "yes"}).to_button()
-        yield ctx.button("Publish an output", "output", *titled, form=True)
+        output_args = Args.from_names({"title": title, **file_args, OPEN_FORM_FIELD: "yes"}).to_button()
+        yield ctx.button("Publish an output", "output", *output_args, form=True)

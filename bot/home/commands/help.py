@@ -1,4 +1,16 @@
-"""The help: what the reader can do, all commands by subject, and how one works."""
+"""The command `help`: what the reader can do, all commands by subject, and how one command works.
+
+Its argument selects the page:
+
+    help               the main commands
+    help my-role       advice for a secretary, a lead or a voter
+    help all           a button for each subject
+    help all votes     the commands of one subject
+    help form          the search form
+    help NOUN          the help for one of the `NOUNS`, the things that commands act on
+    help command NAME  one command, even if its name is also a noun
+    help TEXT          the command of that name, or otherwise a search
+"""
 
 from __future__ import annotations
 
@@ -25,9 +37,9 @@ from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.facts.usage import uses_outputs
 from bot.home.cards.help import render_main_commands, render_noun_help
 from bot.home.commands.start import explain_admission
-from bot.home.examples import has_subject, write_command_example
+from bot.home.examples import can_pick_subject, format_command_example
 from bot.home.grammar import NOUNS
-from bot.home.listed_commands import is_in_use, is_listed, list_params
+from bot.home.listed_commands import is_in_use, is_listed, list_relevant_params
 from bot.phrases import Localizer, gettext_noop
 from bot.requests import Reply
 from bot.views import Actions, Fields, Form, Spans, Text, Typed
@@ -35,30 +47,36 @@ from bot.votes.cards.ballots import format_example_command
 
 router = Router()
 
-AT_MOST = 5
-"""How many things the short help names."""
-_MY_ROLE = "my-role"
-_COMMAND = "command"
-"""Before a word that is both a noun and a command, it asks for the command."""
-SOON = timedelta(days=7)
+MAX_VOTER_TIPS = 5
+_MY_ROLE_TOPIC = "my-role"
+_COMMAND_PREFIX = "command"
+"""Put before a word that is both a noun and a command, it selects the help for the command."""
+EXAMPLE_ABSENCE_LENGTH = timedelta(days=7)
 
 
 def _list_topics(ctx: Context) -> list[tuple[str, str]]:
-    named = [
+    """Returns the options for the argument of `help` as (topic, spelling) pairs, in all the community's
+    languages.
+    """
+    topics = [
         (command.name, word)
         for command in ctx.commands.values()
         if is_in_use(ctx.tx, command)
         for word in ctx.list_spellings("verb", command.name)
     ]
-    named += [(noun, word) for noun in NOUNS for word in ctx.list_spellings("noun", noun)]
-    return [*named, (_MY_ROLE, _MY_ROLE), *(("all", word) for word in ctx.list_spellings("choice", "all"))]
+    topics += [(noun, word) for noun in NOUNS for word in ctx.list_spellings("noun", noun)]
+    return [
+        *topics,
+        (_MY_ROLE_TOPIC, _MY_ROLE_TOPIC),
+        *(("all", word) for word in ctx.list_spellings("choice", "all")),
+    ]
 
 
-SEARCHED = Param("about", Takes.LINE, "What are you looking for?")
+SEARCH_PARAM = Param("about", Takes.LINE, "What are you looking for?")
 
 
 def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    return build_form(ctx, replace(ctx.command, params=(SEARCHED,), title=gettext_noop("Search")), values)
+    return build_form(ctx, replace(ctx.command, params=(SEARCH_PARAM,), title=gettext_noop("Search")), values)
 
 
 @router.command(
@@ -72,59 +90,66 @@ def _build_search_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form=_build_search_form,
 )
 def show_help(ctx: Context) -> Reply:
-    about = fold_text(ctx.text("about"))
-    if not about or ctx.is_word_for("choice", "me", about):  # “help me” does not ask about the command `me`
-        return _show_short(ctx)
-    if about in ctx.list_spellings("choice", "form"):
+    topic = fold_text(ctx.text("about"))
+    if not topic or ctx.is_word_for("choice", "me", topic):  # “help me” does not ask about the command `me`
+        return _show_short_help(ctx)
+    if topic in ctx.list_spellings("choice", "form"):
         return Reply(open_form(ctx, {}))
-    if about == _MY_ROLE:
-        return _show_role(ctx) or _show_short(ctx)
-    if noun := ctx.find_choice("noun", NOUNS, about):
-        return _show_noun(ctx, noun, about)
-    if about.startswith(f"{_COMMAND} "):
-        return _show_command(ctx, about.removeprefix(_COMMAND).strip())
-    everything, _, subject = about.partition(" ")
-    if everything in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECTS):
-        return _show_subject(ctx, subject) if subject else _show_all(ctx)
+    if topic == _MY_ROLE_TOPIC:
+        return _show_role_help(ctx) or _show_short_help(ctx)
+    if noun := ctx.find_choice("noun", NOUNS, topic):
+        return _show_noun_help(ctx, noun, topic)
+    if topic.startswith(f"{_COMMAND_PREFIX} "):
+        return _show_command(ctx, topic.removeprefix(_COMMAND_PREFIX).strip())
+    first_word, _, subject = topic.partition(" ")
+    if first_word in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECT_TITLES):
+        return _show_subject(ctx, subject) if subject else _show_subject_menu(ctx)
     return _show_command(ctx, ctx.text("about"))
 
 
-def _show_short(ctx: Context) -> Reply:
-    everything = ctx.button("All commands", "help", "all")
-    mine = ctx.button("My to-do list", "home")
+def _show_short_help(ctx: Context) -> Reply:
+    """Shows the main commands, or the first steps for somebody who is not admitted or not confirmed yet."""
+    all_button = ctx.button("All commands", "help", "all")
+    to_do_button = ctx.button("My to-do list", "home")
     if not ctx.is_allowed(Action.BASICS):
-        return explain_admission(ctx, everything)
+        return explain_admission(ctx, all_button)
     if not ctx.is_allowed(Action.SEE):
         has_claimed = bool(find_claim(ctx.tx, ctx.member))
-        return ctx.done("What you can do", *_advise_newcomer(ctx.l10n)[has_claimed:], mine, everything)
-    for_role = ctx.button("Help for my role", "help", _MY_ROLE) if _show_role(ctx) else None
-    return ctx.done("What you can do", *render_main_commands(ctx), mine, for_role, everything)
+        # True counts as 1, so somebody who has already chosen an organisation skips the first tip.
+        return ctx.done(
+            "What you can do", *_advise_newcomer(ctx.l10n)[has_claimed:], to_do_button, all_button
+        )
+    role_button = ctx.button("Help for my role", "help", _MY_ROLE_TOPIC) if _show_role_help(ctx) else None
+    return ctx.done("What you can do", *render_main_commands(ctx), to_do_button, role_button, all_button)
 
 
-def _show_role(ctx: Context) -> Reply | None:
-    """The advice for a secretary, a lead or a voter. None if the reader has no such role."""
-    everything = ctx.button("All commands", "help", "all")
+def _show_role_help(ctx: Context) -> Reply | None:
+    """Shows the advice for a secretary, a lead or a voter. Returns None if the reader has no such role."""
+    all_button = ctx.button("All commands", "help", "all")
     if not ctx.is_allowed(Action.SEE):
         return None
     if ctx.is_allowed(Action.ADMINISTER):
-        see = ctx.button("See what is missing", "desk")
-        return ctx.done("You are part of the secretariat", *_advise_secretariat(ctx), see, everything)
+        desk_button = ctx.button("See what is missing", "desk")
+        return ctx.done("You are part of the secretariat", *_advise_secretariat(ctx), desk_button, all_button)
     if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
         title = ctx.l10n.words("You lead {group}", group=group)
-        write = ctx.button("Write an update", "update", group.slug)
-        return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write, everything)
-    if voted_for := find_represented_organisation(ctx.tx, ctx.member):
-        title = ctx.l10n.words("You vote on behalf of {organisation}", organisation=voted_for.name)
-        mine = ctx.button("My to-do list", "home")
-        return ctx.show(title, *islice(_advise_voter(ctx), AT_MOST), mine, everything)
+        write_button = ctx.button("Write an update", "update", group.slug)
+        return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write_button, all_button)
+    if organisation := find_represented_organisation(ctx.tx, ctx.member):
+        title = ctx.l10n.words("You vote on behalf of {organisation}", organisation=organisation.name)
+        to_do_button = ctx.button("My to-do list", "home")
+        return ctx.show(title, *islice(_advise_voter(ctx), MAX_VOTER_TIPS), to_do_button, all_button)
     return None
 
 
-def _show_noun(ctx: Context, noun: str, word: str) -> Reply:
-    """If the word is also a command of its own, a button leads to that command's parameters."""
+def _show_noun_help(ctx: Context, noun: str, word: str) -> Reply:
+    """Shows the help for a noun.
+
+    If the typed `word` also names a command, a button leads to that command's help.
+    """
     card = render_noun_help(ctx, noun)
     command = _find_command(ctx, word)
-    details = ctx.button("Details", "help", _COMMAND, command.name) if command else None
+    details = ctx.button("Details", "help", _COMMAND_PREFIX, command.name) if command else None
     return ctx.show(card.title, *card.body, details, ctx.button("All commands", "help", "all"))
 
 
@@ -135,6 +160,7 @@ def _find_command(ctx: Context, word: str) -> Command | None:
 
 
 def _name_group(ctx: Context, group: Group) -> str:
+    """Returns the short name by which people can type the group in a command."""
     return format_one_word_name(group.entry, ctx.language)
 
 
@@ -153,29 +179,32 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
     for vote in list_votes_awaiting_ballot(ctx.tx, ctx.member)[:1]:
         yield l10n.text("Vote: {command}", command=Typed(format_example_command(vote, l10n)))
     yield l10n.text("See all votes: {command}", command=command_hint("votes"))
-    until = (l10n.name("keyword", "until"), to_local(ctx.now + SOON, ctx.member.zone).date().isoformat())
+    until_args = (
+        l10n.name("keyword", "until"),
+        to_local(ctx.now + EXAMPLE_ABSENCE_LENGTH, ctx.member.zone).date().isoformat(),
+    )
     yield l10n.text(
         "Set your away dates so that your alternate can vote in your place: {command}",
-        command=command_hint("away", *until),
+        command=command_hint("away", *until_args),
     )
     yield l10n.text("Confirm colleagues: {command}", command=command_hint("claims"))
     yield l10n.text("See who votes for your organisation: {command}", command=command_hint("delegates"))
     yield l10n.text("Read updates: {command}", command=command_hint("updates"))
 
 
-def _advise_lead(ctx: Context, group: str) -> list[Text]:
+def _advise_lead(ctx: Context, group_name: str) -> list[Text]:
     l10n = ctx.l10n
     advice = [
-        l10n.text("Write the report: {command}", command=command_hint("report", group))
+        l10n.text("Write the report: {command}", command=command_hint("report", group_name))
         if list_coming_meetings(ctx.tx)
-        else l10n.text("Read updates: {command}", command=command_hint("updates", group)),
-        l10n.text("Prepare a vote: {command}", command=command_hint("motion", group)),
+        else l10n.text("Read updates: {command}", command=command_hint("updates", group_name)),
+        l10n.text("Prepare a vote: {command}", command=command_hint("motion", group_name)),
     ]
     if uses_outputs(ctx.tx):
-        advice.append(l10n.text("Share a link: {command}", command=command_hint("output", group)))
+        advice.append(l10n.text("Share a link: {command}", command=command_hint("output", group_name)))
     advice.append(l10n.text("Propose an agenda item: {command}", command=command_hint("item")))
     if has_organisations(ctx.tx):
-        advice.append(l10n.text("See participation: {command}", command=command_hint("standing", group)))
+        advice.append(l10n.text("See participation: {command}", command=command_hint("standing", group_name)))
     return advice
 
 
@@ -187,12 +216,13 @@ def _advise_secretariat(ctx: Context) -> list[Text]:
         l10n.text("Invite a person: {command}", command=command_hint("invite")),
         l10n.text("See the next meeting: {command}", command=command_hint("meetings")),
     ]
-    if has_subject(ctx, "certify"):
+    # Only if there is a result that the reader could make final.
+    if can_pick_subject(ctx, "certify"):
         advice.append(l10n.text("Make a result final: {command}", command=command_hint("certify")))
     return advice
 
 
-SUBJECTS = {
+SUBJECT_TITLES = {
     "votes": gettext_noop("Votes"),
     "elections": gettext_noop("Elections"),
     "groups": gettext_noop("Groups"),
@@ -203,12 +233,12 @@ SUBJECTS = {
     "tools": gettext_noop("Integrations"),
     "home": gettext_noop("Your account"),
 }
-"""The folders of the commands, by which the help groups them."""
+"""The title of each section of the help, by the folder under `bot/` that contains its commands."""
 
 
-def _show_all(ctx: Context) -> Reply:
-    """The subjects of the commands, because a list of more than a hundred helps nobody."""
-    subjects = (ctx.button(SUBJECTS[subject], "help", "all", subject) for subject in SUBJECTS)
+def _show_subject_menu(ctx: Context) -> Reply:
+    """Shows a button for each subject, because a list of more than a hundred commands helps nobody."""
+    subjects = (ctx.button(SUBJECT_TITLES[subject], "help", "all", subject) for subject in SUBJECT_TITLES)
     return ctx.done(
         "All commands",
         ctx.l10n.text("See how a command works: {command}", command=command_hint("help", phrase("COMMAND"))),
@@ -220,62 +250,76 @@ def _show_all(ctx: Context) -> Reply:
 
 def _show_subject(ctx: Context, subject: str) -> Reply:
     return ctx.show(
-        ctx.l10n.words(SUBJECTS[subject]),
-        _explain(ctx, _list_commands(ctx, subject)),
+        ctx.l10n.words(SUBJECT_TITLES[subject]),
+        _render_summaries(ctx, _list_commands(ctx, subject)),
         ctx.button("All commands", "help", "all"),
     )
 
 
 def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
+    """Returns the commands that the help lists for a subject, or all of them if `subject` is empty."""
     visible = (command for command in ctx.commands.values() if is_listed(ctx.tx, command))
+    # A command's subject is the folder of its handler: "votes" for `bot.votes.commands.ballots`.
     return [command for command in visible if subject in ("", command.handler.__module__.split(".")[1])]
 
 
-def _explain(ctx: Context, commands: Iterable[Command]) -> Fields:
+def _render_summaries(ctx: Context, commands: Iterable[Command]) -> Fields:
     return ctx.l10n.fields(
-        [(_list_verbs(ctx, command)[0], (ctx.l10n.words(command.summary),)) for command in commands]
+        [(_list_command_names(ctx, command)[0], (ctx.l10n.words(command.summary),)) for command in commands]
     )
 
 
-def _show_command(ctx: Context, about: str) -> Reply:
-    command = _find_command(ctx, about)
+def _show_command(ctx: Context, query: str) -> Reply:
+    """Shows a command's example, aliases and parameters.
+
+    If `query` names no available command, it searches.
+    """
+    command = _find_command(ctx, query)
     if command is None or not command.is_offered(ctx.tx):
-        return _search(ctx, about)
-    example = Typed(write_command_example(ctx, command))
+        return _search_commands(ctx, query)
+    example = Typed(format_command_example(ctx, command))
     fields: list[tuple[str, Spans]] = [(ctx.l10n.words("Example"), (example,))]
-    if others := _list_verbs(ctx, command)[1:]:
-        fields.append((ctx.l10n.words("Other names for this command"), (", ".join(others),)))
-    needs = [
+    if aliases := _list_command_names(ctx, command)[1:]:
+        fields.append((ctx.l10n.words("Other names for this command"), (", ".join(aliases),)))
+    param_lines = [
         ctx.muted("{parameter}: optional", parameter=ctx.l10n.words(param.label))
         if param.optional
         else ctx.muted("{parameter}: required", parameter=ctx.l10n.words(param.label))
-        for param in list_params(ctx.tx, command)
+        for param in list_relevant_params(ctx.tx, command)
     ]
     return ctx.done(
         "Help",
         ctx.l10n.text(command.summary),
         ctx.l10n.fields(fields),
-        ctx.muted("Replace the values in the example with your own.") if needs else None,
-        *needs,
+        ctx.muted("Replace the values in the example with your own.") if param_lines else None,
+        *param_lines,
         ctx.button("Try it", command.name) if command.is_open_to(ctx.actor) else None,
     )
 
 
-def _search(ctx: Context, about: str) -> Reply:
-    """The commands with these words in their name or explanation."""
+def _search_commands(ctx: Context, query: str) -> Reply:
+    """Shows the commands whose names or summary contain every word of the query.
+
+    Refuses if there are none.
+    """
     texts = {
-        command.name: fold_text(" ".join((*_list_verbs(ctx, command), ctx.l10n.words(command.summary))))
+        command.name: fold_text(
+            " ".join((*_list_command_names(ctx, command), ctx.l10n.words(command.summary)))
+        )
         for command in _list_commands(ctx)
     }
-    wanted = fold_text(about).split()
-    commands = [ctx.commands[name] for name, words in texts.items() if all(word in words for word in wanted)]
+    query_words = fold_text(query).split()
+    commands = [
+        ctx.commands[name] for name, text in texts.items() if all(word in text for word in query_words)
+    ]
     if not commands:
-        raise Refusal("“{word}” was not recognised.", word=about).offer("All commands", "help", "all")
+        raise Refusal("“{word}” was not recognised.", word=query).offer("All commands", "help", "all")
     title = ctx.l10n.count_words(
-        "{count} result for “{text}”", "{count} results for “{text}”", len(commands), text=about
+        "{count} result for “{text}”", "{count} results for “{text}”", len(commands), text=query
     )
-    return ctx.show(title, _explain(ctx, commands), ctx.button("All commands", "help", "all"))
+    return ctx.show(title, _render_summaries(ctx, commands), ctx.button("All commands", "help", "all"))
 
 
-def _list_verbs(ctx: Context, command: Command) -> tuple[str, ...]:
+def _list_command_names(ctx: Context, command: Command) -> tuple[str, ...]:
+    """Returns the command's names in the reader's language, the main one first."""
     return tuple(v.casefold() for v in ctx.l10n.names("verb", command.name))

@@ -1,4 +1,11 @@
-"""Commands to set quiet hours and to pause reminders."""
+"""Commands to set quiet hours and to pause reminders.
+
+People enter the hours in which they want no reminders, but `Hours` stores the opposite: when messages may
+arrive. So “19:00-08:00 weekends” becomes `Hours(start=08:00, end=19:00, weekends=False)`.
+
+After each change, `tx.deliveries.make_due_for_member` releases the messages that were held back under the old
+setting.
+"""
 
 from __future__ import annotations
 
@@ -23,10 +30,12 @@ from bot.requests import Reply
 router = Router()
 
 
-_HOURS = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
+_TIME_RANGE = re.compile(r"(\d{1,2})[:h](\d{2})\s*[-–—]\s*(\d{1,2})[:h](\d{2})")
+"""Matches “19:00-08:00” or “19h00 – 8h00”. The groups are the hour and minute of each end."""
 
 
 def _read_quiet_hours(ctx: Context) -> StoredValues:
+    """Returns the member's quiet hours as the form's initial values."""
     ctx.authorise(Action.OWN_SETTINGS)
     hours = ctx.member.hours
     return StoredValues(
@@ -59,41 +68,45 @@ def _read_quiet_hours(ctx: Context) -> StoredValues:
     stored=_read_quiet_hours,
 )
 def set_quiet_hours(ctx: Context) -> Reply:
-    """Sets quiet hours and quiet weekends. Reminders then come before them."""
-    weekends = "weekends" in ctx.values
-    if not ctx.text("hours") and not weekends:
+    """Sets quiet hours and quiet weekends. Urgent reminders are then sent before these begin."""
+    has_quiet_weekends = "weekends" in ctx.values
+    if not ctx.text("hours") and not has_quiet_weekends:
         return Reply(open_form(ctx, {}))
     if ctx.request.args.named or ctx.request.is_guess:  # a sentence about hours leaves the weekends alone
-        weekends = weekends or not ctx.member.hours.weekends
-    wanted = _read_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
-    ctx.tx.people.set_hours(ctx.member.id, replace(wanted, weekends=not weekends))
+        has_quiet_weekends = has_quiet_weekends or not ctx.member.hours.weekends
+    active_hours = _parse_active_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
+    ctx.tx.people.set_hours(ctx.member.id, replace(active_hours, weekends=not has_quiet_weekends))
     ctx.tx.deliveries.make_due_for_member(ctx.member.id)
-    free = find_weekend(ctx.member.zone)
-    days = ctx.muted(FREE[free]) if weekends else ctx.muted("Reminders can arrive on any day of the week.")
+    weekend_days = find_weekend(ctx.member.zone)
+    weekend_note = (
+        ctx.muted(WEEKEND_NOTES[weekend_days])
+        if has_quiet_weekends
+        else ctx.muted("Reminders can arrive on any day of the week.")
+    )
     ctx.propose(
         ctx.l10n.words("Change your quiet hours?"),
         ctx.l10n.text(
             "You will only receive reminders between {start} and {end}.",
-            start=f"{wanted.start:%H:%M}",
-            end=ctx.l10n.hour(wanted.end, ctx.member.zone),
+            start=f"{active_hours.start:%H:%M}",
+            end=ctx.l10n.hour(active_hours.end, ctx.member.zone),
         ),
-        days,
+        weekend_note,
         yes=ctx.l10n.words("Save quiet hours"),
     )
     return ctx.done(
         "Quiet hours",
         ctx.l10n.text(
             "Reminders are sent between {start} and {end} in your time zone ({zone}).",
-            start=f"{wanted.start:%H:%M}",
-            end=f"{wanted.end:%H:%M}",
+            start=f"{active_hours.start:%H:%M}",
+            end=f"{active_hours.end:%H:%M}",
             zone=ctx.member.zone,
         ),
-        days,
+        weekend_note,
         ctx.muted("Urgent reminders are sent before your quiet hours begin, rather than after they end."),
     )
 
 
-FREE = {
+WEEKEND_NOTES = {
     (SATURDAY, SUNDAY): gettext_noop("No reminders on Saturdays or Sundays."),
     (FRIDAY, SATURDAY): gettext_noop("No reminders on Fridays or Saturdays."),
     (THURSDAY, FRIDAY): gettext_noop("No reminders on Thursdays or Fridays."),
@@ -101,25 +114,29 @@ FREE = {
     (FRIDAY,): gettext_noop("No reminders on Fridays."),
     (SATURDAY,): gettext_noop("No reminders on Saturdays."),
 }
+"""The sentence about quiet weekends, by the days that are the weekend in the member's time zone."""
 
 
-def _read_hours(words: str) -> Hours:
-    """The remaining hours for reminders."""
-    match = _HOURS.fullmatch(words.strip())
+def _parse_active_hours(text: str) -> Hours:
+    """Parses quiet hours such as “19:00-08:00”, and returns the rest of the day, in which reminders may
+    arrive.
+    """
+    match = _TIME_RANGE.fullmatch(text.strip())
     try:
-        ends = [time(int(h), int(m)) for h, m in (match.group(1, 2), match.group(3, 4))] if match else []
+        times = [time(int(h), int(m)) for h, m in (match.group(1, 2), match.group(3, 4))] if match else []
     except ValueError:
-        ends = []
-    if not ends or ends[0] == ends[1]:
+        times = []
+    if not times or times[0] == times[1]:
         raise Refusal(
             "“{hours}” is not a valid time range.",
-            hours=words,
+            hours=text,
             remedy="Enter a range such as 19:00-08:00. Quiet hours cannot cover the whole day.",
         )
-    return Hours(start=ends[1], end=ends[0])
+    return Hours(start=times[1], end=times[0])
 
 
 def _read_pause(ctx: Context) -> StoredValues:
+    """Returns the last day of the current pause, if there is one, as the form's initial value."""
     ctx.authorise(Action.OWN_SETTINGS)
     until = ctx.member.snoozed_until
     return StoredValues(
@@ -145,7 +162,7 @@ def _read_pause(ctx: Context) -> StoredValues:
     stored=_read_pause,
 )
 def snooze(ctx: Context) -> Reply:
-    """Pauses reminders. They still come in the last 24 hours before a deadline."""
+    """Pauses reminders, except in the last 24 hours before a deadline. `snooze back` ends the pause."""
     if ctx.is_word_for("choice", "back", ctx.text("until")):
         ctx.propose(ctx.l10n.words("Resume reminders?"), yes=ctx.l10n.words("Resume reminders"))
         _set_snooze(ctx, None)

@@ -1,4 +1,7 @@
-"""Finds decisions, votes, outputs, updates, calls and published minutes by their words."""
+"""The command `find`: a keyword search in decisions, votes, outputs, updates, calls and published minutes.
+
+`tx.archive` does the searching. Its queries consist of terms, each of which is a word or a quoted phrase.
+"""
 
 from __future__ import annotations
 
@@ -10,16 +13,16 @@ from bot.commands.registry import Router
 from bot.domain.meetings.search import SearchCriteria
 from bot.domain.policy import Action
 from bot.domain.titled_links import replace_links_with_titles
-from bot.home.cards.search import Hit, list_hits, read_search
+from bot.home.cards.search import Hit, list_hits, parse_search_query
 from bot.requests import Reply
 from bot.views import Element, Link, Style, plain
 
 router = Router()
 
 
-BEST = 5
-LONGEST, LONGEST_IN_LINK = 40, 200
-"""Longest search text in the answer and in a link, in code points."""
+MAX_RESULTS_SHOWN = 5
+MAX_QUERY_LENGTH_IN_TITLE, MAX_QUERY_LENGTH_IN_URL = 40, 200
+"""Both are in code points."""
 
 
 @router.command(
@@ -34,33 +37,34 @@ LONGEST, LONGEST_IN_LINK = 40, 200
     title="Search",
     submit="Search",
 )
-def find(ctx: Context) -> Reply:
-    typed = replace_links_with_titles(ctx.request.args.source) or ctx.text(
+def search_archive(ctx: Context) -> Reply:
+    """Shows the best results, with a link to all of them. If nothing matches, it tries fewer words."""
+    query_text = replace_links_with_titles(ctx.request.args.source) or ctx.text(
         "text"
     )  # as typed, with quotation marks
-    short_text = ctx.l10n.excerpt(ctx.text("text"), LONGEST)
-    wanted = read_search(ctx.tx, typed, ctx.localizers)
-    count = ctx.tx.archive.count(wanted)
-    if not count and (fewer := _drop_terms(ctx, wanted)):
-        wanted = fewer
-        count = ctx.tx.archive.count(wanted)
-        typed = " ".join(word for term in wanted.terms for word in term.words)
-        short_text = ctx.l10n.excerpt(typed, LONGEST)
+    short_text = ctx.l10n.excerpt(ctx.text("text"), MAX_QUERY_LENGTH_IN_TITLE)
+    query = parse_search_query(ctx.tx, query_text, ctx.localizers)
+    count = ctx.tx.archive.count(query)
+    if not count and (shorter_query := _find_shorter_query(ctx, query)):
+        query = shorter_query
+        count = ctx.tx.archive.count(query)
+        query_text = " ".join(word for term in query.terms for word in term.words)
+        short_text = ctx.l10n.excerpt(query_text, MAX_QUERY_LENGTH_IN_TITLE)
     if not count:
         return ctx.show(
             ctx.l10n.words("No results for “{text}”", text=short_text),
             ctx.l10n.text("Try fewer words, or just the first few letters of a word."),
             ctx.button("Decisions", "decisions"),
         )
-    pieces = ctx.tx.archive.find(wanted, BEST)
+    pieces = ctx.tx.archive.find(query, MAX_RESULTS_SHOWN)
     lines = [
         line
-        for hit in list_hits(ctx.tx, pieces, ctx.l10n, ctx.url, wanted.terms)
+        for hit in list_hits(ctx.tx, pieces, ctx.l10n, ctx.url, query.terms)
         for line in _render_hit(ctx, hit)
     ]
     page_link = Link(
         ctx.l10n.words("See all on one page"),
-        f"{ctx.url}/decisions?{urlencode({'q': typed[:LONGEST_IN_LINK]})}",
+        f"{ctx.url}/decisions?{urlencode({'q': query_text[:MAX_QUERY_LENGTH_IN_URL]})}",
     )
     title = ctx.l10n.count_words(
         "{count} result for “{text}”", "{count} results for “{text}”", count, text=short_text
@@ -68,15 +72,17 @@ def find(ctx: Context) -> Reply:
     return ctx.show(title, *lines, ctx.l10n.paragraph(page_link))
 
 
-def _drop_terms(ctx: Context, wanted: SearchCriteria) -> SearchCriteria | None:
-    """A search with two of the words, or half of them, that finds something.
+def _find_shorter_query(ctx: Context, query: SearchCriteria) -> SearchCriteria | None:
+    """Returns a query with fewer terms that finds something, or None.
 
-    Words that occur nowhere go first, and then the earliest, because a question names its subject last.
+    It keeps at least two terms, or half of them if that is fewer. Terms that occur nowhere are dropped first,
+    and then the earliest ones, because a question names its subject last.
     """
-    if len(wanted.terms) < 2 or not all(term.is_prefix for term in wanted.terms):
+    # A query with a quoted phrase, for which `begins` is False, is never shortened.
+    if len(query.terms) < 2 or not all(term.is_prefix for term in query.terms):
         return None
-    terms = tuple(term for term in wanted.terms if ctx.tx.archive.find(SearchCriteria((term,)), 1))
-    while len(terms) >= min(2, len(wanted.terms) / 2):
+    terms = tuple(term for term in query.terms if ctx.tx.archive.find(SearchCriteria((term,)), 1))
+    while len(terms) >= min(2, len(query.terms) / 2):
         if ctx.tx.archive.find(SearchCriteria(terms), 1):
             return SearchCriteria(terms)
         terms = terms[1:]
@@ -84,8 +90,11 @@ def _drop_terms(ctx: Context, wanted: SearchCriteria) -> SearchCriteria | None:
 
 
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
-    at = ctx.l10n.say("{at}", at=hit.at)
+    """Renders one result: an excerpt as a link, and a line with its name, origin, date and status."""
+    date_spans = ctx.l10n.say("{at}", at=hit.at)
     return (
-        ctx.l10n.paragraph(Link(plain(hit.says), f"{ctx.url}{hit.path}", is_quote=True)),
-        ctx.l10n.paragraph(f"{hit.name}, {hit.whose}, ", *at, ". ", *hit.stands, style=Style.MUTED),
+        ctx.l10n.paragraph(Link(plain(hit.excerpt), f"{ctx.url}{hit.path}", is_quote=True)),
+        ctx.l10n.paragraph(
+            f"{hit.name}, {hit.source_name}, ", *date_spans, ". ", *hit.status, style=Style.MUTED
+        ),
     )

@@ -1,4 +1,4 @@
-"""The member's own profile: name, language, time zone, and a private link to the web."""
+"""Commands for the member's own profile (name, language, time zone), and for a sign-in link to the web."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from bot.views import PAGE_PATHS, Link, Strong
 
 router = Router()
 
-_LINK_NAMES = {
+_LINK_LABELS = {
     "meetings/*/briefing": gettext_noop("Open the briefing"),
     "notes/*": gettext_noop("Open the minutes"),
     "decisions": gettext_noop("Open the list of decisions"),
@@ -36,6 +36,7 @@ _LINK_NAMES = {
     "*.xlsx": gettext_noop("Download list"),
     "*": gettext_noop("Open on the web"),
 }
+"""The label of a private link, by a glob pattern for its page's path. The first match applies."""
 
 
 @router.command(
@@ -43,36 +44,38 @@ _LINK_NAMES = {
 )
 def show_profile(ctx: Context) -> Reply:
     member = ctx.member
-    own = ctx.own_organisation() if member.organisation_id is not None else None
+    organisation = ctx.own_organisation() if member.organisation_id is not None else None
     groups = ", ".join(
         dict.fromkeys(
-            ctx.tx.groups.get(m.group_id).name_in(ctx.language)
-            for m in ctx.tx.memberships.of_member(member.id)
+            ctx.tx.groups.get(membership.group_id).name_in(ctx.language)
+            for membership in ctx.tx.memberships.of_member(member.id)
         )
     )
     accounts = ", ".join(
         name_account(ctx.tx, account.key) for account in ctx.tx.accounts.of_member(member.id)
     )
-    votes_for = ", ".join(
-        f"{unit.name} ({ctx.l10n.name('rank', d.rank.value)})"
-        for d in ctx.tx.delegations.of_member(member.id)
-        if (unit := ctx.tx.organisations.get(d.organisation_id)).parent_id is None
+    # The organisations for which the member votes. Only a topmost organisation has a vote.
+    represented_names = ", ".join(
+        f"{unit.name} ({ctx.l10n.name('rank', delegation.rank.value)})"
+        for delegation in ctx.tx.delegations.of_member(member.id)
+        if (unit := ctx.tx.organisations.get(delegation.organisation_id)).parent_id is None
         and ctx.tx.community.has_group_vote(unit)
     )
-    belonging: tuple[tuple[str, Cell], ...] = (
+    organisation_rows: tuple[tuple[str, Cell], ...] = (
         (
             ctx.l10n.words("Organisation"),
-            (own.name, " · ", describe_voting_rights(ctx.tx, own, ctx.l10n))
-            if own
+            (organisation.name, " · ", describe_voting_rights(ctx.tx, organisation, ctx.l10n))
+            if organisation
             else ctx.l10n.words("not confirmed yet"),
         ),
-        (ctx.l10n.words("Voting on behalf of"), votes_for or "—"),
+        (ctx.l10n.words("Voting on behalf of"), represented_names or "—"),
     )
     if ctx.tx.community.is_club:
-        belonging = () if own else belonging[:1]
-    pairs: tuple[tuple[str, Cell], ...] = (
+        # People are members in their own right here, so only “not confirmed yet” is worth showing.
+        organisation_rows = () if organisation else organisation_rows[:1]
+    rows: tuple[tuple[str, Cell], ...] = (
         (ctx.l10n.words("Name"), Strong(member.name)),
-        *belonging,
+        *organisation_rows,
         *list_seat_fields(ctx.tx, member, ctx.l10n),
         (ctx.l10n.words("Groups"), groups or "—"),
         (ctx.l10n.words("Language"), ctx.l10n.name("language", member.language)),
@@ -83,8 +86,12 @@ def show_profile(ctx: Context) -> Reply:
     )
     return ctx.done(
         "You",
-        ctx.l10n.fields(pairs),
-        *(delegates.render_voting_unit(ctx.tx, own, member, ctx.l10n) if own and not votes_for else ()),
+        ctx.l10n.fields(rows),
+        *(
+            delegates.render_voting_unit(ctx.tx, organisation, member, ctx.l10n)
+            if organisation and not represented_names
+            else ()
+        ),
         ctx.button("I am back", "away", "back") if member.find_absence_end(ctx.now) else None,
         ctx.button("Name", "name"),
         ctx.button("Language", "language"),
@@ -93,8 +100,10 @@ def show_profile(ctx: Context) -> Reply:
     )
 
 
-def _read_setting(name: str) -> ReadStored:
-    """Reads the member's attribute that has the name of the command's parameter."""
+def _build_setting_reader(name: str) -> ReadStored:
+    """Returns a function for `stored=` that fills the form's input `name` from the member's attribute of that
+    name.
+    """
 
     def read(ctx: Context) -> StoredValues:
         ctx.authorise_command()
@@ -119,7 +128,7 @@ def _read_name(ctx: Context) -> StoredValues:
     stored=_read_name,
 )
 def set_name(ctx: Context) -> Reply:
-    """Sets the reader's name. Their chat program no longer changes it."""
+    """Sets the member's name. From then on, the name in their chat profile does not overwrite it."""
     new_name = check_name(ctx.text("name"))
     ctx.propose(
         ctx.l10n.words("Change your name?"),
@@ -139,7 +148,7 @@ def _list_languages(ctx: Context) -> list[tuple[str, str]]:
     return [(code, ctx.localizers(code).name("language", code)) for code in ctx.tx.community.languages]
 
 
-LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
+LANGUAGE_PARAM = Param("language", Takes.WORD, "Language", options=_list_languages)
 
 
 @router.command(
@@ -147,13 +156,13 @@ LANGUAGE = Param("language", Takes.WORD, "Language", options=_list_languages)
     Action.BASICS,
     summary="Choose your language",
     example="language fr",
-    params=(LANGUAGE,),
+    params=(LANGUAGE_PARAM,),
     title="Your language",
     submit="Change my language",
-    stored=_read_setting("language"),
+    stored=_build_setting_reader("language"),
 )
 def set_language(ctx: Context) -> Reply:
-    """Sets the reader's language, which the answer uses already."""
+    """Sets the member's language, and replies in the new one."""
     code = read_language(ctx, ctx.text("language"))
     ctx.tx.people.override_profile(ctx.member.id, language=code)
     ctx.l10n = ctx.localizers(code)
@@ -181,10 +190,10 @@ def set_language(ctx: Context) -> Reply:
     ),
     title="Your time zone",
     submit="Change my time zone",
-    stored=_read_setting("zone"),
+    stored=_build_setting_reader("zone"),
 )
 def set_zone(ctx: Context) -> Reply:
-    """Sets the reader's time zone. A city is enough if it names one zone."""
+    """Sets the member's time zone. A city is enough if it identifies one zone."""
     zone = parse_zone(ctx.text("zone"))
     title = ctx.l10n.words("Change your time zone to {zone}?", zone=zone)
     ctx.propose(title, yes=ctx.l10n.words("Change my time zone"))
@@ -209,18 +218,23 @@ def set_zone(ctx: Context) -> Reply:
     submit="Get my link",
     only_shows=True,
 )
-def make_private_link(ctx: Context) -> Reply:
-    return give_private_link(ctx, ctx.text("page"))
+def open_web(ctx: Context) -> Reply:
+    return reply_with_sign_in_link(ctx, ctx.text("page"))
 
 
-def give_private_link(ctx: Context, page: str) -> Reply:
-    """Issues a link that signs the sender in and leads to a page. Its words name that page."""
+def reply_with_sign_in_link(ctx: Context, page: str) -> Reply:
+    """Replies with a private link that signs the sender in and opens `page`, a path such as "votes/12".
+
+    The link's label names the page. An empty or unknown path leads to the start page.
+    """
     ctx.has_secret_reply = True
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN_LINK_LIFETIME)
-    to = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""
-    pattern = next(pattern for pattern in _LINK_NAMES if fnmatchcase(page if to else "", pattern))
-    name = ctx.l10n.words(_LINK_NAMES[pattern])
-    link = ctx.l10n.paragraph(Link(name, f"{ctx.url}/sign-in?code={code}{to}"))
-    card = ctx.l10n.card(name, link, ctx.muted("This link is private and expires in 10 minutes."))
+    redirect_param = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""
+    pattern = next(
+        pattern for pattern in _LINK_LABELS if fnmatchcase(page if redirect_param else "", pattern)
+    )
+    label = ctx.l10n.words(_LINK_LABELS[pattern])
+    link = ctx.l10n.paragraph(Link(label, f"{ctx.url}/sign-in?code={code}{redirect_param}"))
+    card = ctx.l10n.card(label, link, ctx.muted("This link is private and expires in 10 minutes."))
     return Reply(replace(card, is_headed=False))

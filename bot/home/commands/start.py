@@ -1,4 +1,13 @@
-"""The start page, the setup code, greetings, and the answers to “thanks” and “unsubscribe”."""
+"""The start page, the setup code, greetings, and the replies to “thanks”, “never mind” and “unsubscribe”.
+
+What the start page shows depends on the sender:
+
+- Somebody whose workspace is not admitted learns how it gets connected.
+- A newcomer is not in the community yet, and may have a pending claim to work for an organisation. They get
+  the full start page, as does anybody who asks for “everything”.
+- A secretary of a community without groups gets the first steps of the setup.
+- Everybody else gets their to-do list.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +32,7 @@ from bot.groups.cards.second_accounts import explain_second_account, render_unco
 from bot.home.cards import start as start_cards
 from bot.home.cards import to_do
 from bot.home.cards.first_steps import render_first_steps
-from bot.home.commands.settings import LANGUAGE, set_language
+from bot.home.commands.settings import LANGUAGE_PARAM, set_language
 from bot.people.commands.mail import stop_emails_button
 from bot.people.leaving import can_report_leaving
 from bot.people.start_codes import use_start_code
@@ -46,21 +55,26 @@ router = Router()
     example="home",
     params=(Param("task", Takes.NUMBER, "Task", optional=True), EVERYTHING_PARAM),
 )
-def start(ctx: Context) -> Reply:
-    """The to-do list. A greeting leads here too, and the first one is answered with an introduction."""
+def show_home(ctx: Context) -> Reply:
+    """Shows the start page. A greeting leads here too, and the first one is answered with an introduction."""
     args = ctx.request.args
+    # A greeting arrives without arguments, and neither as a typed command nor as a button press.
     is_greeting = not (args or args.line or args.pressed)
     if is_greeting and _is_first_message(ctx):
-        return _introduce(ctx)
-    return _add_next_step(ctx, _show_start(ctx))
+        return _show_introduction(ctx)
+    return _add_account_linking_hint(ctx, _show_start_page(ctx))
 
 
 def _is_first_message(ctx: Context) -> bool:
+    """Whether this is the account's first message in a private chat with Plenary."""
     return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.last_questions.get(ctx.identity)
 
 
 def add_introduction(ctx: Context, reply: Reply) -> Reply:
-    """Adds what Plenary is to the answer to a newcomer's first typed command."""
+    """Adds a line that explains Plenary to the reply to a newcomer's first typed command.
+
+    The command handler passes all replies through this. Any other reply is returned unchanged.
+    """
     card = reply.view
     is_new = not ctx.member.is_in_community
     if not (is_new and ctx.request.args.line and isinstance(card, Card) and _is_first_message(ctx)):
@@ -71,48 +85,65 @@ def add_introduction(ctx: Context, reply: Reply) -> Reply:
     return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
 
 
-def _add_next_step(ctx: Context, reply: Reply) -> Reply:
-    """Says how to link a Teams account that has the address of another member."""
+def _add_account_linking_hint(ctx: Context, reply: Reply) -> Reply:
+    """Adds how to link accounts, if the sender's Teams account has the email address of another member.
+
+    A newcomer without a claim gets only this hint instead of the reply.
+    """
     card = reply.view
-    step = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
-    if step is None or not isinstance(card, Card) or not ctx.actor.admitted:
+    hint = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email)
+    if hint is None or not isinstance(card, Card) or not ctx.actor.admitted:
         return reply
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
-        return Reply(render_unconfirmed_account(step, ctx.l10n))
-    text, button = step
+        return Reply(render_unconfirmed_account(hint, ctx.l10n))
+    text, button = hint
     buttons = () if button in card.buttons else (Actions((button,)),)
     return replace(reply, view=replace(card, body=(text, *buttons, *card.body)))
 
 
-def _show_start(ctx: Context) -> Reply:
-    """People from a workspace that is not admitted learn how to get admitted."""
+def _show_start_page(ctx: Context) -> Reply:
+    """Returns the version of the start page that fits the sender; see the module's docstring."""
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
+    # Duties are the entries of the member's own to-do list, as (due time, card) pairs.
     duties = list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url)
     if "everything" in ctx.values or not ctx.member.is_in_community:
         cards = [card for _, card in duties]
-        return Reply(start_cards.render_start(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards))
+        return Reply(
+            start_cards.render_start_page(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards)
+        )
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    tasks = (
+    # If listing the secretariat's tasks fails, the error is logged and the page is shown without them.
+    secretariat_tasks = (
         render_or_default(
             lambda: list_secretariat_tasks(ctx.tx, ctx.l10n, can_send_email=ctx.can_send_email), []
         )
         if is_secretary
         else []
     )
-    own = (
-        list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url, excluded_kinds=ON_DESK_KINDS) if tasks else duties
+    # Leave out the duties that the secretariat's tasks already cover.
+    personal_duties = (
+        list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url, excluded_kinds=ON_DESK_KINDS)
+        if secretariat_tasks
+        else duties
     )
-    card = to_do.build_to_do(ctx.tx, ctx.member, ctx.l10n, own, tasks, ctx.number("task"))
+    card = to_do.render_to_do_list(
+        ctx.tx, ctx.member, ctx.l10n, personal_duties, secretariat_tasks, ctx.number("task")
+    )
     if not _needs_first_steps(ctx):
         return Reply(card)
-    more = Button(card.title, "home", style=Style.MUTED) if tasks or own else None
-    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n, more))
+    to_do_button = (
+        Button(card.title, "home", style=Style.MUTED) if secretariat_tasks or personal_duties else None
+    )
+    return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n, to_do_button))
 
 
 def _needs_first_steps(ctx: Context) -> bool:
-    """Whether a secretary has no group yet. A press on the to-do list and an open vote come first."""
+    """Whether to show a secretary the first steps of the setup, because there are no groups yet.
+
+    The to-do list takes priority if they have pressed a button, asked for a task, or have a pending vote.
+    """
     if ctx.request.args.pressed or ctx.number("task") or not ctx.is_allowed(Action.ADMINISTER):
         return False
     return lacks_groups(ctx.tx) and not list_votes_awaiting_ballot(ctx.tx, ctx.member)
@@ -130,11 +161,15 @@ def _needs_first_steps(ctx: Context) -> bool:
     submit="Submit code",
 )
 def enter_start_code(ctx: Context) -> Reply:
-    """People type it as `start CODE`. The code is the permission, because no workspace is admitted yet."""
+    """Makes the sender the first secretary. People type it as `start CODE`.
+
+    The code itself is the permission, because no workspace is admitted yet.
+    """
     use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
-    here = ctx.tx.conversations.get(ctx.request.conversation)
-    if here and can_add_members_from(ctx.tx, here.key):
-        ctx.tx.rosters.watch(here.id)  # the first steps offer to add its people
+    conversation = ctx.tx.conversations.get(ctx.request.conversation)
+    if conversation and can_add_members_from(ctx.tx, conversation.key):
+        # The first steps offer to add the people of this conversation, so keep track of them.
+        ctx.tx.rosters.watch(conversation.id)
     return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n))
 
 
@@ -148,39 +183,46 @@ def enter_start_code(ctx: Context) -> Reply:
     example="welcome",
 )
 def welcome(ctx: Context) -> Reply:
-    """The first message in a conversation. In a group it introduces the bot to everybody."""
+    """Sends the first message in a conversation. In a channel or group chat, it greets everybody."""
     if ctx.request.conversation.personal:
-        return _introduce(ctx)
+        return _show_introduction(ctx)
     ctx.authorise(Action.HELP)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and conversation.languages:
         return Reply(_render_greeting(ctx, ctx.localizers(conversation.languages[0])), public=True)
     if conversation:
+        # The conversation has no language yet, so it gets the sender's.
         ctx.tx.conversations.follow(conversation.id, conversation.follows, (ctx.language,))
     return Reply(_render_greeting(ctx, ctx.l10n), public=True)
 
 
-def _introduce(ctx: Context) -> Reply:
-    reply = _show_start(ctx)
+def _show_introduction(ctx: Context) -> Reply:
+    """Introduces Plenary, with the to-do list if that has entries.
+
+    Somebody who may not read the community's content yet, or who needs the first steps, gets their start page
+    instead.
+    """
+    reply = _show_start_page(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
-        return _add_next_step(ctx, reply)
+        return _add_account_linking_hint(ctx, reply)
     has_tasks = reply.view.title != ctx.l10n.words("Nothing to do")
-    card = start_cards.introduce(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None)
-    return _add_next_step(ctx, Reply(card))
+    card = start_cards.render_introduction(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None)
+    return _add_account_linking_hint(ctx, Reply(card))
 
 
 def _render_greeting(ctx: Context, l10n: Localizer) -> Card:
+    """Renders the public welcome card in the language of `l10n`, with buttons for the other languages."""
     question = l10n.words("Lunch? Pizza, salad")
-    others = [
+    language_buttons = [
         Button(ctx.localizers(code).name("language", code).capitalize(), "speak", (code,))
         for code in ctx.tx.community.languages
         if code != l10n.language
     ]
     buttons = (
         l10n.button("Show a group’s votes", "follow"),
-        *others[:1],
+        *language_buttons[:1],
         l10n.button("Help", "help"),
-        *(replace(other, style=Style.MUTED) for other in others[1:]),
+        *(replace(button, style=Style.MUTED) for button in language_buttons[1:]),
     )
     example = l10n.text(
         "Start a poll in this channel: {command}", command=l10n.write_command("poll", question)
@@ -189,10 +231,10 @@ def _render_greeting(ctx: Context, l10n: Localizer) -> Card:
 
 
 def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """The form begins with the language of this conversation."""
+    """Builds the form with this conversation's language preselected."""
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    spoken = conversation.languages[0] if conversation and conversation.languages else ctx.language
-    return build_form(ctx, ctx.command, {"language": spoken, **values})
+    language = conversation.languages[0] if conversation and conversation.languages else ctx.language
+    return build_form(ctx, ctx.command, {"language": language, **values})
 
 
 @router.command(
@@ -202,13 +244,16 @@ def _build_language_form(ctx: Context, values: Mapping[str, str]) -> Form:
     hidden=True,
     summary="Choose the language for this channel",
     example="speak fr",
-    params=(LANGUAGE,),
+    params=(LANGUAGE_PARAM,),
     title="Language",
     submit="Save language",
     form=_build_language_form,
 )
-def speak(ctx: Context) -> Reply:
-    """Sets the one language in which the bot writes to everybody in this conversation."""
+def set_conversation_language(ctx: Context) -> Reply:
+    """Sets the language in which Plenary writes to everybody here.
+
+    In a private chat, it sets the member's own.
+    """
     if ctx.request.conversation.personal:
         return set_language(ctx)
     code = read_language(ctx, ctx.text("language"))
@@ -228,9 +273,12 @@ def speak(ctx: Context) -> Reply:
     title="Say thanks",
 )
 def answer_thanks(ctx: Context) -> Reply:
-    """One line for people who only say thanks or hello. Newcomers get their first step."""
+    """Replies with one line to a mere thanks or hello.
+
+    A first message gets the introduction instead, and so does a newcomer without a claim.
+    """
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)) or _is_first_message(ctx):
-        return _introduce(ctx)
+        return _show_introduction(ctx)
     ctx.authorise(Action.HELP)
     return ctx.done("I am here if you need me.")
 
@@ -244,6 +292,7 @@ def answer_thanks(ctx: Context) -> Reply:
     example="never mind",
 )
 def drop_question(ctx: Context) -> Reply:
+    """Replaces a question that the sender has declined with a note that nothing has changed."""
     return replace(ctx.done("OK. Nothing has been changed."), replaces=True)
 
 
@@ -258,11 +307,18 @@ def drop_question(ctx: Context) -> Reply:
     labels=("Stop all emails",),
 )
 def unsubscribe(ctx: Context) -> Reply:
-    """Asks whether somebody wants fewer messages or wants to leave, and says what a lead would lose."""
-    groups = [(ctx.tx.groups.get(m.group_id), m.role) for m in ctx.tx.memberships.of_member(ctx.member.id)]
-    led = [group.name_in(ctx.language) for group, role in groups if role in LEAD_ROLES]
-    lost = ctx.l10n.text(
-        "You lead {groups}. If you leave, someone else will need to take over.", groups=", ".join(led)
+    """Offers ways to get fewer messages or to leave.
+
+    It warns a lead that somebody would have to take over.
+    """
+    groups = [
+        (ctx.tx.groups.get(membership.group_id), membership.role)
+        for membership in ctx.tx.memberships.of_member(ctx.member.id)
+    ]
+    led_group_names = [group.name_in(ctx.language) for group, role in groups if role in LEAD_ROLES]
+    lead_warning = ctx.l10n.text(
+        "You lead {groups}. If you leave, someone else will need to take over.",
+        groups=", ".join(led_group_names),
     )
     buttons: list[Button | None] = [choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)]
     if ctx.is_allowed(Action.OWN_SETTINGS):
@@ -279,17 +335,20 @@ def unsubscribe(ctx: Context) -> Reply:
     if can_report_leaving(ctx.tx, ctx.actor, ctx.member):
         buttons.append(ctx.button("I have left my job", "left", "me", style=Style.MUTED))
     return ctx.done(
-        "Do you want to receive fewer messages or stop taking part?", lost if led else None, *buttons
+        "Do you want to receive fewer messages or stop taking part?",
+        lead_warning if led_group_names else None,
+        *buttons,
     )
 
 
 def explain_admission(ctx: Context, button: Button) -> Reply:
+    """Tells somebody whose workspace is not admitted how it gets connected. `button` ends the card."""
     ctx.authorise(Action.HELP)
     if not ctx.tx.people.list_with_role("secretary"):
-        how = ctx.l10n.text(
+        instructions = ctx.l10n.text(
             "If you installed Plenary, send the command that contains your setup code in this chat."
         )
-        return ctx.done("There is no secretary yet", how, button)
+        return ctx.done("There is no secretary yet", instructions, button)
     return ctx.done(
         "Workspace not connected yet",
         ctx.l10n.text(

@@ -1,4 +1,8 @@
-"""The button of the test message. It leaves a note in the store, for which `plenary doctor --try` waits."""
+"""Handles the button of the test message that `plenary doctor --try` sends.
+
+The button carries a code. A press stores that code in `tx.codes`, and the doctor waits for it to appear
+there.
+"""
 
 from __future__ import annotations
 
@@ -12,14 +16,15 @@ from bot.domain.policy import Action
 from bot.ports import Transaction
 from bot.requests import Reply
 
-TRIAL = "trial"
-KEPT_FOR = timedelta(hours=1)
+TRIAL_CODE_KIND = "trial"
+TRIAL_CODE_LIFETIME = timedelta(hours=1)
 
 router = Router()
 
 
-def is_pressed(tx: Transaction, code: str) -> bool:
-    return tx.codes.peek(join_key(TRIAL, code), TRIAL) is not None
+def is_trial_answered(tx: Transaction, code: str) -> bool:
+    """Whether somebody has pressed the button of the test message with this code."""
+    return tx.codes.peek(join_key(TRIAL_CODE_KIND, code), TRIAL_CODE_KIND) is not None
 
 
 @router.command(
@@ -34,7 +39,9 @@ def is_pressed(tx: Transaction, code: str) -> bool:
     hidden=True,
 )
 def answer_trial(ctx: Context) -> Reply:
-    ctx.tx.codes.issue(join_key(TRIAL, ctx.text("code")), TRIAL, {}, ctx.now + KEPT_FOR)
+    ctx.tx.codes.issue(
+        join_key(TRIAL_CODE_KIND, ctx.text("code")), TRIAL_CODE_KIND, {}, ctx.now + TRIAL_CODE_LIFETIME
+    )
     return ctx.show(
         ctx.l10n.words("Reply received"),
         ctx.l10n.text("Plenary can send and receive messages."),

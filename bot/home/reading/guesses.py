@@ -1,4 +1,12 @@
-"""Guesses from example sentences what a line means. It shows or proposes one guess, and offers others."""
+"""Guesses from example sentences what a line means. It shows or proposes one guess, and offers others.
+
+A classifier gives each *intention*, such as "join" or "result", a probability. The intentions and their
+examples are in `bot/locales/examples/`; "news" means that the line itself is an update.
+
+Each intention has *offers* in `bot/home/cards/offers.py`. An offer is the template of a button, such as “Join
+{group}”, whose placeholders are filled from the sentence. The `offer_…` methods return tuples of buttons,
+which may be empty.
+"""
 
 from __future__ import annotations
 
@@ -15,15 +23,21 @@ from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.groups.previews import offer_shortened_post
-from bot.home.cards.guesses import ask_what_is_meant, build_button, can_use, list_lost, offer_secretariat
+from bot.home.cards.guesses import (
+    ask_what_is_meant,
+    build_offer_button,
+    can_use_offer,
+    contact_secretariat_button,
+    list_lost_kinds,
+)
 from bot.home.cards.offers import (
-    ASKING_TO_WRITE,
-    ENDING,
+    DESTRUCTIVE_INTENTIONS,
+    INTENTIONS_WITH_TEXT,
     OFFERS,
-    POST,
-    SEARCHES,
-    TELLING,
-    TEXTS,
+    POST_UPDATE_OFFER,
+    SEARCH_INTENTIONS,
+    TEXT_INTENTIONS,
+    WRITING_REQUEST_INTENTIONS,
     Offer,
     list_offers,
 )
@@ -35,38 +49,41 @@ from bot.reading.wishes import find_names
 from bot.requests import Args, Reply
 from bot.views import Button
 
-_POSSIBLE = 0.02
-"""The least probability of a guess that gets a button."""
-_PLAUSIBLE = 0.1
-"""The same next to an answer or a proposal."""
-_LIKELY = 0.3
-_SURE = 0.45
-"""The least probability of a guess that is answered at once, or that offers to end something."""
-_CERTAIN = 0.7
-"""The least probability of a guess that is proposed."""
-TRUSTED = 0.85
-"""The least probability of any guess for a line that looks like a command. Nine in ten must be right."""
-_MOST_GUESSES = 3
-_MOST_OTHERS = 2
-_LONGEST_WISH = 6
-"""In words. A longer sentence also says what a new thing is about, or why."""
-_LONGEST_OPENING = 9
-SHORTEST_POST = 4
-"""In words."""
-_MARKED = re.compile(r":\s+(\S.*)|[“«\"„]([^“”«»\"]+)[”»\"“]", re.DOTALL)
-"""What follows a colon, or is in quotation marks."""
-_STATEMENT = 6
-"""From this many words on, a statement may be news."""
+_POSSIBLE_THRESHOLD = 0.02
+"""The minimum probability of a guess that gets a button."""
+_PLAUSIBLE_THRESHOLD = 0.1
+"""The minimum probability of a guess that gets a button next to an answer or a proposal."""
+_LIKELY_THRESHOLD = 0.3
+_SURE_THRESHOLD = 0.45
+"""The minimum probability of a guess that is answered at once, or that offers to end something."""
+_CERTAIN_THRESHOLD = 0.7
+"""The minimum probability of a guess that is proposed."""
+TRUSTED_THRESHOLD = 0.85
+"""The minimum probability of any guess for a line that looks like a command. Nine in ten must be right."""
+_MAX_GUESS_BUTTONS = 3
+_MAX_ALTERNATIVES = 2
+_MAX_BARE_REQUEST_WORDS = 6
+"""A longer sentence also says what a new thing is about, or why."""
+_MAX_OPENING_WORDS = 9
+MIN_UPDATE_WORDS = 4
+"""A shorter line is not offered as an update."""
+_MARKED_TEXT = re.compile(r":\s+(\S.*)|[“«\"„]([^“”«»\"]+)[”»\"“]", re.DOTALL)
+"""The text after a colon (group 1) or in quotation marks (group 2)."""
+_MIN_STATEMENT_WORDS = 6
+"""From this many words on, a statement may be an update even if the classifier does not say so."""
 
 
-def offer_without_opening(line: Line, group: str, told: str) -> tuple[Button, ...]:
-    """The button that posts only the end of the line."""
-    opening = line.text_between(line.locate_words(0, line.text.rfind(told)))
-    return offer_shortened_post(line.ctx, opening, convert_to_markdown(line.ctx, told), group)
+def offer_without_opening(line: Line, group: str, text: str) -> tuple[Button, ...]:
+    """Returns the button that posts only `text`, the end of the line. `group` is a slug or ""."""
+    opening = line.text_between(line.locate_words(0, line.text.rfind(text)))
+    return offer_shortened_post(line.ctx, opening, convert_to_markdown(line.ctx, text), group)
 
 
 class Guess:
-    """Nothing is calculated before it is needed, because most lines are commands."""
+    """The classifier's opinion on one line, and the intents and buttons that follow from it.
+
+    Nothing is calculated before it is needed, because most lines are commands.
+    """
 
     def __init__(self, line: Line, typed: str) -> None:
         self._line = line
@@ -75,23 +92,34 @@ class Guess:
 
     @cached_property
     def _sentence(self) -> Sentence:
-        """The whole line, unless its first words clearly say what is wanted: “please post: …”."""
+        """The part of the line that is classified.
+
+        That is the whole line, unless its first words clearly say what is wanted: “please post: …”.
+        """
         line = self._line
         whole = Sentence(line)
-        plain, least = whole.ranked[0]
+        whole_intention, whole_probability = whole.ranked[0]
         if line.before_reason and line.mentions_voting:
-            wish = Sentence(line.before_reason)
-            if wish.ranked[0][1] >= _SURE and wish.ranked[0][0] not in TEXTS:
-                return wish
-        at, told = line.split_off_text()
-        is_opened = any(word and word not in line.vocabulary.words("that") for word in line.plain_words[:at])
-        if is_opened and at <= _LONGEST_OPENING and len(told.split()) > 2:
-            opening = Sentence(line, at)
-            telling, chance = opening.ranked[0]
-            if telling in TELLING and chance >= max(_SURE, 0 if plain in ("news", "tell") else least):
+            before_reason = Sentence(line.before_reason)
+            # `ranked[0]` is the best intention and its probability.
+            if (
+                before_reason.ranked[0][1] >= _SURE_THRESHOLD
+                and before_reason.ranked[0][0] not in TEXT_INTENTIONS
+            ):
+                return before_reason
+        text_index, text = line.split_off_text()
+        has_opening = any(
+            word and word not in line.vocabulary.words("that") for word in line.plain_words[:text_index]
+        )
+        if has_opening and text_index <= _MAX_OPENING_WORDS and len(text.split()) > 2:
+            opening = Sentence(line, text_index)
+            opening_intention, opening_probability = opening.ranked[0]
+            if opening_intention in INTENTIONS_WITH_TEXT and opening_probability >= max(
+                _SURE_THRESHOLD, 0 if whole_intention in ("news", "tell") else whole_probability
+            ):
                 return opening
-        if whole.events.is_doubtful and line.is_question and least < _LIKELY:
-            return max(whole, Sentence(line, is_farther=True), key=lambda one: one.ranked[0][1])
+        if whole.events.is_ambiguous and line.is_question and whole_probability < _LIKELY_THRESHOLD:
+            return max(whole, Sentence(line, is_farther=True), key=lambda sentence: sentence.ranked[0][1])
         return whole
 
     @cached_property
@@ -100,7 +128,10 @@ class Guess:
 
     @cached_property
     def _texts(self) -> dict[str, str]:
-        """The line, and those of its parts that the writer has marked. None if they fit into no button."""
+        """The values of the text placeholders: the whole line, and the parts that the sender has marked.
+
+        It is empty if the line is too long for a button.
+        """
         line = self._line
         if (
             max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed)))
@@ -108,9 +139,9 @@ class Guess:
         ):
             return {}
         texts = {"text": self._typed}
-        if marked := _MARKED.search(self._typed):
+        if marked := _MARKED_TEXT.search(self._typed):
             texts["marked"] = (marked[1] or marked[2]).strip()
-        if marked or line.before_reason or len(self._typed.split()) > _LONGEST_WISH:
+        if marked or line.before_reason or len(self._typed.split()) > _MAX_BARE_REQUEST_WORDS:
             texts["content"] = self._typed
         if line.attempt and begins_with_command(line, line.attempt):
             texts[f"after {line.attempt.command.name}"] = line.attempt.args.source.lstrip(": ")
@@ -127,159 +158,214 @@ class Guess:
         return self._sentence.events.prefers_call
 
     @cached_property
-    def _chances(self) -> dict[str, float]:
-        """The possible intentions, the most likely first."""
-        return {name: chance for name, chance in self._sentence.ranked if chance >= _POSSIBLE}
+    def _probabilities(self) -> dict[str, float]:
+        """The possible intentions with their probabilities, the most likely first."""
+        return {
+            name: probability
+            for name, probability in self._sentence.ranked
+            if probability >= _POSSIBLE_THRESHOLD
+        }
 
-    def _find_first(self, least: float) -> str:
-        return next((name for name, chance in self._chances.items() if chance >= least), "")
+    def _find_best_intention(self, threshold: float) -> str:
+        """Returns the most likely intention if it reaches the threshold, otherwise ""."""
+        return next(
+            (name for name, probability in self._probabilities.items() if probability >= threshold), ""
+        )
 
     @property
-    def sure(self) -> str:
-        return self._find_first(_SURE)
+    def sure_intention(self) -> str:
+        """The most likely intention if it reaches `_SURE_THRESHOLD`, otherwise ""."""
+        return self._find_best_intention(_SURE_THRESHOLD)
 
     @property
-    def certain(self) -> str:
-        return self._find_first(_CERTAIN)
+    def certain_intention(self) -> str:
+        """The most likely intention if it reaches the higher `_CERTAIN_THRESHOLD`, otherwise ""."""
+        return self._find_best_intention(_CERTAIN_THRESHOLD)
 
     @property
-    def is_withheld(self) -> bool:
-        """Whether the line looks like a command, and the guess is not good enough for that."""
+    def is_too_weak_to_show(self) -> bool:
+        """Whether the line looks like a command, and the guess misses the higher standard for such lines."""
         line = self._line
         if not line.looks_like_command:
             return False
         # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
         return not (
-            self._find_first(TRUSTED) and any(map(line.vocabulary.is_ordinary_word, line.folded_words))
+            self._find_best_intention(TRUSTED_THRESHOLD)
+            and any(map(line.vocabulary.is_ordinary_word, line.folded_words))
         )
 
     @property
     def has_offer(self) -> bool:
-        """Whether the reader can use the best guess."""
-        return bool(self._choose_offers(self.certain))
+        """Whether there is a certain intention, and the sender can use one of its offers."""
+        return bool(self._choose_offers(self.certain_intention))
 
     @property
-    def _odd_words(self) -> list[str]:
-        """Those that Plenary does not know."""
+    def _unknown_words(self) -> list[str]:
         words = self._sentence.pattern.split()
         is_word = self._line.vocabulary.is_ordinary_word
         return [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
-        """Whether the line is an ordinary sentence that asks for more than its first word does."""
+        """Whether the line is an ordinary sentence that asks for more than the `command` it begins with.
+
+        `fits` says that the words do fit that command. The guess then needs a higher probability.
+        """
         words = self._sentence.pattern.split()
         is_capital = "".join(self._line.text.split()[1:2]).istitle()
         # “contact Who can help me?”
         begins_question = self._line.text[:1].islower() and self._line.is_question_or_remark
         is_named = is_capital and (begins_question or not self._line.has_word_class("personal"))
         is_formal = is_named or "{number}" in words or self._line.has_quotes
-        is_weak = (self.certain if fits else self.sure) in ("", "other")
-        if is_formal or is_weak or len(self._odd_words) > max(1, len(words) // 3):
+        is_weak = (self.certain_intention if fits else self.sure_intention) in ("", "other")
+        if is_formal or is_weak or len(self._unknown_words) > max(1, len(words) // 3):
             return False
-        if (self.sure, command) == ("tell all", "announce"):
+        if (self.sure_intention, command) == ("tell all", "announce"):
             return False
-        if self.sure != command or command in ASKING_TO_WRITE:
+        if self.sure_intention != command or command in WRITING_REQUEST_INTENTIONS:
             return True
         return not fits and any(offer.args for offer in self._choose_offers(command))
 
     @property
     def has_usual_first_word(self) -> bool:
         """Whether an example of the guessed request has the same first word: “contact details of …”."""
-        return self._line.fitter.registry.examples.has_first_word(self.certain, self._sentence.pattern)
+        return self._line.fitter.registry.examples.has_first_word(
+            self.certain_intention, self._sentence.pattern
+        )
 
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
-        offers = list_offers(self.certain, self._ctx.commands)
-        return bool(offers) and self.certain != command and offers[0].command != command
+        offers = list_offers(self.certain_intention, self._ctx.commands)
+        return bool(offers) and self.certain_intention != command and offers[0].command != command
 
     @property
     def _is_long(self) -> bool:
-        return len(self._typed.split()) >= SHORTEST_POST
+        return len(self._typed.split()) >= MIN_UPDATE_WORDS
 
     @cached_property
     def can_post(self) -> bool:
+        """Whether the line is long enough for an update, and the sender can post in some group."""
         return self._is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
 
     @cached_property
-    def may_be_news(self) -> bool:
+    def may_be_update(self) -> bool:
         line = self._line
-        is_long = len(line.words) >= _STATEMENT and not (
+        is_long = len(line.words) >= _MIN_STATEMENT_WORDS and not (
             line.has_word_class("personal") or line.is_question_or_remark
         )
-        is_news = "news" in self._chances or (is_long and not self.sure)
-        return is_news and self.can_post and not line.text.endswith("?")
+        is_update = "news" in self._probabilities or (is_long and not self.sure_intention)
+        return is_update and self.can_post and not line.text.endswith("?")
 
     def find_unknown_name(self) -> Intent | None:
-        """The command with a group or a language that does not exist, so that its refusal can say so."""
+        """Returns `join` or `language` with a name that does not exist, so that its refusal can say so."""
         line = self._line
-        known = line.vocabulary
-        name = self._find_first(_LIKELY)
-        param = {"join": "group", "language": "language"}.get(name)
-        before_kind = {at - 1 for at, word in enumerate(line.folded_words) if word in known.words("group")}
-        unknown = (
-            at for at, word in enumerate(line.folded_words) if word.isalpha() and not known.is_known(word)
+        vocabulary = line.vocabulary
+        intention = self._find_best_intention(_LIKELY_THRESHOLD)
+        param = {"join": "group", "language": "language"}.get(intention)
+        before_group_word = {
+            index - 1 for index, word in enumerate(line.folded_words) if word in vocabulary.words("group")
+        }
+        unknown_indexes = (
+            index
+            for index, word in enumerate(line.folded_words)
+            if word.isalpha() and not vocabulary.is_known(word)
         )
-        odd = [at for at in unknown if at in before_kind or not known.is_ordinary_word(line.folded_words[at])]
-        if not param or param in self._values or len(odd) != 1 or line.is_question_or_remark:
+        name_indexes = [
+            index
+            for index in unknown_indexes
+            if index in before_group_word or not vocabulary.is_ordinary_word(line.folded_words[index])
+        ]
+        if not param or param in self._values or len(name_indexes) != 1 or line.is_question_or_remark:
             return None
-        group = find_group([line.text_between(odd)], self._ctx.tx.groups.all()).group
-        return None if group else Intent(name, Args.from_names({param: line.text_between(odd)}))
+        group = find_group([line.text_between(name_indexes)], self._ctx.tx.groups.all()).group
+        return None if group else Intent(intention, Args.from_names({param: line.text_between(name_indexes)}))
 
-    def read(self) -> Intent | None:
-        """The best guess, if it only shows something or has all its values. Otherwise an update."""
+    def choose_intent(self) -> Intent | None:
+        """Returns the best guess if it only shows something or has all its values.
+
+        Otherwise it falls back on an update or a search, or returns None if the sender must be asked.
+        """
         is_question = self._line.is_question
-        intention = self._find_asked() if is_question else self.sure
-        best = self._choose_offers(intention) if intention in OFFERS or intention == self.certain else []
-        others = self._list_others(best[:1])
-        is_statement = self.may_be_news and not (is_question or self._line.has_word_class("personal"))
-        if len(self._typed) > MAX_PARSED_LENGTH or best[:1] == [POST]:
+        intention = self._find_question_intention() if is_question else self.sure_intention
+        best_offers = (
+            self._choose_offers(intention)
+            if intention in OFFERS or intention == self.certain_intention
+            else []
+        )
+        alternatives = self._list_alternatives(best_offers[:1])
+        is_statement = self.may_be_update and not (is_question or self._line.has_word_class("personal"))
+        if len(self._typed) > MAX_PARSED_LENGTH or best_offers[:1] == [POST_UPDATE_OFFER]:
             group = self._values.get("own") if "{told}" in self._sentence.pattern else None
-            shorter = (
+            shorten_buttons = (
                 offer_without_opening(self._line, group, self._line.split_off_text()[1]) if group else ()
             )
-            return replace(self.read_as_news(), alternatives=(*shorter, *others))
-        if best and self._only_shows(best[0]) and (intention == self.certain or not is_statement):
-            return replace(self._read_as_shown(best[0]), alternatives=others)
-        if best and not is_question and self._can_propose(best[0]):
-            return replace(self._read_as_command(best[0]), alternatives=others)
-        if is_question and (not best or intention == "find"):
+            return replace(self.read_as_update(), alternatives=(*shorten_buttons, *alternatives))
+        if (
+            best_offers
+            and self._only_shows(best_offers[0])
+            and (intention == self.certain_intention or not is_statement)
+        ):
+            return replace(self._read_as_shown(best_offers[0]), alternatives=alternatives)
+        if best_offers and not is_question and self._can_propose(best_offers[0]):
+            return replace(self._read_as_command(best_offers[0]), alternatives=alternatives)
+        if is_question and (not best_offers or intention == "find"):
             return self._read_question()
-        return None if best else self._read_statement()
+        return None if best_offers else self._read_statement()
 
-    def _find_asked(self) -> str:
-        """The intention of a question. One about a vote is for Plenary, and one with a topic seldom is."""
+    def _find_question_intention(self) -> str:
+        """Returns the intention of a question, or "".
+
+        The threshold is low for a question about a vote, which is for Plenary. It is high for a question with
+        a topic of its own, which seldom is.
+        """
         if self._line.mentions_voting:
-            return self._find_first(_PLAUSIBLE)
-        return self._find_first(_CERTAIN if self.has_topic else _LIKELY)
+            return self._find_best_intention(_PLAUSIBLE_THRESHOLD)
+        return self._find_best_intention(_CERTAIN_THRESHOLD if self.has_topic else _LIKELY_THRESHOLD)
 
     def _read_question(self) -> Intent | None:
-        """A question that is not about Plenary is for colleagues, unless it asks for a search."""
-        secretariat = offer_secretariat(self._typed, self._ctx.l10n)
-        if self.can_post and self._find_first(_LIKELY) not in SEARCHES:
-            other = (secretariat,) if self.sure == "contact" else self._list_others(OFFERS["find"])
-            return replace(self.read_as_news(), alternatives=(self._search, *other))
+        """Proposes a question that is not about Plenary as an update for colleagues, or else
+        searches for it.
+        """
+        secretariat = contact_secretariat_button(self._typed, self._ctx.l10n)
+        if self.can_post and self._find_best_intention(_LIKELY_THRESHOLD) not in SEARCH_INTENTIONS:
+            alternatives = (
+                (secretariat,)
+                if self.sure_intention == "contact"
+                else self._list_alternatives(OFFERS["find"])
+            )
+            return replace(self.read_as_update(), alternatives=(self._search_button, *alternatives))
         if self._ctx.is_allowed(Action.SEE):
-            guesses = self._build_buttons(self._list_offers(_POSSIBLE))[:_MOST_OTHERS]
+            guesses = self._build_buttons(self._list_offers(_POSSIBLE_THRESHOLD))[:_MAX_ALTERNATIVES]
             return Intent("find", Args.from_button(self._typed), alternatives=(*guesses, secretariat))
         return None
 
     def _read_statement(self) -> Intent | None:
-        """A statement is for colleagues, unless it is likely to be for Plenary."""
-        likely = self._find_first(_LIKELY)
-        is_for_plenary = likely == "contact" or (likely not in TEXTS and self._choose_offers(likely))
+        """Proposes a statement as an update for colleagues.
+
+        Returns None if it is likely to be for Plenary.
+        """
+        likely = self._find_best_intention(_LIKELY_THRESHOLD)
+        is_for_plenary = likely == "contact" or (
+            likely not in TEXT_INTENTIONS and self._choose_offers(likely)
+        )
         if self.can_post and not is_for_plenary:
-            return replace(self.read_as_news(), alternatives=self._list_others())
+            return replace(self.read_as_update(), alternatives=self._list_alternatives())
         return None
 
-    def _list_others(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
-        """The buttons for the other plausible guesses. Each gets one before any gets a second."""
-        offers = [offer for offer in self._list_offers(_PLAUSIBLE) if offer not in (*besides, POST)]
-        offers.sort(key=lambda offer: offer.accompanies and offer not in OFFERS.get(self.sure, ()))
-        return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MOST_OTHERS]
+    def _list_alternatives(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
+        """Returns buttons for the other plausible intentions. Each gets one before any gets a second."""
+        offers = [
+            offer
+            for offer in self._list_offers(_PLAUSIBLE_THRESHOLD)
+            if offer not in (*besides, POST_UPDATE_OFFER)
+        ]
+        offers.sort(key=lambda offer: offer.is_companion and offer not in OFFERS.get(self.sure_intention, ()))
+        return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MAX_ALTERNATIVES]
 
     def _offer_farther_event(self) -> tuple[Button, ...]:
-        """If “meeting” can mean a call and the meeting, the button for the other one."""
-        if not self._sentence.events.is_doubtful or self.sure in TEXTS:
+        """If “meeting” can mean a call and the meeting, returns the button for the one that was not
+        chosen.
+        """
+        if not self._sentence.events.is_ambiguous or self.sure_intention in TEXT_INTENTIONS:
             return ()
         farther = Guess(self._line, self._typed)
         farther._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
@@ -287,17 +373,22 @@ class Guess:
 
     @property
     def has_topic(self) -> bool:
-        """Whether several long words are none of Plenary's own."""
+        """Whether the line has a subject of its own: several long words that are not in Plenary's
+        vocabulary.
+        """
         words = self._sentence.pattern.rstrip("?").split()
-        known = self._line.vocabulary
-        return sum(word.isalpha() and len(word) > 4 and not known.is_known(word) for word in words) > 1
+        vocabulary = self._line.vocabulary
+        return sum(word.isalpha() and len(word) > 4 and not vocabulary.is_known(word) for word in words) > 1
 
     def _read_as_command(self, offer: Offer) -> Intent:
         labels = self._sentence.labels
-        return read_as_press(build_button(offer, self._values, labels, self._ctx, opens_form=False))
+        return read_as_press(build_offer_button(offer, self._values, labels, self._ctx, opens_form=False))
 
     def _read_as_shown(self, offer: Offer) -> Intent:
-        """An offer without arguments shows the meeting or group that the line names, not the usual one."""
+        """Returns the intent for an offer that only shows something.
+
+        An offer without arguments shows the meeting or group that the line names, instead of the default one.
+        """
         command = self._ctx.commands[offer.command]
         has_name = self._line.meetings or self._line.groups or self._line.organisations
         names = find_names(self._line, command) if has_name and not offer.args else {}
@@ -309,125 +400,161 @@ class Guess:
         return (
             (command.answers_questions or command.only_shows)
             and is_complete
-            and not (offer.acts or offer.action)
+            and not (offer.is_proposable or offer.action)
         )
 
     def _can_propose(self, offer: Offer) -> bool:
         """Whether the offer is a whole command that keeps every date, link, person and group of the line."""
         values = self._values
-        return offer.acts and not list_lost(offer, self._ctx.commands[offer.command], values)
+        return offer.is_proposable and not list_lost_kinds(offer, self._ctx.commands[offer.command], values)
 
-    def ask(self) -> Reply:
-        """The question with the guesses. If none is good, only the less unlikely ones get a button."""
-        best = self._find_first(_LIKELY)
-        offers = self._list_offers(_PLAUSIBLE if best in ("", "other", "contact") else _POSSIBLE)
+    def ask_for_meaning(self) -> Reply:
+        """Returns the reply that asks what the sender means, with a button for each guess.
+
+        If no guess is likely, only the plausible ones get a button.
+        """
+        best = self._find_best_intention(_LIKELY_THRESHOLD)
+        offers = self._list_offers(
+            _PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else _POSSIBLE_THRESHOLD
+        )
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
         guesses = self._build_buttons(offers)
-        buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MOST_GUESSES]
+        buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MAX_GUESS_BUTTONS]
         may_join = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
-        every = dict.fromkeys((*buttons, *(self._offer_posting() if may_join else self.offer_as_news())))
-        return ask_what_is_meant([*every], self._typed, self._ctx.l10n)
+        unique_buttons = dict.fromkeys(
+            (*buttons, *(self._offer_posting() if may_join else self.offer_as_update()))
+        )
+        return ask_what_is_meant([*unique_buttons], self._typed, self._ctx.l10n)
 
     @property
     def asks_for_command(self) -> bool:
         """Whether the line surely asks Plenary for something, and is no text for others."""
-        return self.sure not in TEXTS and bool(self._choose_offers(self.sure))
+        return self.sure_intention not in TEXT_INTENTIONS and bool(self._choose_offers(self.sure_intention))
 
     def offer_commands(self) -> tuple[Button, ...]:
-        """The buttons for what a text may ask for instead."""
-        is_shown = self.asks_for_command and not self.is_withheld
-        offers = self._choose_offers(self.sure) if is_shown else ()
-        return self._build_buttons(offers)[:_MOST_OTHERS]
+        """Returns buttons for the command that the line surely asks for, to show next to another meaning."""
+        is_shown = self.asks_for_command and not self.is_too_weak_to_show
+        offers = self._choose_offers(self.sure_intention) if is_shown else ()
+        return self._build_buttons(offers)[:_MAX_ALTERNATIVES]
 
     def offer_instead_of(self, command: Command) -> tuple[Button, ...]:
-        """The same next to a command that plain words have named."""
+        """Returns the first button of `offer_commands`, or none if the guess agrees with `command`."""
         buttons = self.offer_commands()
         return () if any(button.command == command.name for button in buttons) else buttons[:1]
 
-    def offer_as_news(self) -> tuple[Button, ...]:
-        """The button that proposes the whole line as an update."""
+    def offer_as_update(self) -> tuple[Button, ...]:
+        """Returns the button that proposes the whole line as an update, if the sender can post it."""
         return self._offer_posting() if self.can_post else ()
 
     def offer_search(self) -> tuple[Button, ...]:
-        """The button that searches for a line which has unknown words and cannot be posted."""
-        return (self._search,) if self._texts and self._odd_words and not self.can_post else ()
+        """Returns the search button, if the line has unknown words and cannot be posted."""
+        return (self._search_button,) if self._texts and self._unknown_words and not self.can_post else ()
 
     @property
-    def _search(self) -> Button:
+    def _search_button(self) -> Button:
         return self._ctx.button("Search instead", "find", self._typed)
 
     def _offer_posting(self) -> tuple[Button, ...]:
-        """The same for somebody in no group. Its answer asks which one to join."""
+        """Returns the button that posts the line, even for somebody in no group, who is then asked to join
+        one.
+        """
         if not self._texts:
             return ()
         text = convert_to_markdown(self._ctx, self._typed)
-        return (self._ctx.button(POST.label, POST.command, *self._name_update(text).to_button()),)
+        return (
+            self._ctx.button(
+                POST_UPDATE_OFFER.label, POST_UPDATE_OFFER.command, *self._build_update_args(text).to_button()
+            ),
+        )
 
-    def read_as_news(self) -> Intent:
-        return Intent(POST.command, self._name_update(self._typed))
+    def read_as_update(self) -> Intent:
+        return Intent(POST_UPDATE_OFFER.command, self._build_update_args(self._typed))
 
-    def _name_update(self, text: str) -> Args:
-        """A group that the writer is not in counts only if they ask to tell it."""
-        named = {group.value for group in self._line.groups}
-        own = {group.slug for group in list_postable_groups(self._ctx.tx, self._ctx.member)}
-        if len(named) == 1 and (named <= own or self.sure == "tell"):
-            return Args.from_names({"group": named.pop(), "text": text})
+    def _build_update_args(self, text: str) -> Args:
+        """Returns the arguments of an update: the text, and the group if the line names exactly one.
+
+        A group that the sender is not in only counts if they ask to tell it something.
+        """
+        named_slugs = {group.value for group in self._line.groups}
+        own_slugs = {group.slug for group in list_postable_groups(self._ctx.tx, self._ctx.member)}
+        if len(named_slugs) == 1 and (named_slugs <= own_slugs or self.sure_intention == "tell"):
+            return Args.from_names({"group": named_slugs.pop(), "text": text})
         return Args.from_names({"text": text})
 
-    def _list_offers(self, least: float) -> list[Offer]:
-        """If the reader cannot use the offers of a likely intention, the others become more likely."""
+    def _list_offers(self, threshold: float) -> list[Offer]:
+        """Returns the usable offers of all intentions that reach the threshold.
+
+        If the sender cannot use the offers of a likely intention, the other intentions become more likely.
+        """
         if self._line.looks_like_command:
-            return [] if self.is_withheld else self._choose_offers(self.certain)
-        chosen = {name: self._choose_offers(name) for name in self._chances}
-        barred = (name for name in chosen if list_offers(name, self._ctx.commands) and not chosen[name])
-        left = 1 - sum(self._chances[name] for name in barred)
-        return [offer for name in chosen if self._chances[name] >= least * left for offer in chosen[name]]
+            return [] if self.is_too_weak_to_show else self._choose_offers(self.certain_intention)
+        offers_by_intention = {name: self._choose_offers(name) for name in self._probabilities}
+        unusable_intentions = (
+            name
+            for name in offers_by_intention
+            if list_offers(name, self._ctx.commands) and not offers_by_intention[name]
+        )
+        remaining_probability = 1 - sum(self._probabilities[name] for name in unusable_intentions)
+        return [
+            offer
+            for name in offers_by_intention
+            if self._probabilities[name] >= threshold * remaining_probability
+            for offer in offers_by_intention[name]
+        ]
 
     def _build_buttons(self, offers: Iterable[Offer]) -> tuple[Button, ...]:
-        """One button for each label, and for each act."""
-        built: list[Button] = []
+        """Builds the offers' buttons, without those that repeat a label or an action."""
+        unique_buttons: list[Button] = []
         for offer in offers:
-            if offer is POST:
-                buttons = self.offer_as_news()
+            if offer is POST_UPDATE_OFFER:
+                buttons = self.offer_as_update()
             else:
-                buttons = (build_button(offer, self._values, self._sentence.labels, self._ctx),)
+                buttons = (build_offer_button(offer, self._values, self._sentence.labels, self._ctx),)
             for button in buttons:
-                if not any(button.is_like(other) for other in built):
-                    built.append(button)
-        return tuple(built)
+                if not any(button.is_like(other) for other in unique_buttons):
+                    unique_buttons.append(button)
+        return tuple(unique_buttons)
 
     def _choose_offers(self, intention: str) -> list[Offer]:
-        """The first that the reader may use and that the sentence has the values for, and its companions."""
+        """Returns the intention's first offer that the sender may use and that the sentence has the values
+        for.
+
+        Later offers follow it if they are marked to accompany it.
+        """
         values = self._values
         line = self._line
-        needed = (
+        required_placeholders = (
             {"person"} if "somebody" in values and not line.has_word_class("personal") else set()
         )  # “Ana is away”
-        needed |= {"organisation"} if len(line.organisations) > len(line.own_organisation_spans) else set()
+        required_placeholders |= (
+            {"organisation"} if len(line.organisations) > len(line.own_organisation_spans) else set()
+        )
         is_hedged = None in line.vocabulary.mask_phrases("hedging", line.folded_words)
-        is_quoting = line.has_quotes and intention not in TELLING
-        may_end = intention == self.sure and not (is_hedged or is_quoting)
-        if (intention in ENDING and not may_end) or (intention == "news" and not self.can_post):
+        is_quoting = line.has_quotes and intention not in INTENTIONS_WITH_TEXT
+        may_end = intention == self.sure_intention and not (is_hedged or is_quoting)
+        if (intention in DESTRUCTIVE_INTENTIONS and not may_end) or (
+            intention == "news" and not self.can_post
+        ):
             return []
         # “Nothing new this month” needs no date.
         is_ambiguous = len(line.groups) > 1 if intention == "no news" else self._sentence.is_ambiguous
-        may_act = may_end and intention == self.certain and not is_ambiguous
-        fitting = [
+        may_act = may_end and intention == self.certain_intention and not is_ambiguous
+        usable_offers = [
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.acts or (may_act and needed <= offer.placeholders)
+            if not offer.is_proposable or (may_act and required_placeholders <= offer.placeholders)
         ]
-        return fitting[:1] + [offer for offer in fitting[1:] if offer.accompanies]
+        return usable_offers[:1] + [offer for offer in usable_offers[1:] if offer.is_companion]
 
     def _is_allowed(self, offer: Offer) -> bool:
-        if offer is POST:
+        if offer is POST_UPDATE_OFFER:
             return self._is_long
-        return can_use(offer, self._ctx, self._find_group_id(offer))
+        return can_use_offer(offer, self._ctx, self._find_group_id(offer))
 
     def _find_group_id(self, offer: Offer) -> int | None:
-        """The group that the offer is about."""
+        """Returns the id of the group that the offer is about, or None."""
         if "group" in offer.placeholders:
             return expect(self._ctx.tx.groups.find_by_slug(self._values["group"])).id
         call = self._sentence.events.call

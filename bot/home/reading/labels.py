@@ -1,7 +1,11 @@
-"""Reads a line that is only the label of a button, in any language. It shows, opens a form or proposes.
+"""Parses a line that is only the label of a button, in any language, such as “See groups”.
 
-`make texts` finds the command behind each label, and writes it to `bot/locales/labels.tsv`.
-A label that has been reworded still works, because `released_labels.tsv` keeps it.
+Such a line shows something, opens a form or asks for confirmation. `make texts` finds the command behind each
+label, and writes it to `bot/locales/labels.tsv`. A label that has been reworded still works, because
+`released_labels.tsv` keeps it.
+
+A `ButtonLabel` has the text, the command, and the values that the button always carries. A *wish* is a
+request that the keyword rules in `bot/reading/wishes.py` understand.
 """
 
 from __future__ import annotations
@@ -30,59 +34,73 @@ from bot.views import Button
 
 _Words = tuple[str, ...]
 
-_LONGEST = 12
-"""In words."""
-_LONGEST_QUOTE = 60
-_ANY = (*FREE_TEXT_TYPES, Takes.WORD, Takes.PERSON)
+_MAX_LABEL_WORDS = 12
+_MAX_QUOTE_LENGTH = 60
+_KINDS_TAKING_ANY_WORD = (*FREE_TEXT_TYPES, Takes.WORD, Takes.PERSON)
 _PLACEHOLDER = re.compile(r"(\{\w+\})")
-_FILLED = {"{group}": (Takes.GROUP,), "{number}": (Takes.NUMBER, Takes.MEETING)}
+_KINDS_BY_PLACEHOLDER = {"{group}": (Takes.GROUP,), "{number}": (Takes.NUMBER, Takes.MEETING)}
 """The placeholders that people can fill, with the kinds of parameters that take their values."""
 
 
-def read_label(line: Line) -> ParseResult | None:
-    """None for a certain command or a plain wish, which keep their meaning, and for a reply in a thread."""
+def read_button_label(line: Line) -> ParseResult | None:
+    """Returns what the button with this label does, or None if the line is no label.
+
+    It also returns None for a clear command or wish, which keep their meaning, and for a reply in a thread.
+    """
     ctx = line.ctx
     labels = _find_labels(line)
     if not labels or (ctx.request.answers and not ctx.request.conversation.personal):
         return None
     if _is_command(line) or _is_wish(line, labels):
         return None
-    if button := _find_latest(ctx, labels):
+    if button := _find_button_in_last_message(ctx, labels):
         return read_as_press(button)
-    allowed = [label for label in labels if ctx.commands[label.command].is_open_to(ctx.actor)]
-    if not allowed:
+    allowed_labels = [label for label in labels if ctx.commands[label.command].is_open_to(ctx.actor)]
+    if not allowed_labels:
         return Intent(labels[0].command, Args())  # its refusal says who may do it
-    asks = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed)
-    if len(allowed) > 1 and (line.has_word_class("personal") or asks):
+    is_question = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed_labels)
+    if len(allowed_labels) > 1 and (line.has_word_class("personal") or is_question):
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
-    ready = [label for label in allowed if not _find_missing(ctx, label)]
-    if not ready and line.has_word_class("personal") and find_current_meeting(ctx.tx):
+    usable_labels = [label for label in allowed_labels if not _find_unfillable_param(ctx, label)]
+    if not usable_labels and line.has_word_class("personal") and find_current_meeting(ctx.tx):
         return None  # “I am here” is also the button of a call
-    if not ready:
-        return _explain_missing(line, expect(_find_missing(ctx, _prefer_listed(ctx, allowed)[0])))
-    return _choose(line, _prefer_listed(ctx, ready))
+    if not usable_labels:
+        return _explain_missing(
+            line, expect(_find_unfillable_param(ctx, _prefer_listed(ctx, allowed_labels)[0]))
+        )
+    return _choose(line, _prefer_listed(ctx, usable_labels))
 
 
 def _prefer_listed(ctx: Context, labels: Sequence[ButtonLabel]) -> Sequence[ButtonLabel]:
+    """Returns the labels whose commands are not hidden, or all of them if there are none."""
     return [label for label in labels if not ctx.commands[label.command].hidden] or labels
 
 
 def _is_command(line: Line) -> bool:
-    """“Pause 3 days” is one. “Name a lead” only fits because its command takes any words."""
-    exact = commands.read_command(line)
-    if exact is None:
+    """Whether the line is really a command, as “Pause 3 days” is.
+
+    “Name a lead” is not: it only fits because its command takes any words.
+    """
+    attempt = commands.read_command(line)
+    if attempt is None:
         return False
-    loose = (exact.values[param.name] for param in exact.given_params if param.takes in _ANY)
+    free_values = (
+        attempt.values[param.name] for param in attempt.given_params if param.takes in _KINDS_TAKING_ANY_WORD
+    )
     has_values = (
         line.has_quotes
         or bool(line.own_organisation_spans)
-        or (len(line.words) == 1 and bool(exact.args.tokens))
+        or (len(line.words) == 1 and bool(attempt.args.tokens))
     )
-    return has_values or all(line.ctx.is_word_for("choice", "me", words) for words in loose)
+    return has_values or all(line.ctx.is_word_for("choice", "me", words) for words in free_values)
 
 
 def _is_wish(line: Line, labels: Sequence[ButtonLabel]) -> bool:
-    """A wish has its words in any order, so that it may misread a longer label: “Record a vote”."""
+    """Whether the line should be left to the keyword rules.
+
+    They ignore the order of words, and so may misread a longer label such as “Record a vote”. They win only
+    if the line is one word, or if they agree with a label.
+    """
     wish = wishes.read_wish(line)
     if not isinstance(wish, Intent) or line.ctx.commands[wish.command].searches:
         return False
@@ -91,7 +109,10 @@ def _is_wish(line: Line, labels: Sequence[ButtonLabel]) -> bool:
 
 @lru_cache(1)
 def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
-    """The labels by their words, in every language and for both kinds of members. Today's come first."""
+    """Returns the labels by their words, current ones before those of earlier releases.
+
+    It covers every language, both for communities of organisations and for those of people.
+    """
     index: dict[_Words, list[ButtonLabel]] = defaultdict(list)
     for l10n in registry.localizers:
         catalogues = (l10n.catalogue, (l10n.for_people or l10n).catalogue)
@@ -104,6 +125,7 @@ def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
 
 
 def _split_label(text: str) -> _Words:
+    """Splits a label into normalised words. A placeholder such as `{group}` stays one word."""
     words: list[str] = []
     for piece in _PLACEHOLDER.split(text):
         words += [piece] if piece.startswith("{") else split_normalised(piece)
@@ -111,18 +133,19 @@ def _split_label(text: str) -> _Words:
 
 
 def _find_labels(line: Line) -> list[ButtonLabel]:
-    """The labels with these words, one for each command. A group or a number in the line is a value."""
-    if len(line.words) > _LONGEST:
+    """Returns the labels with the line's words, one for each command."""
+    if len(line.words) > _MAX_LABEL_WORDS:
         return []
     index = _index_labels(line.fitter.registry)
-    found = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain_words)))
-    first: dict[str, ButtonLabel] = {}
-    for label in found or _fill_labels(line, index):
-        first.setdefault(label.command, label)
-    return [*first.values()]
+    exact_matches = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain_words)))
+    label_by_command: dict[str, ButtonLabel] = {}
+    for label in exact_matches or _fill_labels(line, index):
+        label_by_command.setdefault(label.command, label)
+    return [*label_by_command.values()]
 
 
 def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> Iterator[ButtonLabel]:
+    """Yields the labels that match if a group or a number in the line fills their placeholder."""
     for placeholder, names in (("{group}", line.groups), ("{number}", line.numbers)):
         for named in names:
             words = (
@@ -132,21 +155,24 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> I
             )
             for label in index.get(words, ()):
                 params = line.ctx.commands[label.command].params
-                if param := next((p for p in params if p.takes in _FILLED[placeholder]), None):
+                if param := next((p for p in params if p.takes in _KINDS_BY_PLACEHOLDER[placeholder]), None):
                     yield replace(label, values={**label.values, param.name: named.value})
 
 
-def _find_latest(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
-    """The one button of the latest message with this label, unless it says “yes” to a question."""
+def _find_button_in_last_message(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
+    """Returns the only button of the last message with one of these labels, unless it confirms a question."""
     names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
-    named = (b for b in ctx.last_question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label)))
-    buttons = {b for b in named if {AGREEMENT_FIELD, "yes"}.isdisjoint(b.args)}
+    matching_buttons = (
+        b for b in ctx.last_question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label))
+    )
+    buttons = {b for b in matching_buttons if {AGREEMENT_FIELD, "yes"}.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
 
 
 def _choose(line: Line, labels: Sequence[ButtonLabel]) -> ParseResult:
-    """The only command, or a button for each."""
+    """Returns the intent if the labels lead to one command, or else asks with a button for each."""
     ctx = line.ctx
+    # Reversed twice, so that the earlier of two buttons with the same label is kept.
     buttons = {button.label: button for button in (_build_button(ctx, label) for label in reversed(labels))}
     first, *others = reversed(buttons.values())
     if others:
@@ -158,7 +184,11 @@ def _choose(line: Line, labels: Sequence[ButtonLabel]) -> ParseResult:
 
 
 def _build_button(ctx: Context, label: ButtonLabel) -> Button:
-    """If the label's values are about a thing, it takes the only one, or opens the form to choose it."""
+    """Builds the button for a label.
+
+    An empty value in the label means that a thing must be chosen. The button takes the only option, or opens
+    the form.
+    """
     command = ctx.commands[label.command]
     values = dict(label.values)
     for param in command.params:
@@ -174,8 +204,8 @@ def _list_options(ctx: Context, label: ButtonLabel, param: Param) -> list[str]:
     return [value for value, _ in options]
 
 
-def _find_missing(ctx: Context, label: ButtonLabel) -> Param | None:
-    """The thing that the command needs, if its form would not let the reader choose one.
+def _find_unfillable_param(ctx: Context, label: ButtonLabel) -> Param | None:
+    """Returns a parameter that the command needs, but for which its form would offer no choice.
 
     People do not know the numbers and codes that only buttons carry.
     """
@@ -190,20 +220,22 @@ def _find_missing(ctx: Context, label: ButtonLabel) -> Param | None:
     return None
 
 
-def _explain_missing(line: Line, thing: Param) -> Reply:
-    """Says that there is no such thing or that only a press can name it, and offers the way to one."""
+def _explain_missing(line: Line, param: Param) -> Reply:
+    """Explains that `param` has no options or can only come from a button, and offers a next step."""
     ctx = line.ctx
     l10n = ctx.l10n
-    label = l10n.excerpt(line.text, _LONGEST_QUOTE)
-    source = ctx.commands.get(thing.comes_from)
-    step = l10n.button("My to-do list", "home")
-    if source and source.is_open_to(ctx.actor):
-        step = Button(format_form_title(source, l10n), source.name, form=not source.reads)
-    if not thing.options:
+    label = l10n.excerpt(line.text, _MAX_QUOTE_LENGTH)
+    source_command = ctx.commands.get(param.comes_from)
+    next_button = l10n.button("My to-do list", "home")
+    if source_command and source_command.is_open_to(ctx.actor):
+        next_button = Button(
+            format_form_title(source_command, l10n), source_command.name, form=not source_command.reads
+        )
+    if not param.options:
         title = l10n.words(
             "To use “{label}”, press the button with that name in the message where it appears", label=label
         )
-        return Reply(l10n.card(title, step), refused=True)
+        return Reply(l10n.card(title, next_button), refused=True)
     title = l10n.words("No options are available for “{label}” right now", label=label)
-    advice = l10n.text("Select “{step}” first.", step=step.label) if step.form else None
-    return Reply(l10n.card(title, advice, step), refused=True)
+    advice = l10n.text("Select “{step}” first.", step=next_button.label) if next_button.form else None
+    return Reply(l10n.card(title, advice, next_button), refused=True)

@@ -1,4 +1,8 @@
-"""Keeps a narrow intention from taking sentences that only resemble its examples."""
+"""Corrects the classifier's ranking where a narrow intention takes sentences that only resemble it.
+
+An intention is a class of the example sentences in `bot/locales/examples/`. For example, “Joe has resigned”
+resembles the examples of "left", which is about the sender, but means "somebody left".
+"""
 
 from __future__ import annotations
 
@@ -12,21 +16,21 @@ Ranking = Sequence[tuple[str, float]]
 
 
 def narrow_ranking(ranked: Ranking, line: Line, *, may_mean_meeting: bool) -> Ranking:
-    """If the line lacks what an intention needs, a broader intention gets its probability."""
-    heirs: dict[str, str] = {}
+    """Moves an intention's probability to a broader one, if the line lacks what the intention needs."""
+    replacements: dict[str, str] = {}
     if ranked[0][0] != "change vote":  # it has an explanation, but no button
-        heirs["change vote"] = "vote"
+        replacements["change vote"] = "vote"
     if _begins_with_name(line):  # “Joe has resigned”
-        heirs["left"] = "somebody left"
+        replacements["left"] = "somebody left"
     if may_mean_meeting:  # “the minutes of the last meeting”
-        heirs["call notes"] = "minutes"
+        replacements["call notes"] = "minutes"
     is_statement = not (line.is_question or line.text.endswith("?"))
     if is_statement and [name for name, _ in ranked[:2]] == ["who comes to call", "not coming"]:
-        heirs["who comes to call"] = "not coming"  # “apologies for the call”
-    chances: dict[str, float] = defaultdict(float)
-    for intention, chance in ranked:
-        chances[heirs.get(intention, intention)] += chance
-    return sorted(chances.items(), key=lambda pair: -pair[1])
+        replacements["who comes to call"] = "not coming"  # “apologies for the call”
+    probabilities: dict[str, float] = defaultdict(float)
+    for intention, probability in ranked:
+        probabilities[replacements.get(intention, intention)] += probability
+    return sorted(probabilities.items(), key=lambda pair: -pair[1])
 
 
 def _begins_with_name(line: Line) -> bool:

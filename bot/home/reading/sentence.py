@@ -1,4 +1,9 @@
-"""Compares a sentence with the examples, and notes the things that it names. It never shortens a text."""
+"""Classifies a sentence by comparing it with the examples, and collects the things that it names.
+
+Names and dates are first replaced with placeholders, as they are in `bot/locales/examples/`. “Add me to
+Training” becomes the pattern “add me to {group}”, and `values["group"]` gets the group's slug. `guesses.py`
+fills its buttons from these values. A text for other people is never shortened here.
+"""
 
 from __future__ import annotations
 
@@ -12,72 +17,79 @@ from bot.domain.typed_words import split_normalised
 from bot.facts.calls import is_for_everybody
 from bot.facts.groups import list_postable_groups
 from bot.groups.cards.calls import name_call
-from bot.home.reading.events import Events, locate_event, pair_words
+from bot.home.reading.events import EventFinder, find_event_word_index, map_meeting_to_call_words
 from bot.home.reading.narrowing import narrow_ranking
 from bot.reading.dates import TypedDates
 from bot.reading.line import Line
 from bot.votes.reading.ballots import find_likely_vote
 
 _LINK = re.compile(rf"{TITLED_LINK.pattern}|https?://\S*[^\s.,;:!?]")
-_LATEST_UPDATES = 50
-_LONGEST_SEARCHED = 30
+_MAX_UPDATES_SEARCHED = 50
+"""How many recent updates are searched for the sender's own."""
+_MAX_WORDS_SEARCHED = 30
+"""How many words are searched for a member's full name."""
 
 
 class Sentence:
-    """The words from `told_from` on are a text for others, and name nothing.
+    """A line with its placeholder values, and its intentions in `ranked`, the most likely first.
 
-    If “meeting” can mean both the meeting and a call, it means the nearer one, unless it `is_farther`.
+    If `text_start` is not 0, the words from that index on are a text for other people, and name nothing. If
+    “meeting” can mean both the meeting and a call, it means the earlier one, unless `is_farther` is true.
     """
 
-    def __init__(self, line: Line, told_from: int = 0, *, is_farther: bool = False) -> None:
+    def __init__(self, line: Line, text_start: int = 0, *, is_farther: bool = False) -> None:
         self.line = line
         self.is_farther = is_farther
         self._words = [word or "" for word in line.vocabulary.mask_phrases("greeting", line.folded_words)]
         self.values: dict[str, str] = {}
-        """by placeholder, what the sentence names or leaves no doubt about"""
+        """For each placeholder, what the sentence names or clearly implies."""
         self.labels: dict[str, str] = {}
-        """the same in words for a button"""
+        """For each placeholder, the text to show on a button."""
         self.is_ambiguous = False
-        """whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”"""
-        if told_from:
-            self._mask("told", range(told_from, len(line.words)))
+        """Whether a value may be the wrong one: “from Geneva to Nairobi”, “I speak no French”."""
+        if text_start:
+            self._mask("told", range(text_start, len(line.words)))
         self._take_names()
         self._take_vote()
         dates = self._take_dates()
         self._take_rest()
-        self.events = Events(line, dates)
+        self.events = EventFinder(line, dates)
         self._add_events(as_call=self.events.prefers_call != is_farther)
         self.is_ambiguous |= self.values.keys() >= {"dated", "since"}  # “no calls from 15 May to 22 May”
         self._add_context()
-        mark = "?" if "?" in line.text and not told_from else ""
-        self.pattern = " ".join(filter(None, self._words)) + mark
-        """the sentence with placeholders, like the examples"""
+        question_mark = "?" if "?" in line.text and not text_start else ""
+        self.pattern = " ".join(filter(None, self._words)) + question_mark
+        """The sentence with placeholders, in the form of the examples."""
         ranked = line.fitter.registry.examples.rank(self.pattern)
         self.ranked = narrow_ranking(
-            ranked, line, may_mean_meeting=self.events.is_doubtful and not is_farther
+            ranked, line, may_mean_meeting=self.events.is_ambiguous and not is_farther
         )
 
-    def _mask(self, name: str, places: Sequence[int]) -> None:
-        self._words[places[0] : places[-1] + 1] = [name and f"{{{name}}}", *[""] * (len(places) - 1)]
+    def _mask(self, placeholder: str, indexes: Sequence[int]) -> None:
+        """Replaces the words with one placeholder, or removes them if `placeholder` is ""."""
+        self._words[indexes[0] : indexes[-1] + 1] = [
+            placeholder and f"{{{placeholder}}}",
+            *[""] * (len(indexes) - 1),
+        ]
 
-    def _is_free(self, at: int) -> bool:
-        return self._words[at] == self.line.folded_words[at]
+    def _is_unmasked(self, index: int) -> bool:
+        return self._words[index] == self.line.folded_words[index]
 
-    def _take(self, name: str, places: Sequence[int], value: str, label: str = "") -> None:
-        """Replaces words with a placeholder, unless they are part of something else."""
-        if places and all(map(self._is_free, places)):
-            is_second = self.values.setdefault(name, value) != value
-            self.is_ambiguous |= is_second and name in ("group", "language", "place", "person")
-            self.labels.setdefault(name, label or value)
-            self._mask(name, places)
+    def _take(self, placeholder: str, indexes: Sequence[int], value: str, label: str = "") -> None:
+        """Stores a value and masks its words, unless they are already part of something else."""
+        if indexes and all(map(self._is_unmasked, indexes)):
+            is_second = self.values.setdefault(placeholder, value) != value
+            self.is_ambiguous |= is_second and placeholder in ("group", "language", "place", "person")
+            self.labels.setdefault(placeholder, label or value)
+            self._mask(placeholder, indexes)
 
     def _take_names(self) -> None:
         line = self.line
         l10n = line.ctx.l10n
         for link in _LINK.finditer(line.text):
             self._take("link", line.locate_words(*link.span()), link.group())
-        for kind, every in (("person", line.people), ("organisation", line.organisations)):
-            for named in every:
+        for kind, mentions in (("person", line.people), ("organisation", line.organisations)):
+            for named in mentions:
                 self._take(kind, named.indexes, named.value)
         titles = {group.slug: group.name_in(l10n.language) for group in line.ctx.tx.groups.all()}
         for group in line.groups or Line(line.text, line.fitter, correct_spelling=True).groups:
@@ -94,33 +106,41 @@ class Sentence:
             self.labels["role"] = l10n.name("role", role.value)
 
     def _take_vote(self) -> None:
-        """The number after “vote” is no date, and “the kettle vote” asks for the same as “the vote”."""
+        """Masks the number after “vote”, so that it is no date, and removes the topic before that word.
+
+        “The kettle vote” asks for the same as “the vote”.
+        """
         line = self.line
         vote = find_likely_vote(line, default_to_only_open=False) if line.mentions_voting else None
         if vote is None:
             return
-        nouns = [at for at, word in enumerate(line.folded_words) if word in line.vocabulary.words("vote")]
-        if line.vote_number and line.vote_number.indexes.start - 1 in nouns:
+        noun_indexes = [
+            index for index, word in enumerate(line.folded_words) if word in line.vocabulary.words("vote")
+        ]
+        if line.vote_number and line.vote_number.indexes.start - 1 in noun_indexes:
             self._take("number", line.vote_number.indexes, line.vote_number.value)
-        topic = {
+        topic_words = {
             word for _, text in vote.rule.question for word in split_normalised(text)
         } - line.vocabulary.known_words
-        for at in nouns:
-            if at and self._words[at - 1] in topic:
-                self._words[at - 1] = ""
+        for index in noun_indexes:
+            if index and self._words[index - 1] in topic_words:
+                self._words[index - 1] = ""
 
     def _take_dates(self) -> TypedDates:
-        free = [word if self._is_free(at) else "" for at, word in enumerate(self._words)]
-        dates = TypedDates(self.line, free, locate_event(self.line))
-        for name, places in dates.placeholder_spans:
-            self._mask(name, places)
+        unmasked_words = [word if self._is_unmasked(index) else "" for index, word in enumerate(self._words)]
+        dates = TypedDates(self.line, unmasked_words, find_event_word_index(self.line))
+        for placeholder, indexes in dates.placeholder_spans:
+            self._mask(placeholder, indexes)
         self.values |= dates.values
         self.labels |= dates.labels
         self.is_ambiguous |= dates.has_unparsed_date
         return dates
 
     def _take_rest(self) -> None:
-        """Takes places, numbers and words with a capital. A member's full name is noted without a mention."""
+        """Masks places, numbers and unknown capitalised words.
+
+        A member's full name is stored as "colleague", even without a mention.
+        """
         line = self.line
         for zone in line.zones:
             last = line.folded_words[zone.indexes[-1]]
@@ -129,20 +149,25 @@ class Sentence:
         for number in line.numbers:
             self._take("number", number.indexes, number.value)
         self.is_ambiguous |= self.values.keys() >= {"number", "date"}  # “off tomorrow, back on 21”
-        free = [*filter(self._is_free, range(len(line.folded_words[:_LONGEST_SEARCHED])))]
-        pairs = (line.text_between([at, at + 1]) for at in free if at + 1 in free)
-        named = {pair for pair in pairs if pair.istitle() and line.ctx.tx.people.find_by_name(pair)}
-        if len(named) == 1 and "person" not in self.values:
-            self.values["colleague"] = named.pop()
-        for at, word in enumerate(line.folded_words):  # a long first word is more often a verb than a name
+        unmasked_indexes = [*filter(self._is_unmasked, range(len(line.folded_words[:_MAX_WORDS_SEARCHED])))]
+        pairs = (
+            line.text_between([index, index + 1])
+            for index in unmasked_indexes
+            if index + 1 in unmasked_indexes
+        )
+        member_names = {pair for pair in pairs if pair.istitle() and line.ctx.tx.people.find_by_name(pair)}
+        if len(member_names) == 1 and "person" not in self.values:
+            self.values["colleague"] = member_names.pop()
+        for index, word in enumerate(line.folded_words):  # a long first word is more often a verb than a name
             if (
-                line.text_between([at]).istitle()
-                and (at or len(word) < 7)
+                line.text_between([index]).istitle()
+                and (index or len(word) < 7)
                 and not line.vocabulary.is_ordinary_word(word)
             ):
-                self._take("name" if at else "somebody", [at], word)
+                self._take("name" if index else "somebody", [index], word)
 
     def _add_events(self, *, as_call: bool) -> None:
+        """Adds the call or meeting that is meant. With `as_call`, “meeting” becomes “call” in the pattern."""
         ctx = self.line.ctx
         self.values |= self.events.list_values(as_call=as_call) | self.events.list_under_way()
         if self.events.call and self.values.keys() & {"call", "soon"}:
@@ -152,7 +177,7 @@ class Sentence:
             if is_for_everybody(ctx.tx, self.events.call.group_id):
                 self.labels["call"] = name_call(ctx.tx, self.events.call, ctx.l10n)
         if as_call:
-            calls = pair_words(self.line)
+            calls = map_meeting_to_call_words(self.line)
             self._words = [calls.get(word, word) for word in self._words]
 
     def _add_only_group(self) -> None:
@@ -163,6 +188,10 @@ class Sentence:
             self.labels["group"] = groups[0].name_in(ctx.language)
 
     def _add_context(self) -> None:
+        """Adds values that follow from who the sender is, such as the likely vote and their latest update.
+
+        A group is also stored as "own" or "other", depending on whether it is one of the sender's.
+        """
         ctx = self.line.ctx
         values = self.values
         if "group" not in values and None in self.line.vocabulary.mask_phrases(
@@ -170,13 +199,13 @@ class Sentence:
         ):
             self._add_only_group()
         if "group" in values:
-            own = {ctx.tx.groups.get(group_id).slug for group_id in list_own_group_ids(ctx)}
-            values["own" if values["group"] in own else "other"] = values["group"]
+            own_slugs = {ctx.tx.groups.get(group_id).slug for group_id in list_own_group_ids(ctx)}
+            values["own" if values["group"] in own_slugs else "other"] = values["group"]
         if re.match(r"[^<]+@", values.get("person", "")) and ctx.can_send_email:
             values["address"] = values["person"]
         if vote := find_likely_vote(self.line):
             values["vote"] = self.labels["number"] = str(vote.id)
-        latest = ctx.tx.updates.list_latest(None, _LATEST_UPDATES, with_announcements=True)
-        written = (u for u in latest if u.member_id == ctx.member.id and not u.is_publication)
-        if updates := [u for u in written if u.text and not u.withdrawn_at]:
+        latest_updates = ctx.tx.updates.list_latest(None, _MAX_UPDATES_SEARCHED, with_announcements=True)
+        own_updates = (u for u in latest_updates if u.member_id == ctx.member.id and not u.is_publication)
+        if updates := [u for u in own_updates if u.text and not u.withdrawn_at]:
             values["update"] = str(updates[0].id)

@@ -13,7 +13,7 @@ from bot.domain.community import choose_name
 from bot.domain.people.mail import is_email_address
 from bot.domain.people.people import Member, Platform
 from bot.facts.addresses import build_email_address, find_private_address
-from bot.home.cards.trial import render_trial
+from bot.home.cards.trial import render_test_message
 from bot.phrases import Localizer, Localizers
 from bot.ports import Address, Transaction
 from bot.ports.messenger import Envelope
@@ -44,7 +44,7 @@ def prepare_probes(
     probes = []
     for address in (*_list_chats(tx, secretary), *_list_mailboxes(tx, secretary, l10n)):
         code = secrets.token_hex(4)
-        probes.append(ProbeMessage(address, render_trial(code, l10n, url), code))
+        probes.append(ProbeMessage(address, render_test_message(code, l10n, url), code))
     return probes
 
 

@@ -17,9 +17,9 @@ from bot.domain.policy import Action
 from bot.domain.spelling import fold_text, read_number
 from bot.facts.calls import list_call_group_ids
 from bot.home.aliases import DESTINATIONS, Alias
-from bot.home.cards.aliases import explain_standup, explain_undo, list_own_ballots
+from bot.home.cards.aliases import explain_standup, explain_undo, explain_vote_undo
 from bot.home.cards.impossible import explain_impossible
-from bot.home.grammar import NOUNS, Verb, list_usable
+from bot.home.grammar import NOUNS, Verb, list_usable_routes
 from bot.reading.forms import read_as_form
 from bot.reading.intents import Intent, ParseResult
 from bot.reading.line import Line
@@ -46,7 +46,7 @@ def read_alias(line: Line) -> ParseResult | None:
         return None
     alias, rest = found
     destination = DESTINATIONS[alias]
-    if rest.tokens and not (destination.takes_words and _is_typed_as_command(line)):
+    if rest.tokens and not (destination.takes_arguments and _is_typed_as_command(line)):
         return None
     if alias in _ALIAS_PARSERS:
         return _ALIAS_PARSERS[alias](rest, line)
@@ -89,7 +89,7 @@ def _read_members(rest: Args, line: Line) -> Intent | None:
 
 
 def _read_undo_vote(_: Args, line: Line) -> ParseResult:
-    return list_own_ballots(line.ctx) if line.ctx.is_allowed(Action.SEE) else Intent("votes", Args())
+    return explain_vote_undo(line.ctx) if line.ctx.is_allowed(Action.SEE) else Intent("votes", Args())
 
 
 def _read_next_meeting(_: Args, line: Line) -> ParseResult:
@@ -162,7 +162,7 @@ def _read_new_group(rest: Args, line: Line) -> ParseResult | None:
     )
     if not is_quoted and (is_common or line.has_quotes or begins_with_bot_term(rest, line.fitter.registry)):
         return None
-    routes = list_usable(line.ctx, NOUNS["group"][Verb.NEW])
+    routes = list_usable_routes(line.ctx, NOUNS["group"][Verb.NEW])
     if not routes:
         return explain_impossible("propose", line.text, line.ctx)
     return read_as_form(routes[0].command, {"name": first if is_quoted else rest.source}, line.text)

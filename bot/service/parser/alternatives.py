@@ -52,17 +52,17 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
     if ctx.request.unasked or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
-        return add_alternatives(meaning, guess.offer_as_news(), ctx.localizers)
+        return add_alternatives(meaning, guess.offer_as_update(), ctx.localizers)
     command = ctx.commands.get(meaning.command)
     if command is None:
-        return replace(meaning, alternatives=(*meaning.alternatives, *guess.offer_as_news()))
+        return replace(meaning, alternatives=(*meaning.alternatives, *guess.offer_as_update()))
 
     answers_question = message.line.is_question and command.answers_questions and not command.searches
     if command.name in POSTING_COMMANDS or (answers_question and not guess.has_topic):
         return meaning
     alternatives = meaning.alternatives or guess.offer_instead_of(command)
     search_buttons = guess.offer_search() if command.reads and not command.searches else ()
-    return replace(meaning, alternatives=(*alternatives, *guess.offer_as_news(), *search_buttons))
+    return replace(meaning, alternatives=(*alternatives, *guess.offer_as_update(), *search_buttons))
 
 
 def may_be_secret_ballot(meaning: ParseResult, ctx: Context) -> bool:

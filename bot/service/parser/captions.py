@@ -16,7 +16,7 @@ from bot.domain.spelling import read_number
 from bot.facts.questions import Question
 from bot.files.attaching import build_file_id_args
 from bot.groups.commands.outputs import publish_output_button
-from bot.home.commands.files import OFFER_FILES
+from bot.home.commands.files import OFFER_FILES_COMMAND
 from bot.reading.intents import Intent
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 from bot.views import Button
@@ -45,7 +45,7 @@ def read_files_alone(ctx: Context) -> Intent:
     # A *Post* button carries the draft's number and then the group.
     draft = ctx.tx.update_drafts.get(read_number(post_buttons[0].args[0])) if is_previewing else None
     if draft is None or not draft.text:
-        return Intent(OFFER_FILES, Args(), is_certain=True)
+        return Intent(OFFER_FILES_COMMAND, Args(), is_certain=True)
     values = {"text": draft.text, "objective": str(draft.content.objective or "")}
     if ctx.last_question.proposed:
         values["group"] = ctx.last_question.proposed.args[1]

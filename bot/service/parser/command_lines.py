@@ -154,7 +154,7 @@ def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
         return False
     min_words = 3 if command.reads else 2  # “find pumps” is always a search
     could_be_request = min_words <= len(line.words) <= _MAX_REQUEST_WORDS and "\n" not in line.text
-    return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure != "news"
+    return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure_intention != "news"
 
 
 def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> ParseResult:
@@ -163,7 +163,7 @@ def _read_as_other_request(message: Message, match: ParseAttempt, literal: Inten
     If the guess is too weak to show, it proposes the literal command, or refuses if the sender cannot use
     that.
     """
-    if message.guess.is_withheld:
+    if message.guess.is_too_weak_to_show:
         has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
         is_usable = has_rights and match.command.is_offered(message.ctx.tx)
         return replace(literal, is_certain=False) if is_usable else refuse_unknown_command(message)
@@ -185,10 +185,12 @@ def _is_statement(message: Message, match: ParseAttempt) -> bool:
     has_sentence_case = line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
     if not has_sentence_case or len(line.words) < MIN_STATEMENT_WORDS or line.is_question:
         return False
-    sounds_like_command = line.has_word_class("personal") or message.guess.certain == match.command.name
+    sounds_like_command = (
+        line.has_word_class("personal") or message.guess.certain_intention == match.command.name
+    )
     return (
         not sounds_like_command
-        or message.guess.may_be_news
+        or message.guess.may_be_update
         or message.ctx.last_question.awaits_text
         or read_in_conversation(message.text, line) is not None
         or not match.command.is_open_to(message.ctx.actor)
@@ -201,7 +203,7 @@ def _read_as_statement(message: Message) -> Intent | None:
         return continued
     if answer := read_text_answer(message.text, message.line):
         return answer
-    return message.guess.read_as_news() if message.guess.can_post else None
+    return message.guess.read_as_update() if message.guess.can_post else None
 
 
 def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> Intent:

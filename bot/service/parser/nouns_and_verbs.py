@@ -19,7 +19,7 @@ from bot.domain.policy import Action
 from bot.domain.spelling import fold_text, read_number
 from bot.domain.typed_words import split_normalised
 from bot.home.cards.help import render_noun_help
-from bot.home.grammar import NOUNS, Route, Verb, list_things, list_usable
+from bot.home.grammar import NOUNS, Route, Verb, list_subject_options, list_usable_routes
 from bot.reading import wishes
 from bot.reading.forms import FLAG_PREFIX
 from bot.reading.intents import Intent, ParseResult
@@ -121,10 +121,10 @@ def _follow_route(pair: Pair, line: Line) -> ParseResult | None:
     if first_route is None:
         is_short = len(pair.rest.tokens) < 2 and "?" not in pair.rest.source
         return _read_as_help(pair.noun) if is_short and (pair.is_noun_first or line.is_addressed) else None
-    routes = list_usable(line.ctx, first_route) or [first_route]  # its refusal says who may use it
+    routes = list_usable_routes(line.ctx, first_route) or [first_route]  # its refusal says who may use it
     if pair.noun == "group" and pair.verb is Verb.NEW and _LEADING_MENTION.search(pair.rest.source):
         return None  # “group add @Ana” adds no group
-    if pair.verb is Verb.NEW and not routes[0].things:
+    if pair.verb is Verb.NEW and not routes[0].subject_options:
         return read_new_thing(line.ctx.commands[routes[0].command], pair.rest, line)
 
     word_count = len(pair.rest.tokens)
@@ -151,7 +151,7 @@ def _list_matching_things(route: Route, rest: Args, ctx: Context) -> list[str]:
     """
     command = ctx.commands[route.command]
     trial_ctx = replace(ctx, command=command)
-    things = list_things(route, trial_ctx, is_named=bool(rest.tokens))
+    things = list_subject_options(route, trial_ctx, is_named=bool(rest.tokens))
     if rest.tokens and (number := read_number(rest.tokens[0])):
         return [value for value, _ in things if value == str(number)]
     if "?" in rest.source and not rest.is_quoted(0):  # “vote end the lease?” may be a new question
@@ -180,7 +180,7 @@ def _build_route_intent(route: Route, pair: Pair, text: str, line: Line) -> Inte
 def _offer_choice(route: Route, pair: Pair, line: Line) -> ParseResult | None:
     """Opens the command's picker. If it has none, shows the noun's list, which has the numbers."""
     command = line.ctx.commands[route.command]
-    if not (command.required_params or route.things):
+    if not (command.required_params or route.subject_options):
         return _build_route_intent(route, pair, "", line)
     first = command.params[0]
     if first.options is None and first.takes is not Takes.GROUP:

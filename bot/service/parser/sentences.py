@@ -111,7 +111,7 @@ def _read_near_command(message: Message) -> Intent | None:
     """Parses a command in which only a date or a name is wrong, or a motion that names no group."""
     line = message.line
     guess = message.guess
-    is_update = _looks_like_prose(line) and guess.may_be_news and not guess.asks_for_command
+    is_update = _looks_like_prose(line) and guess.may_be_update and not guess.asks_for_command
     if not is_update and (attempt := commands.read_wrong_value(line)):
         return _convert_attempt(line, attempt)
     return wishes.read_question_without_group(line)
@@ -172,7 +172,7 @@ def _is_overruled(intent: Intent, message: Message) -> bool:
         return True
     guess = message.guess
     words = [word for word in message.line.plain_words if word]
-    if command.searches and len(words) > 3 and guess.sure != command.name:
+    if command.searches and len(words) > 3 and guess.sure_intention != command.name:
         return True  # “I am looking for the report of Training” asks for the report, not for a search
     is_about_meeting = any(param.takes is Takes.MEETING for param in command.params)
     return is_about_meeting and guess.means_call and guess.contradicts(command.name)
@@ -244,10 +244,10 @@ def _guess_ballot(message: Message) -> ParseResult | None:
     guess = message.guess
     if guess.numbers_are_dates:
         return None
-    ballot = ballots.guess_vote(message.line, guess.certain, may_be_update=guess.may_be_news)
+    ballot = ballots.guess_vote(message.line, guess.certain_intention, may_be_update=guess.may_be_update)
     ends_with_number = message.text.rstrip()[-1:].isdecimal()  # “reopen 1” need not be about vote 1
     is_doubtful = isinstance(ballot, Intent) and ends_with_number and not message.line.mentions_voting
-    return None if is_doubtful and guess.is_withheld else ballot
+    return None if is_doubtful and guess.is_too_weak_to_show else ballot
 
 
 def _refuse_doubtful_command(message: Message) -> ParseResult | None:
@@ -262,8 +262,8 @@ def _refuse_doubtful_command(message: Message) -> ParseResult | None:
         return meaning
     if suggestion := read_misspelt_command(message):
         return suggestion
-    if not guess.is_withheld:
-        explanation = explain_impossible(guess.certain, message.text, message.ctx)
+    if not guess.is_too_weak_to_show:
+        explanation = explain_impossible(guess.certain_intention, message.text, message.ctx)
         if explanation or guess.has_offer:
             return explanation
     return refuse_unknown_command(message)
@@ -275,14 +275,14 @@ def _read_by_classifier(message: Message) -> ParseResult:
     guess = message.guess
     speaks_to_bot = line.is_question_or_remark or line.has_word_class("personal")
     # A line that does not speak to the bot needs the higher probability.
-    intention = guess.sure if speaks_to_bot else guess.certain
+    intention = guess.sure_intention if speaks_to_bot else guess.certain_intention
     return (
         read_label_in_sentence(line)
         or explain_impossible(intention, message.text, message.ctx)
         or _read_unknown_command(message)
         or guess.find_unknown_name()
-        or guess.read()
-        or guess.ask()
+        or guess.choose_intent()
+        or guess.ask_for_meaning()
     )
 
 
@@ -292,6 +292,6 @@ def _read_unknown_command(message: Message) -> Intent | None:
     has_known_word = (
         line.attempt or line.people or any(map(line.vocabulary.is_ordinary_word, line.folded_words))
     )
-    if len(line.words) > 2 or has_known_word or message.guess.sure or line.is_question_or_remark:
+    if len(line.words) > 2 or has_known_word or message.guess.sure_intention or line.is_question_or_remark:
         return None
     return Intent(*split_command(message.text))

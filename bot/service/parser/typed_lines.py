@@ -15,7 +15,7 @@ from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES, ParseAttempt
 from bot.commands.registry import Registry
 from bot.groups.reading import read_reply_to_notice, read_schedule_line
-from bot.home.reading.labels import read_label
+from bot.home.reading.labels import read_button_label
 from bot.meetings.reading import read_new_date
 from bot.people.account_codes import find_typed_code
 from bot.people.start_codes import START_COMMAND_PATTERN
@@ -99,7 +99,7 @@ def _read_ordinary_line(message: Message) -> ParseResult:
         _read_name_alone(message, match)  # “groups”
         or read_new_date(line)  # “meeting 1 by 2 weeks”
         or _read_answer(message, match)  # “yes”, to the bot's last question
-        or read_label(line)  # “See groups”, the label of a button
+        or read_button_label(line)  # “See groups”, the label of a button
         or (read_command_line(message, match) if match else None)  # “join training”
         or read_sentence(message)  # “I would like to join Training”
     )
@@ -109,7 +109,7 @@ def _read_quotation(message: Message) -> ParseResult | None:
     """Parses a line that begins with “>”. It quotes somebody, so it is never a command."""
     if not message.text.lstrip().startswith(">"):
         return None
-    return read_text_answer(message.text, message.line) or message.guess.ask()
+    return read_text_answer(message.text, message.line) or message.guess.ask_for_meaning()
 
 
 def _read_reply_to_vote(message: Message) -> ParseResult | None:

@@ -83,7 +83,7 @@ def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command 
         command = ctx.commands[destination.command]
         if command.is_open_to(ctx.actor) and is_in_use(ctx.tx, command):
             is_plain = command.reads and not (command.required_params or has_rest)
-            names = ctx.list_spellings("alias", alias) if destination.takes_words or not has_rest else ()
+            names = ctx.list_spellings("alias", alias) if destination.takes_arguments or not has_rest else ()
             yield from ((name, command if is_plain else alias) for name in names if " " not in name)
     for command in ctx.commands.values():
         if command.is_open_to(ctx.actor) and is_listed(ctx.tx, command):
@@ -102,7 +102,7 @@ def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
     command = line.attempt.command if line.attempt else None
     is_usable = command is not None and command.is_open_to(ctx.actor) and is_listed(ctx.tx, command)
     topic = noun or (command if is_usable else None)
-    offers = offers or message.guess.offer_as_news()
+    offers = offers or message.guess.offer_as_update()
     return refuse_command(ctx, _quote_command(words, line), message.text, topic, offers)
 
 
