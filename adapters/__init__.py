@@ -1,1 +1,1 @@
-"""Everything outside the core: chat platforms, web, mail, clock and command line."""
+"""Everything outside the core: the chat platforms, the web, email, the clock and the command line."""

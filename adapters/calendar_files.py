@@ -11,34 +11,38 @@ from icalendar import Event as Component
 
 from bot.domain.calendar_events import Event, Invitation
 
-TYPE = "text/calendar; charset=utf-8"
-REFRESH = timedelta(hours=4)
+CALENDAR_CONTENT_TYPE = "text/calendar; charset=utf-8"
+REFRESH_INTERVAL = timedelta(hours=4)
 """How often calendar programs should fetch the file again."""
 
 
 def write_calendar(name: str, events: Sequence[Event]) -> bytes:
-    """A feed, or a download if it has no `name`. Outlook opens a file with a name as a second calendar."""
+    """Returns a feed to subscribe to, or a file to download if `name` is empty.
+
+    A download has no name, because Outlook opens a file with a name as a second calendar.
+    """
     calendar = _begin_calendar("PUBLISH")
     if name:
         calendar.add("x-wr-calname", name)
-        calendar.add("refresh-interval", REFRESH, {"VALUE": "DURATION"})
+        calendar.add("refresh-interval", REFRESH_INTERVAL, {"VALUE": "DURATION"})
     for event in events:
-        calendar.add_component(_write_event(event))
+        calendar.add_component(_build_event_component(event))
     content: bytes = calendar.to_ical()
     return content
 
 
 def write_invitation(
-    invitation: Invitation, community: str, sender: str, to: str, sent_at: datetime
+    invitation: Invitation, community: str, sender: str, recipient: str, sent_at: datetime
 ) -> bytes:
-    """An invitation or its cancellation that expects no reply (RFC 5546, 3.2.2 and 3.2.5).
+    """Returns an invitation or its cancellation, which expects no reply (RFC 5546, 3.2.2 and 3.2.5).
 
-    The organiser is the mail's sender, because mail programs distrust any other (RFC 6047, 2.2).
+    `sender` and `recipient` are email addresses. The organiser is the email's sender, shown under the name
+    `community`, because email programs distrust any other organiser (RFC 6047, 2.2).
     """
-    component = _write_event(replace(invitation.event, changed_at=sent_at))
+    component = _build_event_component(replace(invitation.event, changed_at=sent_at))
     component.add("organizer", f"mailto:{sender}", {"CN": community})
-    part = {"ROLE": "REQ-PARTICIPANT", "PARTSTAT": "NEEDS-ACTION", "RSVP": "FALSE"}
-    component.add("attendee", f"mailto:{to}", {"CN": invitation.attendee, **part})
+    participation = {"ROLE": "REQ-PARTICIPANT", "PARTSTAT": "NEEDS-ACTION", "RSVP": "FALSE"}
+    component.add("attendee", f"mailto:{recipient}", {"CN": invitation.attendee, **participation})
     calendar = _begin_calendar(invitation.method)
     calendar.add_component(component)
     content: bytes = calendar.to_ical()
@@ -53,17 +57,18 @@ def _begin_calendar(method: str) -> Calendar:
     return calendar
 
 
-def _write_event(event: Event) -> Component:
+def _build_event_component(event: Event) -> Component:
     component = Component()
     component.add("uid", event.uid)
     component.add("sequence", event.revision)
-    component.add("dtstamp", _in_utc(event.changed_at))
-    component.add("last-modified", _in_utc(event.changed_at))
+    component.add("dtstamp", _to_utc(event.changed_at))
+    component.add("last-modified", _to_utc(event.changed_at))
     component.add("summary", event.title)
-    component.add("dtstart", _in_utc(event.starts_at))
+    component.add("dtstart", _to_utc(event.starts_at))
     if event.ends_at:
-        component.add("dtend", _in_utc(event.ends_at))
+        component.add("dtend", _to_utc(event.ends_at))
     else:
+        # An event without an end does not mark the reader as busy.
         component.add("transp", "TRANSPARENT")
     component.add("status", "CANCELLED" if event.cancelled else "CONFIRMED")
     for key, text in (("location", event.place), ("description", event.description), ("url", event.url)):
@@ -72,6 +77,6 @@ def _write_event(event: Event) -> Component:
     return component
 
 
-def _in_utc(at: datetime) -> datetime:
-    """Nothing repeats, so no event needs a zone. Outlook reads UTC best."""
+def _to_utc(at: datetime) -> datetime:
+    """Converts a time to UTC, which Outlook reads best. No event repeats, so none needs a time zone."""
     return at.replace(microsecond=0).astimezone(UTC)

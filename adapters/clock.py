@@ -1,4 +1,4 @@
-"""The clock, and the dates of a community's meetings."""
+"""The program's clock, and the dates of the meetings that a community's calendar rule calls for."""
 
 from __future__ import annotations
 
@@ -13,40 +13,41 @@ from bot.domain.meetings.sessions import CALENDAR_KEY_PREFIX, Occurrence, Sittin
 
 
 class Clock:
-    """The current time in UTC. Only the demonstration and tests change its `offset`."""
+    """The current time in UTC, plus an `offset` that only the demonstration and tests change."""
 
     def __init__(self, offset: timedelta = timedelta(0)) -> None:
         self.offset = offset
 
     def now(self) -> datetime:
-        return self.shift(datetime.now(UTC))
+        return self.apply_offset(datetime.now(UTC))
 
-    def shift(self, reading: datetime) -> datetime:
+    def apply_offset(self, reading: datetime) -> datetime:
         """Applies the offset to a time from another clock, for example the database's."""
         return reading + self.offset
 
-    def step(self, to: datetime) -> None:
-        """Moves the clock forward to `to`, never back."""
-        self.offset += max(timedelta(0), to - self.now())
+    def advance_to(self, target: datetime) -> None:
+        """Moves the clock forward to `target`, never back."""
+        self.offset += max(timedelta(0), target - self.now())
 
 
 def list_occurrences(community: Community, after: datetime) -> Iterator[Occurrence]:
-    """Yields the meetings of the community's rule that end after `after` (in UTC), in order.
+    """Yields the meetings of the community's recurrence rule that end after `after` (in UTC), in order.
 
-    If the clocks skip the time of a meeting, it starts later by the length of the gap. If the time occurs
-    twice, the first one counts.
+    If a change of the clocks skips the time of a meeting, it starts later by the length of the gap. If the
+    time occurs twice, the first one counts.
     """
     rule = community.calendar
     if rule is None:
         return
     name = choose_name(rule.names, community.names[0][0])
-    # The rule only gives dates; `_plan_sitting` adds the time zone.
+    # The rule gives naive local times, and `_plan_sitting` adds the time zone.
     for day in rrulestr(rule.rule, dtstart=datetime.combine(rule.first, rule.at)):
-        sittings = tuple(_plan_sitting(rule, day + timedelta(days=later)) for later in range(rule.days))
+        sittings = tuple(_plan_sitting(rule, day + timedelta(days=offset)) for offset in range(rule.days))
         if sittings[-1].ends_at > after:
             yield Occurrence(f"{CALENDAR_KEY_PREFIX}{day:%Y-%m-%d}", f"{name} {day:%Y-%m}", sittings)
 
 
-def _plan_sitting(rule: CalendarRule, day: datetime) -> Sitting:
-    starts_at = from_local(day, rule.zone)
+def _plan_sitting(rule: CalendarRule, local_start: datetime) -> Sitting:
+    """Returns the session on one day of a meeting. `local_start` has no time zone."""
+    starts_at = from_local(local_start, rule.zone)
     return Sitting(starts_at, starts_at + rule.lasts, rule.zone)

@@ -1,4 +1,4 @@
-"""Problems in a file that an operator has written, each with its line and a remedy."""
+"""Describes the errors in a file that an operator has written, each with its line and a remedy."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from bot.domain import tables
 from bot.domain.refusal import Phrase
 from bot.domain.spelling import find_nearest, quote_text
 
-_MOST_LINES = 5
+_MAX_LISTED_LINES = 5
 """How many further lines with the same problem are listed."""
 
 
@@ -20,14 +20,15 @@ class Problem:
     file: str
     line: int
     what: str
+    """The description of the error."""
     remedy: str
 
     def __str__(self) -> str:
-        place = f"{self.file}:{self.line}" if self.line else self.file
-        return f"{place}: {self.what}; {self.remedy}"
+        location = f"{self.file}:{self.line}" if self.line else self.file
+        return f"{location}: {self.what}; {self.remedy}"
 
 
-class Problems(Exception):
+class InvalidFile(Exception):
     """The file was refused. `problems` contains all errors, sorted by line."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
@@ -35,22 +36,31 @@ class Problems(Exception):
         super().__init__("\n".join(str(problem) for problem in self.problems))
 
 
-def place_problem(file: str, problem: tables.Problem) -> Problem:
-    """Converts a problem of a list to English, the language of all messages to operators."""
-    also = ", ".join(map(str, problem.also[:_MOST_LINES])) + ("…" if len(problem.also) > _MOST_LINES else "")
-    what = f"{_write_english(problem.what)} (also on line {also})" if also else _write_english(problem.what)
-    return Problem(file, problem.line, what, _write_english(problem.remedy))
+def to_file_problem(file: str, problem: tables.Problem) -> Problem:
+    """Converts a problem of an imported table to a `Problem` in `file`.
+
+    Its translatable texts become English, the language of all messages to operators.
+    """
+    other_lines = ", ".join(map(str, problem.also[:_MAX_LISTED_LINES])) + (
+        "…" if len(problem.also) > _MAX_LISTED_LINES else ""
+    )
+    description = (
+        f"{_format_in_english(problem.what)} (also on line {other_lines})"
+        if other_lines
+        else _format_in_english(problem.what)
+    )
+    return Problem(file, problem.line, description, _format_in_english(problem.remedy))
 
 
-def _write_english(text: Phrase) -> str:
-    values = {name: _write_english(v) if isinstance(v, Phrase) else v for name, v in text.values.items()}
+def _format_in_english(text: Phrase) -> str:
+    values = {name: _format_in_english(v) if isinstance(v, Phrase) else v for name, v in text.values.items()}
     return text.message.format(**values)
 
 
-def suggest_word(word: str, among: Iterable[str]) -> str:
-    """The remedy for an unknown word: the most similar known word, or all of them."""
-    known = tuple(among)
-    near = find_nearest(word, known)
-    if near:
-        return f"did you mean {quote_text(near)}?"
-    return f"expected one of: {', '.join(known)}" if known else "no value is allowed here"
+def suggest_word(word: str, choices: Iterable[str]) -> str:
+    """Returns the remedy for an unknown word: the most similar known word, or else a list of all of them."""
+    known_words = tuple(choices)
+    nearest = find_nearest(word, known_words)
+    if nearest:
+        return f"did you mean {quote_text(nearest)}?"
+    return f"expected one of: {', '.join(known_words)}" if known_words else "no value is allowed here"

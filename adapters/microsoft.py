@@ -1,4 +1,4 @@
-"""Our tokens from Microsoft's login, for Teams and for mail through Microsoft 365."""
+"""Fetches and caches Plenary's OAuth tokens from Microsoft, for Teams and for Microsoft 365 email."""
 
 from __future__ import annotations
 
@@ -17,43 +17,46 @@ from pydantic import BeforeValidator
 from bot.ports import ConnectionBroken, Throttled
 
 TIMEOUT = aiohttp.ClientTimeout(total=5, sock_connect=2)
-EARLY = timedelta(minutes=5)
-PAUSE = 10.0  # seconds before the next attempt if we get no token
-REFUSED = "the app id or the client secret is refused"
-"""The beginning of the reason when the secret has expired, is wrong, or its app was deleted."""
-LONGEST_REASON = 200
+RENEWAL_MARGIN = timedelta(minutes=5)
+"""How long before its expiry a token is renewed."""
+LOGIN_RETRY_SECONDS = 10.0
+"""The delay before the next attempt if Microsoft gives no token."""
+CREDENTIALS_REFUSED = "the app id or the client secret is refused"
+"""The beginning of the error message if the secret has expired or is wrong, or its app was deleted."""
+MAX_REASON_LENGTH = 200
 
 
 def _parse_day(value: object) -> date:
-    """Stricter than pydantic, which takes a number for seconds since 1970."""
+    """Parses an ISO date. It is stricter than pydantic, which reads a number as seconds since 1970."""
     with suppress(ValueError):
         if (day := date.fromisoformat(str(value))).year >= 2000:
             return day
     raise ValueError("use the format year-month-day, such as 2028-12-31")
 
 
-Day = Annotated[date, BeforeValidator(_parse_day)]
-"""The setting for the day on which a secret expires."""
+ExpiryDate = Annotated[date, BeforeValidator(_parse_day)]
+"""The type of a setting that holds the day on which a client secret expires."""
 
 log = logging.getLogger("plenary.microsoft")
 
 
 @dataclass(frozen=True, slots=True)
-class Registration:
-    """An app in Microsoft Entra, the address that issues its tokens, and what they are for."""
+class AppRegistration:
+    """The credentials of an app in Microsoft Entra, with the URL and scope for requesting its tokens."""
 
     token_url: str
     app: str
+    """The app's client id."""
     secret: str = field(repr=False)
     scope: str
 
 
-class Login:
-    """Keeps a token. It is renewed early and never requested twice at the same time."""
+class MicrosoftLogin:
+    """Caches the access token of one app. It renews the token early, and never twice at the same time."""
 
     def __init__(
         self,
-        registration: Registration,
+        registration: AppRegistration,
         now: Callable[[], datetime],
         session: aiohttp.ClientSession | None = None,
     ) -> None:
@@ -65,27 +68,32 @@ class Login:
         self._renew_at: datetime | None = None
         self._expires_at: datetime | None = None
 
-    async def token(self) -> str:
-        """Returns a token valid for some minutes; raises `Throttled`, or `ConnectionBroken` if refused."""
-        if self._is_before(self._renew_at):
+    async def get_token(self) -> str:
+        """Returns a token that is valid for some minutes, and renews it first if that is due.
+
+        If the renewal fails, the old token is used until it expires. After that, this raises
+        `ConnectionBroken` if Microsoft refuses the credentials, and `Throttled` for any other failure.
+        """
+        if self._is_in_future(self._renew_at):
             return self._token
         async with self._lock:
-            if not self._is_before(self._renew_at):
+            if not self._is_in_future(self._renew_at):
                 await self._renew()
         return self._token
 
-    def forget(self, token: str) -> None:
-        """Drops a refused token, unless it was renewed in the meantime."""
+    def discard_token(self, token: str) -> None:
+        """Discards a token that a server has refused, unless it was renewed in the meantime."""
         if token == self._token:
             self._renew_at = self._expires_at = None
 
-    def _is_before(self, instant: datetime | None) -> bool:
+    def _is_in_future(self, instant: datetime | None) -> bool:
+        """Whether `instant` is set and still in the future."""
         return instant is not None and self._now() < instant
 
     async def _renew(self) -> None:
         try:
-            granted = await self._request_token()
-            token, lifetime = str(granted["access_token"]), timedelta(seconds=int(granted["expires_in"]))
+            grant = await self._request_token()
+            token, lifetime = str(grant["access_token"]), timedelta(seconds=int(grant["expires_in"]))
         except (
             aiohttp.ClientError,
             TimeoutError,
@@ -95,40 +103,44 @@ class Login:
             ConnectionBroken,
         ) as error:
             log.warning("no token from Microsoft: %s", type(error).__name__)
-            if self._is_before(self._expires_at):
+            if self._is_in_future(self._expires_at):
                 return  # the old one is still valid
             if isinstance(error, ConnectionBroken):
                 raise
-            raise Throttled(PAUSE, "Microsoft’s login does not answer") from error
+            raise Throttled(LOGIN_RETRY_SECONDS, "Microsoft’s login does not answer") from error
         self._token = token
         self._expires_at = self._now() + lifetime
-        self._renew_at = self._expires_at - min(EARLY, lifetime / 2)
+        self._renew_at = self._expires_at - min(RENEWAL_MARGIN, lifetime / 2)
 
     async def _request_token(self) -> dict[str, Any]:
-        ours = self._registration
+        registration = self._registration
         form = {
             "grant_type": "client_credentials",
-            "client_id": ours.app,
-            "client_secret": ours.secret,
-            "scope": ours.scope,
+            "client_id": registration.app,
+            "client_secret": registration.secret,
+            "scope": registration.scope,
         }
         request = self._session.request if self._session else aiohttp.request
         async with request(
-            "POST", ours.token_url, data=form, timeout=TIMEOUT, allow_redirects=False
+            "POST", registration.token_url, data=form, timeout=TIMEOUT, allow_redirects=False
         ) as response:
             body = await response.read()
         if response.status in (400, 401, 403):
             raise ConnectionBroken(_explain_refusal(body))
         if response.status != 200:
             raise ValueError(f"status {response.status}")
-        granted: dict[str, Any] = orjson.loads(body)
-        return granted
+        grant: dict[str, Any] = orjson.loads(body)
+        return grant
 
 
 def _explain_refusal(body: bytes) -> str:
-    """Adds the first sentence of Microsoft's description, which tells an expired secret from a wrong one."""
+    """Returns `CREDENTIALS_REFUSED`, followed by the first sentence of Microsoft's description if there is
+    one.
+
+    That sentence distinguishes an expired secret from a wrong one.
+    """
     try:
         sentence = orjson.loads(body)["error_description"].partition(". ")[0]
     except (ValueError, KeyError, TypeError, AttributeError):
-        return REFUSED
-    return f"{REFUSED} ({' '.join(sentence.split())[:LONGEST_REASON]})"
+        return CREDENTIALS_REFUSED
+    return f"{CREDENTIALS_REFUSED} ({' '.join(sentence.split())[:MAX_REASON_LENGTH]})"

@@ -1,4 +1,8 @@
-"""Reads text files as editors and spreadsheet programs save them."""
+"""Decodes text files and tables in the formats in which editors and spreadsheet programs save them.
+
+It guesses the encoding, and converts a spreadsheet to CSV. If somebody supplies another kind of file by
+mistake, such as a PDF, the error names that format and says how to save the table instead.
+"""
 
 from __future__ import annotations
 
@@ -11,96 +15,115 @@ from bot.domain import tables
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.tables import ListRefused
 
-_OLD_OFFICE = b"\xd0\xcf\x11\xe0"
-_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
-_BEGINNINGS = {
+_OLD_OFFICE_SIGNATURE = b"\xd0\xcf\x11\xe0"
+"""The first bytes of an .xls file, and also of a spreadsheet that is protected by a password."""
+_ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
+_WRONG_FORMATS = {
     b"<": phrase("this is a web page or an XML file"),
     b"%PDF": phrase("this is a PDF file"),
     b"{\\rtf": phrase("this is a rich text file (.rtf)"),
 }
-"""First bytes of files that people confuse with tables, and the names of their formats."""
-_AS_UTF_8 = phrase(
+"""The first bytes of files that people confuse with tables, each with a description of the format."""
+_SAVE_AS_UTF_8 = phrase(
     "save the file as UTF-8 (in a spreadsheet app, choose File > Save As > {kind})", kind="`CSV UTF-8`"
 )
-_FOREIGN = re.compile(rb"[\xc0-\xff]{3}|[\x80-\xff]{5}|\xc3[\x80-\xbf]")
-"""Bytes that no Western text contains in a row, but Cyrillic, Greek, Asian and damaged UTF-8 texts do."""
+_NON_WESTERN_BYTES = re.compile(rb"[\xc0-\xff]{3}|[\x80-\xff]{5}|\xc3[\x80-\xbf]")
+"""Byte sequences that occur in Cyrillic, Greek, Asian and damaged UTF-8 texts, but in no Western text."""
 
 
 @dataclass(frozen=True, slots=True)
-class Saved:
+class DecodedFile:
+    """The text of a file. For a spreadsheet it is CSV."""
+
     text: str
     note: str = ""
-    """how the file was read, if there was another possibility"""
+    """Says how the file was read, if it could have been read in another way."""
     sheets: str = ""
-    """the names of the sheets that `read_all_sheets` has read, if the file has several"""
+    """The names of the sheets that `read_all_sheets` has read, if the file has several."""
 
 
-def read_all_sheets(source: bytes) -> Saved:
-    """Like `read_table_text`, and appends the later sheets that have the same headings."""
-    saved = read_table_text(source)
+def read_all_sheets(source: bytes) -> DecodedFile:
+    """Like `read_table_text`, but also appends a spreadsheet's later sheets that have the same headings."""
+    decoded = read_table_text(source)
     if not source.startswith(spreadsheets.ZIP):
-        return saved
-    sheets = spreadsheets.find_sheets_like(source, saved.text)
+        return decoded
+    sheets = spreadsheets.find_sheets_like(source, decoded.text)
     if not sheets:
-        return saved
+        return decoded
     names = ", ".join(name for name, _ in sheets)
     text = "\n".join(text for _, text in sheets)
-    return Saved(text, f"these sheets are read, with any hidden rows: {names}", names)
+    return DecodedFile(text, f"these sheets are read, with any hidden rows: {names}", names)
 
 
-def read_table_text(source: bytes) -> Saved:
+def read_table_text(source: bytes) -> DecodedFile:
     """Returns the text of a table or a list of ballots; the file may also be a spreadsheet.
 
     Raises ListRefused if it is another kind of file, or if its encoding is unclear.
     """
     if source.startswith(spreadsheets.ZIP):
-        return Saved(*spreadsheets.read_spreadsheet(source))
+        return DecodedFile(*spreadsheets.read_spreadsheet(source))
     if source.startswith(b"{") and b'"doc_id"' in source:
         remedy = phrase("in Google Sheets, choose File > Download > {kind}", kind="`CSV`")
         raise _refuse_file(0, phrase("this is only a link to a Google spreadsheet"), remedy)
-    if other := _name_format(source):
-        raise _refuse_file(0, other, spreadsheets.SAVE_AS)
-    saved = _guess_encoding(source)
-    before, nothing, _ = saved.text.partition("\0")
-    if nothing:
-        raise _refuse_file(before.count("\n") + 1, phrase("this is not a text file"), _AS_UTF_8)
-    return saved
+    if wrong_format := _describe_wrong_format(source):
+        raise _refuse_file(0, wrong_format, spreadsheets.SAVE_AS)
+    decoded = _decode_or_guess(source)
+    before, nul, _ = decoded.text.partition("\0")
+    if nul:
+        raise _refuse_file(before.count("\n") + 1, phrase("this is not a text file"), _SAVE_AS_UTF_8)
+    return decoded
 
 
-def _name_format(source: bytes) -> Phrase | None:
-    """Names the format if the file is neither text nor a spreadsheet that Plenary reads."""
-    if source.startswith(_OLD_OFFICE):
-        return spreadsheets.LOCKED if _ENCRYPTED in source else phrase("this is an old Excel file (.xls)")
-    begun = source[:99].removeprefix(codecs.BOM_UTF8).lstrip()
-    return next((what for mark, what in _BEGINNINGS.items() if begun.startswith(mark)), None)
+def _describe_wrong_format(source: bytes) -> Phrase | None:
+    """Describes the format of a file that is known to be unreadable, such as a PDF; otherwise
+    returns None.
+    """
+    if source.startswith(_OLD_OFFICE_SIGNATURE):
+        return (
+            spreadsheets.LOCKED
+            if _ENCRYPTION_MARKER in source
+            else phrase("this is an old Excel file (.xls)")
+        )
+    beginning = source[:99].removeprefix(codecs.BOM_UTF8).lstrip()
+    return next(
+        (description for signature, description in _WRONG_FORMATS.items() if beginning.startswith(signature)),
+        None,
+    )
 
 
-def _guess_encoding(source: bytes) -> Saved:
+def _decode_or_guess(source: bytes) -> DecodedFile:
+    """Decodes UTF-8 or UTF-16, and falls back to a Western encoding if the bytes look like one."""
     try:
-        return Saved(decode_text(source))
+        return DecodedFile(decode_text(source))
     except UnicodeDecodeError as error:
-        if _FOREIGN.search(source) or error.encoding != "utf-8":
-            raise _refuse_file(line_of(error), phrase("the encoding is not UTF-8"), _AS_UTF_8) from None
+        if _NON_WESTERN_BYTES.search(source) or error.encoding != "utf-8":
+            raise _refuse_file(
+                get_error_line(error), phrase("the encoding is not UTF-8"), _SAVE_AS_UTF_8
+            ) from None
     # Only Excel's “CSV (Macintosh)” still ends lines with a carriage return.
     guess = "Mac-Roman" if b"\r" in source and b"\n" not in source else "Windows-1252"
-    return Saved(source.decode(guess, "replace"), f"not UTF-8: read as {guess}")
+    return DecodedFile(source.decode(guess, "replace"), f"not UTF-8: read as {guess}")
 
 
 def decode_text(source: bytes) -> str:
     """Decodes UTF-8 or UTF-16, with or without a byte order mark; raises UnicodeDecodeError."""
     if source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return source.decode("utf-16")
-    high, low = source[::2].count(0), source[1::2].count(0)
-    if 20 * max(high, low) > len(source) and 10 * min(high, low) < max(high, low):
-        # In UTF-16 every space, digit, comma and line end contains a zero byte.
-        return source.decode("utf-16-be" if high > low else "utf-16-le")
+    even_zeros, odd_zeros = source[::2].count(0), source[1::2].count(0)
+    # In UTF-16 every space, digit, comma and line end contains a zero byte. Assume UTF-16 if more than 5% of
+    # the bytes are zeros, and nearly all of those are at even offsets, or nearly all at odd ones.
+    if 20 * max(even_zeros, odd_zeros) > len(source) and 10 * min(even_zeros, odd_zeros) < max(
+        even_zeros, odd_zeros
+    ):
+        return source.decode("utf-16-be" if even_zeros > odd_zeros else "utf-16-le")
     return source.decode("utf-8-sig")
 
 
-def line_of(error: UnicodeDecodeError) -> int:
+def get_error_line(error: UnicodeDecodeError) -> int:
     """Returns the number of the line that cannot be decoded."""
     return error.object.count(b"\n", 0, error.start) + 1
 
 
-def _refuse_file(line: int, what: Phrase, remedy: Phrase) -> ListRefused:
-    return ListRefused([tables.Problem(line, what, remedy)])
+def _refuse_file(line: int, description: Phrase, remedy: Phrase) -> ListRefused:
+    """Returns the exception to raise. `line` is 0 if the problem concerns the whole file."""
+    return ListRefused([tables.Problem(line, description, remedy)])

@@ -1,4 +1,8 @@
-"""Sends signed messages to webhooks, and connects only to addresses that are allowed."""
+"""Sends signed events to webhooks over HTTP, and connects only to allowed hosts and IP addresses.
+
+The operator lists the allowed hosts. Each call checks the URL against that list, and then checks the IP
+addresses to which the host resolves, so that a webhook cannot reach an internal network.
+"""
 
 from __future__ import annotations
 
@@ -26,14 +30,15 @@ from bot.domain.tools.webhooks import Webhook, WebhookFailure, can_connect, find
 from bot.ports.webhooks import WebhookCallFailed
 
 TIMEOUT = ClientTimeout(total=15, sock_connect=5)
-READ = 4096
-"""Size of the read buffer in bytes. Only the head of the answer matters."""
+READ_BUFFER_BYTES = 4096
+"""The buffer can be small, because only the status and headers of the response matter."""
 
 
 class CheckedResolver(AbstractResolver):
-    """Resolves a host name to the addresses that we may connect to.
+    """A DNS resolver that returns only the IP addresses to which a webhook may connect.
 
-    aiohttp connects to the checked address and does not resolve the name again.
+    An address must be public, or itself be one of the allowed `hosts`. aiohttp connects to the checked
+    address and does not resolve the name again.
     """
 
     def __init__(self, hosts: Collection[str], inner: AbstractResolver) -> None:
@@ -54,17 +59,19 @@ class CheckedResolver(AbstractResolver):
         await self._inner.close()
 
 
-class Webhooks:
-    """Implements `bot.ports.webhooks.WebhookCaller`."""
+class HttpWebhookCaller:
+    """Implements `bot.ports.webhooks.WebhookCaller`. `hosts` are the hosts that the operator allows."""
 
     def __init__(self, hosts: Collection[str], vault: Vault) -> None:
         self.hosts = frozenset(hosts)
         self._vault = vault
 
     def seal(self, secret: str, address: str) -> str:
+        """Encrypts a webhook's secret for storage, and binds it to the webhook's URL."""
         return self._vault.seal(secret, "webhook", address)
 
     def reseal(self, webhook: Webhook) -> str | None:
+        """Returns the secret encrypted with the newest key; None if it already is, or cannot be decrypted."""
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
         except Locked:
@@ -72,40 +79,49 @@ class Webhooks:
         return None if self._vault.is_current(webhook.secret) else self.seal(secret, webhook.address)
 
     async def send(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
-        if trouble := find_url_problem(webhook.address, self.hosts):
-            raise WebhookCallFailed(trouble)
+        """Posts `content` as signed JSON under the given message id. Raises unless the status is 2xx."""
+        if failure := find_url_problem(webhook.address, self.hosts):
+            raise WebhookCallFailed(failure)
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
         except Locked:
             raise WebhookCallFailed(WebhookFailure.LOCKED) from None
-        body, at = orjson.dumps(content), int(time.time())
+        body, timestamp = orjson.dumps(content), int(time.time())
         headers = {
             "content-type": "application/json",
             "user-agent": "Plenary",
             "webhook-id": message,
-            "webhook-timestamp": str(at),
-            "webhook-signature": sign_message(secret, message, at, body),
+            "webhook-timestamp": str(timestamp),
+            "webhook-signature": sign_message(secret, message, timestamp, body),
         }
-        status, wait = await self._post(webhook.address, body, headers)
+        status, retry_after = await self._post(webhook.address, body, headers)
         if not 200 <= status < 300:
-            raise WebhookCallFailed(str(status), wait)
+            raise WebhookCallFailed(str(status), retry_after)
 
-    async def _post(self, address: str, body: bytes, headers: Mapping[str, str]) -> tuple[int, timedelta]:
-        """Returns the status of the answer and the pause that it asks for. Does not read its body."""
+    async def _post(self, url: str, body: bytes, headers: Mapping[str, str]) -> tuple[int, timedelta]:
+        """Returns the response's status and its Retry-After delay, which is 0 if absent.
+
+        The body is not read.
+        """
         connector = TCPConnector(
             resolver=CheckedResolver(self.hosts, DefaultResolver()), use_dns_cache=False, force_close=True
         )
         try:
             async with (
                 ClientSession(
-                    connector=connector, timeout=TIMEOUT, cookie_jar=DummyCookieJar(), read_bufsize=READ
+                    connector=connector,
+                    timeout=TIMEOUT,
+                    cookie_jar=DummyCookieJar(),
+                    read_bufsize=READ_BUFFER_BYTES,
                 ) as session,
                 session.post(
-                    URL(address, encoded=True), data=body, headers=headers, allow_redirects=False
-                ) as answer,
+                    URL(url, encoded=True), data=body, headers=headers, allow_redirects=False
+                ) as response,
             ):
-                later = answer.headers.get("retry-after", "")
-                return answer.status, timedelta(seconds=int(later[:6]) if later.isdecimal() else 0)
+                retry_after = response.headers.get("retry-after", "")
+                return response.status, timedelta(
+                    seconds=int(retry_after[:6]) if retry_after.isdecimal() else 0
+                )
         except ClientConnectorDNSError:
             raise WebhookCallFailed(WebhookFailure.UNKNOWN) from None
         except ClientSSLError:

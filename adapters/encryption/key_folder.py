@@ -18,7 +18,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 from adapters.encryption.signer import Signer
-from adapters.files import write_private
+from adapters.files import write_private_file
 from bot.ports.votes import KeyLost
 
 KEY_BYTES = 32
@@ -124,7 +124,7 @@ class KeyFolder:
         """Stores a new key atomically; raises FileExistsError."""
         draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
         try:
-            write_private(draft, secrets.token_bytes(KEY_BYTES))
+            write_private_file(draft, secrets.token_bytes(KEY_BYTES))
             os.link(draft, file)
         finally:
             draft.unlink(missing_ok=True)

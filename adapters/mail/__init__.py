@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from email.utils import parseaddr
 from urllib.parse import parse_qsl, unquote, urlsplit
 
-from adapters.microsoft import Registration
+from adapters.microsoft import AppRegistration
 from bot.domain.people.mail import is_email_address
 
 PORTS = {"smtp": 25, "smtp+starttls": 587, "smtps": 465}
@@ -37,10 +37,10 @@ class MailServer:
         return parseaddr(self.sender)[1]
 
     @property
-    def registration(self) -> Registration:
+    def registration(self) -> AppRegistration:
         """How `app` gets its token."""
         login, scope = MICROSOFT[self.host]
-        return Registration(f"{login}/{self.tenant}/oauth2/v2.0/token", self.app, self.password, scope)
+        return AppRegistration(f"{login}/{self.tenant}/oauth2/v2.0/token", self.app, self.password, scope)
 
 
 def parse_server(url: str, sender: str) -> MailServer:

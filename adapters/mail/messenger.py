@@ -23,7 +23,7 @@ from aiosmtplib import SMTPException, SMTPResponseException
 from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.text.card_text import mark_repeated
 from bot.domain.calendar_events import Invitation
 from bot.domain.people.people import UnreachableReason
@@ -81,9 +81,9 @@ class MailMessenger:
         self._turns = asyncio.Semaphore(AT_ONCE)
 
     @cached_property
-    def login(self) -> Login | None:
+    def login(self) -> MicrosoftLogin | None:
         """Our login at Microsoft 365; None for other servers."""
-        return Login(self._server.registration, self._now) if self._server.app else None
+        return MicrosoftLogin(self._server.registration, self._now) if self._server.app else None
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Sends a card and returns its Message-ID. Every attempt uses the same one."""
@@ -183,7 +183,7 @@ class MailMessenger:
     @asynccontextmanager
     async def _connect(self) -> AsyncIterator[aiosmtplib.SMTP]:
         server = self._server
-        token = await self.login.token() if self.login else ""
+        token = await self.login.get_token() if self.login else ""
         client = aiosmtplib.SMTP(
             hostname=server.host,
             port=server.port,
@@ -204,7 +204,9 @@ class MailMessenger:
         except (SMTPException, OSError, ValueError) as error:
             _hang_up(client)
             if self.login:
-                self.login.forget(token)  # a new one has the permissions that were granted in the meantime
+                self.login.discard_token(
+                    token
+                )  # a new one has the permissions that were granted in the meantime
             raise _explain_failure(error) from error
         try:
             yield client

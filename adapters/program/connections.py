@@ -16,7 +16,7 @@ from adapters.chat.rate_limits import Limits
 from adapters.encryption.key_folder import KeyFolder
 from adapters.encryption.vault import Vault
 from adapters.mail.messenger import MailMessenger
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.program import public_address
 from adapters.program.chat_platforms import PLATFORMS
 from adapters.program.refused_requests import keep_counting
@@ -38,7 +38,7 @@ class Platforms:
     """includes the web, which needs no credentials; installed workspaces are added later"""
     installing: Installing | None
     """None if workspaces cannot install our app"""
-    logins: dict[Connection, Login]
+    logins: dict[Connection, MicrosoftLogin]
 
     async def warm(self) -> None:
         """Loads the keys for Teams first, because loading an SDK can block longer than a request may take."""
@@ -64,7 +64,7 @@ async def open_platforms(
     refused = await stack.enter_async_context(keep_counting(settings.keys_folder))
     gates = {public_address.ROUTE: public_address.build_gate(signer)}
     messengers = Connections({(Platform.WEB, "web"): WebMessenger()})
-    logins: dict[Connection, Login] = {}
+    logins: dict[Connection, MicrosoftLogin] = {}
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
         origin = f"{settings.url} {founded.isoformat()}"

@@ -39,7 +39,9 @@ async def open_checked_store(
     because its messages go nowhere and its story needs fixed numbers.
     """
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
-    store = open_store(settings.database, parse=community.read_stored, clock=clock.shift, inline=staged)
+    store = open_store(
+        settings.database, parse=community.read_stored, clock=clock.apply_offset, inline=staged
+    )
     try:
         if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not restoring:
             raise NotRestored
@@ -63,7 +65,9 @@ async def run_in_store(settings: Settings, work: Callable[[Transaction], T]) -> 
 
 async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
     """Reads something while the bot may be running."""
-    store = open_store(settings.database, parse=community.read_stored, clock=Clock().shift, read_only=True)
+    store = open_store(
+        settings.database, parse=community.read_stored, clock=Clock().apply_offset, read_only=True
+    )
     try:
         return await store.read(work)
     finally:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from adapters.file_problems import place_problem, suggest_word
+from adapters.file_problems import suggest_word, to_file_problem
 from adapters.program.counts import write_count
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_choices import (
@@ -224,4 +224,4 @@ def describe_plan(file: str, listed: ParsedList, plan: ImportPlan, *, is_done: b
     yield from _describe_inferred(listed.columns)
     if listed.ignored_columns:
         yield f"Ignored columns: {', '.join(map(quote_text, listed.ignored_columns))}."
-    yield from (str(place_problem(file, note)) for note in plan.notes.collect())
+    yield from (str(to_file_problem(file, note)) for note in plan.notes.collect())

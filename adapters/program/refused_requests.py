@@ -19,7 +19,7 @@ from typing import Any
 
 from adapters.chat.asgi import App, Receive, Scope, Send
 from adapters.chat.platform import Cause, ChatPlatform, real_now
-from adapters.files import replace_private
+from adapters.files import replace_private_file
 from adapters.program.scheduler import Scheduler
 from bot.domain.keys import join_key
 
@@ -75,7 +75,7 @@ class RefusedRequests:
             log.warning("refused requests cannot be counted in %s: %s", self._folder, error.strerror)
 
     def _write(self, day: date, counts: str) -> None:
-        replace_private(self._folder / f"refused-{day}-{self._process}.json", counts.encode())
+        replace_private_file(self._folder / f"refused-{day}-{self._process}.json", counts.encode())
         for file in self._folder.glob("refused-*.json"):
             if file.name < f"refused-{day}":
                 file.unlink(missing_ok=True)

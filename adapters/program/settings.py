@@ -24,11 +24,11 @@ from pydantic import (
 )
 
 from adapters.chat.platform import ChatPlatform
-from adapters.files import replace_private
+from adapters.files import replace_private_file
 from adapters.mail import MailServer, parse_server
-from adapters.microsoft import Day
+from adapters.microsoft import ExpiryDate
 from adapters.program.chat_platforms import PLATFORMS
-from adapters.text_files import decode_text, line_of
+from adapters.text_files import decode_text, get_error_line
 from bot.domain.people.people import IdentityKey, Platform
 
 C = TypeVar("C")
@@ -76,7 +76,7 @@ class Settings(BaseModel):
     secret_key: SecretStr = SecretStr("")
     webhook_hosts: tuple[str, ...] = ()
     smtp_url: SecretStr = SecretStr("")
-    smtp_secret_expires: Day | None = None
+    smtp_secret_expires: ExpiryDate | None = None
     mail_from: Annotated[str, Field(validate_default=True)] = ""
 
     @field_validator("secretaries")
@@ -285,7 +285,7 @@ def _read_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
     except OSError as error:
         raise _file_error(f"{path} cannot be read ({error.strerror})") from None
     except UnicodeDecodeError as error:
-        place = f"{path}, line {line_of(error)}"
+        place = f"{path}, line {get_error_line(error)}"
         raise _file_error(f"{place}: not UTF-8; save the file as UTF-8") from None
     first = next((line for line in map(str.strip, lines) if line and line[0] != "#"), "")
     if _VARIABLE.fullmatch(first):
@@ -373,7 +373,7 @@ def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
     parts = ["".join(_write_lines(plain))]
     for name, value in tree.items():
         parts += [f"[[{name}]]\n{''.join(_write_lines(table.items()))}" for table in _list_tables(value)]
-    replace_private(path, "\n".join(parts).encode())
+    replace_private_file(path, "\n".join(parts).encode())
 
 
 def _list_tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values

@@ -12,7 +12,7 @@ from adapters.chat.changes import Changes
 from adapters.chat.installing import Installer
 from adapters.chat.rate_limits import Limits
 from adapters.chat.render_check import check_rendering
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.slack import SlackClient, SlackConnection
 from adapters.slack.api import make_client
 from adapters.slack.gate import OTHER_WORKSPACE, Gate, Payload, SlackConnections
@@ -65,7 +65,7 @@ class SlackApp:
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
         self.installer: Installer | None = None
         self.shared = None
-        self.logins: Mapping[str, Login] = {}
+        self.logins: Mapping[str, MicrosoftLogin] = {}
         self._socket_apps = {
             (app.app_token, app.api_url, app.signing_secret)
             for app in (*connections, client)

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, field
 from typing import Literal
 
-from adapters.microsoft import Day, Registration
+from adapters.microsoft import AppRegistration, ExpiryDate
 from adapters.teams.clouds import CLOUDS, GCC, PUBLIC, Cloud
 
 SERVICE_DOMAIN = ".botframework.com"
@@ -40,7 +40,7 @@ class TeamsConnection:
     service_hosts: tuple[str, ...] = ()
     name: str = NAME
     cloud: Literal["public", "gcc", "gcc-high", "dod"] = "public"
-    app_password_expires: Day | None = None
+    app_password_expires: ExpiryDate | None = None
 
     def __post_init__(self) -> None:
         if self.cloud not in CLOUDS:
@@ -74,8 +74,10 @@ class TeamsConnection:
         return f"{self.login_url.rstrip('/')}/{authority}/oauth2/v2.0/token"
 
     @property
-    def registration(self) -> Registration:
-        return Registration(self.token_url, self.app_id, self.app_password, f"{self.place.issuer}/.default")
+    def registration(self) -> AppRegistration:
+        return AppRegistration(
+            self.token_url, self.app_id, self.app_password, f"{self.place.issuer}/.default"
+        )
 
     def serves(self, url: str) -> bool:
         """Whether we may send our token to this service URL."""

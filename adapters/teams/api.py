@@ -14,7 +14,7 @@ import orjson
 from yarl import URL
 
 from adapters.chat.http_client import explain_outage
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import GCC
 from adapters.teams.errors import ELSEWHERE, Pace, explain_status
@@ -35,7 +35,7 @@ class Connector:
         self,
         connection: TeamsConnection,
         session: aiohttp.ClientSession,
-        login: Login,
+        login: MicrosoftLogin,
         now: Callable[[], datetime],
     ) -> None:
         self.connection = connection
@@ -64,11 +64,11 @@ class Connector:
             log.error("a service URL is on no known host; nothing was sent")
             raise Gone("the service URL is on no known host")
         url = f"{target.service_url.rstrip('/')}/v3/{path}"
-        token = await self._login.token()
+        token = await self._login.get_token()
         status, headers, answer = await self._exchange(method, url, token, body)
         if status == 401:  # the token was withdrawn early; try once with a new one
-            self._login.forget(token)
-            status, headers, answer = await self._exchange(method, url, await self._login.token(), body)
+            self._login.discard_token(token)
+            status, headers, answer = await self._exchange(method, url, await self._login.get_token(), body)
         if not 200 <= status < 300:
             refusal = explain_status(status, headers.get("Retry-After", ""), answer)
             if ELSEWHERE in str(refusal) and target.service_url != GCC.service:

@@ -13,7 +13,7 @@ from adapters.chat.answer_cache import Profiles
 from adapters.chat.changes import Changes
 from adapters.chat.rate_limits import Limits
 from adapters.chat.render_check import check_rendering
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
 from adapters.teams.gate import Gate, Turns
@@ -50,7 +50,7 @@ class TeamsApp:
         _require_distinct(connections)
         clock = clock or now
         self._tokens = Tokens(connections, session, now)
-        self.logins = {bot.key: Login(bot.registration, now, session) for bot in connections}
+        self.logins = {bot.key: MicrosoftLogin(bot.registration, now, session) for bot in connections}
         bots = {
             bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, clock)
             for bot in connections

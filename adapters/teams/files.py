@@ -10,7 +10,7 @@ from yarl import URL
 
 from adapters.chat.downloads import TEMPORARY, FileHosts, is_in_domains, stream_file
 from adapters.chat.fields import optional_text_at
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.payloads import LONGEST_ID, Json, as_text
 from bot.domain.prose import Run
@@ -56,7 +56,9 @@ def split_source(source: str) -> tuple[str, str]:
     return app_id, url
 
 
-async def download_file(url: str, bot: TeamsConnection, session: ClientSession, login: Login) -> ByteStream:
+async def download_file(
+    url: str, bot: TeamsConnection, session: ClientSession, login: MicrosoftLogin
+) -> ByteStream:
     """Only a picture at the Bot Connector gets our token. Raises the exceptions of a `FileSource`."""
 
     def is_allowed(url: URL) -> bool:
@@ -67,14 +69,14 @@ async def download_file(url: str, bot: TeamsConnection, session: ClientSession, 
 
     hosts = FileHosts(is_allowed)
     if _find_picture_id(url, bot):
-        hosts = FileHosts(is_allowed, is_picture, await login.token(), _TEMPORARY_FOR_PICTURES)
+        hosts = FileHosts(is_allowed, is_picture, await login.get_token(), _TEMPORARY_FOR_PICTURES)
     try:
         async with aclosing(stream_file(session, url, hosts)) as content:
             async for piece in content:
                 yield piece
     except Deferred:
         if hosts.token:
-            login.forget(hosts.token)  # it may have been withdrawn early
+            login.discard_token(hosts.token)  # it may have been withdrawn early
         raise
 
 

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import quote
 
-from adapters.microsoft import PAUSE
+from adapters.microsoft import LOGIN_RETRY_SECONDS
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
 from adapters.teams.channels import Channels
@@ -214,7 +214,7 @@ class TeamsMessenger:
         try:
             return await self.open_chat(person, *places)
         except Uncertain as error:  # the chat may exist now, but nothing was sent
-            raise Deferred(PAUSE, str(error)) from error
+            raise Deferred(LOGIN_RETRY_SECONDS, str(error)) from error
 
 
 def _write_path(conversation: str, message: str = "") -> str:

@@ -12,7 +12,7 @@ from adapters.chat.changes import Changes
 from adapters.chat.http_client import new_session
 from adapters.chat.platform import WRONG_TIME, Cause, ChatPlatform, real_now
 from adapters.chat.rate_limits import Limits
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection, tokens
 from adapters.teams.app import TeamsApp
 from bot.domain.people.people import Platform
@@ -41,7 +41,7 @@ async def _serve(
 
 async def _check(bot: TeamsConnection, session: ClientSession, _url: str) -> list[Finding]:
     try:
-        await Login(bot.registration, real_now, session).token()
+        await MicrosoftLogin(bot.registration, real_now, session).get_token()
     except Undelivered as error:
         what = f"Could not get a token from Microsoft: {error}."
         remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."

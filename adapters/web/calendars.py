@@ -118,11 +118,15 @@ def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
 def _send_feed(request: HttpRequest, feed: Feed, scope: str) -> Response:
     """Returns the file, or status 304 if the client already has it."""
     # Importing this library takes long, and most processes never need it.
-    from adapters.calendar_files import TYPE, write_calendar  # noqa: PLC0415
+    from adapters.calendar_files import CALENDAR_CONTENT_TYPE, write_calendar  # noqa: PLC0415
 
     content = write_calendar(*feed)
     tag = f'"{hashlib.sha256(content).hexdigest()[:32]}"'
-    headers = {"etag": tag, "cache-control": f"{scope}, max-age={_FRESH}", "content-type": TYPE}
+    headers = {
+        "etag": tag,
+        "cache-control": f"{scope}, max-age={_FRESH}",
+        "content-type": CALENDAR_CONTENT_TYPE,
+    }
     if tag in request.headers.get("if-none-match", ""):
         return Response(status_code=304, headers=headers)
     return Response(content, headers=headers)

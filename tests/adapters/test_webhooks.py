@@ -13,7 +13,7 @@ from aiohttp.abc import AbstractResolver, ResolveResult
 
 from adapters import webhooks as outgoing
 from adapters.encryption.vault import Vault
-from adapters.webhooks import CheckedResolver, Webhooks
+from adapters.webhooks import CheckedResolver, HttpWebhookCaller
 from bot.domain.tools.webhooks import Webhook, WebhookFailure, WebhookTopic, sign_message
 from bot.ports import Transaction
 from bot.ports.webhooks import WebhookCallFailed
@@ -27,8 +27,8 @@ from tests.standins.tool import Receiver, receiving
 SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
 
 
-def caller(*receivers: Receiver, key: str = "a key") -> Webhooks:
-    return Webhooks([f"127.0.0.1:{one.port}" for one in receivers], Vault([key]))
+def caller(*receivers: Receiver, key: str = "a key") -> HttpWebhookCaller:
+    return HttpWebhookCaller([f"127.0.0.1:{one.port}" for one in receivers], Vault([key]))
 
 
 class Tools:
@@ -324,10 +324,12 @@ def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Of
         tools = Tools(office, tool)
         hosts = [f"127.0.0.1:{tool.port}"]
         tools.calling = WebhookSender(
-            office.store, Webhooks(hosts, Vault(["newer", "a key"])), "https://x.test"
+            office.store, HttpWebhookCaller(hosts, Vault(["newer", "a key"])), "https://x.test"
         )
         tools.round()
-        tools.calling = WebhookSender(office.store, Webhooks(hosts, Vault(["newer"])), "https://x.test")
+        tools.calling = WebhookSender(
+            office.store, HttpWebhookCaller(hosts, Vault(["newer"])), "https://x.test"
+        )
         tools.happens("vote-opened")
         tools.round()
         assert len(tool.heard) == 1

@@ -13,7 +13,7 @@ from adapters.clock import Clock
 from bot.__main__ import main
 
 offset = pathlib.Path(os.environ["CLOCK_OFFSET"])
-Clock.shift = lambda _, reading: reading + datetime.timedelta(seconds=float(offset.read_text()))
+Clock.apply_offset = lambda _, reading: reading + datetime.timedelta(seconds=float(offset.read_text()))
 main()
 """
 

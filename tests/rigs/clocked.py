@@ -22,7 +22,7 @@ class FileClock(Clock):
     def __init__(self, file: Path) -> None:
         self._file = file
 
-    def shift(self, reading: datetime) -> datetime:
+    def apply_offset(self, reading: datetime) -> datetime:
         said = self._file.read_text()
         return datetime.fromisoformat(said) if "T" in said else reading + timedelta(seconds=float(said))
 

@@ -8,5 +8,5 @@ from bot.__main__ import main
 from tests.rigs.clocked import FileClock
 
 if __name__ == "__main__":
-    Clock.shift = FileClock(Path(os.environ["CLOCK_OFFSET"])).shift  # type: ignore[method-assign]
+    Clock.apply_offset = FileClock(Path(os.environ["CLOCK_OFFSET"])).apply_offset  # type: ignore[method-assign]
     main()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from adapters.file_problems import Problem, place_problem
+from adapters.file_problems import Problem, to_file_problem
 from adapters.formats import spreadsheets
 from adapters.formats.ballot_files import blt, table
 from adapters.formats.ballot_files.content import BallotErrors, BallotFile
@@ -34,4 +34,4 @@ def read_ballots(file: Path) -> BallotFile:
         reader = blt.read_blt if is_blt or blt.is_blt(saved.text) else table.read_table
         return reader(saved.text, str(file), saved.note)
     except ListRefused as refused:
-        raise BallotErrors(place_problem(str(file), problem) for problem in refused.problems) from None
+        raise BallotErrors(to_file_problem(str(file), problem) for problem in refused.problems) from None

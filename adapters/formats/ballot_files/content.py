@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import islice
 
-from adapters.file_problems import Problem, Problems
+from adapters.file_problems import InvalidFile, Problem
 from bot.domain.counting.count import Ballots
 from bot.domain.spelling import quote_text
 
@@ -16,7 +16,7 @@ MOST_CANDIDATES = 500
 """More than any election has, and few enough for every counting method."""
 
 
-class BallotErrors(Problems):
+class BallotErrors(InvalidFile):
     """A file of ballots was refused. Contains only the first errors."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:

@@ -19,7 +19,7 @@ from adapters.formats.community.schema import CommunityShape
 from adapters.formats.community.short_keys import add_settings, apply_short_keys, check_short_keys
 from adapters.formats.community.writing import write_community
 from adapters.text import catalogues
-from adapters.text_files import decode_text, line_of
+from adapters.text_files import decode_text, get_error_line
 from bot.domain.community import Community, CommunityFileRefused, Setting
 from bot.domain.settings import Settings
 from bot.domain.spelling import find_nearest, quote_text
@@ -107,7 +107,7 @@ def find(name: str) -> tuple[str, str]:
             content = file.read(LARGEST + 1)
         return embed_logo(decode_text(content), name), name
     except UnicodeDecodeError as error:
-        line = line_of(error)
+        line = get_error_line(error)
         raise CommunityErrors([Problem(name, line, "not UTF-8", "save the file as UTF-8")]) from None
     except (OSError, ValueError) as error:
         why = getattr(error, "strerror", None) or "invalid path"

@@ -10,7 +10,7 @@ from typing import Any
 
 import yaml
 
-from adapters.file_problems import Problem, Problems
+from adapters.file_problems import InvalidFile, Problem
 from bot.domain.spelling import quote_text
 
 Path = tuple[str | int, ...]
@@ -35,7 +35,7 @@ _BEFORE_VALUE = re.compile(r"^[^\S\n]*(?:-[^\S\n]+)*(?:[\w-]+:[^\S\n])?", re.MUL
 _CURLY = re.compile(r"[“”„]([^“”„]*[^“”„\s][^“”„]*)[“”]")
 
 
-class CommunityErrors(Problems):
+class CommunityErrors(InvalidFile):
     """A community's file was refused."""
 
 

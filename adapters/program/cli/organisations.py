@@ -67,7 +67,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         all_sheets: SheetsOption = False,
     ) -> None:
         """Import organisations, or people with their groups, from a spreadsheet or a CSV file."""
-        from adapters.file_problems import place_problem
+        from adapters.file_problems import to_file_problem
         from adapters.program.organisation_lists import ListOptions, OptionsRefused, suggest_options
         from bot.domain.people.organisation_import import ListUnclear
         from bot.domain.tables import ListRefused
@@ -91,7 +91,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
             raise typer.Exit(2) from None
         except ListRefused as refused:
             for problem in refused.problems:
-                typer.echo(str(place_problem(file.name, problem)), err=True)
+                typer.echo(str(to_file_problem(file.name, problem)), err=True)
             if isinstance(refused, ListUnclear):
                 typer.echo(suggest_options(refused), err=True)
             raise typer.Exit(2) from None

@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.formats.ballot_files import read_ballots
-from adapters.text_files import Saved, read_table_text
+from adapters.text_files import DecodedFile, read_table_text
 from bot.domain.tables import ListRefused
 from tests.adapters.spreadsheets.writers import packed, xlsx
 from tests.domain.refusals import assert_can_be_said
@@ -68,10 +68,10 @@ def test_the_sheet_with_the_table_is_found_and_named_where_another_is_left_out()
     words = "<table:table-row><table:table-cell><text:p>Read me</text:p></table:table-cell></table:table-row>"
     said = "only the sheet `List` is read"
 
-    assert read_table_text(xlsx(table)) == Saved("1,2")
-    assert read_table_text(xlsx(table, before=CELLS, state="hidden")) == Saved("1,2")
-    assert read_table_text(xlsx(table, before=cover)) == Saved("1,2", said)
-    assert read_table_text(xlsx("", before=cover)) == Saved("2026")
+    assert read_table_text(xlsx(table)) == DecodedFile("1,2")
+    assert read_table_text(xlsx(table, before=CELLS, state="hidden")) == DecodedFile("1,2")
+    assert read_table_text(xlsx(table, before=cover)) == DecodedFile("1,2", said)
+    assert read_table_text(xlsx("", before=cover)) == DecodedFile("2026")
     assert read_table_text(ods(ROWS, f"<table:table>{words}</table:table>")).note == said
 
 
@@ -120,7 +120,7 @@ def test_the_list_of_sheets_from_apple_numbers_is_no_table() -> None:
 
     found = read_table_text(xlsx("<row><c><v>1</v></c><c><v>2</v></c></row>", before=summary))
 
-    assert found == Saved("1,2", "only the sheet `List` is read")
+    assert found == DecodedFile("1,2", "only the sheet `List` is read")
 
 
 def test_a_date_or_a_share_does_not_pass_for_a_number() -> None:

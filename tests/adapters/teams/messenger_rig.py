@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 import aiohttp
 
-from adapters.microsoft import Login
+from adapters.microsoft import MicrosoftLogin
 from adapters.teams.api import Connector
 from adapters.teams.messenger import TeamsMessenger
 from adapters.teams.reference import Reference
@@ -29,7 +29,7 @@ class World:
         self.fake = fake
         self.now = datetime.now(UTC)
         ours = connection(fake, **changes)
-        login = Login(ours.registration, lambda: self.now, session)
+        login = MicrosoftLogin(ours.registration, lambda: self.now, session)
         connector = Connector(ours, session, login, lambda: self.now)
         self.messenger = BlockingMessenger(TeamsMessenger(connector, localizers, lambda: self.now))
         self.ann = add_ann(fake)

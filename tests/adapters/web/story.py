@@ -213,7 +213,7 @@ class Story:
                     await self.say(line)
         await self.move(PRESENT, hurry=0)
         for _ in range(3):
-            self.clock.step(self.clock.now() + SECOND)
+            self.clock.advance_to(self.clock.now() + SECOND)
             await self.tick()
 
     async def say(self, line: Said, place: ConversationKey | None = None) -> None:
@@ -242,8 +242,8 @@ class Story:
             if due is None or due > at or (now := self.clock.now()) > at:
                 break
             stop = min(now + max(timedelta(minutes=5), (at - now) * hurry), closes or at)
-            self.clock.step(min(max(due, stop) + SECOND, at))
-        self.clock.step(at)
+            self.clock.advance_to(min(max(due, stop) + SECOND, at))
+        self.clock.advance_to(at)
         await self.tick()
 
 

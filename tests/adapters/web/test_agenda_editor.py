@@ -232,7 +232,7 @@ def test_eighty_items_fit_on_the_page_and_can_be_changed_during_the_meeting(edit
     titles = [f"Customs delays at border post {number}" for number in range(80 - len(editor.read()))]
     editor.send(editor.open(), editor.new(1, *titles))
     meeting = expect(editor.site.run(lambda tx: tx.meetings.get(editor.number)))
-    editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
+    editor.site.clock.advance_to(meeting.starts_at + timedelta(minutes=5))
     editor.browser = editor.site.member(SECRETARY)
 
     page = editor.browser.press(editor.open(), "Edit agenda")
@@ -250,7 +250,7 @@ def test_the_chair_changes_the_agenda_only_while_the_meeting_runs(editor: Editor
     assert "Save agenda" not in before.text
     editor.browser.post(form.action, form.fields | before.form("token").fields | editor.new(2, "Early"))
     meeting = expect(editor.site.run(lambda tx: tx.meetings.get(editor.number)))
-    editor.site.clock.step(meeting.starts_at + timedelta(minutes=5))
+    editor.site.clock.advance_to(meeting.starts_at + timedelta(minutes=5))
     editor.site.wait(editor.site.jobs.tick())
     chair = editor.browser = editor.site.member(CHAIR)
 

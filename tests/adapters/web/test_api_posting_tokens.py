@@ -41,7 +41,7 @@ def count_posts(script: Script) -> int:
 
 
 def pass_time(site: Website, duration: timedelta) -> None:
-    site.clock.step(site.clock.now() + duration)
+    site.clock.advance_to(site.clock.now() + duration)
 
 
 def end_office(site: Website) -> None:

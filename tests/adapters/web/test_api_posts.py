@@ -63,7 +63,7 @@ def test_the_token_reads_its_update_back(script: Script) -> None:
 
 def test_an_announcement_reaches_members_without_a_preview(script: Script) -> None:
     read_json(script.post("announcements", ANNOUNCEMENT), 201)
-    script.site.clock.step(script.site.clock.now() + timedelta(hours=14))  # morning in Singapore
+    script.site.clock.advance_to(script.site.clock.now() + timedelta(hours=14))  # morning in Singapore
     script.site.sends_what_is_due()
 
     messages = script.site.member("Wei Lin Tan").get("/messages").text

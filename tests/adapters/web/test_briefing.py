@@ -134,13 +134,13 @@ def test_the_one_filled_button_saves_the_agenda_and_later_takes_the_next_step(si
         in secretary.press(secretary.get(PAGE), "Close agenda").text
     )
 
-    site.clock.step(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
+    site.clock.advance_to(site.run(lambda tx: tx.votes.of_meeting(2)[0].opens_at) + timedelta(minutes=1))  # type: ignore[operator]
     site.wait(site.jobs.tick())
-    site.clock.step(site.clock.now() + timedelta(days=3))
+    site.clock.advance_to(site.clock.now() + timedelta(days=3))
     site.wait(site.jobs.tick())
     assert "Send for review" not in secretary.get(PAGE).text
 
-    site.clock.step(site.clock.now() + timedelta(days=3))
+    site.clock.advance_to(site.clock.now() + timedelta(days=3))
     site.wait(site.jobs.tick())
     secretary.press(secretary.get(PAGE), "Create draft")
     assert list_filled(secretary.get(PAGE)) == ["Send for review"]
@@ -150,7 +150,7 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
     secretary = site.member("Ingrid Solberg")
     vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
     assert vote.opens_at is not None
-    site.clock.step(vote.opens_at)
+    site.clock.advance_to(vote.opens_at)
     site.wait(site.jobs.tick())
 
     def close(tx: Transaction) -> None:
@@ -158,7 +158,7 @@ def test_a_challenged_result_is_not_offered_to_be_made_final(site: Website) -> N
         tx.vote_history.add_step(vote.id, StepKind.CLOSED)
 
     site.run(close)
-    site.clock.step(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
+    site.clock.advance_to(vote.opens_at + vote.rule.challenge + timedelta(hours=1))
     assert f"Make vote {vote.id} final" in secretary.get(PAGE).text
 
     site.run(
@@ -172,9 +172,9 @@ def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) ->
     secretary = site.member("Ingrid Solberg")
     vote = site.run(lambda tx: tx.votes.of_meeting(2)[0])
     assert vote.opens_at is not None
-    site.clock.step(vote.opens_at)
+    site.clock.advance_to(vote.opens_at)
     site.wait(site.jobs.tick())
-    site.clock.step(vote.opens_at + timedelta(days=4))
+    site.clock.advance_to(vote.opens_at + timedelta(days=4))
     source, _ = community.find("logistics")
     site.run(lambda tx: tx.load_community(described(source), source))
     assert "Do this manually" not in secretary.get(PAGE).text

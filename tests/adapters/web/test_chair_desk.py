@@ -32,7 +32,7 @@ def chair(hall: Website) -> Browser:
 
 
 def wait(hall: Website, **span: int) -> None:
-    hall.clock.step(hall.clock.now() + timedelta(**span))
+    hall.clock.advance_to(hall.clock.now() + timedelta(**span))
 
 
 def write(browser: Browser, page: Page, notes: str, label: str = "Save notes") -> Page:

@@ -26,7 +26,7 @@ def room(tmp_path: Path) -> Iterator[Website]:
             club.does(name, "vote 1 yes")
         now = club.now
     with website(tmp_path / "plenary.db") as site:
-        site.clock.step(now + timedelta(minutes=1))
+        site.clock.advance_to(now + timedelta(minutes=1))
         yield site
 
 
@@ -39,7 +39,7 @@ def test_the_secretary_enters_a_ballot_and_the_pages_show_it(room: Website) -> N
     assert "Ballot entered for Maud: Yes" in answer.text
     assert "until everyone has voted" not in sam.get("/meetings/1").text
     assert "Enter a ballot" not in room.member("Ana").get("/meetings/1").text
-    room.clock.step(room.clock.now() + timedelta(minutes=10))
+    room.clock.advance_to(room.clock.now() + timedelta(minutes=10))
     room.sends_what_is_due()
     for path in ("/meetings/1", "/votes/1"):
         assert "The secretariat entered 1 ballot." in sam.get(path).text

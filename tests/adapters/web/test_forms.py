@@ -44,9 +44,9 @@ def test_a_confirmation_expires_after_two_minutes(site: Website) -> None:
     form = ana.get("/groups/training").form("field-text")
     address = sent(ana, form.action, form.fields | {"field-text": "The depot is open."})
 
-    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=1))
     assert "Posted to Training" in ana.get(address).text
-    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=1))
     assert "Posted to Training" not in ana.get(address).text
 
 

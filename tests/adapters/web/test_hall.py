@@ -57,7 +57,7 @@ def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: We
     ana = hall.member("Ana Reyes")
     assert "The next meeting is in Nairobi." in ana.get(PAGE).text
 
-    hall.clock.step(hall.clock.now() + timedelta(days=9))
+    hall.clock.advance_to(hall.clock.now() + timedelta(days=9))
     hall.wait(hall.jobs.tick())
     hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")
     page = ana.get(PAGE)
@@ -180,7 +180,7 @@ def end_with_open_vote(hall: Website) -> Meeting:
     chair = hall.member("Helena Brandt")
     chair.press(chair.says("motion plenary “Adopt the budget?”"), "Open voting")
     chair.press(chair.says(f"end-meeting {NUMBER}"), "End meeting")
-    hall.clock.step(hall.clock.now() + timedelta(minutes=1))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=1))
     return expect(hall.run(lambda tx: tx.meetings.current_or_next()))
 
 
@@ -203,7 +203,7 @@ def test_the_tab_goes_on_once_the_minutes_are_published_or_the_next_meeting_is_n
     hall: Website, days: int, is_published: bool, stays: bool
 ) -> None:
     coming = end_with_open_vote(hall)
-    hall.clock.step(hall.clock.now() + timedelta(days=days))
+    hall.clock.advance_to(hall.clock.now() + timedelta(days=days))
     hall.wait(hall.jobs.tick())
     if is_published:
         hall.member("Ingrid Solberg").says(f"note {NUMBER} draft")

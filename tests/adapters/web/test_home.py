@@ -208,7 +208,7 @@ def test_the_secretariats_tasks_give_way_to_a_members_own_votes(site: Website) -
 def read_fingerprint(site: Website, browser: Browser) -> str:
     """The value that an open home page compares, once all due messages are sent."""
     site.sends_what_is_due()
-    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=1))
     site.sends_what_is_due()
     return find_in(browser.get("/chat").html, r'events\?shown=([^"]+)"')
 

@@ -71,7 +71,7 @@ def publish(tx: Transaction, meeting: int) -> None:
 
 def begin_minute(site: Website) -> None:
     """Pages are kept until the minute ends."""
-    site.clock.step(site.clock.now().replace(second=0) + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now().replace(second=0) + timedelta(minutes=1))
 
 
 def read(browser: Browser, path: str) -> str:

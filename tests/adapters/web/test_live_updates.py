@@ -133,7 +133,7 @@ def test_check_ins_ballots_and_notes_of_others_change_no_part(hall: Website, pat
 
 
 def begin_minute(hall: Website) -> None:
-    hall.clock.step(hall.clock.now().replace(second=1) + timedelta(minutes=1))
+    hall.clock.advance_to(hall.clock.now().replace(second=1) + timedelta(minutes=1))
 
 
 def test_a_page_with_nothing_new_is_not_told(hall: Website, follow: Follow) -> None:

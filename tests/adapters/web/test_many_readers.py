@@ -94,7 +94,7 @@ def test_a_draft_is_written_again_only_after_a_change(site: Website, processes: 
     address, decision, author = add_draft(site)
     secretary = site.member(SECRETARY)
     assert b"Lima" in secretary.get(address).body
-    site.clock.step(site.run(lambda tx: tx.now) + timedelta(seconds=1))
+    site.clock.advance_to(site.run(lambda tx: tx.now) + timedelta(seconds=1))
     assert b"Lima" in secretary.get(address).body
     assert processes.started == 1
     assert b"Lima" not in site.visitor().get(address).body
@@ -110,7 +110,7 @@ def test_a_draft_is_built_once_for_all_who_read_it_until_something_changes(site:
     address = file.rpartition("/")[0]
     readers = [site.member(SECRETARY), site.member(SECRETARY)]
     site.sends_what_is_due()
-    site.clock.step(site.clock.now().replace(second=0) + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now().replace(second=0) + timedelta(minutes=1))
 
     with mock.patch.object(sent_content, "draft_content", wraps=drafts.draft_content) as build:
         assert all("Lima" in reader.get(address).text for reader in readers)

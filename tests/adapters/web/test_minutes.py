@@ -200,7 +200,7 @@ def test_what_there_is_none_of_is_not_found(site: Website, name: str) -> None:
 def test_earlier_versions_stay_readable_for_members(site: Website) -> None:
     first = noted(site)
     send_round(site)
-    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=1))
 
     def again(tx: Transaction) -> str:
         meeting = next(m for m in tx.meetings.all() if m.title == "Dakar")
@@ -260,7 +260,7 @@ def test_a_struck_number_is_in_no_version_that_members_read(site: Website, line:
     if was_sent:
         send_round(site)
         assert PHONE in site.member(AUTHOR).get(address(site)).text
-    site.clock.step(site.clock.now() + timedelta(minutes=1))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=1))
 
     ingrid.says(line.format(number))
     ingrid.says(f"note {number} draft")

@@ -95,7 +95,7 @@ def test_the_ticked_updates_are_attached_and_the_briefing_folds_them(site: Websi
     form = lead.get(REPORT).form("field-text")
     del form.fields["except-1-left-out"]
     lead.post(form.action, form.fields | {"field-keep": "yes"})
-    site.clock.step(site.clock.now() + timedelta(minutes=5))
+    site.clock.advance_to(site.clock.now() + timedelta(minutes=5))
     ana.says("update training: Goma is booked.")
 
     page = lead.get(REPORT)

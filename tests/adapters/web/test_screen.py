@@ -121,12 +121,12 @@ def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: We
     number, voters = ask_room(hall)
     for name in voters[:4]:
         hall.member(name).says(f"vote {number} yes")
-    hall.clock.step(hall.clock.now() + timedelta(minutes=2))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=2))
     chair.says("item 2 now")
     assert "Now: Report of Strategic Advisory Group" in chair.get(SCREEN).text
     assert f"/votes/{number}" in chair.get(SCREEN).text
 
-    hall.clock.step(hall.clock.now() + timedelta(minutes=9))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=9))
     hall.wait(hall.jobs.tick())
 
     screen = chair.get(SCREEN).text
@@ -134,7 +134,7 @@ def test_a_result_appears_under_the_item_to_which_the_chair_has_gone_on(hall: We
     assert "Meet in Nairobi? Passed Yes 4 · No 0 · Abstain 0" in screen.replace("\xa0", " ")
     assert "The meeting has ended" not in screen
     assert "Meet in Nairobi? Passed" in chair.get(PAGE).text
-    hall.clock.step(hall.clock.now() + timedelta(minutes=5))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=5))
     assert "Meet in Nairobi?" not in chair.get(SCREEN).text
 
 
@@ -143,10 +143,10 @@ def test_the_screen_shows_what_the_item_is_about_and_its_time(hall: Website) -> 
     for line in ("item 1 lasts 20", "background item 1 “Two seats are vacant.”", "item 1 now"):
         secretary.says(line)
 
-    hall.clock.step(hall.clock.now() + timedelta(minutes=12))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=12))
     assert "8 minutes left" in secretary.get(SCREEN).text
     assert "Two seats are vacant." in secretary.get(SCREEN).text
-    hall.clock.step(hall.clock.now() + timedelta(minutes=8, seconds=30))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=8, seconds=30))
     assert "1 minute over time" in secretary.get(SCREEN).text
 
 
@@ -164,7 +164,7 @@ def test_the_next_day_opens_with_a_welcome_and_without_the_last_item(hall: Websi
 
     hall.run(plan_two_days)
     assert "20 minutes left" in hall.member("Ingrid Solberg").get(SCREEN).text
-    hall.clock.step(now + day)
+    hall.clock.advance_to(now + day)
     screen = hall.member("Ingrid Solberg").get(SCREEN).text
 
     assert "Session 2" in screen
@@ -201,7 +201,7 @@ def test_a_secret_vote_with_few_ballots_shows_its_outcome_and_no_figures(hall: W
     assert "4 of 6 voting organisations are present" in chair.get(SCREEN).text
     assert "By name" not in chair.get(PAGE).text.partition("Who is present")[2].partition("Signed up")[0]
 
-    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=11))
     hall.wait(hall.jobs.tick())
 
     assert "Meet in Nairobi? Passed Vote and follow the meeting" in chair.get(SCREEN).text
@@ -213,7 +213,7 @@ def test_a_visitor_can_check_a_show_of_hands_once_it_has_closed(hall: Website) -
         hall.member(name).says(f"vote {number} yes")
     assert "Nairobi" not in hall.visitor().get(f"/votes/{number}").text
 
-    hall.clock.step(hall.clock.now() + timedelta(minutes=11))
+    hall.clock.advance_to(hall.clock.now() + timedelta(minutes=11))
     hall.wait(hall.jobs.tick())
 
     page = hall.visitor().get(f"/votes/{number}").text

@@ -18,7 +18,7 @@ def fill(browser: Browser, page: Page, **values: str) -> Page:
 
 def wait(site: Website, **span: int) -> Browser:
     """Moves the clock, and signs the secretary in again."""
-    site.clock.step(site.clock.now() + timedelta(**span))
+    site.clock.advance_to(site.clock.now() + timedelta(**span))
     site.wait(site.jobs.tick())
     return site.member(SECRETARY)
 

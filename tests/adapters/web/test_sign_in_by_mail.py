@@ -63,7 +63,7 @@ def test_a_secretary_named_by_an_address_signs_in_with_the_letter_sent_there(
 def test_a_link_is_no_good_after_ten_minutes(mail_site: Website, host: MailHost) -> None:
     browser = mail_site.visitor()
     asked(mail_site, browser, SOL)
-    mail_site.clock.step(mail_site.clock.now() + timedelta(minutes=10))
+    mail_site.clock.advance_to(mail_site.clock.now() + timedelta(minutes=10))
 
     assert "expired" in browser.press(browser.get(f"/sign-in?code={code(host)}"), "Sign in").text
 
@@ -239,9 +239,9 @@ def test_everybody_listed_is_invited_comes_in_by_the_letter_and_comes_back_by_th
     assert "Joined" in secretary.says("invitations").text
 
     for days in (100, 100):  # each visit extends the session
-        mail_site.clock.step(mail_site.clock.now() + timedelta(days=days))
+        mail_site.clock.advance_to(mail_site.clock.now() + timedelta(days=days))
         assert "Lena Listed" in lena.get("/chat").text
-    mail_site.clock.step(mail_site.clock.now() + timedelta(days=200))
+    mail_site.clock.advance_to(mail_site.clock.now() + timedelta(days=200))
     assert "Lena Listed" not in lena.get("/chat").text
     asked(mail_site, lena, "lena@example.org")
     assert "Lena Listed" in lena.press(lena.get(f"/sign-in?code={code(host)}"), "Sign in").text
@@ -255,7 +255,7 @@ def test_the_link_for_fewer_mails_needs_no_sign_in(mail_site: Website, host: Mai
     (sol,) = mail_site.run(lambda tx: tx.people.find_by_name(SOL))
     for _ in range(14):  # until the secretary gets a reminder
         if len(host.received) == 1:
-            mail_site.clock.step(mail_site.clock.now() + timedelta(days=1))
+            mail_site.clock.advance_to(mail_site.clock.now() + timedelta(days=1))
             mail_site.wait(mail_site.jobs.tick())
     link = find_in(read_text(host.received[1]), r"/chat\?fewer=\S+")
 
@@ -279,7 +279,7 @@ def test_somebody_who_was_only_invited_stops_all_mails_with_one_press(
         return ida[0].id
 
     def list_mails() -> list[EmailMessage]:
-        mail_site.clock.step(mail_site.clock.now() + timedelta(minutes=2))
+        mail_site.clock.advance_to(mail_site.clock.now() + timedelta(minutes=2))
         mail_site.wait(mail_site.jobs.tick())
         return [mail for mail in host.received if mail["To"] == "ida@example.org"]
 
