@@ -1,4 +1,11 @@
-"""Reads how a message addresses Plenary: with a mention, or with a slash command that arrives as words."""
+"""Removes the mention or the `/wg` with which a chat message addresses Plenary.
+
+Each platform has its own markup for mentions, so its adapter first replaces every mention of Plenary with
+`MENTION_PLACEHOLDER`. A slash command can also arrive as ordinary text.
+
+A message exists twice: as plain text (`line`), and as formatted `lines` that consist of runs, which are
+pieces of text with one style. Both versions are changed in the same way.
+"""
 
 from __future__ import annotations
 
@@ -9,64 +16,83 @@ from dataclasses import replace
 from bot.domain.prose import Lines, ProseLine, Run, normalise_lines
 from bot.requests import Request, Written, split_command
 
-COMMAND = "/wg"
-NAME = "Plenary"
-US = "\ufdd0"
-"""Takes the place of a mention of Plenary while a platform reads a message. No text has this character."""
-_AROUND = f"{US}*_~"
-"""With blanks, the characters that may come before a mention at the beginning, or after one at the end."""
-_MENTION = re.compile(rf"([*_~]?){US}\1")
+SLASH_COMMAND = "/wg"
+BOT_NAME = "Plenary"
+MENTION_PLACEHOLDER = "\ufdd0"
+"""Replaces a mention of Plenary while an adapter parses a message. No real text has this character."""
+_EDGE_CHARACTERS = f"{MENTION_PLACEHOLDER}*_~"
+"""Only these characters and spaces may separate a mention from the beginning or the end of a message."""
+_MENTION = re.compile(rf"([*_~]?){MENTION_PLACEHOLDER}\1")
+"""A mention, with the emphasis marks around it if it has any."""
 
 
 def begins_with_mention(line: str) -> bool:
-    """Whether a mention marks the line as a command."""
-    return US in line[: _measure_edge(line)]
+    """Whether the line begins with a mention of Plenary, which marks it as a command."""
+    return MENTION_PLACEHOLDER in line[: _find_first_word(line)]
 
 
-def replace_mentions(written: Written) -> Written:
-    """Takes off a mention at the beginning or the end. One elsewhere becomes our name."""
-    line = written.line
-    start = _measure_edge(line)
-    end = len(line) - _measure_edge(line[::-1])
-    words = [NAME if start <= mention.start() < end else "" for mention in re.finditer(US, line)]
-    for_line = iter(words)
-    for_runs = iter(words)
-    lines = (replace(one, runs=tuple(_write_run(run, for_runs) for run in one.runs)) for one in written.lines)
-    plain = _MENTION.sub(lambda _: next(for_line), line).strip()
-    return replace(written, line=plain, lines=normalise_lines(lines))
+def replace_mentions(message: Written) -> Written:
+    """Removes mentions at the beginning and the end of a message, and replaces others with “Plenary”."""
+    line = message.line
+    start = _find_first_word(line)
+    end = len(line) - _find_first_word(line[::-1])
+    replacements = [
+        BOT_NAME if start <= mention.start() < end else ""
+        for mention in re.finditer(MENTION_PLACEHOLDER, line)
+    ]
+    line_replacements = iter(replacements)
+    run_replacements = iter(replacements)
+    lines = (
+        replace(prose_line, runs=tuple(_replace_in_run(run, run_replacements) for run in prose_line.runs))
+        for prose_line in message.lines
+    )
+    plain = _MENTION.sub(lambda _: next(line_replacements), line).strip()
+    return replace(message, line=plain, lines=normalise_lines(lines))
 
 
-def _measure_edge(line: str) -> int:
-    """How many characters come before the first word."""
-    return next((at for at, sign in enumerate(line) if not (sign.isspace() or sign in _AROUND)), len(line))
+def _find_first_word(line: str) -> int:
+    """Returns the index of the first character that is not a space, a mention or an emphasis mark."""
+    return next(
+        (
+            index
+            for index, character in enumerate(line)
+            if not (character.isspace() or character in _EDGE_CHARACTERS)
+        ),
+        len(line),
+    )
 
 
-def _write_run(run: Run, words: Iterator[str]) -> Run:
-    return replace(run, text=re.sub(US, lambda _: next(words, NAME), run.text))
+def _replace_in_run(run: Run, replacements: Iterator[str]) -> Run:
+    """Replaces each mention in the run with the next of the `replacements`."""
+    return replace(run, text=re.sub(MENTION_PLACEHOLDER, lambda _: next(replacements, BOT_NAME), run.text))
 
 
 def drop_slash_command(request: Request, configured: Iterable[str] = ()) -> Request:
-    """If the line begins with `/wg` or a `configured` command, returns the rest as an addressed request."""
-    names = "|".join(map(re.escape, (COMMAND, *configured)))
+    """Removes a leading `/wg` or `configured` command, and marks the request as addressed to Plenary.
+
+    A request without such a prefix is returned unchanged.
+    """
+    names = "|".join(map(re.escape, (SLASH_COMMAND, *configured)))
     prefix = re.compile(rf"\s*(?:{names})(?:\s+|$)", re.IGNORECASE)
     match = prefix.match(request.args.line)
     if match is None:
         return request
     line = request.args.line[match.end() :]
     command, args = split_command(line)
-    written = request.written
-    if written:
-        written = replace(written, line=line, lines=_drop_prefix(written.lines, prefix))
-    return replace(request, command=command, args=args, written=written, is_addressed=True)
+    message = request.written
+    if message:
+        message = replace(message, line=line, lines=_drop_prefix(message.lines, prefix))
+    return replace(request, command=command, args=args, written=message, is_addressed=True)
 
 
 def _drop_prefix(lines: Lines, prefix: re.Pattern[str]) -> Lines:
+    """Removes the prefix from the first line, even if it spans several runs."""
     match = prefix.match(lines[0].plain_text) if lines else None
     if match is None:
         return lines
     runs = []
-    length = match.end()
+    remaining = match.end()
     for run in lines[0].runs:
-        runs.append(replace(run, text=run.text[length:]))
-        length = max(length - len(run.text), 0)
+        runs.append(replace(run, text=run.text[remaining:]))
+        remaining = max(remaining - len(run.text), 0)
     return normalise_lines((ProseLine(tuple(runs)), *lines[1:]))

@@ -1,4 +1,9 @@
-"""Stores what a platform reports: new ids, members of channels, removals of our app, and posted answers."""
+"""Lets the chat adapters store what a platform reports outside any command.
+
+Examples are new ids, changes of a channel's members, closed accounts, the removal of Plenary from a
+conversation, and the messages in which replies were posted. A tenant is a Slack workspace or a Teams tenant.
+A roster is the stored list of a channel's members.
+"""
 
 from __future__ import annotations
 
@@ -16,53 +21,67 @@ log = logging.getLogger("plenary.answers")
 
 
 @dataclass(frozen=True, slots=True)
-class Changes:
-    """Stores what a platform reports. After `Overloaded`, the platform reports it again later."""
+class PlatformChanges:
+    """Stores the reports of one platform.
+
+    If a method raises `Overloaded`, the platform repeats its report.
+    """
 
     store: Store
     platform: Platform
 
-    async def move_channel(self, tenant: str, before: str, now: str) -> None:
-        key = ConversationKey(self.platform, tenant, before, personal=False)
-        await self.store.run(lambda tx: tx.conversations.change_external_id(key, now))
+    async def move_channel(self, tenant: str, old_id: str, new_id: str) -> None:
+        """Records that a channel has a new id."""
+        key = ConversationKey(self.platform, tenant, old_id, personal=False)
+        await self.store.run(lambda tx: tx.conversations.change_external_id(key, new_id))
 
-    async def note_members(self, channel: ConversationKey, left: Sequence[str] = ()) -> None:
-        """Records that the members of a channel or team have changed. Most channels follow no group."""
+    async def record_member_change(self, channel: ConversationKey, leavers: Sequence[str] = ()) -> None:
+        """Records that the members of a channel or team have changed. `leavers` are user ids."""
+        # Read first, because most channels follow no group and need no write.
         if await self.store.read(lambda tx: tx.rosters.list_affected(channel)):
-            await self.store.run(lambda tx: workspaces.record_channel_member_change(tx, channel, left))
+            await self.store.run(lambda tx: workspaces.record_channel_member_change(tx, channel, leavers))
 
-    async def doubt_channel(self, channel: ConversationKey) -> None:
-        """Records that a channel may be closed to us. It reaches nobody until we have asked again."""
+    async def discard_roster(self, channel: ConversationKey) -> None:
+        """Discards the roster of a channel to which Plenary may have lost access.
+
+        The channel counts as reaching nobody until its members have been fetched again.
+        """
         await self.store.run(lambda tx: workspaces.invalidate_rosters(tx, channel))
 
-    async def is_news(self, account: IdentityKey, *, is_closed: bool) -> bool:
-        """Whether we know an account, and believe the opposite about it."""
-        known = await self.store.read(lambda tx: tx.accounts.get_with_status(account))
-        return known is not None and known.is_closed != is_closed
+    async def has_account_changed(self, account: IdentityKey, *, is_closed: bool) -> bool:
+        """Whether the account is known, and its stored state differs from `is_closed`."""
+        stored = await self.store.read(lambda tx: tx.accounts.get_with_status(account))
+        return stored is not None and stored.is_closed != is_closed
 
-    async def note_account(self, account: IdentityKey, *, is_closed: bool) -> None:
+    async def record_account_state(self, account: IdentityKey, *, is_closed: bool) -> None:
         await self.store.run(
             lambda tx: closed_accounts.record_account_status(tx, account, is_closed=is_closed)
         )
 
-    async def list_people(self, tenant: str) -> Sequence[str]:
+    async def list_user_ids(self, tenant: str) -> Sequence[str]:
         return await self.store.run(lambda tx: tx.accounts.list_user_ids(self.platform, tenant))
 
-    async def add_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
-        """Stores additional ids of people, given by their known ids."""
+    async def add_user_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
+        """Stores additional user ids. `ids` maps each known id to the new one."""
         await self.store.run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
 
-    async def note_answer(self, reader: IdentityKey, reference: str, reply: Reply, *, is_new: bool) -> None:
-        """Records what a message in a private conversation shows from now on. It raises nothing."""
+    async def record_reply(self, reader: IdentityKey, reference: str, reply: Reply, *, is_new: bool) -> None:
+        """Records that the private message `reference` shows `reply`. It never raises.
+
+        A reply with a `slot` quotes a member's text, and is stored so that it can be edited when that text
+        changes. Any reply that was stored for the same message is removed. `is_new` says that the message was
+        just posted, so that there is none.
+        """
 
         def store_slot(tx: Transaction) -> None:
             tx.slots.delete_answer(reference)
             account = tx.accounts.get(reader)
             if reply.slot and account and (private := tx.conversations.get_private(account)):
+                # Some messages are already kept up to date, such as a poll that the outbox has sent.
                 is_redrawn = tx.slots.find_key(private.key, reference) or tx.messages.find_by_reference(
                     reference, account.member_id
                 )
-                if not is_redrawn:  # such as a poll that the outbox has sent
+                if not is_redrawn:
                     tx.slots.add_answer(reply.slot, private.id, reference)
 
         try:
@@ -70,13 +89,17 @@ class Changes:
                 not is_new and await self.store.read(lambda tx: tx.slots.has_answer(reference))
             ):
                 await self.store.run(store_slot)
-        except Exception as error:  # noqa: BLE001 - the person has their answer all the same
+        except Exception as error:  # noqa: BLE001 - the person still has their reply
             log_failure(log, "an answer was not stored", error)
 
     async def claim(self, key: str, claimant: str) -> str:
-        """Returns the first `claimant` of a key, in any process. It is remembered for a day."""
+        """Claims `key`, and returns the `claimant` that claimed it first in any process.
+
+        A claim is remembered for a day. Slack's adapter uses it to answer only one of two events for a
+        message.
+        """
         return await self.store.run(lambda tx: tx.requests.store_answer_if_new(key, claimant))
 
-    async def leave_conversation(self, by: IdentityKey, here: ConversationKey) -> None:
-        """Records that somebody has removed our app from a conversation."""
-        await self.store.run(lambda tx: workspaces.leave_conversation(tx, by, here))
+    async def leave_conversation(self, remover: IdentityKey, conversation: ConversationKey) -> None:
+        """Records that `remover` has removed Plenary from a conversation."""
+        await self.store.run(lambda tx: workspaces.leave_conversation(tx, remover, conversation))

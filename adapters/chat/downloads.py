@@ -1,4 +1,8 @@
-"""Downloads the files of chat messages. Their URLs may be secrets, so no error and no log has them."""
+"""Downloads the files that are attached to chat messages.
+
+Redirects are followed one at a time, so that every URL is checked against the platform's `FileHosts`. A
+file's URL may be a secret, so it never appears in an error or in the log.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from dataclasses import dataclass, field, replace
 from aiohttp import ClientError, ClientResponse, ClientSession, ClientTimeout
 from yarl import URL
 
-from adapters.chat.http_client import explain_outage
+from adapters.chat.http_client import classify_network_error
 from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, FileProblem
 from bot.domain.prose import Run
 from bot.ports import Deferred, Uncertain
@@ -19,71 +23,76 @@ from bot.requests import Download, Written
 
 log = logging.getLogger("plenary.downloads")
 
-LONGEST_DOWNLOAD = 90.0
-"""Seconds for one attempt, with all its redirects."""
-LONGEST_SILENCE = 15.0
-"""Seconds to wait for a connection, or for the next bytes."""
-MOST_REDIRECTS = 5
-PAUSE_SECONDS = 5.0
-PIECE = 64 * KILOBYTE
-REDIRECTS = frozenset({301, 302, 303, 307, 308})
-TEMPORARY = frozenset({408, 429})
+DOWNLOAD_TIMEOUT_SECONDS = 90.0
+"""The limit for one attempt, including all its redirects."""
+IDLE_TIMEOUT_SECONDS = 15.0
+"""How long to wait for a connection, or for the next bytes."""
+MAX_REDIRECTS = 5
+RETRY_DELAY_SECONDS = 5.0
+CHUNK_BYTES = 64 * KILOBYTE
+REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308})
+RETRYABLE_STATUSES = frozenset({408, 429})
 """Statuses below 500 after which another attempt may succeed."""
 
 
 @dataclass(frozen=True, slots=True)
 class FileHosts:
-    """Where a platform keeps its files."""
+    """The URLs from which a platform's files may be downloaded, and how to authenticate there."""
 
     is_allowed: Callable[[URL], bool]
     gets_token: Callable[[URL], bool] = lambda _: False
+    """Whether a request to this URL carries `token` as its bearer token."""
     token: str = field(default="", repr=False)
-    temporary: frozenset[int] = TEMPORARY
+    retryable_statuses: frozenset[int] = RETRYABLE_STATUSES
 
 
-def add_attached(written: Written, attached: Iterable[Run | Download]) -> Written:
-    """The message with these files, of which some can be downloaded."""
-    parts = list(attached)
+def add_attachments(message: Written, attachments: Iterable[Run | Download]) -> Written:
+    """Returns the message with these files. A `Run` is only a name or link, and cannot be downloaded."""
+    parts = list(attachments)
     files = tuple(part.file if isinstance(part, Download) else part for part in parts)
     downloads = tuple(part for part in parts if isinstance(part, Download))
-    return replace(written, files=files, downloads=downloads)
+    return replace(message, files=files, downloads=downloads)
 
 
 def is_in_domains(url: URL, domains: Iterable[str]) -> bool:
-    """Whether it is an ordinary https URL in one of these domains."""
+    """Whether it is an https URL on the standard port, in one of these domains or their subdomains."""
     host = f".{url.raw_host}"
     return url.scheme == "https" and url.port == 443 and any(host.endswith(f".{name}") for name in domains)
 
 
 def refuse_download(reason: str) -> FileNotKept:
-    """Members only learn that the download has failed, so the log has the reason."""
+    """Logs the reason and returns the exception to raise. Members only learn that the download failed."""
     log.warning("a file was not downloaded", extra={"reason": reason})
     return FileNotKept(FileProblem.DOWNLOAD_FAILED)
 
 
 async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> ByteStream:
-    """The content at a URL. Raises the exceptions of a `FileSource`."""
+    """Yields the content of a URL in chunks.
+
+    Raises an `Undelivered` error if another attempt may succeed, and `FileNotKept` if the file is too large
+    or cannot be downloaded.
+    """
     try:
         async with await _follow_redirects(session, source, hosts) as response:
             _check_response(response, hosts)
             size = 0
-            async for piece in response.content.iter_chunked(PIECE):
-                size += len(piece)
+            async for chunk in response.content.iter_chunked(CHUNK_BYTES):
+                size += len(chunk)
                 if size > MAX_FILE_BYTES:
                     raise FileNotKept(FileProblem.TOO_LARGE)
-                yield piece
+                yield chunk
     except (ClientError, TimeoutError) as error:  # also for a body that ends too early
-        raise explain_outage(error) from None
+        raise classify_network_error(error) from None
     except ValueError:
         raise refuse_download("its URL is not valid") from None
 
 
 async def _follow_redirects(session: ClientSession, source: str, hosts: FileHosts) -> ClientResponse:
-    deadline = time.monotonic() + LONGEST_DOWNLOAD
+    deadline = time.monotonic() + DOWNLOAD_TIMEOUT_SECONDS
     url = _parse_url(source)
-    for _ in range(MOST_REDIRECTS + 1):
+    for _ in range(MAX_REDIRECTS + 1):
         response = await _request_file(session, url, hosts, deadline - time.monotonic())
-        if response.status not in REDIRECTS:
+        if response.status not in REDIRECT_STATUSES:
             return response
         response.close()
         url = url.join(_parse_url(response.headers.get("Location", "")))
@@ -91,7 +100,7 @@ async def _follow_redirects(session: ClientSession, source: str, hosts: FileHost
 
 
 def _parse_url(text: str) -> URL:
-    """A signed URL must stay as it is, so only a URL with unescaped characters is escaped."""
+    """Parses a URL. A signed URL must stay as it is, so it is only escaped if it has unescaped characters."""
     return URL(text, encoded=text.isascii() and text.isprintable() and " " not in text)
 
 
@@ -103,14 +112,15 @@ async def _request_file(session: ClientSession, url: URL, hosts: FileHosts, seco
     headers = {"Accept-Encoding": "identity"}
     if hosts.gets_token(url):
         headers["Authorization"] = f"Bearer {hosts.token}"
-    timeout = ClientTimeout(total=seconds, sock_connect=LONGEST_SILENCE, sock_read=LONGEST_SILENCE)
+    timeout = ClientTimeout(total=seconds, sock_connect=IDLE_TIMEOUT_SECONDS, sock_read=IDLE_TIMEOUT_SECONDS)
     return await session.get(url, headers=headers, timeout=timeout, allow_redirects=False)
 
 
 def _check_response(response: ClientResponse, hosts: FileHosts) -> None:
+    """Raises unless the response is a file of an allowed size whose end can be recognised."""
     status = response.status
-    if status >= 500 or status in hosts.temporary:
-        raise Deferred(PAUSE_SECONDS, f"status {status}")
+    if status >= 500 or status in hosts.retryable_statuses:
+        raise Deferred(RETRY_DELAY_SECONDS, f"status {status}")
     if status != 200:
         raise refuse_download(f"status {status}")
     is_attachment = response.headers.get("Content-Disposition", "").lower().startswith("attachment")

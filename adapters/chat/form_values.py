@@ -1,20 +1,26 @@
-"""What a form carries without showing it, and how its values are read again. Pages use it too."""
+"""Builds the hidden fields of a form, and reads the values of a submitted one. Web pages use it too.
+
+A form that edits something carries a digest of each stored value, in `SEEN_DIGESTS_FIELD`, to detect which
+inputs the sender has changed. But a platform may change a value by itself, for example by replacing “:tada:”
+with the emoji. So the form also carries a digest of what the platform is expected to send for an untouched
+input, and a submitted value that matches it is left out.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from adapters.chat.pickers import merge_picked, note_shown
+from adapters.chat.pickers import build_initial_value_field, merge_picked
 from adapters.text.emoji_names import replace_emoji_names
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD, format_seen_digests
 from bot.views import Choice, Form, Input, Line, Paragraph, Ranking, Several
 
-_UNTOUCHED = ".untouched"
-"""Ends the name of a hidden digest: of what a platform sends for a stored value that nobody has touched."""
+_UNTOUCHED_SUFFIX = ".untouched"
+"""Follows an input's name in the hidden field with the digest of its untouched value."""
 
 
-def predict_untouched(field: Input) -> str:
-    """What an input sends if nobody touches it."""
+def predict_untouched_value(field: Input) -> str:
+    """Returns the value that an input submits if nobody touches it."""
     match field:
         case Several():
             return ",".join(value for value, _ in field.options if value in field.values)
@@ -26,32 +32,44 @@ def predict_untouched(field: Input) -> str:
             return ""
 
 
-def list_carried(form: Form, predict: Callable[[Input], str] = predict_untouched) -> dict[str, str]:
-    """The hidden values of a form: its arguments, and what `read_values` needs."""
-    carried = dict(form.args)
-    stored = carried.get(SEEN_DIGESTS_FIELD, "").split(",")
+def build_hidden_fields(
+    form: Form, predict: Callable[[Input], str] = predict_untouched_value
+) -> dict[str, str]:
+    """Returns the hidden fields of a form: its arguments, and those that `read_submitted_values` needs."""
+    hidden = dict(form.args)
+    stored_digests = hidden.get(SEEN_DIGESTS_FIELD, "").split(",")
     for field in form.inputs:
         if isinstance(field, Line):
-            carried |= note_shown(field)
-        if SEEN_DIGESTS_FIELD in carried and (shown := _digest(field.name, _get_value(field))) in stored:
-            sent = _digest(field.name, predict(field))
-            if sent != shown:
-                carried[f"{field.name}{_UNTOUCHED}"] = sent
-    return carried
+            hidden |= build_initial_value_field(field)
+        # Only an input that shows a stored value needs a digest, and only if the platform will change that
+        # value.
+        if (
+            SEEN_DIGESTS_FIELD in hidden
+            and (shown_digest := _digest(field.name, _get_value(field))) in stored_digests
+        ):
+            untouched_digest = _digest(field.name, predict(field))
+            if untouched_digest != shown_digest:
+                hidden[f"{field.name}{_UNTOUCHED_SUFFIX}"] = untouched_digest
+    return hidden
 
 
-def read_values(fields: Mapping[str, str]) -> dict[str, str]:
-    """The values of a submitted form. It leaves out a stored value that only the platform has changed."""
-    values = merge_picked({name: text for name, text in fields.items() if not name.endswith(_UNTOUCHED)})
+def read_submitted_values(fields: Mapping[str, str]) -> dict[str, str]:
+    """Returns one value for each input of a submitted form, with the values of its pickers merged in.
+
+    It leaves out a stored value that only the platform has changed.
+    """
+    values = merge_picked(
+        {name: text for name, text in fields.items() if not name.endswith(_UNTOUCHED_SUFFIX)}
+    )
     return {
         name: text
         for name, text in values.items()
-        if (untouched := fields.get(f"{name}{_UNTOUCHED}")) is None or untouched != _digest(name, text)
+        if (untouched := fields.get(f"{name}{_UNTOUCHED_SUFFIX}")) is None or untouched != _digest(name, text)
     }
 
 
 def is_folded(form: Form, field: Input) -> bool:
-    """Whether a form hides the input at first. It never hides one that must still be filled in."""
+    """Whether the input is collapsed at first. An input that must still be filled in never is."""
     return field.name in form.folded and (field.optional or bool(_get_value(field)))
 
 

@@ -1,4 +1,4 @@
-"""The session for calls to platforms, and what it means when a call gets no answer."""
+"""Creates the HTTP session for calls to chat platforms, and classifies calls that get no response."""
 
 from __future__ import annotations
 
@@ -13,19 +13,22 @@ from aiohttp import (
 
 from bot.ports import Throttled, Uncertain, Undelivered
 
-CONNECT_SECONDS = 2.0
-TOTAL_SECONDS = 10.0
-UNREACHABLE_SECONDS = 10.0  # until the next attempt to reach a host
+CONNECT_TIMEOUT_SECONDS = 2.0
+TOTAL_TIMEOUT_SECONDS = 10.0
+RECONNECT_DELAY_SECONDS = 10.0
 
 
-def new_session(*traces: TraceConfig) -> ClientSession:
+def create_http_session(*traces: TraceConfig) -> ClientSession:
     """Returns the session for all outgoing calls. SDKs rely on its time-outs; it keeps no cookies."""
-    timeout = ClientTimeout(total=TOTAL_SECONDS, sock_connect=CONNECT_SECONDS)
+    timeout = ClientTimeout(total=TOTAL_TIMEOUT_SECONDS, sock_connect=CONNECT_TIMEOUT_SECONDS)
     return ClientSession(timeout=timeout, cookie_jar=DummyCookieJar(), trace_configs=[*traces])
 
 
-def explain_outage(error: Exception) -> Undelivered:
-    """Converts the error of a call without an answer. If we could not connect, nothing was sent."""
+def classify_network_error(error: Exception) -> Undelivered:
+    """Returns the exception to raise for a call that got no response.
+
+    If no connection was made, nothing was sent, and it is `Throttled`. Otherwise it is `Uncertain`.
+    """
     if isinstance(error, ClientConnectorError | ConnectionTimeoutError):
-        return Throttled(UNREACHABLE_SECONDS, f"unreachable: {type(error).__name__}")
+        return Throttled(RECONNECT_DELAY_SECONDS, f"unreachable: {type(error).__name__}")
     return Uncertain(type(error).__name__)

@@ -1,4 +1,10 @@
-"""Lets workspaces install our app themselves, and serves them in every process."""
+"""Lets a workspace install Plenary itself through OAuth, and connects every process to it.
+
+The person who installs it agrees on the platform's page, which redirects back with a code. `install`
+exchanges that code for a token, and stores the token encrypted (“sealed”). Each process then calls `refresh`,
+which creates a messenger for every stored installation. A tenant is the id of a workspace, and a `Connection`
+is the pair (platform, tenant).
+"""
 
 from __future__ import annotations
 
@@ -23,58 +29,69 @@ from bot.views import Card
 
 log = logging.getLogger("plenary.installing")
 
-WAITS = timedelta(minutes=10)
+CONSENT_TIMEOUT = timedelta(minutes=10)
 """How long somebody may take to agree on the platform's page."""
 
 
-class Failure(Enum):
-    """Why an app was not installed."""
+class InstallFailure(Enum):
+    """Why Plenary was not installed."""
 
     CANCELLED = "cancelled"
     EXPIRED = "expired"
+    """The installation link has expired or has already been used."""
     WHOLE_ORGANISATION = "whole organisation"
+    """The installation is for a whole enterprise instead of one workspace."""
     UNREACHABLE = "unreachable"
     MISCONFIGURED = "misconfigured"
     FORBIDDEN = "forbidden"
     ACCOUNT = "account"
+    """The person's account is not ready, for example because its email address is not verified."""
 
 
 class NotInstalled(Exception):
-    def __init__(self, why: Failure, reason: str = "") -> None:
+    def __init__(self, why: InstallFailure, reason: str = "") -> None:
         super().__init__(reason or why.value)
         self.why = why
 
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """What a platform gives us when a workspace installs our app."""
+    """What a platform returns when a workspace installs Plenary."""
 
     tenant: str
     name: str
+    """The name of the workspace."""
     app: str
     installer: str
+    """The user id of the person who installed it."""
     scopes: str
     token: str = field(repr=False)
 
 
 class Installer(Protocol):
-    """A platform whose workspaces can install our app."""
+    """The platform's side of an installation."""
 
-    def page(self, state: str, back: str) -> str:
-        """The address of the platform's page where people agree. It redirects to `back` with `state`."""
+    def build_consent_url(self, state: str, redirect_url: str) -> str:
+        """Returns the URL of the platform's page where people agree.
 
-    async def exchange_code(self, code: str, back: str) -> Grant:
+        It passes `state` on to `redirect_url`.
+        """
+
+    async def exchange_code(self, code: str, redirect_url: str) -> Grant:
         """Exchanges the code that the platform sent back for a grant; raises NotInstalled."""
 
     def connect(self, tenant: str, token: str) -> Messenger:
-        """Serves a workspace from now on, or continues with a new token."""
+        """Starts serving a workspace, or continues with a new token, and returns its messenger."""
 
-    def when_removed(self, heard: Callable[[str, datetime], Awaitable[None]]) -> None:
-        """Registers a callback for workspaces that remove our app. It gets the tenant and the time."""
+    def on_removal(self, callback: Callable[[str, datetime], Awaitable[None]]) -> None:
+        """Registers a callback for when a workspace removes Plenary. It gets the tenant and the time."""
 
 
-class Removed:
-    """Replaces the messenger of a workspace that has removed our app, so that its messages wait."""
+class DisconnectedMessenger:
+    """The messenger of a workspace without a usable token, for example after it has removed Plenary.
+
+    Every call raises `ConnectionBroken`, so that the workspace's messages stay pending.
+    """
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
         raise ConnectionBroken(workspaces.APP_REMOVED_REASON)
@@ -87,45 +104,48 @@ class Removed:
 
 
 @dataclass(slots=True)
-class Installing:
-    """Keeps `messengers` in line with the stored installations, except connections from the settings."""
+class InstallationManager:
+    """Keeps `messengers` in sync with the stored installations.
+
+    Connections that are already in `messengers` at the start come from the settings, and are left alone.
+    """
 
     store: Store
     vault: Vault
     localizers: Localizers
     installers: Mapping[Platform, Installer]
     messengers: MutableMapping[Connection, Messenger]
-    _live: dict[Connection, str] = field(default_factory=dict)
-    """the encrypted token with which each workspace is served"""
+    _tokens_in_use: dict[Connection, str] = field(default_factory=dict)
+    """The encrypted token with which each workspace is served."""
     _from_settings: frozenset[Connection] = frozenset()
 
     def __post_init__(self) -> None:
         self._from_settings = frozenset(self.messengers)
         for platform, installer in self.installers.items():
-            installer.when_removed(partial(self._note_removal, platform))
+            installer.on_removal(partial(self._record_removal, platform))
 
-    async def install(self, platform: Platform, code: str, back: str) -> Installation:
+    async def install(self, platform: Platform, code: str, redirect_url: str) -> Installation:
         """Stores a new installation, serves the workspace and greets the installer; raises NotInstalled."""
-        grant = await self.installers[platform].exchange_code(code, back)
+        grant = await self.installers[platform].exchange_code(code, redirect_url)
         connection = (platform, grant.tenant)
-        sealed = self.vault.seal(grant.token, *_sealing_place(connection, grant.app))
+        sealed = self.vault.seal(grant.token, *_build_encryption_context(connection, grant.app))
 
-        def note(tx: Transaction) -> tuple[Installation, Card]:
-            here = Installation(
+        def record(tx: Transaction) -> tuple[Installation, Card]:
+            new_installation = Installation(
                 connection, grant.app, grant.name, grant.installer, grant.scopes, tx.now, sealed
             )
-            workspaces.record_installation(tx, here)
+            workspaces.record_installation(tx, new_installation)
             tenant = tx.tenants.get(*connection)
-            admitted = tenant is not None and tenant.admitted_at is not None
+            is_admitted = tenant is not None and tenant.admitted_at is not None
             l10n = self.localizers(tx.community.languages[0]).fit(tx.community)
-            return here, render_greeting(tx, grant.name, is_admitted=admitted, l10n=l10n)
+            return new_installation, render_greeting(tx, grant.name, is_admitted=is_admitted, l10n=l10n)
 
-        installation, greeting = await self.store.run(note)
+        installation, greeting = await self.store.run(record)
         await self.refresh()
         await self._greet(installation, greeting)
         return installation
 
-    async def _note_removal(self, platform: Platform, tenant: str, at: datetime) -> None:
+    async def _record_removal(self, platform: Platform, tenant: str, at: datetime) -> None:
         await self.store.run(lambda tx: workspaces.record_removal(tx, (platform, tenant), at))
         await self.refresh()
 
@@ -133,29 +153,31 @@ class Installing:
         """Starts to serve new installations and stops serving removed ones."""
         for installation in await self.store.read(lambda tx: tx.installations.all()):
             connection = installation.connection
-            is_ours_to_serve = connection[0] in self.installers and connection not in self._from_settings
-            if is_ours_to_serve and self._live.get(connection) != installation.token:
+            is_managed_here = connection[0] in self.installers and connection not in self._from_settings
+            if is_managed_here and self._tokens_in_use.get(connection) != installation.token:
                 await self._serve(installation)
 
     async def _serve(self, installation: Installation) -> None:
-        """Connects a workspace with its stored token. Without a token that we can read, its messages wait."""
+        """Connects a workspace with its stored token. Without a readable token, its messages stay pending."""
         connection = platform, tenant = installation.connection
-        self.messengers[connection] = Removed()
-        self._live[connection] = installation.token
+        self.messengers[connection] = DisconnectedMessenger()
+        self._tokens_in_use[connection] = installation.token
         if not installation.token:
             return
         try:
-            token = self.vault.open(installation.token, *_sealing_place(connection, installation.app))
-        except Locked as locked:
-            log.warning("the token of workspace %s cannot be read: %s", tenant, locked)
+            token = self.vault.open(
+                installation.token, *_build_encryption_context(connection, installation.app)
+            )
+        except Locked as error:
+            log.warning("the token of workspace %s cannot be read: %s", tenant, error)
             return
         self.messengers[connection] = self.installers[platform].connect(tenant, token)
         if not self.vault.is_current(installation.token):
             await self._reseal(installation, token)
 
     async def _reseal(self, installation: Installation, token: str) -> None:
-        """Encrypts the token with the first key, so that the operator can remove the old key."""
-        sealed = self.vault.seal(token, *_sealing_place(installation.connection, installation.app))
+        """Encrypts the token again with the current key, so that the operator can remove the old key."""
+        sealed = self.vault.seal(token, *_build_encryption_context(installation.connection, installation.app))
 
         def write(tx: Transaction) -> None:
             if tx.installations.get(installation.connection) == installation:
@@ -164,7 +186,7 @@ class Installing:
         await self.store.run(write)
 
     async def _greet(self, installation: Installation, card: Card) -> None:
-        """Greets the person who installed the app. They also see the same in their browser."""
+        """Greets the person who installed Plenary. They also see the same in their browser."""
         platform, tenant = installation.connection
         user = installation.installer
         person = IdentityKey(platform, tenant, user)
@@ -175,7 +197,10 @@ class Installing:
             log.warning("the person who installed the app was not greeted: %s", error)
 
 
-def _sealing_place(connection: Connection, app: str) -> tuple[str, str, str]:
-    """What an encrypted token is bound to. These values stay the same if a workspace joins an enterprise."""
+def _build_encryption_context(connection: Connection, app: str) -> tuple[str, str, str]:
+    """Returns the values to which an encrypted token is bound.
+
+    They stay the same if a workspace joins an enterprise.
+    """
     platform, tenant = connection
     return platform.value, app, tenant

@@ -1,4 +1,4 @@
-"""The messengers of all tenants."""
+"""Maps each tenant (a Slack workspace or a Teams tenant) to the messenger that sends its messages."""
 
 from __future__ import annotations
 
@@ -11,15 +11,16 @@ from bot.ports.messenger import Connection
 
 
 @dataclass(frozen=True, slots=True)
-class Connections(MutableMapping[Connection, Messenger]):
-    """Messengers by tenant. Tenants of a shared registration get an entry when it is first needed.
+class MessengerRegistry(MutableMapping[Connection, Messenger]):
+    """Messengers by (platform, tenant).
 
-    With separate entries, a limit or an error in one tenant does not affect the others.
+    If all tenants of a platform share one app registration, a tenant gets its entry when it is first looked
+    up. With separate entries, a rate limit or an error in one tenant does not affect the others.
     """
 
     known: dict[Connection, Messenger] = field(default_factory=dict)
     shared: dict[Platform, Messenger] = field(default_factory=dict)
-    """messengers of platforms on which all tenants share one"""
+    """The messenger of each platform on which all tenants share one."""
 
     def __getitem__(self, connection: Connection) -> Messenger:
         if connection not in self.known and (messenger := self.shared.get(connection[0])):
@@ -38,13 +39,14 @@ class Connections(MutableMapping[Connection, Messenger]):
     def __len__(self) -> int:
         return len(self.known)
 
-    async def look(self, store: Store) -> None:
-        """Adds every tenant from which this or another process has received a message.
+    async def discover_tenants(self, store: Store) -> None:
+        """Adds an entry for every tenant from which this or another process has received a message.
 
-        People of a tenant without conversations can have written in another tenant's shared channel.
+        That includes tenants without conversations, whose people may have written in another tenant's shared
+        channel.
         """
 
-        def list_heard(tx: Transaction) -> list[Connection]:
+        def list_tenants(tx: Transaction) -> list[Connection]:
             hosts = [
                 (platform, tenant)
                 for platform in self.shared
@@ -52,5 +54,6 @@ class Connections(MutableMapping[Connection, Messenger]):
             ]
             return [*hosts, *((tenant.platform, tenant.key) for tenant in tx.tenants.all())]
 
-        for connection in await store.read(list_heard):
+        for connection in await store.read(list_tenants):
+            # The lookup creates the entry.
             self.get(connection)

@@ -1,4 +1,9 @@
-"""Remembers the message with each person's last proposal, so that a typed answer can close it."""
+"""Remembers the message with each person's last proposal, so that a typed answer can close it.
+
+A proposal is a question with buttons that Plenary asks before it acts. If the person types “yes” instead of
+pressing a button, the request does not say which message has the buttons. The adapter finds it here, and
+replaces it with a card that has none.
+"""
 
 from __future__ import annotations
 
@@ -8,30 +13,38 @@ from bot.requests import Args, Reply
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card
 
-MOST = 10_000
+MAX_REMEMBERED_PEOPLE = 10_000
 
 
 class OpenProposals:
-    """It knows only the messages that this process has sent."""
+    """The last proposal to each person. It is kept in memory, so it knows only this process's messages."""
 
     def __init__(self) -> None:
-        self._latest = BoundedDict[IdentityKey, tuple[str, set[tuple[str, ...]]]](MOST)
+        self._latest = BoundedDict[IdentityKey, tuple[str, set[tuple[str, ...]]]](MAX_REMEMBERED_PEOPLE)
+        """For each person, the message's id and the (command, *arguments) of each of its buttons."""
 
-    def note(self, person: IdentityKey, reply: Reply, message: str) -> None:
-        """Remembers the id of a message in the private conversation, if it is a proposal."""
-        if reply.is_question and isinstance(reply.view, Card) and message:
+    def remember(self, person: IdentityKey, reply: Reply, message_id: str) -> None:
+        """Remembers the id of a message in the private conversation, if `reply` is a proposal."""
+        if reply.is_question and isinstance(reply.view, Card) and message_id:
             buttons = (*reply.view.buttons, find_question(reply).no or NEVER_MIND_BUTTON)
             presses = {(button.command, *Args.from_button(*button.args).to_button()) for button in buttons}
-            self._latest[person] = (message, presses)
+            self._latest[person] = (message_id, presses)
 
-    def take(self, person: IdentityKey, reply: Reply) -> str:
-        """The id of the message that a reply closes, or "". Every reply must pass here before it is sent."""
+    def pop_answered(self, person: IdentityKey, reply: Reply) -> str:
+        """Returns the id of the message whose proposal `reply` answers, or "" if there is none.
+
+        Call it for every reply before sending it, because a new question or a result also discards the
+        remembered proposal.
+        """
         if not (reply.closes or reply.is_question or reply.settles):
             return ""
-        message, presses = self._latest.pop(person, ("", set()))
-        return message if reply.closes in presses else ""
+        message_id, presses = self._latest.pop(person, ("", set()))
+        return message_id if reply.closes in presses else ""
 
 
 def build_closed_card(reply: Reply) -> Card:
-    """What replaces the proposal: only the answer's title, because the whole answer follows below."""
+    """Returns the card that replaces the proposal.
+
+    It has only the reply's title, as the reply follows below.
+    """
     return Card(reply.view.title, (), reply.view.language)

@@ -1,6 +1,14 @@
-"""Splits a date, a time or a period into the pickers of a form, and joins what they send.
+"""Splits a date, a time or a period into the pickers of a form, and joins the values that they submit.
 
-Next to the pickers is an input for the same value in words. It has the name of the value itself.
+Below the pickers is a text box in which the same value can be typed instead. The text box has the input's own
+name, and the pickers add suffixes to it. For an input `when` with “2027-05-14 15:00-16:30”:
+
+    when.picked        2027-05-14
+    when.picked.from   15:00
+    when.picked.to     16:30
+    when               the text box, empty
+
+A hidden field holds the initial value, so that `merge_picked` can tell which of the two was changed.
 """
 
 from __future__ import annotations
@@ -16,28 +24,29 @@ from bot.phrases import Localizer
 from bot.requests import CONFLICT_SEPARATOR
 from bot.views import Holds, Line
 
-PICKED = ".picked"
+PICKER_SUFFIX = ".picked"
 """Follows an input's name in the names of all its pickers."""
-PERSON = f"{PICKED}.person"
-"""Ends the name of a picker that sends the bare id of a user."""
-_FROM = f"{PICKED}.from"
-_TO = f"{PICKED}.to"
-_SHOWN = f"{PICKED}.shown"
-"""Ends the name of the hidden value with which the pickers began."""
-_WORDS = f"{PICKED}.words"
-"""Ends the name of a hidden digest: of the value with which the input for words began."""
-MOST_PICKED = 3
+PERSON_PICKER_SUFFIX = f"{PICKER_SUFFIX}.person"
+"""Ends the name of a picker that submits the bare id of a user."""
+_START_SUFFIX = f"{PICKER_SUFFIX}.from"
+_END_SUFFIX = f"{PICKER_SUFFIX}.to"
+_INITIAL_PICK_SUFFIX = f"{PICKER_SUFFIX}.shown"
+"""Ends the name of the hidden field with the pickers' initial value."""
+_INITIAL_TEXT_SUFFIX = f"{PICKER_SUFFIX}.words"
+"""Ends the name of the hidden field with a digest of the text box's initial value."""
+MAX_PICKED_USERS = 3
 
-_USER = re.compile(r"<@([\w-]{1,64})>", re.ASCII)
+_USER_MENTION = re.compile(r"<@([\w-]{1,64})>", re.ASCII)
 _DAY = r"(?P<day>\d{4}-\d\d-\d\d)"
-_HOUR = r"(?:[01]\d|2[0-3]):[0-5]\d"
-_MOMENT = re.compile(rf"{_DAY}(?: (?P<start>{_HOUR}))?", re.ASCII)
+_TIME = r"(?:[01]\d|2[0-3]):[0-5]\d"
+_MOMENT = re.compile(rf"{_DAY}(?: (?P<start>{_TIME}))?", re.ASCII)
 _FORMATS: Mapping[Holds, re.Pattern[str]] = {
     "day": _MOMENT,
     "moment": _MOMENT,
-    "period": re.compile(rf"{_DAY}(?: (?P<start>{_HOUR})(?:-(?P<end>{_HOUR}))?)?", re.ASCII),
-    "hours": re.compile(rf"(?P<start>{_HOUR})-(?P<end>{_HOUR})", re.ASCII),
+    "period": re.compile(rf"{_DAY}(?: (?P<start>{_TIME})(?:-(?P<end>{_TIME}))?)?", re.ASCII),
+    "hours": re.compile(rf"(?P<start>{_TIME})-(?P<end>{_TIME})", re.ASCII),
 }
+"""For each kind of input, the format of the values that its pickers can show."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,11 +58,14 @@ class Picker:
 
 
 def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
-    """The pickers for a value in time, which begin with that value if it is exact; none for other values."""
+    """Returns the date and time pickers for an input; none if it holds another kind of value.
+
+    They show the input's value if it has their exact format, and are empty otherwise.
+    """
     parts = _split_value(field)
-    day = Picker(f"{field.name}{PICKED}", "date", l10n.words("Day"), parts.get("day", ""))
-    start = Picker(f"{field.name}{_FROM}", "time", l10n.words("From"), parts.get("start", ""))
-    end = Picker(f"{field.name}{_TO}", "time", l10n.words("To"), parts.get("end", ""))
+    day = Picker(f"{field.name}{PICKER_SUFFIX}", "date", l10n.words("Day"), parts.get("day", ""))
+    start = Picker(f"{field.name}{_START_SUFFIX}", "time", l10n.words("From"), parts.get("start", ""))
+    end = Picker(f"{field.name}{_END_SUFFIX}", "time", l10n.words("To"), parts.get("end", ""))
     match field.holds:
         case "period":
             return [day, start, end]
@@ -67,66 +79,80 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
             return []
 
 
-def build_words_line(field: Line, l10n: Localizer) -> Line:
-    """The input below the pickers. It has the value if they cannot show it."""
+def build_text_box(field: Line, l10n: Localizer) -> Line:
+    """Returns the text box below the pickers. It contains the input's value if they cannot show it."""
+    # After a conflict the value is “picked ≠ typed”, and the text box gets the second part.
     value = field.value.partition(CONFLICT_SEPARATOR)[2] if _split_value(field) else field.value
     label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or type a date or time")
     return replace(field, label=label, value=value, optional=True, holds="")
 
 
-def say_one_is_required(field: Line, l10n: Localizer) -> str:
-    """Chats can only require a single input, so they show both the pickers and the words as optional."""
+def describe_requirement(field: Line, l10n: Localizer) -> str:
+    """Returns the hint that a picker or the text box must be filled in; "" for an optional input.
+
+    Chat platforms can only require a single input, so they show both as optional.
+    """
     return "" if field.optional else l10n.words("Required: choose above or type here.")
 
 
-def note_shown(field: Line) -> dict[str, str]:
-    """The hidden value by which `merge_picked` knows pickers or words that nobody has touched."""
+def build_initial_value_field(field: Line) -> dict[str, str]:
+    """Returns the hidden field by which `merge_picked` recognises untouched pickers or text, if one is
+    needed.
+    """
     if not (field.holds and field.value) or CONFLICT_SEPARATOR in field.value:
         return {}
     if _split_value(field):
-        return {f"{field.name}{_SHOWN}": field.value}
-    return {f"{field.name}{_WORDS}": _digest(field.value)}
+        return {f"{field.name}{_INITIAL_PICK_SUFFIX}": field.value}
+    return {f"{field.name}{_INITIAL_TEXT_SUFFIX}": _digest(field.value)}
 
 
 def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
-    """The fields with one value for each input, whether it was picked or written in words."""
-    merged = {name: text for name, text in fields.items() if PICKED not in name}
-    for name in dict.fromkeys(name.partition(PICKED)[0] for name in fields if PICKED in name):
+    """Returns the submitted fields with one value for each input, whether it was picked or typed."""
+    merged = {name: text for name, text in fields.items() if PICKER_SUFFIX not in name}
+    for name in dict.fromkeys(name.partition(PICKER_SUFFIX)[0] for name in fields if PICKER_SUFFIX in name):
         merged[name] = _choose_value(fields, name)
     return merged
 
 
 def _choose_value(fields: Mapping[str, str], name: str) -> str:
-    """The value that is new. If both are, it returns both, which the core refuses."""
-    picked = _join_parts(fields, name)
-    words = fields.get(name, "")
-    if words.strip() and picked in ("", fields.get(f"{name}{_SHOWN}")):
-        return words
-    if words.strip() in ("", picked) or _digest(words) == fields.get(f"{name}{_WORDS}"):
+    """Returns the picked or the typed value, whichever the sender has changed.
+
+    If both are new and differ, it returns “picked ≠ typed”, which the command handler refuses.
+    """
+    picked = _join_picked_parts(fields, name)
+    typed = fields.get(name, "")
+    if typed.strip() and picked in ("", fields.get(f"{name}{_INITIAL_PICK_SUFFIX}")):
+        return typed
+    if typed.strip() in ("", picked) or _digest(typed) == fields.get(f"{name}{_INITIAL_TEXT_SUFFIX}"):
         return picked
-    return f"{picked}{CONFLICT_SEPARATOR}{words}"
+    return f"{picked}{CONFLICT_SEPARATOR}{typed}"
 
 
-def _digest(words: str) -> str:
-    return format_seen_digests({"": words})
+def _digest(text: str) -> str:
+    return format_seen_digests({"": text})
 
 
 def list_picked_users(fields: Mapping[str, str]) -> list[str]:
-    """The ids of the users whom the values of a submitted form name."""
-    return [match[1] for text in fields.values() if (match := _USER.fullmatch(text))][:MOST_PICKED]
+    """Returns the ids of the first few users who were picked in a submitted form."""
+    return [match[1] for text in fields.values() if (match := _USER_MENTION.fullmatch(text))][
+        :MAX_PICKED_USERS
+    ]
 
 
-def _join_parts(fields: Mapping[str, str], name: str) -> str:
-    if user := fields.get(f"{name}{PERSON}"):
+def _join_picked_parts(fields: Mapping[str, str], name: str) -> str:
+    """Joins what the pickers of one input have submitted, as in “2027-05-14 15:00-16:30” or “<@U123>”."""
+    if user := fields.get(f"{name}{PERSON_PICKER_SUFFIX}"):
         return f"<@{user}>"
-    start = fields.get(f"{name}{_FROM}")
-    end = fields.get(f"{name}{_TO}")
-    beginning = f"{fields.get(f'{name}{PICKED}', '')} {start or ''}".strip()
-    # After a day alone, an end would be read as the offset of a time zone.
+    start = fields.get(f"{name}{_START_SUFFIX}")
+    end = fields.get(f"{name}{_END_SUFFIX}")
+    beginning = f"{fields.get(f'{name}{PICKER_SUFFIX}', '')} {start or ''}".strip()
+    # Drop an end whose start is empty: after a day alone, it would be read as the offset of a time zone. For
+    # "hours", `start` is None, because the start time is submitted in place of the day.
     return f"{beginning}-{end}" if end and start != "" else beginning
 
 
 def _split_value(field: Line) -> dict[str, str]:
+    """Returns the "day", "start" and "end" of the input's value; {} if the pickers cannot show it."""
     picked = field.value.partition(CONFLICT_SEPARATOR)[0]
     match = _FORMATS[field.holds].fullmatch(picked) if field.holds in _FORMATS else None
     parts = match.groupdict("") if match else {}

@@ -1,4 +1,8 @@
-"""Ranked ballots on platforms that only offer lists and number fields."""
+"""Helps to show ranked ballots on platforms that only offer drop-down lists and number fields.
+
+Each option of a `Ranking` gets its own list or number field, in which the voter enters its rank. If a form is
+too long even so, the voter is referred to a typed command or to the web.
+"""
 
 from __future__ import annotations
 
@@ -8,67 +12,71 @@ from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Card, Form, Ranking, Several, Style, Typed, ranking_field
 
-NO_PLACE = "-"
-"""The list's value for “no place”, because no platform accepts an empty value."""
+UNRANKED_VALUE = "-"
+"""A drop-down list's value for “not ranked”, because no platform accepts an empty value."""
 
-ZERO = "0"
-"""The number field's value for “no opinion”, because it only accepts numbers."""
+NO_OPINION_NUMBER = "0"
+"""A number field's value for “no opinion”, because it only accepts numbers."""
 
-LONGEST_COMMAND = 200  # characters
+MAX_COMMAND_LENGTH = 200
 
-_MARK = ranking_field("", "")
-_MEANINGS = {NO_PLACE: "", ZERO: NO_OPINION}
+_RANK_FIELD_SEPARATOR = ranking_field("", "")
+"""Separates the ranking's name from the option in the name of a field."""
+_SPECIAL_VALUES = {UNRANKED_VALUE: "", NO_OPINION_NUMBER: NO_OPINION}
 
 
-def list_places(field: Ranking, l10n: Localizer) -> tuple[tuple[str, str], ...]:
-    """The choices in the list for one option, as (value, label) pairs."""
-    numbers = ((str(place), str(place)) for place in range(1, len(field.options) + 1))
+def list_rank_choices(field: Ranking, l10n: Localizer) -> tuple[tuple[str, str], ...]:
+    """Returns the choices in the drop-down list of one option, as (value, label) pairs."""
+    numbers = ((str(rank), str(rank)) for rank in range(1, len(field.options) + 1))
     opinion = ((NO_OPINION, l10n.words("no opinion")),) if field.no_opinion else ()
-    return ((NO_PLACE, l10n.words("not ranked")), *numbers, *opinion)
+    return ((UNRANKED_VALUE, l10n.words("not ranked")), *numbers, *opinion)
 
 
-def get_given_places(field: Ranking) -> Mapping[str, str]:
-    """The places to show by option, as far as its inputs can show them."""
-    known = {str(place) for place in range(1, len(field.options) + 1)}
-    known |= {NO_OPINION} if field.no_opinion else set()
-    return {value: place for value, place in field.places if place in known}
+def get_initial_ranks(field: Ranking) -> Mapping[str, str]:
+    """Returns the ranks that are already filled in, by option, except those that the inputs cannot show."""
+    valid_ranks = {str(rank) for rank in range(1, len(field.options) + 1)}
+    valid_ranks |= {NO_OPINION} if field.no_opinion else set()
+    return {value: rank for value, rank in field.places if rank in valid_ranks}
 
 
-def write_numbers_hint(field: Ranking, l10n: Localizer) -> str:
-    zero = l10n.words("Enter 0 for any option that you have no opinion on.") if field.no_opinion else ""
-    return " ".join(part for part in (field.hint, zero) if part.strip())
+def format_number_fields_hint(field: Ranking, l10n: Localizer) -> str:
+    """Returns the ranking's hint for number fields. It explains 0 if “no opinion” is allowed."""
+    zero_hint = l10n.words("Enter 0 for any option that you have no opinion on.") if field.no_opinion else ""
+    return " ".join(part for part in (field.hint, zero_hint) if part.strip())
 
 
-def is_place(name: str) -> bool:
+def is_rank_field(name: str) -> bool:
     """Whether the submitted field belongs to a ranking."""
-    return _MARK in name
+    return _RANK_FIELD_SEPARATOR in name
 
 
-def parse_entry(name: str, value: str) -> str:
-    """Converts a value submitted in a ranking's field; other values stay unchanged."""
-    return _MEANINGS.get(value, value) if is_place(name) else value
+def parse_rank_value(name: str, value: str) -> str:
+    """Converts "-" and "0" in a ranking's field to unranked and “no opinion”. Other values stay unchanged."""
+    return _SPECIAL_VALUES.get(value, value) if is_rank_field(name) else value
 
 
-def is_ballot(form: Form) -> bool:
-    """Whether the form is only correct with all its options."""
+def needs_all_options(form: Form) -> bool:
+    """Whether the form must not be shortened: it is a ballot, or has a multiple choice or a ranking."""
     return bool(form.instead) or any(isinstance(field, Several | Ranking) for field in form.inputs)
 
 
-def refer_elsewhere(form: Form, l10n: Localizer, platform: str) -> Card:
-    """Says where to fill in a form that is too long for the platform."""
-    typed = " ".join(
+def render_form_too_long(form: Form, l10n: Localizer, platform: str) -> Card:
+    """Returns a card that says how else to answer a form that is too long for the platform."""
+    default_command = " ".join(
         (l10n.name("verb", form.command), *(value for name, value in form.args if name != SEEN_DIGESTS_FIELD))
     )
-    command = form.instead or typed
-    too_long = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
-    to_type = Typed(command[:LONGEST_COMMAND])
+    command = form.instead or default_command
+    notice = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
+    typed_command = Typed(command[:MAX_COMMAND_LENGTH])
     if not form.has_pages:
         return l10n.card(
-            form.title, too_long, l10n.text("Type {command} followed by your answer.", command=to_type)
+            form.title, notice, l10n.text("Type {command} followed by your answer.", command=typed_command)
         )
     return l10n.card(
         form.title,
-        too_long,
-        l10n.text("Type {command} followed by your answer, or open the form on the web.", command=to_type),
+        notice,
+        l10n.text(
+            "Type {command} followed by your answer, or open the form on the web.", command=typed_command
+        ),
         l10n.button("Open on the web", "web", style=Style.PRIMARY),
     )

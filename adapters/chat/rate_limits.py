@@ -1,4 +1,4 @@
-"""Limits how many requests one person and one tenant can send."""
+"""Limits how many requests one person and one tenant (a Slack workspace or Teams tenant) can send."""
 
 from __future__ import annotations
 
@@ -8,26 +8,27 @@ from collections.abc import Callable, Hashable
 from bot.sending.bounded_dict import BoundedDict
 from bot.sending.buckets import Rate, TokenBucket
 
-REMEMBERED = 20_000
+MAX_BUCKETS = 20_000
 
 
-PERSON = Rate(burst=30, per_second=2)
-TENANT = Rate(burst=10_000, per_second=1000)
-"""All members of a large community may press at the same moment."""
+PERSON_RATE = Rate(burst=30, per_second=2)
+TENANT_RATE = Rate(burst=10_000, per_second=1000)
+"""It is this high because all members of a large community may press a button at the same moment."""
 
 
-class Limiter:
+class RateLimiter:
     """A token bucket for each key.
 
-    `clock` returns monotonic seconds. Only the `remembered` keys used last are kept; other buckets are full.
+    `clock` returns monotonic seconds. Only the `max_buckets` most recently used buckets are kept; any other
+    key starts with a full bucket.
     """
 
     def __init__(
-        self, rate: Rate, clock: Callable[[], float] = time.monotonic, remembered: int = REMEMBERED
+        self, rate: Rate, clock: Callable[[], float] = time.monotonic, max_buckets: int = MAX_BUCKETS
     ) -> None:
         self._rate = rate
         self._clock = clock
-        self._buckets = BoundedDict[Hashable, TokenBucket](remembered)
+        self._buckets = BoundedDict[Hashable, TokenBucket](max_buckets)
 
     def take(self, key: Hashable) -> float:
         """Takes a token and returns 0; if there is none, returns the seconds until the next."""
@@ -38,19 +39,19 @@ class Limiter:
         return wait
 
 
-class Limits:
-    """A limit for each person and one for each tenant, in memory, for one platform."""
+class RateLimits:
+    """The rate limits of one platform, for each person and each tenant. They are kept in memory."""
 
     def __init__(
         self,
-        person: Rate = PERSON,
-        tenant: Rate = TENANT,
+        person: Rate = PERSON_RATE,
+        tenant: Rate = TENANT_RATE,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        self._persons = Limiter(person, clock)
-        self._tenants = Limiter(tenant, clock)
+        self._persons = RateLimiter(person, clock)
+        self._tenants = RateLimiter(tenant, clock)
 
-    def take(self, person: Hashable, tenant: Hashable) -> float:
+    def count_request(self, person: Hashable, tenant: Hashable) -> float:
         """Counts a request and returns 0. If it must be refused, returns the seconds to wait instead.
 
         Requests over a person's limit do not count for their tenant.

@@ -1,7 +1,7 @@
-"""Renders each reply once before a platform decides where to show it.
+"""Renders each reply once as a test, before the adapter decides where to show it.
 
-If that fails, a private error replaces the reply. Later it would be too late: a public reply is then
-already on its way to a channel, and a form to a dialog.
+If rendering fails, a private error replaces the reply. Later it would be too late: a public reply would
+already be on its way to a channel, and a form to a dialog.
 """
 
 from __future__ import annotations

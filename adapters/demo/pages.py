@@ -14,7 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.demo import slack, teams
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from adapters.demo.chats import Chat
@@ -97,7 +97,7 @@ class Demo:
         visit, place = await site.visit(request), request.path_params["number"] - 1
         await site.read_form(request, visit)
         if not 0 <= place < len(STEPS):
-            raise Refused(404, "the tour has no such step")
+            raise RequestRejected(404, "the tour has no such step")
         l10n = site.localizers(preferred_language(request, visit.languages))
         self.stage.begin(partial(self._tour.go, place, l10n))
         return site.redirect("/")
@@ -124,13 +124,13 @@ class Demo:
         visit = await site.visit(request)
         fields, chats = await site.read_form(request, visit), self.stage.chats
         if (persona := _get_persona(fields["as"]) if "as" in fields else _find_persona(visit)) is None:
-            raise Refused(403, "nobody was chosen")
+            raise RequestRejected(403, "nobody was chosen")
         chat = _find_chat(persona, fields)
         try:
             number, action = int(fields["message"]), dict(orjson.loads(fields.get("press", "{}")))
             page = find_page(action)
         except (KeyError, TypeError, ValueError):
-            raise Refused(400, "not a form of the chat") from None
+            raise RequestRejected(400, "not a form of the chat") from None
         if page:
             self._tour.has_read |= page == f"/{BRIEFING}"
             return await self._enter(site, visit, persona, page)
@@ -160,7 +160,7 @@ class Demo:
 
         def begin(tx: Transaction) -> None:
             if tx.accounts.get(persona.session.identity) is None:
-                raise Refused(410, "forgotten")
+                raise RequestRejected(410, "forgotten")
             session.store(tx, visit.token, persona.session)
 
         await site.store.run(begin)
@@ -172,7 +172,7 @@ class Demo:
         form = await site.read_form(request, await site.visit(request))
         finders = {"prompt": lambda tx: tx.now + YEAR, "close": find_close, "meeting": _find_meeting}
         if name not in finders:
-            raise Refused(404, "the clock does not step there")
+            raise RequestRejected(404, "the clock does not step there")
         before = stage.chats.posted
         if to := await site.store.read(finders[name]):
             stage.begin(lambda: stage.move(to, lambda: name == "prompt" and stage.chats.posted > before))
@@ -200,7 +200,7 @@ def _find_persona(visit: Visit) -> Persona | None:
 def _get_persona(number: str) -> Persona:
     if persona := {str(place): persona for place, persona in enumerate(CAST, 1)}.get(number):
         return persona
-    raise Refused(404, "there is nobody of this number")
+    raise RequestRejected(404, "there is nobody of this number")
 
 
 def _find_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
@@ -211,7 +211,7 @@ def _find_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
     try:
         return Chat(persona, conversations[int(values.get("chat", 0))], programs[values.get("program", own)])
     except (LookupError, ValueError):
-        raise Refused(404, "there is no such chat") from None
+        raise RequestRejected(404, "there is no such chat") from None
 
 
 def _find_meeting(tx: Transaction) -> datetime | None:

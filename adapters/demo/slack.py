@@ -9,8 +9,8 @@ from typing import Any
 
 import orjson
 
-from adapters.chat.asgi import Refused
-from adapters.chat.rate_limits import Limits
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.rate_limits import RateLimits
 from adapters.demo.cast import ChatPerson, Persona
 from adapters.slack import COMMAND, SlackConnection, rich_text
 from adapters.slack.channels import Channels
@@ -151,7 +151,7 @@ class SlackPerson(ChatPerson):
         workspace.channels = _KnownChannels(_NO_NETWORK, self.now)
         workspace.replies = replies = _Replies(workspace, self.localizers, list(views))
         handlers = Handlers(dispatch)
-        answer = await Listeners(handlers, Limits()).answer(workspace, {**everywhere, **payload})
+        answer = await Listeners(handlers, RateLimits()).answer(workspace, {**everywhere, **payload})
         await handlers.close(ANSWER_SECONDS)
         _apply_answer(replies, orjson.loads(answer.body or b"{}"))
         return replies.note, replies.views
@@ -199,7 +199,7 @@ def _read_input(element: Payload, fields: Mapping[str, str], persona: Persona) -
             try:
                 at = value and datetime.fromisoformat(value).replace(tzinfo=persona.clock).astimezone(UTC)
             except (ValueError, OverflowError):
-                raise Refused(400, "nothing that this field can hold") from None
+                raise RequestRejected(400, "nothing that this field can hold") from None
             return {"type": kind, "selected_date_time": at and int(at.timestamp())}
         case _:
             return {"type": kind, _CHOSEN[kind]: value}

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from importlib.resources import files
 
-from adapters.chat.form_values import predict_untouched
+from adapters.chat.form_values import predict_untouched_value
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from bot.domain.keys import Key
 from bot.domain.people.people import Member, Platform
@@ -41,7 +41,7 @@ class Line:
         """The request that agrees to what Plenary has asked about this line."""
         request = self.build_request()
         if isinstance(question, Form):
-            inputs = {field.name: predict_untouched(field) for field in question.inputs}
+            inputs = {field.name: predict_untouched_value(field) for field in question.inputs}
             return replace(
                 request, command=question.command, args=Args.from_form(dict(question.args) | inputs)
             )

@@ -10,8 +10,8 @@ from typing import Any, cast
 
 import orjson
 
-from adapters.chat.answer_cache import Profiles
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.lookup_cache import ProfileCache
 from adapters.demo.cast import ChatPerson
 from adapters.teams import NAME, TeamsConnection
 from adapters.teams.api import Connector
@@ -75,7 +75,7 @@ class TeamsPerson(ChatPerson):
     ) -> tuple[Payload | None, list[Payload]]:
         """Presses a button. Returns the private answer and the open dialogs."""
         if not isinstance(action.get("data"), dict):
-            raise Refused(400, "nothing that Teams sends")
+            raise RequestRejected(400, "nothing that Teams sends")
         data = {**action["data"], **fields}
         if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
@@ -116,7 +116,7 @@ class TeamsPerson(ChatPerson):
     def _answer(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
         connector = _Connector(self.now)
         messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.localizers, self.now)}
-        return Handlers(dispatch, self.now, self.localizers, messengers, Profiles(self.now)), connector
+        return Handlers(dispatch, self.now, self.localizers, messengers, ProfileCache(self.now)), connector
 
     def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> Arrival:
         user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}

@@ -7,12 +7,12 @@ from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from datetime import datetime
 
-from adapters.chat.asgi import App
-from adapters.chat.changes import Changes
-from adapters.chat.installing import Installing
-from adapters.chat.messengers import Connections
+from adapters.chat.asgi import AsgiApp
+from adapters.chat.changes import PlatformChanges
+from adapters.chat.installing import InstallationManager
+from adapters.chat.messengers import MessengerRegistry
 from adapters.chat.platform import ChatApp, real_now
-from adapters.chat.rate_limits import Limits
+from adapters.chat.rate_limits import RateLimits
 from adapters.encryption.key_folder import KeyFolder
 from adapters.encryption.vault import Vault
 from adapters.mail.messenger import MailMessenger
@@ -33,21 +33,21 @@ from bot.service.dispatch import Dispatch
 class Platforms:
     store: Store
     apps: list[ChatApp]
-    gates: dict[str, App]
-    messengers: Connections
+    gates: dict[str, AsgiApp]
+    messengers: MessengerRegistry
     """includes the web, which needs no credentials; installed workspaces are added later"""
-    installing: Installing | None
+    installing: InstallationManager | None
     """None if workspaces cannot install our app"""
     logins: dict[Connection, MicrosoftLogin]
 
     async def warm(self) -> None:
         """Loads the keys for Teams first, because loading an SDK can block longer than a request may take."""
         for app in reversed(self.apps):
-            await app.warm()
+            await app.warm_up()
 
     async def refresh(self) -> None:
         """Adds the tenants that other processes have met or installed."""
-        await self.messengers.look(self.store)
+        await self.messengers.discover_tenants(self.store)
         if self.installing:
             await self.installing.refresh()
 
@@ -63,7 +63,7 @@ async def open_platforms(
     signer = KeyFolder(settings.keys_folder).signer
     refused = await stack.enter_async_context(keep_counting(settings.keys_folder))
     gates = {public_address.ROUTE: public_address.build_gate(signer)}
-    messengers = Connections({(Platform.WEB, "web"): WebMessenger()})
+    messengers = MessengerRegistry({(Platform.WEB, "web"): WebMessenger()})
     logins: dict[Connection, MicrosoftLogin] = {}
     if server := settings.mail_server:
         founded = await store.read(lambda tx: tx.groups.all()[0].founded_at)
@@ -73,10 +73,10 @@ async def open_platforms(
         )
         if mail.login:
             logins[EMAIL_CONNECTION] = mail.login
-    apps, installers, limits = [], {}, Limits()
+    apps, installers, limits = [], {}, RateLimits()
     for chat in PLATFORMS:
         if ours := settings.connections(chat):
-            changes = Changes(store, chat.platform)
+            changes = PlatformChanges(store, chat.platform)
             app = await stack.enter_async_context(
                 chat.serve(ours, dispatch, localizers, limits, clock, changes)
             )
@@ -86,13 +86,15 @@ async def open_platforms(
             apps.append(app)
             if app.installer:
                 installers[chat.platform] = app.installer
-            if app.shared:
-                messengers.shared[chat.platform] = app.shared
+            if app.shared_messenger:
+                messengers.shared[chat.platform] = app.shared_messenger
         elif chat.without_credentials:
             gates[chat.route] = chat.without_credentials
     installing = None
     if installers and settings.secret_keys:
-        installing = Installing(store, Vault(settings.secret_keys), localizers, installers, messengers)
+        installing = InstallationManager(
+            store, Vault(settings.secret_keys), localizers, installers, messengers
+        )
     platforms = Platforms(store, apps, gates, messengers, installing, logins)
     await platforms.refresh()
     return platforms

@@ -17,8 +17,8 @@ from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
-from adapters.chat.asgi import App, Receive, Scope, Send
-from adapters.chat.platform import Cause, ChatPlatform, real_now
+from adapters.chat.asgi import AsgiApp, Receive, Scope, Send
+from adapters.chat.platform import ChatPlatform, RejectionCause, real_now
 from adapters.files import replace_private_file
 from adapters.program.scheduler import Scheduler
 from bot.domain.keys import join_key
@@ -39,7 +39,7 @@ class RefusedRequests:
         self._counts: Counter[str] = Counter()
         self._is_saved = True
 
-    def watch(self, chat: ChatPlatform[Any], gate: App) -> App:
+    def watch(self, chat: ChatPlatform[Any], gate: AsgiApp) -> AsgiApp:
         """Wraps a gate, and reads the reason of each refusal from its answer."""
 
         async def watched(scope: Scope, receive: Receive, send: Send) -> None:
@@ -95,9 +95,9 @@ async def keep_counting(folder: Path) -> AsyncIterator[RefusedRequests]:
         await refused.save()
 
 
-def count_refused(folder: Path, chat: ChatPlatform[Any], day: date) -> Counter[Cause]:
+def count_refused(folder: Path, chat: ChatPlatform[Any], day: date) -> Counter[RejectionCause]:
     """Adds up what all processes have refused on a day. It leaves out damaged files."""
-    total: Counter[Cause] = Counter()
+    total: Counter[RejectionCause] = Counter()
     for file in sorted(folder.glob(f"refused-{day}-*.json")):
         with suppress(OSError, ValueError, TypeError, AttributeError):
             counts = json.loads(file.read_bytes())

@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 import uvicorn
 import uvloop
 
-from adapters.chat.asgi import Answer, App, Receive, Scope, Send
+from adapters.chat.asgi import AsgiApp, HttpResponse, Receive, Scope, Send
 from adapters.program.settings import SettingsErrors
 
 log = logging.getLogger("plenary.server")
@@ -34,7 +34,9 @@ class Front:
     `unready` returns the reason why this process should not get requests, or an empty text.
     """
 
-    def __init__(self, gates: Mapping[str, App], web: App, unready: Callable[[], Awaitable[str]]) -> None:
+    def __init__(
+        self, gates: Mapping[str, AsgiApp], web: AsgiApp, unready: Callable[[], Awaitable[str]]
+    ) -> None:
         self._gates = gates
         self._web = web
         self._unready = unready
@@ -44,10 +46,10 @@ class Front:
             return
         path = scope["path"]
         if path == "/healthz":
-            await Answer.json({"status": "alive"}).send(send)
+            await HttpResponse.json({"status": "alive"}).send(send)
         elif path == "/readyz":
             reason = await self._unready()
-            await Answer.json({"status": reason or "ready"}, 503 if reason else 200).send(send)
+            await HttpResponse.json({"status": reason or "ready"}, 503 if reason else 200).send(send)
         else:
             await self._gates.get(path, self._web)(scope, receive, send)
 
@@ -124,7 +126,7 @@ def describe_address(listening: socket.socket) -> str:
 
 
 async def serve(
-    app: App,
+    app: AsgiApp,
     host: str,
     port: int,
     started: Callable[[], Awaitable[None]],

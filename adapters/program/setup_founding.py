@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass
 
-from adapters.chat.http_client import new_session
+from adapters.chat.http_client import create_http_session
 from adapters.encryption.key_folder import KeyFolder
 from adapters.formats import community
 from adapters.program.database import run_in_store
@@ -42,7 +42,7 @@ class StartCode:
 async def list_places(settings: Settings) -> list[Place]:
     """Leaves out a workspace if Slack does not say whose token it is."""
     places = []
-    async with new_session() as session:
+    async with create_http_session() as session:
         for workspace in settings.connections(SLACK):
             if token := workspace.bot_token.get_secret_value():
                 with suppress(Undelivered):

@@ -10,7 +10,7 @@ from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from adapters.chat.http_client import explain_outage
+from adapters.chat.http_client import classify_network_error
 from adapters.slack.errors import explain_error
 
 log = logging.getLogger("plenary.slack")
@@ -54,4 +54,4 @@ async def call_slack(call: Awaitable[AsyncSlackResponse]) -> AsyncSlackResponse:
         raise explain_error(error) from error
     # If an answer is not JSON, the SDK raises one of the last two.
     except (TimeoutError, ClientError, OSError, AttributeError, ValueError) as error:
-        raise explain_outage(error) from error
+        raise classify_network_error(error) from error

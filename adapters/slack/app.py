@@ -7,10 +7,10 @@ from datetime import datetime
 
 from aiohttp import ClientSession
 
-from adapters.chat.asgi import ACKNOWLEDGED, Answer, Refused
-from adapters.chat.changes import Changes
+from adapters.chat.asgi import EMPTY_OK_RESPONSE, HttpResponse, RequestRejected
+from adapters.chat.changes import PlatformChanges
 from adapters.chat.installing import Installer
-from adapters.chat.rate_limits import Limits
+from adapters.chat.rate_limits import RateLimits
 from adapters.chat.render_check import check_rendering
 from adapters.microsoft import MicrosoftLogin
 from adapters.slack import SlackClient, SlackConnection
@@ -45,9 +45,9 @@ class SlackApp:
         now: Callable[[], datetime],
         localizers: Localizers,
         session: ClientSession,
-        limits: Limits,
+        limits: RateLimits,
         clock: Callable[[], datetime] | None = None,
-        changes: Changes | None = None,
+        changes: PlatformChanges | None = None,
         client: SlackClient | None = None,
     ) -> None:
         if len({connection.team for connection in connections}) < len(connections):
@@ -64,7 +64,7 @@ class SlackApp:
         self._workspaces: dict[str, Workspace] = {}
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
         self.installer: Installer | None = None
-        self.shared = None
+        self.shared_messenger = None
         self.logins: Mapping[str, MicrosoftLogin] = {}
         self._socket_apps = {
             (app.app_token, app.api_url, app.signing_secret)
@@ -83,7 +83,7 @@ class SlackApp:
         self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
         return workspace.messenger
 
-    async def warm(self) -> None:
+    async def warm_up(self) -> None:
         """Opens the sockets of Socket Mode, which need not delay the start."""
         for app_token, api_url, signing_secret in self._socket_apps:
             client = make_client(self.session, api_url)
@@ -97,10 +97,10 @@ class SlackApp:
             await socket.close()
         await self.handlers.close(DRAIN_SECONDS)
 
-    async def route(self, teams: SlackConnections, payload: Payload) -> Answer:
+    async def route(self, teams: SlackConnections, payload: Payload) -> HttpResponse:
         """Passes a verified payload for one of `teams` to the listeners."""
         if ours := find_connection(payload, teams):
             return await self._listeners.answer(self._workspaces[ours.team], payload)
         if payload.get("type") == "event_callback":
-            return ACKNOWLEDGED  # Slack still sends events for a while after an app was removed
-        raise Refused(403, OTHER_WORKSPACE)
+            return EMPTY_OK_RESPONSE  # Slack still sends events for a while after an app was removed
+        raise RequestRejected(403, OTHER_WORKSPACE)

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 import orjson
 
-from adapters.chat.fields import is_storable, optional_text_at
+from adapters.chat.json_fields import is_storable_text, optional_text_at
 
 ACTION = "plenary"
 """The start of all our action ids."""
@@ -39,7 +39,7 @@ def write_button(command: str, args: tuple[str, ...]) -> str:
 def parse_button(value: str) -> tuple[str, tuple[str, ...]]:
     """Returns the command and arguments of a button; raises ValueError if it is not ours."""
     words = orjson.loads(value)
-    if not isinstance(words, list) or not words or not all(map(is_storable, words)):
+    if not isinstance(words, list) or not words or not all(map(is_storable_text, words)):
         raise ValueError("not a button's value")
     command, *args = words
     return command, tuple(args)
@@ -64,7 +64,7 @@ def parse_modal_data(text: str) -> ModalData:
         return ModalData()
     match orjson.loads(text):
         case {"command": str(command), "args": dict(args), "channel": str(channel), **more} if all(
-            map(is_storable, (command, channel, *args.values()))
+            map(is_storable_text, (command, channel, *args.values()))
         ):
             needed = more.get("needed")
             step = optional_text_at(more, "step")

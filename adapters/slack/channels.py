@@ -12,8 +12,8 @@ from typing import Any
 
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.answer_cache import MOST, AnswerCache
-from adapters.chat.fields import value_at
+from adapters.chat.json_fields import value_at
+from adapters.chat.lookup_cache import MAX_CACHE_ENTRIES, LookupCache
 from adapters.slack.api import call_slack
 from adapters.slack.plain_text import escape_text
 from bot.ports import Gone
@@ -33,9 +33,9 @@ class Channels:
 
     def __init__(self, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._client = client
-        self._names = AnswerCache(now, "", timedelta(hours=1))
-        self._chats = AnswerCache(now, "", timedelta(days=30))
-        self._between_people = BoundedDict[str, None](MOST)
+        self._names = LookupCache(now, "", timedelta(hours=1))
+        self._chats = LookupCache(now, "", timedelta(days=30))
+        self._between_people = BoundedDict[str, None](MAX_CACHE_ENTRIES)
 
     async def is_joined(self, channel: str) -> bool:
         """Whether we can write in a conversation; raises the exceptions of a `Messenger`."""

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from adapters.chat.addressing import US, begins_with_mention, drop_slash_command
-from adapters.chat.fields import optional_text_at, value_at
+from adapters.chat.addressing import MENTION_PLACEHOLDER, begins_with_mention, drop_slash_command
+from adapters.chat.json_fields import optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
@@ -132,7 +132,7 @@ def _mentions_us(payload: Payload, message: object) -> bool:
     bot = _find_our_user(payload)
     if not isinstance(bot, str) or value_at(message, "user") in (None, bot):
         return False
-    return US in mark_mentions(optional_text_at(message, "text"), bot)
+    return MENTION_PLACEHOLDER in mark_mentions(optional_text_at(message, "text"), bot)
 
 
 def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:
@@ -198,7 +198,7 @@ def _is_empty(message: Payload, text: str) -> bool:
 
 def _build_mention(payload: Payload, request: Request, thread: str, message: Payload, text: str) -> Mention:
     """Outside a thread, a new message without words of its own can only be meant as news."""
-    words = mark_mentions(text, _identify_bot(payload, text)).replace(US, "")
+    words = mark_mentions(text, _identify_bot(payload, text)).replace(MENTION_PLACEHOLDER, "")
     pasted = write_pasted(message)
     is_offer = bool(pasted) and not (words.strip() or thread or request.is_edit)
     return Mention(request, thread, is_offer)

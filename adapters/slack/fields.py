@@ -6,8 +6,8 @@ import re
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta
 
-from adapters.chat.asgi import Refused
-from adapters.chat.fields import value_at
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.json_fields import value_at
 
 DEEPEST = 40
 """Levels of objects and lists. Slack's own payloads have fewer."""
@@ -22,7 +22,7 @@ def text_at(source: object, *path: str | int) -> str:
     """Returns a person's text without NUL characters, which databases cannot store."""
     value = value_at(source, *path)
     if not isinstance(value, str):
-        raise Refused(400, f"no {path[-1]}")
+        raise RequestRejected(400, f"no {path[-1]}")
     return value.replace("\0", "")
 
 
@@ -30,7 +30,7 @@ def epoch_at(source: object, *path: str | int) -> datetime:
     """Returns a time in whole seconds."""
     value = value_at(source, *path)
     if not isinstance(value, int) or not 0 <= value < _LAST:
-        raise Refused(400, f"no {path[-1]}")
+        raise RequestRejected(400, f"no {path[-1]}")
     return _EPOCH + timedelta(seconds=value)
 
 
@@ -48,7 +48,7 @@ def object_at(source: object, *path: str | int) -> Mapping[str, object]:
     """Returns an object inside the payload."""
     value = value_at(source, *path)
     if not isinstance(value, dict):
-        raise Refused(400, f"no {path[-1] if path else 'fields'}")
+        raise RequestRejected(400, f"no {path[-1] if path else 'fields'}")
     return value
 
 
@@ -56,12 +56,12 @@ def instant_at(source: object, *path: str | int) -> datetime:
     """Returns a time with microseconds, which a float would round."""
     match = _TS.fullmatch(text_at(source, *path))
     if match is None:
-        raise Refused(400, f"no {path[-1]}")
+        raise RequestRejected(400, f"no {path[-1]}")
     return _EPOCH + timedelta(seconds=int(match[1]), microseconds=int(match[2].ljust(6, "0")))
 
 
 def _match_text(pattern: re.Pattern[str], source: object, path: tuple[str | int, ...]) -> str:
     value = value_at(source, *path)
     if not isinstance(value, str) or not pattern.fullmatch(value):
-        raise Refused(400, f"no {path[-1]}")
+        raise RequestRejected(400, f"no {path[-1]}")
     return value

@@ -12,9 +12,9 @@ from aiohttp import ClientSession
 from slack_sdk.web.async_client import AsyncWebClient
 from yarl import URL
 
-from adapters.chat.answer_cache import LONGEST_LOOKUP, AnswerCache
 from adapters.chat.downloads import FileHosts, is_in_domains, refuse_download, stream_file
-from adapters.chat.fields import value_at
+from adapters.chat.json_fields import value_at
+from adapters.chat.lookup_cache import LOOKUP_TIMEOUT_SECONDS, LookupCache
 from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
 from adapters.slack.message_text import is_stub, read_file
@@ -48,7 +48,7 @@ class Files:
         self._client = client
         self._api_origin = URL(connection.api_url).origin()
         # If Slack does not tell us, we try: a file whose download fails still stays a link.
-        self._has_scope = AnswerCache(now, nothing=True, kept=SCOPES_KEPT)
+        self._has_scope = LookupCache(now, default=True, lifetime=SCOPES_KEPT)
 
     async def check_downloads(self, request: Request) -> Request:
         """Without the scope, all files stay links. With it, the stubs of Slack Connect get their names."""
@@ -82,7 +82,7 @@ class Files:
     async def _look_up(self, stub: Download) -> Run | Download:
         """If Slack is slow, the stub stays, and the download asks again."""
         with suppress(Undelivered, TimeoutError):
-            async with asyncio.timeout(LONGEST_LOOKUP):
+            async with asyncio.timeout(LOOKUP_TIMEOUT_SECONDS):
                 return await self._fetch_file(stub.id)
         return stub
 

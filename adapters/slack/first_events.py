@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from adapters.chat.changes import Changes
+from adapters.chat.changes import PlatformChanges
 from adapters.slack.acts import Mention
 from bot.domain.keys import join_key
 from bot.domain.prose import Run
@@ -37,7 +37,7 @@ class FirstEvent:
 class FirstEvents:
     """The claims of all workspaces. The second event usually finds its claim in the cache."""
 
-    def __init__(self, changes: Changes | None) -> None:
+    def __init__(self, changes: PlatformChanges | None) -> None:
         self._changes = changes
         self._cache = BoundedDict[str, str](MOST_CACHED)
 

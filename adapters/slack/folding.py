@@ -8,8 +8,8 @@ from collections.abc import Sequence
 
 import orjson
 
-from adapters.chat.asgi import Refused
-from adapters.chat.fields import value_at
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.json_fields import value_at
 from adapters.slack.button_data import fits_button, parse_button, write_button
 from adapters.slack.fields import object_at, text_at
 from adapters.slack.shortening import LONGEST_LABEL
@@ -40,7 +40,7 @@ def unfold_modal(press: object) -> Json:
     view = object_at(press, "view")
     shown = view.get("blocks")
     if not isinstance(shown, list):
-        raise Refused(400, "no blocks")
+        raise RequestRejected(400, "no blocks")
     hidden = _unpack(text_at(press, "actions", 0, "value"))
     blocks: list[Json] = []
     for block in shown:
@@ -53,7 +53,7 @@ def _unpack(value: str) -> list[Json]:
         _, (packed,) = parse_button(value)
         blocks = orjson.loads(zlib.decompressobj().decompress(base64.b85decode(packed), MOST_BYTES))
     except (ValueError, zlib.error):
-        raise Refused(400, "not our button") from None
+        raise RequestRejected(400, "not our button") from None
     if not isinstance(blocks, list):
-        raise Refused(400, "not our button")
+        raise RequestRejected(400, "not our button")
     return blocks

@@ -9,16 +9,16 @@ from datetime import datetime
 from typing import Any
 
 from adapters.chat.asgi import (
-    ACKNOWLEDGED,
-    Answer,
+    EMPTY_OK_RESPONSE,
+    HttpResponse,
     Receive,
-    Refused,
+    RequestRejected,
     Scope,
     Send,
     decode_form,
-    parse_object,
+    parse_json_object,
     read_body,
-    send_answer,
+    send_response,
 )
 from adapters.slack import SlackConnection
 
@@ -35,7 +35,7 @@ OTHER_WORKSPACE = "workspace not connected"
 Payload = dict[str, Any]
 SlackConnections = Mapping[str, SlackConnection]
 """The connections of one app by team. Its signature is valid for all of them."""
-Route = Callable[[SlackConnections, Payload], Awaitable[Answer]]
+Route = Callable[[SlackConnections, Payload], Awaitable[HttpResponse]]
 
 
 class Gate:
@@ -58,9 +58,9 @@ class Gate:
         return self._apps.setdefault(signing_secret.encode(), {})
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        await send_answer(self._answer(scope, receive), send, log)
+        await send_response(self._answer(scope, receive), send, log)
 
-    async def _answer(self, scope: Scope, receive: Receive) -> Answer:
+    async def _answer(self, scope: Scope, receive: Receive) -> HttpResponse:
         if scope["method"] != "POST":
             return _answer_certificate_check(scope)
         headers = dict(scope["headers"])
@@ -68,7 +68,7 @@ class Gate:
         teams = self._verify(headers, body)
         payload = decode_payload(headers.get(b"content-type", b""), body)
         if payload.get("ssl_check") == "1":
-            return ACKNOWLEDGED
+            return EMPTY_OK_RESPONSE
         if payload.get("type") == "url_verification":
             return _repeat_challenge(payload)
         return await self._route(teams, payload)
@@ -77,55 +77,55 @@ class Gate:
         """Returns the connections of the app that signed `body`. Headers may be any bytes, not only text."""
         stamp = headers.get(b"x-slack-request-timestamp", b"")
         if not stamp.isdigit() or len(stamp) > 12:
-            raise Refused(401, "no timestamp")
+            raise RequestRejected(401, "no timestamp")
         if abs(self._now().timestamp() - int(stamp)) > FRESH_SECONDS:
-            raise Refused(401, STALE)
+            raise RequestRejected(401, STALE)
         given = headers.get(b"x-slack-signature", b"")
         signed = b"v0:%b:%b" % (stamp, body)
         for secret, teams in self._apps.items():
             expected = "v0=" + hmac.digest(secret, signed, "sha256").hex()
             if hmac.compare_digest(expected.encode(), given):
                 return teams
-        raise Refused(401, BAD_SIGNATURE)
+        raise RequestRejected(401, BAD_SIGNATURE)
 
 
 async def answer_challenges(scope: Scope, receive: Receive, send: Send) -> None:
     """Answers only Slack's check of our address. Slack sends it before we have a secret to verify it."""
-    await send_answer(_answer_challenge(scope, receive), send, log)
+    await send_response(_answer_challenge(scope, receive), send, log)
 
 
-async def _answer_challenge(scope: Scope, receive: Receive) -> Answer:
+async def _answer_challenge(scope: Scope, receive: Receive) -> HttpResponse:
     payload = decode_payload(
         dict(scope["headers"]).get(b"content-type", b""), await read_body(scope, receive, MOST_BYTES)
     )
     if payload.get("type") != "url_verification":
-        raise Refused(404, "Slack is not connected")
+        raise RequestRejected(404, "Slack is not connected")
     return _repeat_challenge(payload)
 
 
-def _answer_certificate_check(scope: Scope) -> Answer:
+def _answer_certificate_check(scope: Scope) -> HttpResponse:
     """Answers the GET request with which Slack sometimes checks our certificate."""
     if scope["method"] == "GET" and b"ssl_check=1" in scope.get("query_string", b"").split(b"&"):
-        return ACKNOWLEDGED
-    raise Refused(405, "only POST")
+        return EMPTY_OK_RESPONSE
+    raise RequestRejected(405, "only POST")
 
 
-def _repeat_challenge(payload: Payload) -> Answer:
+def _repeat_challenge(payload: Payload) -> HttpResponse:
     challenge = payload.get("challenge")
     if not isinstance(challenge, str) or len(challenge) > MOST_CHALLENGE:
-        raise Refused(400, "no challenge")
-    return Answer.json({"challenge": challenge})
+        raise RequestRejected(400, "no challenge")
+    return HttpResponse.json({"challenge": challenge})
 
 
 def decode_payload(content_type: bytes, body: bytes) -> Payload:
     """Returns the JSON object of an event or interaction, or the fields of a command."""
     kind = content_type.partition(b";")[0].strip().lower()
     if kind == b"application/json":
-        return parse_object(body)
+        return parse_json_object(body)
     if kind != b"application/x-www-form-urlencoded":
-        raise Refused(415, "neither a form nor JSON")
+        raise RequestRejected(415, "neither a form nor JSON")
     fields = parse_form(body)
-    return parse_object(fields["payload"]) if "payload" in fields else fields
+    return parse_json_object(fields["payload"]) if "payload" in fields else fields
 
 
 def parse_form(body: bytes) -> dict[str, str]:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import form_values, ranking
-from adapters.chat.pickers import build_words_line, say_one_is_required
+from adapters.chat.pickers import build_text_box, describe_requirement
 from adapters.slack.buttons import LONGEST_OPTION_VALUE
 from adapters.slack.folding import fold_blocks
 from adapters.slack.pickers import render_pickers
@@ -65,7 +65,7 @@ def predict_untouched(field: Input, l10n: Localizer) -> str:
     """What Slack sends for an input that nobody touches. Rich text has its own way to write a list."""
     if isinstance(field, Paragraph) and field.shaped:
         return write_markdown(read_input(write_input(l10n.prose(field.value).lines)))
-    return form_values.predict_untouched(field)
+    return form_values.predict_untouched_value(field)
 
 
 def list_rare(form: Form, l10n: Localizer) -> list[Input]:
@@ -89,8 +89,8 @@ def render_input(field: Input, l10n: Localizer) -> list[Json]:
     match field:
         case Line() if field.holds:
             chosen = [_render_block(*picker) for picker in render_pickers(field, l10n)]
-            hint = f"{say_one_is_required(field, l10n)} {field.hint}".strip()
-            return [*chosen, *render_input(replace(build_words_line(field, l10n), hint=hint), l10n)]
+            hint = f"{describe_requirement(field, l10n)} {field.hint}".strip()
+            return [*chosen, *render_input(replace(build_text_box(field, l10n), hint=hint), l10n)]
         case Line():
             element: Json = {"type": "plain_text_input"}
             value = field.value
@@ -170,12 +170,12 @@ def _group_options(options: list[Json]) -> Json:
 
 def _render_ranking(field: Ranking, l10n: Localizer) -> list[Json]:
     """Shows a list of places for each option, or number fields if there are many options."""
-    lists, places = len(field.options) <= MOST_LISTED, ranking.get_given_places(field)
-    hint = field.hint if lists else ranking.write_numbers_hint(field, l10n)
-    options = _render_options(ranking.list_places(field, l10n)) if lists else []
+    lists, places = len(field.options) <= MOST_LISTED, ranking.get_initial_ranks(field)
+    hint = field.hint if lists else ranking.format_number_fields_hint(field, l10n)
+    options = _render_options(ranking.list_rank_choices(field, l10n)) if lists else []
     blocks = [render_label(field.label), *([render_context(hint)] if hint.strip() else [])]
     for value, label in field.options:
-        place = places.get(value, ranking.NO_PLACE)
+        place = places.get(value, ranking.UNRANKED_VALUE)
         element = _render_list(options, place) if lists else _render_number(field, place)
         # A list has a value for “no place”; a number field can stay empty.
         blocks.append(
@@ -190,15 +190,15 @@ def _render_list(options: list[Json], place: str) -> Json:
 
 
 def _render_number(field: Ranking, place: str) -> Json:
-    least = ranking.ZERO if field.no_opinion else "1"
+    least = ranking.NO_OPINION_NUMBER if field.no_opinion else "1"
     element: Json = {
         "type": "number_input",
         "is_decimal_allowed": False,
         "min_value": least,
         "max_value": str(len(field.options)),
     }
-    if place != ranking.NO_PLACE:
-        element["initial_value"] = ranking.ZERO if place == NO_OPINION else place
+    if place != ranking.UNRANKED_VALUE:
+        element["initial_value"] = ranking.NO_OPINION_NUMBER if place == NO_OPINION else place
     return element
 
 

@@ -11,9 +11,9 @@ from slack_bolt.async_app import AsyncAck, AsyncApp, AsyncBoltRequest
 from slack_bolt.authorization import AuthorizeResult
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.asgi import JSON_HEADERS, Answer, Refused, is_deeper_than
-from adapters.chat.fields import value_at
-from adapters.chat.rate_limits import Limits
+from adapters.chat.asgi import JSON_HEADERS, HttpResponse, RequestRejected, is_deeper_than
+from adapters.chat.json_fields import value_at
+from adapters.chat.rate_limits import RateLimits
 from adapters.slack import SlackConnection, events, payloads
 from adapters.slack.acts import Act
 from adapters.slack.api import get_quiet_logger
@@ -38,7 +38,7 @@ BUSY_SECONDS = 1.0
 class Listeners:
     """Each listener reads its payload, lets a handler store the result, and only then acknowledges."""
 
-    def __init__(self, handlers: Handlers, limits: Limits) -> None:
+    def __init__(self, handlers: Handlers, limits: RateLimits) -> None:
         self._handlers = handlers
         self._limits = limits
         self._app = app = _create_app()
@@ -62,22 +62,24 @@ class Listeners:
         app.event("tokens_revoked")(self._on_tokens_revoked)
         app.event(ANY)(_ignore_event)
 
-    async def answer(self, workspace: Workspace, payload: Payload) -> Answer:
+    async def answer(self, workspace: Workspace, payload: Payload) -> HttpResponse:
         """Returns the listener's acknowledgement; raises the listener's exception, or Refused."""
         call = Call(workspace, payload, self._limits)
         if not call.is_press and is_deeper_than(payload, DEEPEST):
-            raise Refused(400, "too deep")
+            raise RequestRejected(400, "too deep")
         try:
             # In this mode Bolt takes a payload that is already verified and parsed.
             request = AsyncBoltRequest(body=payload, mode="socket_mode", context={"call": call})
             response = await self._app.async_dispatch(request)
         except Overloaded:
-            raise Refused(503, "busy, please try again", BUSY_SECONDS) from None
+            raise RequestRejected(503, "busy, please try again", BUSY_SECONDS) from None
         except Exception:
             if call.has_listener:
                 raise
-            raise Refused(400, "not understood") from None  # Bolt cannot read it, or finds no listener
-        return Answer(response.status, response.body.encode(), JSON_HEADERS if response.body else ())
+            raise RequestRejected(
+                400, "not understood"
+            ) from None  # Bolt cannot read it, or finds no listener
+        return HttpResponse(response.status, response.body.encode(), JSON_HEADERS if response.body else ())
 
     async def _on_press(self, ack: AsyncAck, call: Call) -> None:
         if press := await call.read(payloads.read_press):
@@ -175,7 +177,7 @@ class Call:
 
     workspace: Workspace
     payload: Payload
-    limits: Limits
+    limits: RateLimits
     has_listener: bool = False
     """whether Bolt could read the payload and has passed it on"""
 
@@ -188,8 +190,8 @@ class Call:
         """Counts the call for a person, or for the workspace itself; raises Refused past the limit."""
         self.has_listener = True
         team = self.workspace.connection.team
-        if wait := self.limits.take(person or team, team):
-            raise Refused(429, "too many requests", wait)
+        if wait := self.limits.count_request(person or team, team):
+            raise RequestRejected(429, "too many requests", wait)
 
     async def read(self, read_act: Callable[[Payload, SlackConnection], A | None]) -> A | None:
         """Returns what somebody did, or None if it does not concern us; raises Refused or `Overloaded`."""

@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping
 from dataclasses import replace
 
-from adapters.chat.fields import join_name
+from adapters.chat.json_fields import to_single_word
 from bot.domain.expecting import expect
 from bot.domain.prose import ProseLine
 from bot.requests import Args, Request, split_command
@@ -45,7 +45,7 @@ def _name_people_in_runs(line: ProseLine, names: Mapping[str, str]) -> ProseLine
 
 def _name_people(text: str, names: Mapping[str, str]) -> str:
     def write_mention(mention: re.Match[str]) -> str:
-        label = join_name(names.get(mention["user"], "")) or mention["label"]
+        label = to_single_word(names.get(mention["user"], "")) or mention["label"]
         return f"<@{mention['user']}{mention['pipe']}{label}>"
 
     return _MENTION.sub(write_mention, text)

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from adapters.chat.addressing import US, begins_with_mention, replace_mentions
-from adapters.chat.downloads import add_attached
-from adapters.chat.fields import list_at, optional_text_at, value_at
+from adapters.chat.addressing import MENTION_PLACEHOLDER, begins_with_mention, replace_mentions
+from adapters.chat.downloads import add_attachments
+from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
 from adapters.slack.typed_text import decode_text, mark_mentions
 from adapters.text.prose import is_followable, name_file
@@ -30,7 +30,11 @@ def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
     They are the plain line too if the message has no other words.
     """
     marked = mark_mentions(mrkdwn, bot)
-    line = decode_text(marked) if marked.replace(US, "").strip() else marked + write_pasted(message)
+    line = (
+        decode_text(marked)
+        if marked.replace(MENTION_PLACEHOLDER, "").strip()
+        else marked + write_pasted(message)
+    )
     if len(line) > MAX_RICH_TEXT_LENGTH:
         return replace_mentions(Written(line, ()))
     own = _read_own_lines(list_at(message, "blocks"), mrkdwn, _find_named(message))
@@ -39,7 +43,7 @@ def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
         lines = _put_command_first(lines)
     shape = normalise_lines([*lines, *_read_attachments(message)])
     attached = (*map(read_file, _list_attached(message)), *_list_other_parts(message))
-    return replace_mentions(add_attached(Written(line, shape), attached))
+    return replace_mentions(add_attachments(Written(line, shape), attached))
 
 
 def read_file(file: object) -> Run | Download:
@@ -107,7 +111,7 @@ def _mark_line(line: ProseLine, bot: str) -> ProseLine:
 
 def _put_command_first(lines: list[ProseLine]) -> list[ProseLine]:
     """The lines from the first mention on, followed by the tables before it."""
-    first = next((number for number, line in enumerate(lines) if US in line.plain_text), 0)
+    first = next((number for number, line in enumerate(lines) if MENTION_PLACEHOLDER in line.plain_text), 0)
     return [*lines[first:], *lines[:first]]
 
 

@@ -7,7 +7,7 @@ import logging
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from adapters.chat.fields import list_at, optional_text_at, value_at
+from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
 from adapters.slack.errors import UNABLE

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import assert_never
 
 from adapters.chat import ranking
-from adapters.chat.form_values import list_carried
+from adapters.chat.form_values import build_hidden_fields
 from adapters.slack.button_data import ACTION, ModalData, fits_modal, write_modal_data
 from adapters.slack.buttons import render_actions
 from adapters.slack.inputs import is_cut, is_offered, list_rare, predict_untouched, render_inputs
@@ -38,7 +38,7 @@ def render_modal(view: View, place: Place, channel: str, step: str = "") -> Json
         case Form():
             modal = _render_form(view, place, ModalData(view.command, channel=channel, step=step))
             l10n = place.localizers(view.language)
-            return modal or render_modal(ranking.refer_elsewhere(view, l10n, "Slack"), place, channel)
+            return modal or render_modal(ranking.render_form_too_long(view, l10n, "Slack"), place, channel)
         case _:
             assert_never(view)
 
@@ -50,9 +50,9 @@ def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
     room = Room(VIEW.blocks - len(inputs), VIEW.characters)
     blocks = render_blocks(form.title, form.intro, form.language, place, room) + inputs
     loses_text = any(is_cut(field, l10n) for field in form.inputs)
-    if loses_text or (ranking.is_ballot(form) and not _is_whole(form, blocks)):
+    if loses_text or (ranking.needs_all_options(form) and not _is_whole(form, blocks)):
         return None
-    carried = list_carried(form, lambda field: predict_untouched(field, l10n))
+    carried = build_hidden_fields(form, lambda field: predict_untouched(field, l10n))
     carried |= {field.name: "" for field in list_rare(form, l10n)}
     data = replace(data, args=carried, needed=write_missing_errors(form.inputs, l10n))
     # *More* sends a form's blocks back to Slack, and could not replace a picture that Slack then refuses.

@@ -10,8 +10,8 @@ from datetime import datetime, timedelta
 from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.answer_cache import AnswerCache
-from adapters.chat.fields import list_at, optional_text_at, value_at
+from adapters.chat.json_fields import list_at, optional_text_at, value_at
+from adapters.chat.lookup_cache import LookupCache
 from adapters.slack.api import call_slack
 from adapters.slack.mentioned_people import insert_names, list_mentioned
 from bot.ports import Uncertain, Undelivered
@@ -47,7 +47,7 @@ class People:
     def __init__(self, team: str, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._team = team
         self._client = client
-        self._profiles = AnswerCache(now, Profile(), timedelta(days=1))
+        self._profiles = LookupCache(now, Profile(), timedelta(days=1))
         self._workspace_name = ""
 
     async def get_profile(self, user: str) -> Profile:
@@ -85,7 +85,7 @@ class People:
 
     def forget(self) -> None:
         """Clears the cache, for example after the app was removed."""
-        self._profiles.forget()
+        self._profiles.clear()
 
     async def _get_profiles(self, users: Sequence[str]) -> Mapping[str, Profile]:
         return dict(zip(users, await asyncio.gather(*map(self.get_profile, users)), strict=True))

@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
 
-from adapters.chat.asgi import Refused
-from adapters.chat.fields import optional_text_at, value_at
-from adapters.chat.pickers import PICKED, Picker, list_pickers
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.json_fields import optional_text_at, value_at
+from adapters.chat.pickers import PICKER_SUFFIX, Picker, list_pickers
 from adapters.slack.fields import identifier_at
 from adapters.slack.spans import Json
 from bot.phrases import Localizer
@@ -18,7 +18,7 @@ from bot.views import Line
 def render_pickers(field: Line, l10n: Localizer) -> list[tuple[Line, Json]]:
     """The pickers for an input. They may stay empty, because people can also use words."""
     pickers = list_pickers(field, l10n)
-    only = Line(f"{field.name}{PICKED}", field.label, optional=True)
+    only = Line(f"{field.name}{PICKER_SUFFIX}", field.label, optional=True)
     if not pickers:
         return [(only, {"type": "users_select"})]
     if field.holds == "moment" and not pickers[0].value:  # it is exact in every time zone
@@ -63,7 +63,9 @@ def read_picked(state: object) -> str | None:
 
 def find_missing_inputs(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:
     """Errors for Slack, which shows them below the pickers."""
-    return {f"{name}{PICKED}": text for name, text in sentences.items() if not fields.get(name, "").strip()}
+    return {
+        f"{name}{PICKER_SUFFIX}": text for name, text in sentences.items() if not fields.get(name, "").strip()
+    }
 
 
 def _format_instant(timestamp: object) -> str:
@@ -72,4 +74,4 @@ def _format_instant(timestamp: object) -> str:
     try:
         return f"{datetime.fromtimestamp(int(str(timestamp)), UTC):%Y-%m-%d %H:%M} UTC"
     except (ValueError, OverflowError, OSError):
-        raise Refused(400, "no selected_date_time") from None
+        raise RequestRejected(400, "no selected_date_time") from None

@@ -13,7 +13,7 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from yarl import URL
 
 from adapters.chat.background import send_with_retries
-from adapters.chat.changes import Changes
+from adapters.chat.changes import PlatformChanges
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.slack import SlackConnection
 from adapters.slack.acts import Mention, Press
@@ -54,7 +54,7 @@ class Replies:
         session: ClientSession,
         channels: Channels,
         localizers: Localizers,
-        changes: Changes | None = None,
+        changes: PlatformChanges | None = None,
     ) -> None:
         self._connection = connection
         self._session = session
@@ -154,7 +154,7 @@ class Replies:
         self, reference: str, reply: Reply, request: Request, *, is_new: bool = False
     ) -> None:
         if self._changes:
-            await self._changes.note_answer(request.identity, reference, reply, is_new=is_new)
+            await self._changes.record_reply(request.identity, reference, reply, is_new=is_new)
 
     async def post_lasting(self, reply: Reply, request: Request) -> bool:
         """Posts an answer in the private conversation; returns False if Slack does not allow that.
@@ -228,7 +228,7 @@ class Replies:
             with suppress(Undelivered):
                 message = {"channel": request.conversation.id, "ts": answer, **self._render(reply, request)}
                 await send_content(lambda fields: self._client.chat_update(**fields), message)
-                self.proposals.note(request.identity, reply, answer)
+                self.proposals.remember(request.identity, reply, answer)
                 await self._note_answer(f"{request.conversation.id}:{answer}", reply, request)
                 return
         await self.post(reply, request, thread)
@@ -241,7 +241,7 @@ class Replies:
         if request.origin:
             self._answers[request.origin] = posted["ts"]
         if request.conversation.personal:
-            self.proposals.note(request.identity, reply, posted["ts"])
+            self.proposals.remember(request.identity, reply, posted["ts"])
             await self._note_answer(f"{posted['channel']}:{posted['ts']}", reply, request, is_new=True)
 
     async def publish_home(self, view: View, request: Request) -> None:

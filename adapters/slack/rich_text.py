@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from adapters.chat.fields import list_at, optional_text_at, value_at
+from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack.shortening import MOST_SECTIONS
 from adapters.slack.spans import QUOTE, write_runs
 from adapters.slack.typed_text import decode_text

@@ -13,7 +13,7 @@ from slack_sdk.socket_mode.request import SocketModeRequest
 from slack_sdk.socket_mode.response import SocketModeResponse
 from slack_sdk.web.async_client import AsyncWebClient
 
-from adapters.chat.asgi import Refused, internal_error
+from adapters.chat.asgi import RequestRejected, report_internal_error
 from adapters.slack import SlackConnection
 from adapters.slack.api import get_quiet_logger
 from adapters.slack.gate import Route
@@ -47,10 +47,10 @@ class SocketMode:
         """Acknowledges successful requests only. Slack then shows the person that a request has failed."""
         try:
             answer = await self._route(self._teams, request.payload)
-        except Refused as refusal:
-            answer = refusal.answer(log)
+        except RequestRejected as refusal:
+            answer = refusal.to_response(log)
         except Exception as error:  # noqa: BLE001 - the SDK would log its message
-            answer = internal_error(error, log)
+            answer = report_internal_error(error, log)
         if answer.status == 200:
             payload = orjson.loads(answer.body) if answer.body else None
             await client.send_socket_mode_response(SocketModeResponse(request.envelope_id, payload))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from adapters.chat.addressing import US
+from adapters.chat.addressing import MENTION_PLACEHOLDER
 from adapters.text.emoji_names import replace_emoji_names
 
 _LINK = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
@@ -28,8 +28,8 @@ def _name_mention(match: re.Match[str]) -> str:
 
 
 def mark_mentions(text: str, bot: str) -> str:
-    """Returns the text with `US` for each mention of the bot."""
-    return re.sub(rf"<@{re.escape(bot)}(?:\|[^<>]*)?>", US, text)
+    """Returns the text with `MENTION_PLACEHOLDER` for each mention of the bot."""
+    return re.sub(rf"<@{re.escape(bot)}(?:\|[^<>]*)?>", MENTION_PLACEHOLDER, text)
 
 
 def find_first_mentioned(text: str) -> str:

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from aiohttp import ClientSession
 
-from adapters.chat.changes import Changes
+from adapters.chat.changes import PlatformChanges
 from adapters.slack import SlackConnection
 from adapters.slack.api import make_client
 from adapters.slack.channels import Channels
@@ -27,7 +27,7 @@ class Workspace:
         session: ClientSession,
         localizers: Localizers,
         now: Callable[[], datetime],
-        changes: Changes | None = None,
+        changes: PlatformChanges | None = None,
     ) -> None:
         client = make_client(session, connection.api_url, connection.bot_token)
         self.connection = connection

@@ -13,7 +13,7 @@ import aiohttp
 import orjson
 from yarl import URL
 
-from adapters.chat.http_client import explain_outage
+from adapters.chat.http_client import classify_network_error
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import GCC
@@ -93,4 +93,4 @@ class Connector:
             async with self._session.request(method, address, data=content, **options) as response:
                 return response.status, response.headers, await response.read()
         except (aiohttp.ClientError, TimeoutError) as error:
-            raise explain_outage(error) from error
+            raise classify_network_error(error) from error

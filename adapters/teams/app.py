@@ -9,9 +9,9 @@ from datetime import datetime
 
 import aiohttp
 
-from adapters.chat.answer_cache import Profiles
-from adapters.chat.changes import Changes
-from adapters.chat.rate_limits import Limits
+from adapters.chat.changes import PlatformChanges
+from adapters.chat.lookup_cache import ProfileCache
+from adapters.chat.rate_limits import RateLimits
 from adapters.chat.render_check import check_rendering
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
@@ -43,9 +43,9 @@ class TeamsApp:
         now: Callable[[], datetime],
         words: Localizers,
         session: aiohttp.ClientSession,
-        limits: Limits,
+        limits: RateLimits,
         clock: Callable[[], datetime] | None = None,
-        changes: Changes | None = None,
+        changes: PlatformChanges | None = None,
     ) -> None:
         _require_distinct(connections)
         clock = clock or now
@@ -55,18 +55,18 @@ class TeamsApp:
             bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, clock)
             for bot in connections
         }
-        self.shared: Messenger = Bots(bots)
-        self.messengers: Mapping[str, Messenger] = {bot.key: self.shared for bot in connections}
+        self.shared_messenger: Messenger = Bots(bots)
+        self.messengers: Mapping[str, Messenger] = {bot.key: self.shared_messenger for bot in connections}
         checked = check_rendering(
             dispatch, lambda view, _: render_view(view, Reader("UTC", ""), words), words
         )
-        self._handlers = Handlers(checked, now, words, bots, Profiles(clock), changes)
+        self._handlers = Handlers(checked, now, words, bots, ProfileCache(clock), changes)
         self._loading: asyncio.Task[Turns] | None = None
         self._starting: asyncio.Task[None] | None = None
         self.installer = None
         self.asgi = Gate(self._tokens, limits, self._handlers, self._turns)
 
-    async def warm(self) -> None:
+    async def warm_up(self) -> None:
         """Starts to prepare what the first requests need, and returns at once."""
         self._starting = asyncio.create_task(self._prepare())
 

@@ -14,7 +14,7 @@ from functools import partial
 from botbuilder.core import ActivityHandler, BotAdapter, TurnContext
 from botbuilder.schema import Activity, ActivityTypes, ConversationReference, ResourceResponse
 
-from adapters.chat.asgi import Answer
+from adapters.chat.asgi import HttpResponse
 from adapters.chat.background import TEMPORARY_ERRORS
 from adapters.teams.handlers import Handlers, find_step
 from adapters.teams.payloads import Arrival, as_text
@@ -38,13 +38,13 @@ class SdkTurns:
         self._handler = _Handler(handlers)
         self._handlers = handlers
 
-    async def process(self, arrival: Arrival) -> Answer:
+    async def process(self, arrival: Arrival) -> HttpResponse:
         """A message can be slow, because its answer waits for its files."""
         if arrival.type == ActivityTypes.message or arrival.is_edit:
             await self._handlers.run_in_time(arrival, partial(self._run_turn, arrival))
         else:
             await self._run_turn(arrival)
-        return Answer()
+        return HttpResponse()
 
     async def _run_turn(self, arrival: Arrival) -> None:
         """An undelivered reply is only logged, because the request itself was successful."""

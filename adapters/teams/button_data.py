@@ -5,10 +5,10 @@ from __future__ import annotations
 from base64 import b64encode
 from hashlib import sha256
 
-from adapters.chat.asgi import Refused
-from adapters.chat.fields import is_storable
-from adapters.chat.form_values import read_values
-from adapters.chat.ranking import is_place, parse_entry
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.form_values import read_submitted_values
+from adapters.chat.json_fields import is_storable_text
+from adapters.chat.ranking import is_rank_field, parse_rank_value
 from adapters.teams.payloads import LONGEST_NAME, Json, as_object, as_text
 from adapters.text.emoji_names import replace_emoji_names
 from bot.requests import Args
@@ -46,24 +46,24 @@ def parse_button(data: object) -> tuple[str, Args]:
         values = as_object(as_object(values[CHOICES]).get(chosen))
     command, args, fields = values.get("command"), values.get("args"), values.get("fields")
     if not isinstance(command, str) or len(command) > LONGEST_NAME:
-        raise Refused(400, "the action names no command")
+        raise RequestRejected(400, "the action names no command")
     if isinstance(fields, dict):
         inputs = {key.removeprefix(INPUT): value for key, value in values.items() if key.startswith(INPUT)}
         named = {**fields, **{name: _read_input(name, value) for name, value in inputs.items()}}
-        if all(map(is_storable, named.values())):
-            return command, Args.from_form(read_values(named))
+        if all(map(is_storable_text, named.values())):
+            return command, Args.from_form(read_submitted_values(named))
     elif isinstance(args, list):
         tokens = [*args, values.get(as_text(values[MENU]))] if MENU in values else args
-        if all(map(is_storable, tokens)):
+        if all(map(is_storable_text, tokens)):
             return command, Args.from_button(*tokens)
-    raise Refused(400, "the action's arguments are not texts")
+    raise RequestRejected(400, "the action's arguments are not texts")
 
 
 def _read_input(name: str, value: object) -> object:
     """The value of an input. Some clients send numbers instead of text."""
-    if is_place(name) and isinstance(value, int | float) and not isinstance(value, bool):
+    if is_rank_field(name) and isinstance(value, int | float) and not isinstance(value, bool):
         value = f"{value:g}"
-    return parse_entry(name, replace_emoji_names(value)) if isinstance(value, str) else value
+    return parse_rank_value(name, replace_emoji_names(value)) if isinstance(value, str) else value
 
 
 def loses_answer(data: Json, sender: str) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
-from adapters.chat.form_values import list_carried
+from adapters.chat.form_values import build_hidden_fields
 from adapters.teams.button_data import CHOICES, MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.lines import Block
@@ -126,7 +126,7 @@ def render_choice(button: Button, words: str, name: str, *, dialog: bool) -> Blo
 
 def render_submit(form: Form, l10n: Localizer, *, dialog: bool) -> Block:
     """The row with the button that sends a form, and the form's other buttons."""
-    fields = {**list_carried(form), **list_defaults(form, l10n)}
+    fields = {**build_hidden_fields(form), **list_defaults(form, l10n)}
     data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
     action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
     others = (_render_button(b, cut_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from adapters.chat.answer_cache import AnswerCache
-from adapters.chat.fields import list_at
+from adapters.chat.json_fields import list_at
+from adapters.chat.lookup_cache import LookupCache
 from adapters.teams.api import Connector
 from adapters.teams.payloads import as_object, as_text
 from adapters.teams.reference import Reference
@@ -50,11 +50,11 @@ class Channels:
 
     def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:
         self._connector = connector
-        self._known = AnswerCache[Channel](now, Channel(), KEPT)
+        self._known = LookupCache[Channel](now, Channel(), KEPT)
 
     async def get(self, place: Reference) -> Channel:
         """The channel of a conversation in a team. It has no name if Teams does not answer."""
         return await self._known.get(place.root, lambda: fetch_channel(self._connector, place))
 
     def forget(self) -> None:
-        self._known.forget()
+        self._known.clear()

@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from adapters.chat.asgi import Answer, Refused
-from adapters.chat.fields import list_at
+from adapters.chat.asgi import HttpResponse, RequestRejected
+from adapters.chat.json_fields import list_at
 from adapters.teams.handlers import Handlers
 from adapters.teams.invokes import answer_dialog, ask_in_time, write_dialog
 from adapters.teams.lines import Block
@@ -31,28 +31,28 @@ LONGEST_LINK = 300
 THUMBNAIL = "application/vnd.microsoft.card.thumbnail"
 
 
-async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
-    """The answer to one invoke of the extension. Raises `Refused` for those that we do not offer."""
+async def answer_invoke(arrival: Arrival, handlers: Handlers) -> HttpResponse:
+    """The answer to one invoke of the extension. Raises `RequestRejected` for those that we do not offer."""
     value = as_object(arrival.raw.get("value"))
     message = as_object(value.get("messagePayload"))
     match arrival.name.removeprefix(PREFIX), value.get("commandId"):
         case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
-            return Answer.json(await answer_dialog(arrival, handlers))
+            return HttpResponse.json(await answer_dialog(arrival, handlers))
         case "fetchTask", command if command == PUT:
-            return Answer.json(await _open_form(arrival, message, handlers))
+            return HttpResponse.json(await _open_form(arrival, message, handlers))
         case "fetchTask", command if command == POST:
             reply = await ask_in_time(arrival, "", partial(handlers.offer_update, arrival, message), handlers)
-            return Answer.json(write_dialog(arrival, reply.view, handlers))
+            return HttpResponse.json(write_dialog(arrival, reply.view, handlers))
         case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
             reply = await handlers.answer_press(arrival, value)
             handlers.replies.run_later(handlers.replies.say(arrival, reply))
-            return Answer.json({})
+            return HttpResponse.json({})
         case "submitAction", _:
-            return Answer.json(await answer_dialog(arrival, handlers))
+            return HttpResponse.json(await answer_dialog(arrival, handlers))
         case "query", command if command == FIND:
-            return Answer.json(await _find_votes(arrival, value, handlers))
+            return HttpResponse.json(await _find_votes(arrival, value, handlers))
         case _:
-            raise Refused(400, "an invoke we do not offer")
+            raise RequestRejected(400, "an invoke we do not offer")
 
 
 async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dict[str, Any]:

@@ -8,8 +8,8 @@ from contextlib import aclosing
 from aiohttp import ClientSession
 from yarl import URL
 
-from adapters.chat.downloads import TEMPORARY, FileHosts, is_in_domains, stream_file
-from adapters.chat.fields import optional_text_at
+from adapters.chat.downloads import RETRYABLE_STATUSES, FileHosts, is_in_domains, stream_file
+from adapters.chat.json_fields import optional_text_at
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
 from adapters.teams.payloads import LONGEST_ID, Json, as_text
@@ -21,7 +21,7 @@ from bot.requests import Download
 
 _PICTURE_PATH = re.compile(r"(?:/[\w-]+)*/v3/attachments/(?P<id>[\w:=-]+)(?:/views/\w+)?", re.ASCII)
 """Our token would also open every other path of the Bot Connector."""
-_TEMPORARY_FOR_PICTURES = TEMPORARY | {401, 403}
+_TEMPORARY_FOR_PICTURES = RETRYABLE_STATUSES | {401, 403}
 """The Bot Connector sometimes refuses a picture that it sends a moment later."""
 
 

@@ -7,17 +7,17 @@ from collections.abc import Awaitable, Callable
 from typing import Any, Protocol
 
 from adapters.chat.asgi import (
-    Answer,
+    HttpResponse,
     Receive,
-    Refused,
+    RequestRejected,
     Scope,
     Send,
     is_deeper_than,
-    parse_object,
+    parse_json_object,
     read_body,
-    send_answer,
+    send_response,
 )
-from adapters.chat.rate_limits import Limits
+from adapters.chat.rate_limits import RateLimits
 from adapters.teams import extension, payloads
 from adapters.teams.handlers import Handlers
 from adapters.teams.invokes import answer_invoke
@@ -37,7 +37,7 @@ log = logging.getLogger("plenary.teams")
 class Turns(Protocol):
     """Handles activities that need no immediate answer."""
 
-    async def process(self, arrival: Arrival) -> Answer:
+    async def process(self, arrival: Arrival) -> HttpResponse:
         """Returns the answer to one activity."""
 
 
@@ -45,7 +45,7 @@ class Gate:
     """The ASGI application for POST /api/messages."""
 
     def __init__(
-        self, tokens: Tokens, limits: Limits, handlers: Handlers, turns: Callable[[], Awaitable[Turns]]
+        self, tokens: Tokens, limits: RateLimits, handlers: Handlers, turns: Callable[[], Awaitable[Turns]]
     ) -> None:
         self._tokens = tokens
         self._limits = limits
@@ -53,25 +53,25 @@ class Gate:
         self._turns = turns
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        await send_answer(self._answer(scope, receive), send, log)
+        await send_response(self._answer(scope, receive), send, log)
 
-    async def _answer(self, scope: Scope, receive: Receive) -> Answer:
+    async def _answer(self, scope: Scope, receive: Receive) -> HttpResponse:
         try:
             return await self._process(scope, receive)
         except Overloaded:
-            raise Refused(503, "too busy, try again", BUSY_SECONDS) from None
+            raise RequestRejected(503, "too busy, try again", BUSY_SECONDS) from None
 
-    async def _process(self, scope: Scope, receive: Receive) -> Answer:
+    async def _process(self, scope: Scope, receive: Receive) -> HttpResponse:
         if scope["method"] != "POST":
-            raise Refused(405, "only POST", headers=((b"allow", b"POST"),))
+            raise RequestRejected(405, "only POST", headers=((b"allow", b"POST"),))
         verified = await self._tokens.check(_read_authorization(scope))
         arrival = _read_arrival(verified, await read_body(scope, receive, MOST_BYTES))
         # Automatic requests of a client must not use up the limit of its person.
         is_automatic = arrival.is_refresh or arrival.name == extension.QUERY
         who = (arrival.identity.tenant, arrival.identity.user, is_automatic)
-        wait = self._limits.take(who, arrival.thread.tenant)
+        wait = self._limits.count_request(who, arrival.thread.tenant)
         if wait:
-            raise Refused(429, "too many requests", wait)
+            raise RequestRejected(429, "too many requests", wait)
         if arrival.type in BY_PEOPLE:
             arrival = await self._handlers.recognise(arrival)
         if arrival.type == "invoke" and arrival.name.startswith(extension.PREFIX):
@@ -97,10 +97,10 @@ def _read_arrival(verified: Verified, body: bytes) -> Arrival:
 
 def _parse_activity(body: bytes) -> dict[str, Any]:
     """Parses strict JSON of limited depth that has a type."""
-    raw = parse_object(body)
+    raw = parse_json_object(body)
     if not isinstance(raw.get("type"), str) or not raw["type"]:
-        raise Refused(400, "no activity")
+        raise RequestRejected(400, "no activity")
     # The number of brackets limits the depth, and most bodies have too few to need the check.
     if body.count(b"{") + body.count(b"[") > DEEPEST and is_deeper_than(raw, DEEPEST):
-        raise Refused(400, "nested too deeply")
+        raise RequestRejected(400, "nested too deeply")
     return raw

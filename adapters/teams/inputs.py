@@ -8,7 +8,7 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.chat.form_values import is_folded
-from adapters.chat.pickers import PERSON, build_words_line, list_pickers, say_one_is_required
+from adapters.chat.pickers import PERSON_PICKER_SUFFIX, build_text_box, describe_requirement, list_pickers
 from adapters.teams.button_data import INPUT
 from adapters.teams.lines import Block, render_heading
 from adapters.teams.markdown import can_escape, write_line
@@ -67,8 +67,8 @@ class _Inputs:
     def render(self, field: Input) -> list[Block]:
         match field:
             case Line() if field.holds:
-                words = self.render(build_words_line(field, self._l10n))
-                hint = self._render_hint(say_one_is_required(field, self._l10n))
+                words = self.render(build_text_box(field, self._l10n))
+                hint = self._render_hint(describe_requirement(field, self._l10n))
                 return [self._render_pickers(field), *words, *hint]
             case Line():
                 # An input of one line would lose the line breaks of a stored text.
@@ -111,7 +111,11 @@ class _Inputs:
             columns.append({"type": "Column", "width": 3 if picker.kind == "date" else 2, "items": [item]})
         if columns:
             return {"type": "ColumnSet", "columns": columns}
-        people = {"id": f"{INPUT}{field.name}{PERSON}", "label": field.label, "choices.data": _DIRECTORY}
+        people = {
+            "id": f"{INPUT}{field.name}{PERSON_PICKER_SUFFIX}",
+            "label": field.label,
+            "choices.data": _DIRECTORY,
+        }
         return {"type": "Input.ChoiceSet", **people, "choices": []}
 
     def _describe(self, field: Input) -> Block:
@@ -133,15 +137,15 @@ class _Inputs:
         Number fields are small and easy to use on phones. Lists can name “no opinion” in words, but need more
         space.
         """
-        lists, places = self._lists and field.no_opinion, ranking.get_given_places(field)
+        lists, places = self._lists and field.no_opinion, ranking.get_initial_ranks(field)
         blocks = [
             *render_heading(self._writer.list_runs((field.label,), self._l10n.language), "Medium"),
-            *self._render_hint(field.hint if lists else ranking.write_numbers_hint(field, self._l10n)),
+            *self._render_hint(field.hint if lists else ranking.format_number_fields_hint(field, self._l10n)),
         ]
-        offered = ranking.list_places(field, self._l10n) if lists else ()
+        offered = ranking.list_rank_choices(field, self._l10n) if lists else ()
         for value, label in field.options:
             block = {"id": f"{INPUT}{ranking_field(field.name, value)}", "label": label or value or " "}
-            place = places.get(value, ranking.NO_PLACE)
+            place = places.get(value, ranking.UNRANKED_VALUE)
             blocks.append(
                 render_choices(block, offered, place, style="compact")
                 if lists
@@ -152,9 +156,9 @@ class _Inputs:
 
 def _render_number(field: Ranking, block: Block, place: str) -> Block:
     """Zero means “no opinion”, if that is allowed."""
-    least = int(ranking.ZERO) if field.no_opinion else 1
+    least = int(ranking.NO_OPINION_NUMBER) if field.no_opinion else 1
     number: Block = {"type": "Input.Number", **block, "min": least, "max": len(field.options)}
-    if place != ranking.NO_PLACE:
+    if place != ranking.UNRANKED_VALUE:
         number["value"] = least if place == NO_OPINION else int(place)
     return number
 

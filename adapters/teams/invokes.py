@@ -8,8 +8,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from adapters.chat.asgi import Answer, Refused
-from adapters.chat.fields import value_at
+from adapters.chat.asgi import HttpResponse, RequestRejected
+from adapters.chat.json_fields import value_at
 from adapters.teams.button_data import OWN_VIEW, VERB, loses_answer
 from adapters.teams.handlers import BALLOT, Handlers, find_step
 from adapters.teams.payloads import Arrival, Json, as_object
@@ -24,15 +24,15 @@ TOAST = "application/vnd.microsoft.activity.message"
 DIALOG = {"height": "large", "width": "medium"}
 
 
-async def answer_invoke(arrival: Arrival, handlers: Handlers) -> Answer:
-    """Answers an invoke activity; raises `Refused` for kinds that we do not offer."""
+async def answer_invoke(arrival: Arrival, handlers: Handlers) -> HttpResponse:
+    """Answers an invoke activity; raises `RequestRejected` for kinds that we do not offer."""
     match arrival.name:
         case "adaptiveCard/action":
-            return Answer.json(await _answer_card(arrival, handlers))
+            return HttpResponse.json(await _answer_card(arrival, handlers))
         case "task/fetch" | "task/submit":
-            return Answer.json(await answer_dialog(arrival, handlers))
+            return HttpResponse.json(await answer_dialog(arrival, handlers))
         case _:
-            raise Refused(400, "an invoke we do not offer")
+            raise RequestRejected(400, "an invoke we do not offer")
 
 
 async def _answer_card(arrival: Arrival, handlers: Handlers) -> dict[str, Any]:

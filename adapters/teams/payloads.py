@@ -1,6 +1,6 @@
 """Reads activities. Every field is checked for its type and length.
 
-Everybody with a valid token can send any body, so this module only raises `Refused`.
+Everybody with a valid token can send any body, so this module only raises `RequestRejected`.
 """
 
 from __future__ import annotations
@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any
 
-from adapters.chat.asgi import Refused
-from adapters.chat.fields import list_at, value_at
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.json_fields import list_at, value_at
 from adapters.teams import TeamsConnection
 from adapters.teams.reference import PERSONAL, Posted, Reference
 from bot.domain.people.people import IdentityKey, Platform
@@ -54,7 +54,7 @@ def write_tag(name: str) -> str:
 
 def _require_id(value: object, what: str) -> str:
     if not isinstance(value, str) or not 0 < len(value) <= LONGEST_ID or not value.isprintable():
-        raise Refused(400, f"{what} is missing or is no id")
+        raise RequestRejected(400, f"{what} is missing or is no id")
     return value
 
 
@@ -201,13 +201,13 @@ class Arrival:
 
 
 def read_activity(raw: Json, connection: TeamsConnection) -> Arrival:
-    """Reads a parsed body that has a type; raises `Refused`."""
+    """Reads a parsed body that has a type; raises `RequestRejected`."""
     place, sender = as_object(raw.get("conversation")), as_object(raw.get("from"))
     home = _read_tenant(raw)
     tenant = _require_id(place.get("tenantId") or home, "the tenant")
     thread = _read_thread(raw, place, sender, tenant, connection)
     if thread.kind == PERSONAL and tenant != home:
-        raise Refused(403, "a private chat names two tenants")
+        raise RequestRejected(403, "a private chat names two tenants")
     root = thread.root
     stored = thread if root == thread.conversation else replace(thread, conversation=root)
     user = sender.get("aadObjectId") or sender.get("id")
@@ -229,7 +229,7 @@ def read_activity(raw: Json, connection: TeamsConnection) -> Arrival:
 def _read_tenant(raw: Json) -> str:
     tenant = value_at(raw, "channelData", "tenant", "id")
     if not isinstance(tenant, str) or not tenant:
-        raise Refused(403, "the activity names no tenant")
+        raise RequestRejected(403, "the activity names no tenant")
     return _require_id(tenant, "the tenant")
 
 

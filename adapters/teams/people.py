@@ -9,8 +9,8 @@ from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import quote
 
-from adapters.chat.answer_cache import AnswerCache
-from adapters.chat.fields import list_at
+from adapters.chat.json_fields import list_at
+from adapters.chat.lookup_cache import LookupCache
 from adapters.teams.api import Connector
 from adapters.teams.payloads import BOT, LONGEST_ID, as_object, as_text, make_contact
 from adapters.teams.reference import Reference
@@ -85,8 +85,8 @@ class People:
 
     def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:
         self._connector = connector
-        self._rosters = AnswerCache[Mapping[str, Member]](now, {}, ROSTER_KEPT)
-        self._newcomers = AnswerCache[Member](now, Member(""), ROSTER_KEPT)
+        self._rosters = LookupCache[Mapping[str, Member]](now, {}, ROSTER_KEPT)
+        self._newcomers = LookupCache[Member](now, Member(""), ROSTER_KEPT)
 
     async def fetch_entra_ids(self, near: Reference, ids: Iterable[str]) -> dict[str, str]:
         """Returns the Entra ids of members by the ids that this bot knows, as far as we find them."""

@@ -8,10 +8,10 @@ from datetime import datetime
 
 from aiohttp import ClientSession
 
-from adapters.chat.changes import Changes
-from adapters.chat.http_client import new_session
-from adapters.chat.platform import WRONG_TIME, Cause, ChatPlatform, real_now
-from adapters.chat.rate_limits import Limits
+from adapters.chat.changes import PlatformChanges
+from adapters.chat.http_client import create_http_session
+from adapters.chat.platform import WRONG_CLOCK_CAUSE, ChatPlatform, RejectionCause, real_now
+from adapters.chat.rate_limits import RateLimits
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection, tokens
 from adapters.teams.app import TeamsApp
@@ -27,11 +27,11 @@ async def _serve(
     bots: Sequence[TeamsConnection],
     dispatch: Dispatch,
     words: Localizers,
-    limits: Limits,
+    limits: RateLimits,
     clock: Callable[[], datetime],
-    changes: Changes,
+    changes: PlatformChanges,
 ) -> AsyncIterator[TeamsApp]:
-    async with new_session() as session:
+    async with create_http_session() as session:
         app = TeamsApp(bots, dispatch, real_now, words, session, limits, clock, changes)
         try:
             yield app
@@ -50,18 +50,18 @@ async def _check(bot: TeamsConnection, session: ClientSession, _url: str) -> lis
 
 
 _CAUSES = {
-    tokens.OTHER_BOT: Cause(
+    tokens.OTHER_BOT: RejectionCause(
         "meant for another app id", "Compare MICROSOFT_APP_ID with the ID of your Azure Bot."
     ),
-    tokens.UNKNOWN_KEY: Cause(
+    tokens.UNKNOWN_KEY: RejectionCause(
         "signed with an unknown key",
         "Check MICROSOFT_CLOUD, and look for “keys not fetched” in the log.",
     ),
-    tokens.UNKNOWN_HOST: Cause(
+    tokens.UNKNOWN_HOST: RejectionCause(
         "sent with an unknown service URL", "Check MICROSOFT_CLOUD and MICROSOFT_SERVICE_HOSTS."
     ),
-    tokens.EXPIRED: WRONG_TIME,
-    tokens.EARLY: WRONG_TIME,
+    tokens.EXPIRED: WRONG_CLOCK_CAUSE,
+    tokens.EARLY: WRONG_CLOCK_CAUSE,
 }
 
 TEAMS = ChatPlatform(

@@ -78,7 +78,7 @@ def render_view(view: View, reader: Reader, localizers: Localizers, *, dialog: b
             view = shorter
             card = render(shorter, shortened=True)
         elif isinstance(view, Form):
-            view = ranking.refer_elsewhere(view, l10n, "Teams")
+            view = ranking.render_form_too_long(view, l10n, "Teams")
             card = render(view)
         else:
             return render(Card(view.title, (), view.language), shortened=True)

@@ -11,8 +11,8 @@ from enum import Enum, auto
 from functools import partial
 from typing import Any
 
-from adapters.chat.background import TEMPORARY_ERRORS, Errands, send_with_retries
-from adapters.chat.changes import Changes
+from adapters.chat.background import TEMPORARY_ERRORS, BackgroundTasks, send_with_retries
+from adapters.chat.changes import PlatformChanges
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
 from adapters.teams.lines import Block
@@ -50,15 +50,18 @@ class Replies:
     """Shows replies to the senders of activities. `messengers` are by app id."""
 
     def __init__(
-        self, messengers: Mapping[str, TeamsMessenger], localizers: Localizers, changes: Changes | None = None
+        self,
+        messengers: Mapping[str, TeamsMessenger],
+        localizers: Localizers,
+        changes: PlatformChanges | None = None,
     ) -> None:
         self._messengers = messengers
         self._localizers = localizers
         self._changes = changes
         self._answer_ids = BoundedDict[str, str](MOST)
         self.proposals = OpenProposals()
-        self._late = Errands(at_once=MOST, most=MOST)
-        self._receipts = Errands(RECEIPTS_AT_ONCE, most=MOST)
+        self._late = BackgroundTasks(concurrency=MOST, max_queued=MOST)
+        self._receipts = BackgroundTasks(RECEIPTS_AT_ONCE, max_queued=MOST)
 
     def get_messenger(self, arrival: Arrival) -> TeamsMessenger:
         """The messenger of the bot that received the activity."""
@@ -127,16 +130,16 @@ class Replies:
     ) -> None:
         if self._changes and place.kind == PERSONAL:
             reference = Posted(place.conversation, message_id).dump()
-            self.run_later(self._changes.note_answer(arrival.identity, reference, reply, is_new=is_new))
+            self.run_later(self._changes.record_reply(arrival.identity, reference, reply, is_new=is_new))
 
     def _note_proposal(self, arrival: Arrival, reply: Reply, message_id: str) -> None:
         """Remembers the message of a reply that typed words may answer."""
         if arrival.conversation.personal:
-            self.proposals.note(arrival.identity, reply, message_id)
+            self.proposals.remember(arrival.identity, reply, message_id)
 
     def close_proposal(self, arrival: Arrival, reply: Reply) -> None:
         """Edits the message with a proposal, if typed words have answered it."""
-        if message_id := self.proposals.take(arrival.identity, reply):
+        if message_id := self.proposals.pop_answered(arrival.identity, reply):
             self.run_later(self.settle(arrival, message_id, Reply(build_closed_card(reply), settles=True)))
 
     async def show_apart(self, arrival: Arrival, reply: Reply) -> Place:

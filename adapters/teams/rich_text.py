@@ -9,8 +9,8 @@ from html import escape
 
 import orjson
 
-from adapters.chat.downloads import add_attached
-from adapters.chat.fields import list_at, value_at
+from adapters.chat.downloads import add_attachments
+from adapters.chat.json_fields import list_at, value_at
 from adapters.teams import TeamsConnection
 from adapters.teams.files import read_document, read_picture
 from adapters.teams.html_text import Reading, read_html
@@ -71,7 +71,7 @@ def read_chosen_message(message: Json, bot: TeamsConnection, mentioned: Iterable
         shape = Shape(parse_plain_text(content), tuple(_list_files(attachments, Reading(), bot)))
     subject = " ".join(as_text(message.get("subject"), MAX_LINE_LENGTH).split())
     lines = (ProseLine((Run(subject),), is_heading=True), *shape.lines) if subject else shape.lines
-    return add_attached(Written("\n".join(line.plain_text for line in lines), lines), shape.files)
+    return add_attachments(Written("\n".join(line.plain_text for line in lines), lines), shape.files)
 
 
 def _read_shape(

@@ -44,7 +44,7 @@ def shorten_view(view: View) -> View | None:
             shorter = _halve_longest(intro)
             if shorter is not None:
                 return replace(view, intro=shorter)
-            inputs = view.inputs if ranking.is_ballot(view) else tuple(map(_halve_input, view.inputs))
+            inputs = view.inputs if ranking.needs_all_options(view) else tuple(map(_halve_input, view.inputs))
             return None if inputs == view.inputs else replace(view, inputs=inputs)
         case _:
             assert_never(view)

@@ -16,7 +16,7 @@ import orjson
 from cryptography.hazmat.primitives.asymmetric.rsa import RSAPublicKey
 from jwt.types import Options
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.teams import TeamsConnection
 from adapters.teams.clouds import CLOUDS
 from bot.sending.bounded_dict import BoundedDict
@@ -50,7 +50,7 @@ _OPTIONS: Options = {
 log = logging.getLogger("plenary.teams")
 
 
-class Unauthorised(Refused):
+class Unauthorised(RequestRejected):
     """The token does not prove that the Bot Framework sent this."""
 
     def __init__(self, reason: str) -> None:

@@ -9,9 +9,9 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from adapters.chat.addressing import US, replace_mentions
-from adapters.chat.downloads import add_attached
-from adapters.chat.fields import join_name, list_at, value_at
+from adapters.chat.addressing import MENTION_PLACEHOLDER, replace_mentions
+from adapters.chat.downloads import add_attachments
+from adapters.chat.json_fields import list_at, to_single_word, value_at
 from adapters.teams.payloads import (
     BOT,
     MOST_ENTITIES,
@@ -38,7 +38,7 @@ from bot.requests import MAX_LINE_LENGTH, Written
 log = logging.getLogger("plenary.teams")
 
 LONGEST_TEXT = 2 * MAX_LINE_LENGTH  # a text that is cut here is still refused
-_OURSELVES: Json = {"id": US}
+_OURSELVES: Json = {"id": MENTION_PLACEHOLDER}
 _ENTITY = re.compile(r"&#?\w+;")
 """An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""
 _PADDING = re.compile(r"\s{2,}|^\s|\s$")
@@ -77,7 +77,8 @@ def list_unnamed(arrival: Arrival) -> list[str]:
 
 
 def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
-    """The message with `US` for each mention of us, and with `<@id|name>` for each mentioned person.
+    """The message with `MENTION_PLACEHOLDER` for each mention of us, and with `<@id|name>` for each mentioned
+    person.
 
     `known` contains Entra ids that are missing in the activity.
     """
@@ -92,8 +93,8 @@ def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
             line = _restore_line_breaks(line, lines)
             lines = lines if shape.is_formatted else ()  # the words may be Markdown
     if len(line) > MAX_RICH_TEXT_LENGTH:
-        return add_attached(Written(line, ()), shape.files)
-    return add_attached(Written(line, lines or _read_formatting(line)), shape.files)
+        return add_attachments(Written(line, ()), shape.files)
+    return add_attachments(Written(line, lines or _read_formatting(line)), shape.files)
 
 
 def _has_same_words(text: str, lines: Lines) -> bool:
@@ -175,13 +176,13 @@ def _is_person(mentioned: Json) -> bool:
 
 
 def _write_mention(person: Json, known: Mapping[str, str]) -> str:
-    if person.get("id") == US:
-        return US
+    if person.get("id") == MENTION_PLACEHOLDER:
+        return MENTION_PLACEHOLDER
     if not _is_person(person):
         return " "
     ours = as_text(person.get("id"))
     user = as_text(person.get("aadObjectId")) or known.get(ours, ours)
-    return f"<@{join_name(user, '')}|{join_name(as_text(person.get('name')))}>"
+    return f"<@{to_single_word(user, '')}|{to_single_word(as_text(person.get('name')))}>"
 
 
 def _find_mentioned(pieces: list[str], people: dict[str, list[Json]]) -> Iterator[str | Json]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import datetime
 from enum import StrEnum
 
-from adapters.chat.addressing import COMMAND
+from adapters.chat.addressing import SLASH_COMMAND
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from adapters.demo.stage import YEAR
 from adapters.terminal.entries import Completions
@@ -35,7 +35,9 @@ class Directive(StrEnum):
 
 
 HELP = {
-    f"{COMMAND} help": phrase("List Plenary’s commands. You can also type what you want as a sentence."),
+    f"{SLASH_COMMAND} help": phrase(
+        "List Plenary’s commands. You can also type what you want as a sentence."
+    ),
     "2": phrase("Press the button with this number."),
     f"{Directive.AS} Aïssa": phrase("Switch to another user. Leave out the name to list all users."),
     f"{Directive.IN} {PRIVATE}": phrase("Switch to a channel or to your private chat."),
@@ -98,7 +100,7 @@ def read_end_of_wait(words: str, now: datetime, zone: str) -> datetime:
 
 def list_completions(commands: Iterable[Command], l10n: Localizer) -> Completions:
     verbs = {
-        f"{COMMAND} {l10n.name('verb', command.name)}": l10n.words(command.summary)
+        f"{SLASH_COMMAND} {l10n.name('verb', command.name)}": l10n.words(command.summary)
         for command in commands
         if not command.hidden
     }

@@ -8,7 +8,7 @@ from datetime import datetime
 from itertools import groupby, takewhile
 from typing import assert_never
 
-from adapters.chat.addressing import COMMAND
+from adapters.chat.addressing import SLASH_COMMAND
 from adapters.terminal.entries import Fragment, Look, Row
 from adapters.text.bars import draw_bar
 from adapters.text.blocks import write_plain
@@ -156,7 +156,7 @@ class Renderer:
             case views.Code(text=text):
                 return Fragment(Look.CODE, text)
             case views.Typed(text=text):
-                return Fragment(Look.CODE, f"{COMMAND} {text}")
+                return Fragment(Look.CODE, f"{SLASH_COMMAND} {text}")
             case _:
                 assert_never(span)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 
-from adapters.chat.addressing import COMMAND
+from adapters.chat.addressing import SLASH_COMMAND
 from adapters.demo.cast import CAST, CHANNELS, NEWCOMER, Persona
 from adapters.demo.stage import YEAR, Stage
 from adapters.demo.story import find_member
@@ -173,7 +173,7 @@ class Shell:
             self.show_refusal(unsent)
             raise
         directive, _ = split_directive(line)
-        if directive is None and line.casefold().split()[:1] != [COMMAND]:
+        if directive is None and line.casefold().split()[:1] != [SLASH_COMMAND]:
             return line
         if directive is not Directive.CANCEL:
             self.show_refusal(unsent)
@@ -231,7 +231,7 @@ class Shell:
             organisation=NEWCOMER.organisation,
         )
         first_step = self._l10n.words(
-            "Try {command}, or type {line}", command=f"{COMMAND} join training", line=Directive.HELP
+            "Try {command}, or type {line}", command=f"{SLASH_COMMAND} join training", line=Directive.HELP
         )
         self._transcript.show_note((Fragment(Look.STRONG, welcome),), (Fragment(Look.PLAIN, first_step),))
 

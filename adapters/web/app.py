@@ -9,9 +9,9 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import App
-from adapters.chat.installing import Installing
-from adapters.chat.rate_limits import Limits
+from adapters.chat.asgi import AsgiApp
+from adapters.chat.installing import InstallationManager
+from adapters.chat.rate_limits import RateLimits
 from adapters.encryption.signer import Signer
 from adapters.uploads.storage import DatabaseFiles
 from adapters.web import calendars, language, live_updates, submissions
@@ -91,10 +91,10 @@ class WebApp:
         url: str,
         board_for: BoardFor,
         demo: Demo | None = None,
-        limits: Limits | None = None,
+        limits: RateLimits | None = None,
         *,
         mails: bool = False,
-        installs: Installing | None = None,
+        installs: InstallationManager | None = None,
         signer: Signer | None = None,
         find_refused: FindRefusedButtons,
         storage: DatabaseFiles | None = None,
@@ -110,7 +110,7 @@ class WebApp:
             url=url,
             board=board_for,
             demo=demo,
-            limits=limits or Limits(VISITOR),
+            limits=limits or RateLimits(VISITOR),
             mails=mails,
             signer=signer or Signer.temporary(),
             find_refused=find_refused,
@@ -127,7 +127,9 @@ class WebApp:
             _route_assets(site),
             *(slack_install.routes(site, installs) if installs else ()),
         ]
-        self.asgi: App = Guard(Compressed(Starlette(routes=routes, exception_handlers=make_handlers(site))))
+        self.asgi: AsgiApp = Guard(
+            Compressed(Starlette(routes=routes, exception_handlers=make_handlers(site)))
+        )
 
     def changed(self) -> None:
         self._hub.changed()

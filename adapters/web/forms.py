@@ -8,8 +8,8 @@ from collections.abc import Mapping
 
 from starlette.requests import Request as HttpRequest
 
-from adapters.chat.asgi import Refused, decode_form, read_body
-from adapters.chat.form_values import read_values
+from adapters.chat.asgi import RequestRejected, decode_form, read_body
+from adapters.chat.form_values import read_submitted_values
 from adapters.text.emoji_names import replace_emoji_names
 from bot.domain.spelling import hash_text
 from bot.domain.text_limits import truncate_refused_text
@@ -44,12 +44,12 @@ async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, st
     """Returns the fields of a form; refuses everything that our own forms never send."""
     kind = request.headers.get("content-type", "").partition(";")[0].strip().casefold()
     if kind != "application/x-www-form-urlencoded":
-        raise Refused(415, "not a form")
+        raise RequestRejected(415, "not a form")
     body = await read_body(request.scope, request.receive, most)
     pairs = decode_form(body, MOST_FIELDS)
     fields = {name: clean_text(value) for name, value in pairs}
     if len(fields) != len(pairs):
-        raise Refused(400, "a field came twice")
+        raise RequestRejected(400, "a field came twice")
     return fields
 
 
@@ -77,7 +77,7 @@ def parse_form(form: Mapping[str, str]) -> tuple[str, Args]:
         case ["text"]:
             return split_command(replace_emoji_names(form["text"]))
         case _:
-            raise Refused(400, "unknown form")
+            raise RequestRejected(400, "unknown form")
 
 
 def parse_button(value: str) -> tuple[str, Args]:
@@ -86,7 +86,7 @@ def parse_button(value: str) -> tuple[str, Args]:
     except (ValueError, RecursionError):
         words = None
     if not isinstance(words, list) or not words or not all(isinstance(word, str) for word in words):
-        raise Refused(400, "unknown button")
+        raise RequestRejected(400, "unknown button")
     cleaned = [word.replace("\0", "").encode("utf-8", "ignore").decode() for word in words]
     return cleaned[0], Args.from_button(*cleaned[1:])
 
@@ -107,13 +107,13 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
         if tick := _TICK.fullmatch(name):
             others = [other for other in filled.get(tick[2], "").split(",") if other != value]
             filled[tick[2]] = ",".join(filter(None, (*others, value if tick[1] == "tick" else "")))
-    return read_values(carried | filled)
+    return read_submitted_values(carried | filled)
 
 
 def request_id(form: Mapping[str, str]) -> str:
     """Identifies a form, so that it only counts once if it is sent twice. Any change gives another id."""
     once = form.get("once", "")
     if not _ONCE.fullmatch(once):
-        raise Refused(400, "unknown form")
+        raise RequestRejected(400, "unknown form")
     content = json.dumps(sorted(form.items()), ensure_ascii=True)
     return f"{once}{hash_text(content)[:24]}"

@@ -14,7 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web.live_pages import PageState, choose_page
 from adapters.web.live_rounds import OpenPage, read_updates
 from adapters.web.site import Site
@@ -62,7 +62,7 @@ class Hub:
     def admit(self, person: Hashable) -> None:
         """Refuses another page if too many are open."""
         if self.closed or len(self._pages) >= self._most or self._persons[person] >= MOST_EACH:
-            raise Refused(503, "too many open pages", 60)
+            raise RequestRejected(503, "too many open pages", 60)
 
     @contextmanager
     def register(self, person: Hashable) -> Iterator[Outbox]:
@@ -141,10 +141,10 @@ def routes(site: Site, hub: Hub) -> list[Route]:
     async def events(request: HttpRequest) -> Response:
         visit = await site.visit(request)
         if visit.session is None or not visit.sees:
-            raise Refused(403, "no events without a sign-in")
+            raise RequestRejected(403, "no events without a sign-in")
         shown = request.headers.get("last-event-id") or request.query_params.get("shown", "")
         if not _SHOWN.fullmatch(shown):
-            raise Refused(400, "this page is too old; load it again")
+            raise RequestRejected(400, "this page is too old; load it again")
         hub.admit(visit.session.identity)
         page = OpenPage(request, visit, choose_page(site, visit), PageState(shown))
         return StreamingResponse(follower.stream(page), 200, _HEADERS, "text/event-stream")

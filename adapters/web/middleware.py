@@ -10,7 +10,7 @@ from typing import Any
 
 from starlette.middleware.gzip import GZipMiddleware
 
-from adapters.chat.asgi import Answer, App, Receive, Scope, Send
+from adapters.chat.asgi import AsgiApp, HttpResponse, Receive, Scope, Send
 from adapters.web.stored_answers import DONE
 
 log = logging.getLogger("plenary.web")
@@ -39,7 +39,7 @@ class Compressed:
     Members' files stay uncompressed too, so that browsers know their length and can continue a download.
     """
 
-    def __init__(self, app: App) -> None:
+    def __init__(self, app: AsgiApp) -> None:
         self._app = app
         self._compressing = GZipMiddleware(app, compresslevel=6)  # 9 takes much longer and saves little
 
@@ -52,7 +52,7 @@ class Compressed:
 class Guard:
     """Adds the security headers that an answer lacks, and answers if `app` fails before it sends anything."""
 
-    def __init__(self, app: App) -> None:
+    def __init__(self, app: AsgiApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -74,4 +74,4 @@ class Guard:
                 reference = secrets.token_hex(4)
                 log.exception("page failed", extra={"reference": reference})
                 content = {"error": "something went wrong here", "reference": reference}
-                await Answer.json(content, 500).send(guard)
+                await HttpResponse.json(content, 500).send(guard)

@@ -10,7 +10,7 @@ from python_multipart.exceptions import FormParserError
 from python_multipart.multipart import MultipartParser, parse_options_header
 from starlette.requests import Request as HttpRequest
 
-from adapters.chat.asgi import Disconnected, Refused
+from adapters.chat.asgi import Disconnected, RequestRejected
 from bot.ports.files import ByteStream
 
 STALL_SECONDS = 120.0
@@ -68,7 +68,7 @@ class MultipartBody:
         async for piece in self.read_content():
             value += piece
             if len(value) > LONGEST_FIELD:
-                raise Refused(400, "a field is too long")
+                raise RequestRejected(400, "a field is too long")
         return value.decode(errors="replace")
 
     async def _read_event(self) -> Part | bytes | None:
@@ -81,24 +81,24 @@ class MultipartBody:
             async with asyncio.timeout(STALL_SECONDS):
                 message = await self._receive()
         except TimeoutError:
-            raise Refused(408, "the upload has stalled") from None
+            raise RequestRejected(408, "the upload has stalled") from None
         if message["type"] == "http.disconnect":
             raise Disconnected
         piece = message.get("body", b"")
         self._room -= len(piece)
         if self._room < 0:
-            raise Refused(413, "too large")
+            raise RequestRejected(413, "too large")
         try:
             self._parser.write(piece)
         except FormParserError:
-            raise Refused(400, _MALFORMED) from None
+            raise RequestRejected(400, _MALFORMED) from None
         if not (message.get("more_body") or self._is_complete):
-            raise Refused(400, "the end of the form is missing")
+            raise RequestRejected(400, "the end of the form is missing")
 
     def _make_parser(self, content_type: str) -> MultipartParser:
         kind, options = parse_options_header(content_type)
         if kind != b"multipart/form-data" or not options.get(b"boundary"):
-            raise Refused(415, _MALFORMED)
+            raise RequestRejected(415, _MALFORMED)
         try:
             return MultipartParser(
                 options[b"boundary"],
@@ -113,7 +113,7 @@ class MultipartBody:
                 },
             )
         except FormParserError:
-            raise Refused(400, _MALFORMED) from None
+            raise RequestRejected(400, _MALFORMED) from None
 
     def _add_header_name(self, data: bytes, start: int, end: int) -> None:
         self._header_name += data[start:end]
@@ -128,7 +128,7 @@ class MultipartBody:
     def _begin_part(self) -> None:
         self._parts += 1
         if self._parts > MOST_PARTS:
-            raise Refused(400, "too many parts")
+            raise RequestRejected(400, "too many parts")
         _, options = parse_options_header(self._disposition)
         self._disposition = b""
         filename = _decode_name(options[b"filename"]) if b"filename" in options else None

@@ -15,8 +15,8 @@ from jinja2 import Environment
 from jinja2.filters import do_mark_safe
 
 from adapters.chat import ranking
-from adapters.chat.form_values import is_folded, list_carried
-from adapters.chat.pickers import build_words_line, list_pickers
+from adapters.chat.form_values import build_hidden_fields, is_folded
+from adapters.chat.pickers import build_text_box, list_pickers
 from adapters.text.card_text import prepare_paragraph
 from adapters.text.directions import isolate_spans
 from adapters.text.prose import read_markdown
@@ -359,7 +359,7 @@ class Renderer:
         return self._call(
             "form",
             form=form,
-            carried=list_carried(form),
+            carried=build_hidden_fields(form),
             others=[(b.label, json.dumps((b.command, *b.args)), self._find_address(b)) for b in form.others],
             intro=self.elements(form.intro, level + 1 if level else 3),
             inputs=[html for name, html in inputs if name not in folded],
@@ -409,7 +409,7 @@ class Renderer:
             fits = picker and (not field.value or picker[1].fullmatch(field.value))
             return self._call("line", **shared, picker=picker[0] if picker and fits else "")
         if pickers := list_pickers(field, l10n):
-            return self._call("times", **shared, pickers=pickers, typed=build_words_line(field, l10n))
+            return self._call("times", **shared, pickers=pickers, typed=build_text_box(field, l10n))
         is_listed = field.value in ("", *dict(self.people))
         if field.holds == "person" and self.people and (is_listed or not shared["wrong"]):
             known = () if is_listed else ((field.value, field.value),)
@@ -420,7 +420,7 @@ class Renderer:
         return self._call("line", **shared, picker="")
 
     def _render_ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
-        places, name = ranking.get_given_places(field), field.name
+        places, name = ranking.get_initial_ranks(field), field.name
         rows = [
             (views.ranking_field(name, value), label or value, places.get(value, ""))
             for value, label in field.options

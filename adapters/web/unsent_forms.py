@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web import forms
 from adapters.web.site import Site
 from bot.domain.text_limits import MAX_VALUE_LENGTH, truncate_refused_text
@@ -53,7 +53,7 @@ def read_kept_form(request: HttpRequest) -> dict[str, str]:
         if not isinstance(form, dict) or not all(isinstance(value, str) for value in form.values()):
             return {}
         forms.parse_form(form)
-    except (ValueError, zlib.error, Refused):
+    except (ValueError, zlib.error, RequestRejected):
         return {}
     return form
 

@@ -130,7 +130,7 @@ def _rehearse(world: World) -> Iterator[None]:
     connection = world.store._connection
     with (
         seed_secrets() as secrets,
-        patch("adapters.web.api.routes.Limits.take", lambda *_: 0),
+        patch("adapters.web.api.routes.RateLimits.count_request", lambda *_: 0),
         patch("adapters.formats.documents.workshop.write_file", write_file),  # a process takes too long
         connection.begin() as transaction,
         patch.object(connection, "begin", connection.begin_nested),

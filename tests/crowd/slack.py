@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo
 
 from aiohttp import ClientSession
 
-from adapters.chat.changes import Changes
+from adapters.chat.changes import PlatformChanges
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import Platform
@@ -61,7 +61,7 @@ class SlackChat:
                 fake.add_channel(team, _name_channel(team, channel), channel, (), private=is_private)
             ours = SlackConnection(team, fake.app.id, fake.signing_secret, f"xoxb-{team}")
             connections.append(replace(ours, api_url=fake.api_url))
-        changes = Changes(world.store, self.platform)
+        changes = PlatformChanges(world.store, self.platform)
         self.app = SlackApp(
             connections, world.dispatch, lambda: world.now, WORDS, session, allow_all(), changes=changes
         )

@@ -29,7 +29,7 @@ from tests.standins.slack import FakeSlack
 from tests.standins.teams import FakeTeams
 
 _WITHOUT_HURRY = {
-    "adapters.chat.answer_cache.LONGEST_LOOKUP": PATIENCE,
+    "adapters.chat.lookup_cache.LOOKUP_TIMEOUT_SECONDS": PATIENCE,
     "adapters.microsoft.TIMEOUT": ClientTimeout(PATIENCE),
     "adapters.slack.handlers.LONGEST_NOTE": PATIENCE,
     "adapters.slack.handlers.WAITS": PATIENCE,

@@ -14,7 +14,7 @@ from uuid import NAMESPACE_DNS, uuid5
 from aiohttp import ClientSession
 
 import adapters.teams.botframework  # noqa: F401 - the adapter would load it in the middle of a move
-from adapters.chat.changes import Changes
+from adapters.chat.changes import PlatformChanges
 from adapters.teams.app import TeamsApp
 from adapters.teams.button_data import parse_button
 from bot.domain.people.people import IdentityKey, Platform
@@ -60,7 +60,7 @@ class TeamsChat:
         }
         fake.directory.install(fake.app, team)
         fake.directory.consent(fake.app, team)
-        changes = Changes(world.store, self.platform)
+        changes = PlatformChanges(world.store, self.platform)
         self.app = TeamsApp(
             [connection(fake)],
             world.dispatch,

@@ -19,8 +19,8 @@ from urllib.parse import quote, urlencode
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute, Mount, Route
 
-from adapters.chat.installing import Installer, Installing
-from adapters.chat.rate_limits import Limits
+from adapters.chat.installing import InstallationManager, Installer
+from adapters.chat.rate_limits import RateLimits
 from adapters.demo.pages import Demo
 from adapters.encryption.vault import Vault
 from adapters.program.readiness import Readiness
@@ -85,8 +85,8 @@ def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebA
         office.store, office.seals, REGISTRY, WORDS, URL, lambda: None, mails=True, downloader=downloader
     )
     slack = Mock(Installer)
-    slack.page.return_value = "https://slack.example.org/agree"
-    installing = Installing(office.store, Vault(["secret"]), WORDS, {Platform.SLACK: slack}, {})
+    slack.build_consent_url.return_value = "https://slack.example.org/agree"
+    installing = InstallationManager(office.store, Vault(["secret"]), WORDS, {Platform.SLACK: slack}, {})
     return WebApp(
         office.store,
         dispatch,
@@ -94,7 +94,7 @@ def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebA
         URL,
         board,
         demo,
-        Limits(UNLIMITED, UNLIMITED),
+        RateLimits(UNLIMITED, UNLIMITED),
         mails=True,
         installs=installing,
         signer=office.seals.signer,

@@ -8,7 +8,7 @@ import orjson
 from pydantic import ValidationError
 from starlette.requests import Request as HttpRequest
 
-from adapters.chat.asgi import Disconnected, Refused, parse_object, read_body
+from adapters.chat.asgi import Disconnected, RequestRejected, parse_json_object, read_body
 from adapters.web.api.posts import EVERYBODY, FIELD_NAMES, Post
 from adapters.web.api.resources import Wrong
 from adapters.web.api.schemas import Created
@@ -70,12 +70,12 @@ async def _read_post(kind: type[Post], request: HttpRequest) -> Post:
         raise Wrong(unknown, "send all fields in the body")
     media_type = request.headers.get("content-type", "").partition(";")[0]
     if media_type.strip().lower() != "application/json":
-        raise Refused(415, "send JSON, with “Content-Type: application/json”")
+        raise RequestRejected(415, "send JSON, with “Content-Type: application/json”")
     try:
         body = await read_body(request.scope, request.receive, LARGEST_BODY)
     except Disconnected:
-        raise Refused(400, "the body is incomplete") from None
-    parse_object(body)
+        raise RequestRejected(400, "the body is incomplete") from None
+    parse_json_object(body)
     try:
         return kind.model_validate_json(body)
     except ValidationError as error:
@@ -96,7 +96,7 @@ def _build_request(tx: Transaction, token: Token, use: TokenUse, post: Post) -> 
     open_accounts = (one for one in tx.accounts.of_member(owner.id) if not one.is_closed)
     accounts = [one for one in open_accounts if find_actor(tx, one.key, owner).admitted]
     if not accounts:
-        raise Refused(403, "the owner of this token has no active account in a connected workspace")
+        raise RequestRejected(403, "the owner of this token has no active account in a connected workspace")
     chats = filter(None, map(tx.conversations.get_private, accounts))
     chat = next((one.key for one in chats), NO_CHAT)
     return Request(use.key, accounts[0].key, chat, post.command, args, in_chat=False, token=use)
@@ -110,9 +110,9 @@ async def _dispatch(site: Site, request: Request) -> Reply:
             f"{KEY_HEADER}: this key was already used for another request", KEY_HEADER
         ) from None
     except DailyLimitReached as limit:
-        raise Refused(
+        raise RequestRejected(
             429, f"a token can create at most {MAX_POSTS_PER_DAY} posts in 24 hours", limit.wait
         ) from None
     except CommitUnknown:
         why = f"the post may or may not have been created; retry with the same {KEY_HEADER}"
-        raise Refused(503, why, wait=2) from None
+        raise RequestRejected(503, why, retry_after=2) from None

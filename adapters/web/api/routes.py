@@ -24,8 +24,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Mount, Route
 
-from adapters.chat.asgi import Refused
-from adapters.chat.rate_limits import Limits
+from adapters.chat.asgi import RequestRejected
+from adapters.chat.rate_limits import RateLimits
 from adapters.web.api.converters import Reader
 from adapters.web.api.openapi import HIDDEN, describe_api
 from adapters.web.api.posting import Unprocessable, submit_post
@@ -70,14 +70,14 @@ def mount_api(api: Api) -> Mount:
             compressed(f"/{resource.name}/{{id}}", api.serve_item(resource)),
         ]
     paths += [Route(f"/{kind.route}", partial(api.serve_post, kind), methods=["POST"]) for kind in POSTS]
-    errors = (Refused, Wrong, Unprocessable, HTTPException, Overloaded, Exception)
+    errors = (RequestRejected, Wrong, Unprocessable, HTTPException, Overloaded, Exception)
     return Mount("/api/v1", Starlette(routes=paths, exception_handlers=dict.fromkeys(errors, _answer_error)))
 
 
 @dataclass(frozen=True, slots=True)
 class Api:
     site: Site
-    limits: Limits = field(default_factory=lambda: Limits(TOKEN, ADDRESS))
+    limits: RateLimits = field(default_factory=lambda: RateLimits(TOKEN, ADDRESS))
 
     def serve_list(self, resource: Resource[Any, Any]) -> Serve:
         def read_part(request: HttpRequest, reader: Reader) -> BaseModel:
@@ -105,7 +105,7 @@ class Api:
             if file is None or not reader.may_read(file):
                 raise _refuse_missing(reader)
             if not file.is_kept:
-                raise Refused(STATUSES[file.state], _WITHOUT_CONTENT[file.state])
+                raise RequestRejected(STATUSES[file.state], _WITHOUT_CONTENT[file.state])
             return file
 
         return await self._serve(request, find_file, partial(send_file, request, self.site.files))
@@ -114,7 +114,7 @@ class Api:
         secret = self._read_secret(request)
         token = await self.site.store.read(lambda tx: _find_token(tx, secret))
         if not token.can_post:
-            raise Refused(403, _ONLY_READS)
+            raise RequestRejected(403, _ONLY_READS)
         try:
             created = await submit_post(self.site, kind, token, request)
         except TokenEnded:
@@ -125,8 +125,8 @@ class Api:
     def _read_secret(self, request: HttpRequest) -> str:
         """Counts the request towards the rate limits."""
         scheme, _, secret = request.headers.get("authorization", "").partition(" ")
-        if wait := self.limits.take(secret, request.client.host if request.client else ""):
-            raise Refused(429, "too many requests", wait)
+        if wait := self.limits.count_request(secret, request.client.host if request.client else ""):
+            raise RequestRejected(429, "too many requests", wait)
         if scheme.lower() != "bearer" or not secret:
             raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
         return secret.strip()
@@ -209,12 +209,12 @@ def _send_content(request: HttpRequest, content: bytes) -> Response:
     return Response(content, headers=headers, media_type="application/json")
 
 
-def _refuse_missing(reader: Reader) -> Refused:
-    return Refused(404, "no item has this id") if reader.is_member else Refused(403, HIDDEN)
+def _refuse_missing(reader: Reader) -> RequestRejected:
+    return RequestRejected(404, "no item has this id") if reader.is_member else RequestRejected(403, HIDDEN)
 
 
-def _refuse_token(why: str) -> Refused:
-    return Refused(401, why, headers=((b"www-authenticate", b"Bearer"),))
+def _refuse_token(why: str) -> RequestRejected:
+    return RequestRejected(401, why, headers=((b"www-authenticate", b"Bearer"),))
 
 
 def _send_problem(
@@ -226,10 +226,10 @@ def _send_problem(
 
 async def _answer_error(_: HttpRequest, error: Exception) -> Response:
     match error:
-        case Refused():
+        case RequestRejected():
             headers = {name.decode(): value.decode() for name, value in error.headers}
-            if error.wait:
-                headers["retry-after"] = str(math.ceil(error.wait))
+            if error.retry_after:
+                headers["retry-after"] = str(math.ceil(error.retry_after))
             return _send_problem(error.status, error.reason, headers=headers)
         case Wrong():
             return _send_problem(400, f"{error.parameter}: {error}", error.parameter)

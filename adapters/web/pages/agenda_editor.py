@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web import forms, session
 from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
@@ -44,11 +44,11 @@ async def _take_form(site: Site, request: HttpRequest) -> Response:
         reason = l10n.words("You have been signed out. Keep this page open and sign in again.")
         return await _hold_form(site, visit, number, Unsaved(fields, reason), 401)
     if not visit.leads:
-        raise Refused(403, "only the chair and the secretariat change an agenda here")
+        raise RequestRejected(403, "only the chair and the secretariat change an agenda here")
     visit = replace(visit, back=here)
     try:
         session.refuse_forged(form.get("token", ""), visit.token)
-    except Refused as forged:  # the page was loaded before its reader signed in again
+    except RequestRejected as forged:  # the page was loaded before its reader signed in again
         reason = l10n.words(
             "Your session expired, so this form was not submitted. Check it and submit it again."
         )

@@ -10,7 +10,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web import forms, session
 from adapters.web.parts.chair_desk import build_notes
 from adapters.web.site import Site
@@ -89,7 +89,7 @@ def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
         raise NotSaved(401, l10n.words("You have been signed out. Keep this page open and sign in again."))
     try:
         session.refuse_forged(form.get("token", ""), visit.token)
-    except Refused as forged:  # the page was loaded before its reader signed in again
+    except RequestRejected as forged:  # the page was loaded before its reader signed in again
         reason = l10n.words(
             "Your session expired, so this form was not submitted. Check it and submit it again."
         )
@@ -103,7 +103,7 @@ async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -
         raise NotSaved(503, visit.l10n.words("The notes could not be saved just now.")) from None
     card = reply.view
     if not isinstance(card, Card):
-        raise Refused(400, "unknown form")
+        raise RequestRejected(400, "unknown form")
     if reply.refused:
         texts = (plain(part.spans) for part in card.body if isinstance(part, Text))
         raise NotSaved(422, " ".join((f"{card.title.rstrip('.')}.", *texts)))

@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused, read_body
+from adapters.chat.asgi import RequestRejected, read_body
 from adapters.text_files import read_all_sheets
 from adapters.web import forms, session
 from adapters.web.answers import Answer
@@ -64,14 +64,14 @@ def routes(site: Site) -> list[Route]:
 
 def _refuse_others(visit: Visit) -> None:
     if not visit.runs:
-        raise Refused(403, "only the secretariat has a desk")
+        raise RequestRejected(403, "only the secretariat has a desk")
 
 
 async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
     """Returns the fields of a form and its file; raises ListRefused if the file is too large."""
     try:
         body = await read_body(request.scope, request.receive, MAX_LIST_LENGTH)
-    except Refused as error:
+    except RequestRejected as error:
         if error.status == HTTPStatus.REQUEST_ENTITY_TOO_LARGE:
             raise ListRefused([TOO_LARGE_PROBLEM]) from None
         raise
@@ -84,8 +84,8 @@ async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
         async with whole.form(max_files=1, max_fields=5) as form:
             file = form.get("list")
             if not isinstance(file, UploadFile):
-                raise Refused(400, "no file")
+                raise RequestRejected(400, "no file")
             fields = {name: value for name, value in form.items() if isinstance(value, str)}
             return fields, await file.read()
     except MultiPartException:
-        raise Refused(400, "not a form with a file") from None
+        raise RequestRejected(400, "not a form with a file") from None

@@ -13,7 +13,7 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 
-from adapters.chat.asgi import Disconnected, Refused
+from adapters.chat.asgi import Disconnected, RequestRejected
 from adapters.formats.documents.workshop import NotReady, NotWritten
 from adapters.web import forms, session
 from adapters.web.site import NotConfirmed, Site
@@ -51,12 +51,12 @@ def make_handlers(site: Site) -> dict[Any, Handler]:
     async def answer_error(request: HttpRequest, error: Exception) -> Response:
         done = request.query_params.get(DONE)
         match error:
-            case Refused(status=403 | 404) if done and request.method == "GET":
+            case RequestRejected(status=403 | 404) if done and request.method == "GET":
                 return site.redirect(f"/chat?{urlencode({DONE: done})}")  # the button has removed its page
             case NotConfirmed():
                 return await _refuse(site, request, error.status, error.reason, sentence=_NOT_CONFIRMED)
-            case Refused():
-                return await _refuse(site, request, error.status, error.reason, error.wait)
+            case RequestRejected():
+                return await _refuse(site, request, error.status, error.reason, error.retry_after)
             case HTTPException():
                 response = await _refuse(site, request, error.status_code, "no such page")
                 response.headers.update(error.headers or {})  # such as the allowed methods
@@ -72,7 +72,7 @@ def make_handlers(site: Site) -> dict[Any, Handler]:
             case _:
                 return await _refuse(site, request, 500, "page failed", error=error)
 
-    expected = (Refused, HTTPException, Disconnected, Overloaded, NotReady, NotWritten)
+    expected = (RequestRejected, HTTPException, Disconnected, Overloaded, NotReady, NotWritten)
     return dict.fromkeys((*expected, Exception), answer_error)
 
 

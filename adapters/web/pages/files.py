@@ -8,7 +8,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web.api.routes import Api
 from adapters.web.file_responses import STATUSES, send_file, send_picture
 from adapters.web.file_subjects import FileSubject, find_subject
@@ -115,8 +115,8 @@ def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
 async def _serve_picture(site: Site, request: HttpRequest) -> Response:
     """Pictures have their own limit, so that a busy channel cannot keep visitors from signing in."""
     host = request.client.host if request.client else ""
-    if wait := site.limits.take(("pictures", host), "pictures"):
-        raise Refused(429, "too many requests", wait)
+    if wait := site.limits.count_request(("pictures", host), "pictures"):
+        raise RequestRejected(429, "too many requests", wait)
     secret = request.path_params["secret"]
     if not secret.isprintable():
         raise NoSuchPage

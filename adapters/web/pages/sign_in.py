@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.rate_limits import Limits
+from adapters.chat.rate_limits import RateLimits
 from adapters.web import session, unsent_forms
 from adapters.web.session import Session
 from adapters.web.site import Site
@@ -142,7 +142,7 @@ def _find_first_page(tx: Transaction, token: str) -> str:
 
 
 def _route_mailed_link(site: Site) -> Route:
-    limits = Limits(MAILED_LINKS)
+    limits = RateLimits(MAILED_LINKS)
 
     async def ask(request: HttpRequest) -> Response:
         """Looks for the address after the response, which therefore never reveals who is a member."""
@@ -154,7 +154,7 @@ def _route_mailed_link(site: Site) -> Route:
         if not address:
             return _redirect_with_result(site, odd=typed[:LONGEST_CODE], to=to)
         response = _redirect_with_result(site, mailed=address, to=to)
-        if not limits.take(address.casefold(), "mail"):
+        if not limits.count_request(address.casefold(), "mail"):
             response.background = BackgroundTask(
                 site.store.run,
                 lambda tx: send_sign_in_link(tx, address, to if len(to) < LONGEST_PATH else ""),

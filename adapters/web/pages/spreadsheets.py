@@ -9,7 +9,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.uploads.file_types import XLSX
 from adapters.web.downloads import attach_file
@@ -47,7 +47,7 @@ def routes(site: Site) -> list[Route]:
 
 def _refuse_others(visit: Visit) -> None:
     if not visit.runs:
-        raise Refused(403, "only the secretariat downloads lists")
+        raise RequestRejected(403, "only the secretariat downloads lists")
 
 
 def write_members(tx: Transaction, l10n: Localizer) -> bytes:

@@ -13,7 +13,7 @@ from aiohttp import web
 from yarl import URL
 
 from adapters.chat.downloads import FileHosts, is_in_domains, stream_file
-from adapters.chat.http_client import new_session
+from adapters.chat.http_client import create_http_session
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.ports import Undelivered
 from bot.ports.files import FileNotKept
@@ -43,7 +43,7 @@ class Host:
         app.router.add_get("/{path:.*}", self._answer)
         hosts = FileHosts(lambda url: url.host in self.allowed, lambda url: url.host == "127.0.0.1", "token")
         pieces = []
-        async with serve_application(app) as port, new_session() as session:
+        async with serve_application(app) as port, create_http_session() as session:
             async for piece in stream_file(session, f"http://127.0.0.1:{port}/first?{SECRET}", hosts):
                 self.received += len(piece)
                 pieces.append(piece)
@@ -140,7 +140,7 @@ def test_a_file_that_only_ends_with_its_connection_is_not_complete() -> None:
 
 
 def test_a_download_that_stalls_ends_and_its_error_has_no_url(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("adapters.chat.downloads.LONGEST_DOWNLOAD", 0.1)
+    monkeypatch.setattr("adapters.chat.downloads.DOWNLOAD_TIMEOUT_SECONDS", 0.1)
 
     with pytest.raises(Undelivered) as error:
         send(Downloads(stalled={"file"})).download()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.chat.installing import Failure
+from adapters.chat.installing import InstallFailure
 from adapters.slack.errors import explain_error_code
 from adapters.slack.installation import explain_refusal
 from adapters.teams import errors as teams
@@ -76,18 +76,18 @@ def test_a_word_of_slacks_says_how_far_it_reaches(word: str, kind: type[Exceptio
 @pytest.mark.parametrize(
     ("words", "why"),
     [
-        ("invalid_code code_already_used", Failure.EXPIRED),
+        ("invalid_code code_already_used", InstallFailure.EXPIRED),
         (
             "bad_client_secret bad_redirect_uri invalid_client_id no_scopes nobody_knows",
-            Failure.MISCONFIGURED,
+            InstallFailure.MISCONFIGURED,
         ),
-        ("cannot_install_an_org_installed_app", Failure.WHOLE_ORGANISATION),
-        ("access_denied accesslimited team_access_not_granted no_permission", Failure.FORBIDDEN),
-        ("user_email_unverified two_factor_setup_required", Failure.ACCOUNT),
-        ("ratelimited internal_error team_added_to_org org_login_required", Failure.UNREACHABLE),
+        ("cannot_install_an_org_installed_app", InstallFailure.WHOLE_ORGANISATION),
+        ("access_denied accesslimited team_access_not_granted no_permission", InstallFailure.FORBIDDEN),
+        ("user_email_unverified two_factor_setup_required", InstallFailure.ACCOUNT),
+        ("ratelimited internal_error team_added_to_org org_login_required", InstallFailure.UNREACHABLE),
     ],
 )
-def test_a_refused_installation_says_who_can_help(words: str, why: Failure) -> None:
+def test_a_refused_installation_says_who_can_help(words: str, why: InstallFailure) -> None:
     errors = (
         Deferred(1, "oauth.v2.access") if word == "ratelimited" else explain_error_code(word)
         for word in words.split()

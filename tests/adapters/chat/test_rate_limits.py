@@ -5,14 +5,14 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.chat.rate_limits import Limiter, Limits
+from adapters.chat.rate_limits import RateLimiter, RateLimits
 from bot.sending.buckets import Rate
 from tests.rigs.hand import Hand
 
 
 def test_a_burst_passes_and_the_next_waits_for_its_token() -> None:
     clock = Hand(1000.0)
-    limiter = Limiter(Rate(burst=3, per_second=2), clock)
+    limiter = RateLimiter(Rate(burst=3, per_second=2), clock)
     assert [limiter.take("ann") for _ in range(4)] == [0, 0, 0, 0.5]
     clock.now += 0.5
     assert limiter.take("ann") == 0
@@ -21,7 +21,7 @@ def test_a_burst_passes_and_the_next_waits_for_its_token() -> None:
 
 def test_a_refused_request_takes_no_token() -> None:
     clock = Hand(1000.0)
-    limiter = Limiter(Rate(burst=1, per_second=1), clock)
+    limiter = RateLimiter(Rate(burst=1, per_second=1), clock)
     assert limiter.take("ann") == 0
     assert [limiter.take("ann") for _ in range(50)] == [1] * 50
     clock.now += 1
@@ -30,14 +30,14 @@ def test_a_refused_request_takes_no_token() -> None:
 
 def test_no_more_than_the_burst_is_saved_up() -> None:
     clock = Hand(1000.0)
-    limiter = Limiter(Rate(burst=2, per_second=1), clock)
+    limiter = RateLimiter(Rate(burst=2, per_second=1), clock)
     limiter.take("ann")
     clock.now += 3600
     assert [bool(limiter.take("ann")) for _ in range(3)] == [False, False, True]
 
 
 def test_the_keys_used_longest_ago_are_forgotten() -> None:
-    limiter = Limiter(Rate(burst=1, per_second=0.001), Hand(1000.0), remembered=2)
+    limiter = RateLimiter(Rate(burst=1, per_second=0.001), Hand(1000.0), max_buckets=2)
     limiter.take("ann")
     limiter.take("bob")
     assert limiter.take("ann") > 0  # Ann was used again, so Bob is forgotten first
@@ -54,7 +54,7 @@ def test_the_keys_used_longest_ago_are_forgotten() -> None:
 )
 def test_never_more_passes_than_the_rate_allows(burst: int, per_second: float, gaps: list[float]) -> None:
     clock = Hand(1000.0)
-    limiter = Limiter(Rate(burst, per_second), clock)
+    limiter = RateLimiter(Rate(burst, per_second), clock)
     start, passed = clock.now, 0
     for gap in gaps:
         clock.now += gap
@@ -63,17 +63,17 @@ def test_never_more_passes_than_the_rate_allows(burst: int, per_second: float, g
 
 
 def test_everybody_in_a_large_workspace_may_press_at_the_same_moment() -> None:
-    usual = Limits(clock=Hand(1000.0))
-    assert [usual.take(f"voter {n}", "T1") for n in range(5000)] == [0] * 5000
+    usual = RateLimits(clock=Hand(1000.0))
+    assert [usual.count_request(f"voter {n}", "T1") for n in range(5000)] == [0] * 5000
 
 
 def test_a_flood_of_one_person_leaves_the_tenant_its_tokens() -> None:
-    both = Limits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
-    assert [both.take("ann", "T1") == 0 for _ in range(100)].count(True) == 2
-    assert both.take("bob", "T1") == 0
+    both = RateLimits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
+    assert [both.count_request("ann", "T1") == 0 for _ in range(100)].count(True) == 2
+    assert both.count_request("bob", "T1") == 0
 
 
 def test_a_flood_of_one_tenant_leaves_the_others_alone() -> None:
-    both = Limits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
-    assert [both.take(f"person {n}", "T1") == 0 for n in range(100)].count(True) == 3
-    assert both.take("ann", "T2") == 0
+    both = RateLimits(Rate(2, 1), Rate(3, 1), Hand(1000.0))
+    assert [both.count_request(f"person {n}", "T1") == 0 for n in range(100)].count(True) == 3
+    assert both.count_request("ann", "T2") == 0

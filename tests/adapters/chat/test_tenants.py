@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import cast
 
-from adapters.chat.messengers import Connections
+from adapters.chat.messengers import MessengerRegistry
 from bot.domain.people.people import Platform
 from bot.ports import Messenger
 
 
 def test_a_tenant_has_a_connection_once_it_is_asked_for_where_one_registration_serves_all() -> None:
     slack, teams = cast("Messenger", object()), cast("Messenger", object())
-    connections = Connections({(Platform.SLACK, "T1"): slack}, {Platform.TEAMS: teams})
+    connections = MessengerRegistry({(Platform.SLACK, "T1"): slack}, {Platform.TEAMS: teams})
 
     assert connections.get((Platform.SLACK, "T2")) is None
     assert [*connections] == [(Platform.SLACK, "T1")]

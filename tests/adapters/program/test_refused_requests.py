@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from unittest.mock import AsyncMock
 
-from adapters.chat.asgi import Answer, Receive, Scope, Send
+from adapters.chat.asgi import HttpResponse, Receive, Scope, Send
 from adapters.program.refused_requests import RefusedRequests, count_refused
 from adapters.slack.gate import BAD_SIGNATURE
 from adapters.slack.platform import SLACK
@@ -19,7 +19,7 @@ WRONG_SECRET = SLACK.causes[BAD_SIGNATURE]
 
 def answer(process: RefusedRequests, status: int = 401, reason: str = BAD_SIGNATURE) -> None:
     async def gate(_scope: Scope, _receive: Receive, send: Send) -> None:
-        await Answer.json({"error": reason}, status).send(send)
+        await HttpResponse.json({"error": reason}, status).send(send)
 
     async def ask() -> None:
         await process.watch(SLACK, gate)({}, AsyncMock(), AsyncMock())

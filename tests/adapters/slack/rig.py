@@ -15,9 +15,9 @@ from urllib.parse import urlencode
 
 import pytest
 
-from adapters.chat.asgi import ACKNOWLEDGED, Answer
-from adapters.chat.http_client import new_session
-from adapters.chat.rate_limits import Limits
+from adapters.chat.asgi import EMPTY_OK_RESPONSE, HttpResponse
+from adapters.chat.http_client import create_http_session
+from adapters.chat.rate_limits import RateLimits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from adapters.slack.gate import Gate
@@ -98,7 +98,7 @@ def serve_workspace(scopes: Iterable[str] = USUAL_SCOPES) -> Iterator[FakeSlack]
 
 @contextmanager
 def scene(
-    *connections: SlackConnection, limits: Limits | None = None, warm: bool = False, **changes: str
+    *connections: SlackConnection, limits: RateLimits | None = None, warm: bool = False, **changes: str
 ) -> Iterator[Scene]:
     """Serves the application for that workspace, with `changes` to its connection, or for `connections`."""
     with serve_workspace() as slack:
@@ -112,13 +112,13 @@ def scene(
 
 @asynccontextmanager
 async def _serve(
-    connections: Sequence[SlackConnection], core: Core, limits: Limits, *, warm: bool
+    connections: Sequence[SlackConnection], core: Core, limits: RateLimits, *, warm: bool
 ) -> AsyncIterator[str]:
     """Runs the application and yields its address. With `warm` it also opens sockets."""
-    async with new_session() as session:
+    async with create_http_session() as session:
         app = SlackApp(connections, core, now, localizers, session, limits)
         if warm:
-            await app.warm()
+            await app.warm_up()
         async with serve_asgi(app.asgi) as url:
             yield url
         await app.close()
@@ -129,8 +129,10 @@ def open_messenger(api_url: str) -> AbstractContextManager[BlockingMessenger]:
 
     @asynccontextmanager
     async def start() -> AsyncIterator[BlockingMessenger]:
-        async with new_session() as session:
-            app = SlackApp([replace(CONNECTION, api_url=api_url)], Core(), now, localizers, session, Limits())
+        async with create_http_session() as session:
+            app = SlackApp(
+                [replace(CONNECTION, api_url=api_url)], Core(), now, localizers, session, RateLimits()
+            )
             yield BlockingMessenger(app.messengers["T1"])
 
     return in_background(start())
@@ -143,10 +145,10 @@ class Routed:
         self.payloads: list[dict[str, Any]] = []
         self.teams: list[str] = []
 
-    async def __call__(self, teams: Any, payload: dict[str, Any]) -> Answer:
+    async def __call__(self, teams: Any, payload: dict[str, Any]) -> HttpResponse:
         self.payloads.append(payload)
         self.teams = sorted(teams)
-        return ACKNOWLEDGED
+        return EMPTY_OK_RESPONSE
 
 
 def signed_headers(body: bytes, kind: str, secret: str = SECRET, at: float | None = None) -> dict[str, str]:

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from adapters.chat.rate_limits import Limits
+from adapters.chat.rate_limits import RateLimits
 from adapters.slack import SlackConnection
 from adapters.slack.app import SlackApp
 from bot.domain.people.people import IdentityKey, Platform
@@ -164,7 +164,7 @@ def test_slack_is_asked_once_a_day_who_somebody_is(here: Scene) -> None:
 def test_a_command_works_when_slack_does_not_say_who_it_is(
     here: Scene, fault: dict[str, object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.chat.answer_cache.LONGEST_LOOKUP", 1.5)
+    monkeypatch.setattr("adapters.chat.lookup_cache.LOOKUP_TIMEOUT_SECONDS", 1.5)
     here.slack.fail("users.info", 5, **fault)
     assert here.people.command("UANN", "/wg", "help").ok
     assert here.core.last.hints == NO_PROFILE
@@ -390,7 +390,7 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
 def test_whoever_waited_in_vain_reads_that_nothing_was_saved(
     here: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.chat.background.LONGEST_TRY", 0)
+    monkeypatch.setattr("adapters.chat.background.BUSY_RETRY_SECONDS", 0)
     notice = _notice(here)
     _keep_busy(here, monkeypatch)
     here.core.replies["vote"] = Overloaded()
@@ -450,7 +450,7 @@ def test_an_uninstalled_workspace_is_noted_and_its_people_forgotten(here: Scene)
 def test_two_connections_of_one_workspace_are_a_mistake() -> None:
     twice = [SlackConnection("T1", "A1", "s", "t"), SlackConnection("T1", "A2", "u", "v")]
     with pytest.raises(ValueError, match="same workspace"):
-        SlackApp(twice, Core(), now, localizers, None, Limits())
+        SlackApp(twice, Core(), now, localizers, None, RateLimits())
 
 
 def test_a_private_answer_is_tried_again_after_a_failure_that_passes(here: Scene) -> None:

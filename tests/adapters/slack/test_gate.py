@@ -12,7 +12,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from adapters.chat.asgi import Answer, Refused, is_deeper_than
+from adapters.chat.asgi import HttpResponse, RequestRejected, is_deeper_than
 from adapters.slack import SlackConnection
 from adapters.slack.fields import DEEPEST
 from adapters.slack.gate import MOST_BYTES, Gate, answer_challenges, parse_form
@@ -186,7 +186,7 @@ def test_a_certificate_check_is_answered(gate: Gate, routed: Routed) -> None:
 def test_a_body_that_never_ends_is_given_up(
     gate: Gate, routed: Routed, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("adapters.chat.asgi.READ_SECONDS", 0.05)
+    monkeypatch.setattr("adapters.chat.asgi.READ_TIMEOUT_SECONDS", 0.05)
 
     async def never() -> Any:
         await asyncio.sleep(3600)
@@ -201,7 +201,7 @@ def test_a_body_that_never_ends_is_given_up(
 
 
 def test_a_mistake_of_ours_is_a_500_with_a_reference_and_no_words(caplog: pytest.LogCaptureFixture) -> None:
-    async def broken(teams: Any, payload: Any) -> Answer:
+    async def broken(teams: Any, payload: Any) -> HttpResponse:
         raise RuntimeError(CANARY)
 
     got = knock(Gate([CONNECTION], now, broken), PRESS, signed_headers(PRESS, FORM))
@@ -212,8 +212,8 @@ def test_a_mistake_of_ours_is_a_500_with_a_reference_and_no_words(caplog: pytest
 
 
 def test_a_wait_becomes_retry_after() -> None:
-    async def throttled(teams: Any, payload: Any) -> Answer:
-        raise Refused(429, "too many requests", 0.2)
+    async def throttled(teams: Any, payload: Any) -> HttpResponse:
+        raise RequestRejected(429, "too many requests", 0.2)
 
     got = knock(Gate([CONNECTION], now, throttled), PRESS, signed_headers(PRESS, FORM))
     assert (got.status, got.headers["retry-after"]) == (429, "1")
@@ -241,7 +241,7 @@ _ESCAPED = st.one_of(
 def test_forms_are_decoded_as_the_standard_library_does(body: bytes) -> None:
     try:
         fields = parse_form(body)
-    except Refused:
+    except RequestRejected:
         return  # stricter: a broken escape stays as it is in the library
     assert fields == dict(parse_qsl(body.decode(), keep_blank_values=True, errors="strict"))
 

@@ -76,7 +76,7 @@ class Hall:
 
 @pytest.fixture
 def hall(here: Scene, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hall]:
-    monkeypatch.setattr("adapters.chat.answer_cache.PAUSE", timedelta())
+    monkeypatch.setattr("adapters.chat.lookup_cache.RETRY_DELAY", timedelta())
     here.core.replies = {"show-notice": Reply(NOTICE, public=True), "show-form": Reply(FORM)}
     here.people.command("UANN", "/wg", "show-notice", channel="C1")
     with Club(tmp_path) as club, ThreadPoolExecutor(1) as thread:  # the club has an event loop of its own

@@ -188,7 +188,7 @@ def test_without_the_scope_nothing_is_found_and_nothing_fails() -> None:
 
 
 def test_a_silent_slack_is_given_up(slack: FakeSlack, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("adapters.chat.http_client.TOTAL_SECONDS", 0.2)
+    monkeypatch.setattr("adapters.chat.http_client.TOTAL_TIMEOUT_SECONDS", 0.2)
     slack.fail("chat.postMessage", hang=3600)
     with open_messenger(slack.api_url) as messenger, pytest.raises(Uncertain):
         messenger.post(CHANNEL)
@@ -197,7 +197,7 @@ def test_a_silent_slack_is_given_up(slack: FakeSlack, monkeypatch: pytest.Monkey
 def test_a_slack_that_takes_the_connection_and_says_nothing_is_uncertain(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("adapters.chat.http_client.TOTAL_SECONDS", 0.3)
+    monkeypatch.setattr("adapters.chat.http_client.TOTAL_TIMEOUT_SECONDS", 0.3)
     for peer in (silent, cutting):
         with (
             peer() as port,

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from adapters.chat.background import Errands
+from adapters.chat.background import BackgroundTasks
 from bot.requests import Reply
 from bot.views import Actions, Button, Form, Line
 from tests.adapters.slack.rig import Scene, card, scene
@@ -69,7 +69,7 @@ def test_errands_keep_to_their_places_and_drop_what_is_too_much(caplog: pytest.L
         under_way -= 1
 
     async def work() -> None:
-        errands = Errands(at_once=2, most=5)
+        errands = BackgroundTasks(concurrency=2, max_queued=5)
         for _ in range(7):
             errands.run(errand())
         await errands.drain(PATIENCE)
@@ -86,7 +86,7 @@ def test_errands_that_fail_or_take_too_long_are_noted_without_their_words(
         raise RuntimeError("canary")
 
     async def work() -> None:
-        errands = Errands(at_once=1, most=5)
+        errands = BackgroundTasks(concurrency=1, max_queued=5)
         errands.run(broken())
         errands.run(asyncio.sleep(60))
         errands.run(asyncio.sleep(60))

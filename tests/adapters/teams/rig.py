@@ -12,8 +12,8 @@ from urllib.parse import urlsplit
 
 import aiohttp
 
-from adapters.chat.changes import Changes
-from adapters.chat.rate_limits import Limits
+from adapters.chat.changes import PlatformChanges
+from adapters.chat.rate_limits import RateLimits
 from adapters.teams import TeamsConnection
 from adapters.teams.app import TeamsApp
 from bot.requests import Reply
@@ -88,7 +88,7 @@ class Bot:
 
 
 def teams_bot(
-    fake: FakeTeams, *, limits: Limits | None = None, changes: Changes | None = None
+    fake: FakeTeams, *, limits: RateLimits | None = None, changes: PlatformChanges | None = None
 ) -> AbstractContextManager[Bot]:
     """Serves the adapter until the block ends."""
 
@@ -98,7 +98,7 @@ def teams_bot(
             app = TeamsApp(
                 [connection(fake)], core, now, localizers, session, limits or allow_all(), changes=changes
             )
-            await app.warm()
+            await app.warm_up()
             async with serve_asgi(app.asgi) as url:
                 yield Bot(fake, url, core, app, asyncio.get_running_loop())
             await app.close()

@@ -57,6 +57,6 @@ def test_a_channel_that_its_team_does_not_list_is_private(
     fake.directory.install(fake.app, board)
     typed = [teams.mention(ann, channel, "help") for channel in (customs.team, customs, board)]
     places = [read_activity(one.activity, connection(fake)).thread for one in typed]
-    channels = bot.app.shared.messengers[fake.app.id].channels  # type: ignore[attr-defined]
+    channels = bot.app.shared_messenger.messengers[fake.app.id].channels  # type: ignore[attr-defined]
 
     assert [bot.run(channels.get(place)).type for place in places] == ["standard", "standard", "private"]

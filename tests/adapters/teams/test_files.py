@@ -28,7 +28,7 @@ def list_downloads(bot: Bot) -> tuple[Download, ...]:
 
 
 def fetch(bot: Bot, download: Download) -> bytes:
-    messenger = BlockingMessenger(bot.app.shared, bot.loop)
+    messenger = BlockingMessenger(bot.app.shared_messenger, bot.loop)
     return messenger.download((Platform.TEAMS, bot.fake.tenant), download.source)
 
 

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.teams.button_data import parse_button
 from adapters.teams.buttons import LONGEST_LABEL
 from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
@@ -210,7 +210,7 @@ def test_each_choice_of_a_menu_sends_its_own_button(other: Button) -> None:
     data = row["actions"][0]["data"]
     sent = [parse_button({**data, picker["id"]: choice["value"]}) for choice in picker["choices"]]
     assert sent == [(button.command, Args.from_button(*button.args)) for button in menu.buttons]
-    with pytest.raises(Refused):
+    with pytest.raises(RequestRejected):
         parse_button({**data, picker["id"]: "none of them"})
 
 

@@ -42,7 +42,7 @@ def test_an_acknowledged_message_that_is_never_saved_gets_an_answer(
     bot: Bot, teams: Client, ann: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot.core.replies["update"] = Overloaded()
-    monkeypatch.setattr("adapters.chat.background.LONGEST_TRY", 0)
+    monkeypatch.setattr("adapters.chat.background.BUSY_RETRY_SECONDS", 0)
     slow_down(bot, monkeypatch)
 
     assert teams.message(ann, "update The stock").accepted

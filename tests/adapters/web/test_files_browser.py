@@ -50,7 +50,7 @@ def limit_upload(page: Page, bytes_per_second: int) -> None:
 def test_a_slow_upload_shows_its_progress_and_leads_back_to_the_update(
     file_site: Website, page: Page, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(asgi, "READ_SECONDS", 0)  # the limit of other forms
+    monkeypatch.setattr(asgi, "READ_TIMEOUT_SECONDS", 0)  # the limit of other forms
     limit_upload(page, MEGABYTE // 2)
     guide = make_pdf(size=2 * MEGABYTE)
     assert_accessible(page)

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.text.catalogues import load_localizers
 from adapters.web.forms import parse_form
 from adapters.web.render import Keys, Reader, Renderer
@@ -78,5 +78,5 @@ def test_a_box_of_no_form_of_ours_is_no_field() -> None:
 
 
 def test_a_form_that_says_two_things_is_refused() -> None:
-    with pytest.raises(Refused):
+    with pytest.raises(RequestRejected):
         parse_form({"form": "vote", "text": "vote 12 yes"})

@@ -15,7 +15,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from adapters.chat.asgi import Refused
+from adapters.chat.asgi import RequestRejected
 from adapters.web import live_updates, session
 from adapters.web.live_updates import MOST_EACH, Hub
 from adapters.web.pages import meeting
@@ -251,10 +251,10 @@ def _open_pages(site: Website, many: int) -> None:
 def test_one_person_may_open_so_many_pages() -> None:
     hub = Hub(most=MOST_EACH + 1)
     with _opened(hub, "ana", MOST_EACH):
-        with pytest.raises(Refused):
+        with pytest.raises(RequestRejected):
             hub.admit("ana")
         hub.admit("grace")
-        with hub.register("grace"), pytest.raises(Refused):
+        with hub.register("grace"), pytest.raises(RequestRejected):
             hub.admit("peter")
     hub.admit("ana")
 

@@ -1,11 +1,14 @@
-"""Reads the fields of a platform's JSON, which may have any shape."""
+"""Reads values from a platform's JSON without relying on its structure or types.
+
+A `path` is a sequence of keys and list indexes: `value_at(event, "files", 0, "name")`.
+"""
 
 from __future__ import annotations
 
 import re
 from typing import Any
 
-_NOT_IN_A_NAME = re.compile(r"[\s<>|\"“”«»„]+")
+_NAME_SEPARATORS = re.compile(r"[\s<>|\"“”«»„]+")
 
 
 def value_at(source: object, *path: str | int) -> object:
@@ -32,11 +35,13 @@ def list_at(source: object, *path: str | int) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def join_name(name: str, joint: str = "_") -> str:
-    """A name as one word, without characters that end a mention such as <@U123|Ana_Reyes>."""
-    return _NOT_IN_A_NAME.sub(joint, name)
+def to_single_word(name: str, separator: str = "_") -> str:
+    """Returns a name as one word, without the characters that would end a mention such as
+    <@U123|Ana_Reyes>.
+    """
+    return _NAME_SEPARATORS.sub(separator, name)
 
 
-def is_storable(value: object) -> bool:
-    """Whether a value from a platform is a text that databases can store."""
+def is_storable_text(value: object) -> bool:
+    """Whether the value is a string without NUL, which databases cannot store."""
     return isinstance(value, str) and "\0" not in value
