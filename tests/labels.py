@@ -15,7 +15,7 @@ from urllib.parse import urlencode
 
 from jinja2 import Environment, nodes
 
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.commands.command import Takes
 from bot.commands.parsing import NameMatcher, assign_words
 from bot.commands.registry import Registry
@@ -42,7 +42,7 @@ def write_table() -> str:
 
     An offer is made for typed words, so that of a listed command replaces other buttons with its label.
     """
-    registry = all_commands(map(load_localizers(), languages()))
+    registry = all_commands(map(load_localizers(), list_shipped_languages()))
     names = dict.fromkeys(Takes, NameMatcher([UNKNOWN]))
     buttons = [*_list_buttons(), *_list_page_buttons(), *_list_forms(registry)]
     rows: dict[str, dict[int, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))
@@ -62,7 +62,7 @@ def write_table() -> str:
 def freeze_labels() -> None:
     """Adds the words of every label to those of earlier versions, in all languages and for clubs too."""
     rows = set(RELEASED.read_text("utf-8").splitlines())
-    for l10n in map(load_localizers(), languages()):
+    for l10n in map(load_localizers(), list_shipped_languages()):
         for catalogue in (l10n.catalogue, (l10n.for_people or l10n).catalogue):
             for row in TABLE.read_text("utf-8").splitlines():
                 label, effect = row.split("\t", 1)

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Catalog
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from bot.domain.expecting import expect
 from bot.service.all_commands import all_commands
 from tests import texts
@@ -55,7 +55,7 @@ def test_no_text_prints_a_command_in_quotation_marks() -> None:
     assert quoted == set()
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_texts_use_the_words_of_their_readers(language: str) -> None:
     """Examples are excluded, because people type them."""
     avoided = re.compile(rf"(?<![\w{{])({AVOIDED[language]})(?![\w}}])", re.IGNORECASE)
@@ -65,13 +65,13 @@ def test_texts_use_the_words_of_their_readers(language: str) -> None:
         form
         for context, message, files in texts.found().list_entries()
         if not examples.issuperset(message) and not COUNTS & {Path(file).stem for file in files}
-        for form in (message if language == texts.SOURCE else _forms(catalogue, context, message))
+        for form in (message if language == texts.SOURCE_LANGUAGE else _forms(catalogue, context, message))
     }
 
     assert {text for text in said if avoided.search(text)} == set()
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_texts_use_the_usual_terms(language: str) -> None:
     replaced = re.compile(rf"(?<![\w{{-])({REPLACED[language]})(?![\w}}-])", re.IGNORECASE)
     examples = {command.example for command in all_commands(()).commands.values()}
@@ -80,7 +80,7 @@ def test_texts_use_the_usual_terms(language: str) -> None:
         form
         for message in texts.found().texts
         if not examples.issuperset(message)
-        for form in (message if language == texts.SOURCE else _forms(catalogue, None, message))
+        for form in (message if language == texts.SOURCE_LANGUAGE else _forms(catalogue, None, message))
     )
 
     assert [text for text in said if replaced.search(text)] == []

@@ -24,7 +24,7 @@ from adapters.encryption.signer import Signer
 from adapters.mail import MailServer
 from adapters.mail.render import Writer
 from adapters.microsoft import MicrosoftLogin
-from adapters.text.card_text import mark_repeated
+from adapters.text.card_text import mark_as_resent
 from bot.domain.calendar_events import Invitation
 from bot.domain.people.people import UnreachableReason
 from bot.domain.spelling import hash_text
@@ -136,7 +136,7 @@ class MailMessenger:
 
     def message(self, address: Address, card: Card, mark: str, *, repeat: bool) -> EmailMessage:
         if repeat:
-            card = mark_repeated(card, self._localizers(card.language))
+            card = mark_as_resent(card, self._localizers(card.language))
         envelope, proof = address.envelope, ""
         if self._signer and envelope.member_id:
             proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)

@@ -14,10 +14,10 @@ from urllib.parse import quote
 
 from jinja2 import Environment, PackageLoader, StrictUndefined
 
-from adapters.text.blocks import write_plain
-from adapters.text.card_text import cut_title, prepare_paragraph
-from adapters.text.directions import isolate_names
-from adapters.text.prose_html import Look, write_html
+from adapters.text.blocks import format_plain_text
+from adapters.text.card_text import prepare_paragraph, shorten_title
+from adapters.text.directions import isolate_rtl_names
+from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from adapters.text.times import format_moment
 from bot import views
 from bot.phrases import Localizers
@@ -28,7 +28,7 @@ _IN_FOOTER = ("why", "fewer")
 """Buttons whose job the footer of every mail does."""
 _PLAIN = Envelope()
 _ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
-_PROSE = Look(
+_PROSE = HtmlAttributes(
     heading=' style="margin-bottom:4px"',
     box=' style="list-style-type:none;margin-left:-1.15em"',
     frame=' style="margin:12px 0;overflow-x:auto;overflow-wrap:normal"',
@@ -71,7 +71,7 @@ class Writer:
         foot = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
         is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
         blocks = (block for element in body for block in self._write_text(element))
-        text = "\n\n".join(filter(None, ("" if is_headed else isolate_names(card.title), *blocks, foot)))
+        text = "\n\n".join(filter(None, ("" if is_headed else isolate_rtl_names(card.title), *blocks, foot)))
         html = _load_macros().mail(
             title=card.title,
             is_headed=is_headed,
@@ -89,11 +89,11 @@ class Writer:
         Outlook names an appointment after the subject of its invitation, and again with every update.
         """
         if envelope.invitation and not envelope.invitation.event.cancelled:
-            return cut_title(envelope.invitation.event.title, LONGEST_SUBJECT)
+            return shorten_title(envelope.invitation.event.title, LONGEST_SUBJECT)
         parts = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
         named = (*parts[:1], *self.localizers(card.language).count_more(len(parts) - 1))
         titles = [card.title, *(views.plain(part.spans) for part in named)]
-        return " · ".join(cut_title(title, LONGEST_SUBJECT // len(titles)) for title in titles)
+        return " · ".join(shorten_title(title, LONGEST_SUBJECT // len(titles)) for title in titles)
 
     @property
     def _fewer_link(self) -> str:
@@ -108,7 +108,7 @@ class Writer:
             case views.Text(spans=spans, language=language):
                 yield self._write_plain(spans, language)
             case views.Prose():
-                yield write_plain(element.lines)
+                yield format_plain_text(element.lines)
             case views.Fields(pairs=pairs, language=language):
                 colon = self._get_colon(language)
                 yield "\n".join(self._write_plain((label, colon, *value), language) for label, value in pairs)
@@ -140,7 +140,7 @@ class Writer:
                 name = macros.heading if style is views.Style.HEADING else macros.paragraph
                 return str(name(self._render_spans(spans, language), style.value, language))
             case views.Prose():
-                return write_html(element.lines, _PROSE)
+                return render_prose_html(element.lines, _PROSE)
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self._render_spans(value, language)) for label, value in pairs]
                 return str(macros.fields(rows, language))

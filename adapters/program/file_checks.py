@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from math import ceil
 
 from adapters.program.settings import Settings
-from adapters.text.addresses import is_local
+from adapters.text.local_urls import is_local_url
 from bot.domain.files import MEGABYTE
 from bot.service.diagnosis.problems import Problem
 
@@ -29,6 +29,6 @@ def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
         what = f"Members' files use {used} MB. New files are kept only as links."
         yield Problem("files", "files", what, "To store them, set PLENARY_FILE_QUOTA.")
 
-    if quota and is_local(settings.url):
+    if quota and is_local_url(settings.url):
         what = "A file quota is set, but there is no public URL where members can download files."
         yield Problem("files-url", "files", what, "Set PLENARY_URL, or set PLENARY_FILE_QUOTA to 0.")

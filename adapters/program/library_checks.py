@@ -15,7 +15,7 @@ from io import BytesIO
 
 from adapters.formats.documents import Document, write_document
 from adapters.formats.spreadsheets.writer import write_xlsx
-from adapters.text.prose import find_addresses, parse_runs
+from adapters.text.prose import parse_runs, split_at_urls
 from adapters.uploads.file_types import PNG
 from adapters.web.pages.screen import draw_qr_code
 from bot.domain.calendar_events import Event
@@ -85,7 +85,7 @@ def _complete_line() -> None:
 
 
 LAZY_LIBRARIES = (
-    Library("linkify-it-py", "texts with links or emphasis", lambda: list(find_addresses(_URL))),
+    Library("linkify-it-py", "texts with links or emphasis", lambda: list(split_at_urls(_URL))),
     Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
     Library("typst", "PDF files", partial(_write_document, "pdf")),
     Library("python-docx", "Word files", partial(_write_document, "docx")),

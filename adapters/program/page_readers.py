@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from adapters.program.settings import Settings
 from adapters.slack.platform import SLACK
-from adapters.text.addresses import is_local
+from adapters.text.local_urls import is_local_url
 from bot.domain.people.people import Platform
 
 
@@ -14,4 +14,4 @@ def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Plat
     Without Socket Mode, Slack has a way to this machine, so the pages may have one too.
     """
     has_socket = any(workspace.app_token.get_secret_value() for workspace in settings.connections(SLACK))
-    return frozenset({Platform.SLACK} if has_socket and is_local(url) else ())
+    return frozenset({Platform.SLACK} if has_socket and is_local_url(url) else ())

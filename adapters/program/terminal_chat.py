@@ -25,7 +25,7 @@ from adapters.terminal.progress import Progress
 from adapters.terminal.screen import InteractiveScreen
 from adapters.terminal.script import ScriptScreen
 from adapters.terminal.shell import Shell
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.domain.people.people import Platform
 from bot.sending import RetryingStore, Sender
 from bot.service.all_commands import all_commands
@@ -59,7 +59,7 @@ async def chat(folder: Path, screen: Screen, *, greets: bool) -> bool:
     clock = founding_clock()
     seals = KeyFolder(settings.keys_folder)
     localizers = load_localizers()
-    registry = all_commands(map(localizers, languages()))
+    registry = all_commands(map(localizers, list_shipped_languages()))
     without_pages = frozenset(Platform)
     messenger = CardMessenger(clock.now)
     progress = Progress(sys.stderr, clock.now)

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from adapters.slack.button_data import write_button
 from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
 from adapters.slack.spans import NOTHING, Json, Place, render_lines, render_plain
-from adapters.text.card_text import cut_text
+from adapters.text.card_text import shorten_text
 from bot.views import Actions, Button, Style
 
 LONGEST_OPTION_VALUE = 150
@@ -88,7 +88,7 @@ def render_choice(button: Button, words: str, action: str) -> Json:
         "action_id": action,
         "text": render_plain(words, LONGEST_LABEL),
         "value": write_button(button.command, button.args),
-        "accessibility_label": cut_text(button.label, LONGEST_LABEL) or NOTHING,
+        "accessibility_label": shorten_text(button.label, LONGEST_LABEL) or NOTHING,
     }
 
 

@@ -15,7 +15,7 @@ from adapters.slack.pickers import render_pickers
 from adapters.slack.rich_text import read_input, write_input
 from adapters.slack.shortening import LONGEST_LABEL, MESSAGE, MOST_PARTS, MOST_SECTIONS
 from adapters.slack.spans import NOTHING, Json, render_context, render_label, render_plain
-from adapters.text.card_text import cut_text
+from adapters.text.card_text import shorten_text
 from bot.domain.prose import write_markdown
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -205,5 +205,5 @@ def _render_number(field: Ranking, place: str) -> Json:
 def _render_group(options: list[Json]) -> Json:
     """Labels a group of options with its first and last label."""
     half = LONGEST_LABEL // 2 - 2
-    first, last = (cut_text(options[at]["text"]["text"], half) for at in (0, -1))
+    first, last = (shorten_text(options[at]["text"]["text"], half) for at in (0, -1))
     return {"label": render_plain(f"{first} {NOTHING} {last}", LONGEST_LABEL), "options": options}

@@ -11,7 +11,7 @@ from adapters.chat.downloads import add_attachments
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
 from adapters.slack.typed_text import decode_text, mark_mentions
-from adapters.text.prose import is_followable, name_file
+from adapters.text.prose import build_file_link, is_safe_url
 from bot.domain.prose import MAX_RICH_TEXT_LENGTH, ProseLine, Run, normalise_lines
 from bot.requests import Download, Written
 
@@ -67,7 +67,7 @@ def is_stub(download: Download) -> bool:
 
 def _name_file(file: object) -> Run:
     name = optional_text_at(file, "name") or optional_text_at(file, "title")
-    return name_file(name, optional_text_at(file, "permalink"))
+    return build_file_link(name, optional_text_at(file, "permalink"))
 
 
 def write_pasted(message: object) -> str:
@@ -144,7 +144,7 @@ def _read_attachments(message: object) -> Iterator[ProseLine]:
 def _name_source(forwarded: object) -> list[ProseLine]:
     """Who wrote a forwarded message, as a link to it."""
     url = optional_text_at(forwarded, "from_url")
-    url = url if is_followable(url) else ""
+    url = url if is_safe_url(url) else ""
     author = optional_text_at(forwarded, "author_name") or optional_text_at(forwarded, "author_subname")
     if name := " ".join(author.split()):
         return [ProseLine((Run(name, url=url), Run(":")))]
@@ -164,4 +164,6 @@ def _list_other_parts(message: object) -> Iterator[Run]:
             value_at(attachment, "is_share") or value_at(attachment, "text") or _list_blocks(attachment)
         )
         if not has_text or any(value_at(attachment, name) for name in ("title", "fields", "image_url")):
-            yield name_file(optional_text_at(attachment, "title"), optional_text_at(attachment, "title_link"))
+            yield build_file_link(
+                optional_text_at(attachment, "title"), optional_text_at(attachment, "title_link")
+            )

@@ -16,7 +16,7 @@ from adapters.slack.people import parse_profile
 from adapters.slack.pictures import Send, send_content
 from adapters.slack.render import render_message
 from adapters.slack.spans import Json, Place, write_channel_link
-from adapters.text.card_text import mark_repeated
+from adapters.text.card_text import mark_as_resent
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, UnreachableReason
 from bot.phrases import Localizers
@@ -56,7 +56,7 @@ class SlackMessenger:
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Posts a message with `mark` in its metadata. Members can read it there."""
         if repeat:
-            card = mark_repeated(card, self._localizers(card.language))
+            card = mark_as_resent(card, self._localizers(card.language))
         channel = address.person.user if address.person else address.conversation.id
         thread = address.thread.partition(":")[2] or None
         metadata = {"event_type": EVENT_TYPE, "event_payload": {"mark": mark}}

@@ -13,7 +13,7 @@ from adapters.slack.spans import (
     render_lines,
     render_plain,
 )
-from adapters.text.bars import draw_bar
+from adapters.text.bars import format_bar
 from bot.views import Moment, OptionRow, OptionRows, Spans
 
 DATE = "{date_long}, {time}"
@@ -36,7 +36,7 @@ def render_option_rows(options: OptionRows, place: Place, name: str) -> list[Jso
 
 
 def _write_lines(row: OptionRow, total: int) -> Spans:
-    return row.to_line(f"\n{draw_bar(row.count or 0, total)} ")
+    return row.to_line(f"\n{format_bar(row.count or 0, total)} ")
 
 
 def _render_label(label: str | Moment, place: Place) -> Json:
@@ -49,7 +49,7 @@ def _render_label(label: str | Moment, place: Place) -> Json:
 
 
 def _render_figures(count: int, total: int, names: str) -> Json:
-    elements = [{"type": "mrkdwn", "text": f"{draw_bar(count, total)} *{count}*"}]
+    elements = [{"type": "mrkdwn", "text": f"{format_bar(count, total)} *{count}*"}]
     if names:
         elements.append(render_plain(f"· {names}", LONGEST_CONTEXT))
     return {"type": "context", "elements": elements}

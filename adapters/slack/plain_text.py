@@ -6,9 +6,9 @@ import re
 from typing import assert_never
 
 from adapters.slack.spans import NOTHING, Place, format_instant
-from adapters.text.blocks import draw_lines
-from adapters.text.card_text import cut_text, prepare_paragraph
-from adapters.text.directions import isolate_names
+from adapters.text.blocks import render_plain_lines
+from adapters.text.card_text import prepare_paragraph, shorten_text
+from adapters.text.directions import isolate_rtl_names
 from bot.views import (
     Actions,
     Card,
@@ -34,7 +34,7 @@ LONGEST_TEXT = 3900  # chat.update takes 4000
 def summarise_card(card: Card, place: Place) -> str:
     """The card as escaped text with one line per element, without buttons, which do not work there."""
     lines = [
-        isolate_names(card.title),
+        isolate_rtl_names(card.title),
         *(line for element in card.body for line in _summarise(element, place)),
     ]
     return escape_text("\n".join(line for line in lines if line.strip()) or NOTHING, LONGEST_TEXT)
@@ -45,7 +45,7 @@ def _summarise(element: Element, place: Place) -> list[str]:
         case Text():
             return [_write_spans(element.spans, place)]
         case Prose(lines=lines):
-            return ["".join(run.text for run in runs) for runs in draw_lines(lines)]
+            return ["".join(run.text for run in runs) for runs in render_plain_lines(lines)]
         case Actions():
             return [element.above]
         case Fields(pairs=pairs, language=language):
@@ -98,4 +98,4 @@ _TAIL = re.compile(r"&\w{0,4}$")
 def escape_text(text: str, most: int) -> str:
     """Escapes text for a field with markup, and shortens it to `most` characters."""
     safe = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
-    return safe if len(safe) <= most else _TAIL.sub("", cut_text(safe, most)[:-1]) + "…"
+    return safe if len(safe) <= most else _TAIL.sub("", shorten_text(safe, most)[:-1]) + "…"

@@ -12,7 +12,7 @@ from itertools import groupby
 
 from adapters.slack.shortening import A_PART, MOST_COLUMNS, MOST_LINES, MOST_SECTIONS, Spare
 from adapters.slack.spans import NOTHING, QUOTE, Json, render_section, write_runs
-from adapters.text.blocks import draw_lines, show_hosts
+from adapters.text.blocks import add_link_hosts, render_plain_lines
 from bot.domain.prose import (
     BULLET,
     Cells,
@@ -62,7 +62,7 @@ def _render_table(rows: Lines) -> Json:
 
 def _list_cells(rows: Lines) -> list[Cells]:
     """The cells of each row, with the header in bold."""
-    header, *others = (tuple(map(show_hosts, row.cells)) for row in rows)
+    header, *others = (tuple(map(add_link_hosts, row.cells)) for row in rows)
     return [tuple(map(_embolden, header)), *others]
 
 
@@ -102,7 +102,7 @@ def _unquote(line: ProseLine) -> ProseLine:
 
 def _render_rows(rows: Lines, colon: str, spare: Spare) -> Json:
     """A table as text: in columns if a phone can show them, otherwise with a label before each cell."""
-    length = sum(len(join_run_texts(show_hosts(row.inline_runs))) for row in rows)
+    length = sum(len(join_run_texts(add_link_hosts(row.inline_runs))) for row in rows)
     layouts = (("rich_text_preformatted", _align_rows(rows)), ("rich_text_section", _label_rows(rows, colon)))
     for kind, lines in layouts:
         if lines and spare.take(sum(len(join_run_texts(line)) for line in lines) - length):
@@ -141,13 +141,13 @@ def _label_rows(rows: Lines, colon: str) -> list[Cell]:
     lines = []
     for first, *rest in others:
         cells = zip(labels, (_embolden(first), *rest), strict=True)
-        runs = [run for label, cell in cells if cell for run in (Run(" · "), label, *show_hosts(cell))]
+        runs = [run for label, cell in cells if cell for run in (Run(" · "), label, *add_link_hosts(cell))]
         lines.append((Run(f"{BULLET} "), *runs[1:]))
     return lines
 
 
 def _draw_section(lines: Lines, kind: str = "rich_text_section") -> Json:
-    return _join_section(map(show_hosts, draw_lines(lines)), kind)
+    return _join_section(map(add_link_hosts, render_plain_lines(lines)), kind)
 
 
 def _join_section(lines: Iterable[Cell], kind: str) -> Json:

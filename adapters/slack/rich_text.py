@@ -15,9 +15,9 @@ from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack.shortening import MOST_SECTIONS
 from adapters.slack.spans import QUOTE, write_runs
 from adapters.slack.typed_text import decode_text
-from adapters.text.blocks import draw_lines
+from adapters.text.blocks import render_plain_lines
 from adapters.text.emoji_names import replace_emoji_names
-from adapters.text.prose import is_followable
+from adapters.text.prose import is_safe_url
 from bot.domain.prose import (
     BULLET,
     EMPTY_CHECKBOX,
@@ -112,7 +112,7 @@ def quote_lines(lines: Iterable[ProseLine]) -> Iterator[ProseLine]:
         if line.is_row or not line.plain_text.strip():
             yield line
         else:
-            (runs,) = draw_lines((line,))
+            (runs,) = render_plain_lines((line,))
             yield ProseLine((Run(QUOTE), *runs), gap=line.gap)
 
 
@@ -139,7 +139,7 @@ def _read_tag(tag: str, look: Run) -> Run:
 
 
 def _make_link(words: str, url: str, look: Run) -> Run:
-    if is_followable(url):
+    if is_safe_url(url):
         return replace(look, text=words.strip() or url, url=url)
     is_plain = words in url or re.sub(r"[^\d+]", "", words) == url.removeprefix("tel:")
     return replace(look, text=words or url if is_plain else f"{words} ({url})")

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
 from adapters.slack.button_data import write_button
-from adapters.text.card_text import cut_text
+from adapters.text.card_text import shorten_text
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.files.chat_lines import find_file_link
 from bot.views import (
@@ -173,7 +173,9 @@ def _cut_spans(spans: Spans, room: int) -> Spans:
     kept = _take_leading(spans, lambda span: _weigh_spans((span,)), room)
     left_over = room - _weigh_spans(kept) - A_PART
     following = spans[len(kept)] if len(kept) < len(spans) else None
-    return (*kept, cut_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
+    return (
+        (*kept, shorten_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
+    )
 
 
 def _cut_prose(prose: Prose, room: int) -> Prose | None:

@@ -15,9 +15,9 @@ from zoneinfo import ZoneInfo
 
 from adapters.slack import COMMAND
 from adapters.slack.shortening import MOST_PARTS, MOST_SECTIONS
-from adapters.text.card_text import cut_text, prepare_paragraph
-from adapters.text.directions import isolate_names
-from adapters.text.prose import LONGEST_URL
+from adapters.text.card_text import prepare_paragraph, shorten_text
+from adapters.text.directions import isolate_rtl_names
+from adapters.text.prose import MAX_URL_LENGTH
 from bot.domain.people.people import Platform
 from bot.domain.prose import Run
 from bot.domain.zones import describe_zone
@@ -77,7 +77,7 @@ def render_plain(text: str, most: int) -> Json:
     """A text object that shows its text literally, including emoji names."""
     return {
         "type": "plain_text",
-        "text": cut_text(isolate_names(text), most) if text.strip() else NOTHING,
+        "text": shorten_text(isolate_rtl_names(text), most) if text.strip() else NOTHING,
         "emoji": False,
     }
 
@@ -150,11 +150,11 @@ def _render_span(span: Span, place: Place) -> list[Json]:
 
 
 def _render_link(link: Link, place: Place) -> list[Json]:
-    if len(link.url) > LONGEST_URL or not _ADDRESS.fullmatch(link.url):
+    if len(link.url) > MAX_URL_LENGTH or not _ADDRESS.fullmatch(link.url):
         return _render_literal(link.text)
     if (named := _CHANNEL.fullmatch(link.url)) and named["team"] == place.team:
         return [{"type": "channel", "channel_id": named["channel"]}]
-    return [{"type": "link", "url": link.url, "text": cut_text(link.text or link.url, LONGEST_PART)}]
+    return [{"type": "link", "url": link.url, "text": shorten_text(link.text or link.url, LONGEST_PART)}]
 
 
 def _render_literal(text: str, style: Json | None = None) -> list[Json]:

@@ -12,8 +12,8 @@ from adapters.teams.button_data import CHOICES, MENU, ONCE, OWN_VIEW, REFRESHED,
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.lines import Block
 from adapters.teams.spans import Reader
-from adapters.text.card_text import cut_text
-from adapters.text.directions import isolate_names
+from adapters.text.card_text import shorten_text
+from adapters.text.directions import isolate_rtl_names
 from bot.phrases import Localizer
 from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain
 
@@ -46,7 +46,7 @@ def fit_labels(buttons: Sequence[Button], among: Sequence[Element]) -> tuple[lis
             continue
         if label not in letters:
             lines.append(f"{number}. {label}")
-        short.append(cut_text(f"{letters.get(label, number)}. {_skip_shared(label, whole)}", SHORT_LABEL))
+        short.append(shorten_text(f"{letters.get(label, number)}. {_skip_shared(label, whole)}", SHORT_LABEL))
     return short, lines
 
 
@@ -120,7 +120,7 @@ def _describe_menu(buttons: Sequence[Button]) -> tuple[list[str], Block]:
 
 def render_choice(button: Button, words: str, name: str, *, dialog: bool) -> Block:
     """The button next to an option. It shows `words`, and screen readers also say `name`."""
-    action = _render_button(button, cut_text(words, LONGEST_LABEL) or "…", dialog=dialog)
+    action = _render_button(button, shorten_text(words, LONGEST_LABEL) or "…", dialog=dialog)
     return _render_row(action | {"tooltip": name})
 
 
@@ -128,8 +128,11 @@ def render_submit(form: Form, l10n: Localizer, *, dialog: bool) -> Block:
     """The row with the button that sends a form, and the form's other buttons."""
     fields = {**build_hidden_fields(form), **list_defaults(form, l10n)}
     data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
-    action = {"title": cut_text(form.submit.strip(), LONGEST_LABEL) or "…", "style": _STYLES[Style.PRIMARY]}
-    others = (_render_button(b, cut_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)
+    action = {
+        "title": shorten_text(form.submit.strip(), LONGEST_LABEL) or "…",
+        "style": _STYLES[Style.PRIMARY],
+    }
+    others = (_render_button(b, shorten_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)
     return _render_row(_render_sending(action, data, dialog=dialog), *others)
 
 
@@ -182,7 +185,7 @@ def _render_row(*actions: Block) -> Block:
 
 def _render_button(button: Button, title: str, *, dialog: bool) -> Block:
     """Renders a button. Dialogs do not support Action.Execute, but answer a submit in the same way."""
-    action = {"title": isolate_names(title)}
+    action = {"title": isolate_rtl_names(title)}
     if button.style in _STYLES:
         action["style"] = _STYLES[button.style]
     if button.style is Style.MUTED:

@@ -9,7 +9,7 @@ from html import escape
 from html.parser import HTMLParser
 
 from adapters.teams.html_tables import Cell, lay_out_table
-from adapters.text.prose import is_followable
+from adapters.text.prose import is_safe_url
 from bot.domain.prose import (
     BULLET,
     EMPTY_CHECKBOX,
@@ -145,7 +145,7 @@ class _Reader(HTMLParser):
         words = data.replace("\xa0", " ") if tags & _CODE else _BLANKS.sub(_collapse, data)
         link = next((attributes for tag, attributes in self._open if tag == "a"), {})
         url = link.get("href", "").replace(" ", "%20")
-        look = Run("", bool(tags & _BOLD), bool(tags & _ITALIC), url if is_followable(url) else "")
+        look = Run("", bool(tags & _BOLD), bool(tags & _ITALIC), url if is_safe_url(url) else "")
         self._runs.append(replace(look, text=words.translate(_RAISED) if "sup" in tags else words))
 
     def _is_quoting(self) -> bool:
@@ -201,7 +201,7 @@ class _Reader(HTMLParser):
         """An address that cannot be a link, such as that of a shared folder, is kept as words."""
         title = self._runs[-1].text.strip() if self._runs else ""
         is_shown = title in (url, url.partition(":")[2])
-        if ":" in url and not is_shown and not is_followable(url.replace(" ", "%20")):
+        if ":" in url and not is_shown and not is_safe_url(url.replace(" ", "%20")):
             self._runs.append(Run(f" ({url})"))
 
     def _begin_table_part(self, tag: str, attributes: Mapping[str, str]) -> None:

@@ -13,7 +13,7 @@ from zipfile import ZIP_STORED, ZipFile
 
 from adapters.files import write_zip
 from adapters.teams import NAME
-from adapters.text.catalogues import SOURCE, languages, load_localizers
+from adapters.text.catalogues import SOURCE_LANGUAGE, list_shipped_languages, load_localizers
 from bot.phrases import Localizer, gettext_noop
 
 FILES = ("manifest.json", "color.png", "outline.png")
@@ -113,11 +113,11 @@ def _fill_template(template: bytes, url: str, app_id: str, name: str) -> dict[st
     pages = {"websiteUrl": "/", "privacyUrl": "/privacy", "termsOfUseUrl": "/privacy#terms"}
     manifest["developer"].update({key: url.rstrip("/") + page for key, page in pages.items()})
     manifest["localizationInfo"] = {
-        "defaultLanguageTag": SOURCE,
+        "defaultLanguageTag": SOURCE_LANGUAGE,
         "additionalLanguages": [
             {"languageTag": language, "file": f"{language}.json"}
-            for language in languages()
-            if language != SOURCE
+            for language in list_shipped_languages()
+            if language != SOURCE_LANGUAGE
         ],
     }
     return manifest

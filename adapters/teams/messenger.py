@@ -23,7 +23,7 @@ from adapters.teams.pictures import drop_picture
 from adapters.teams.reference import CHANNEL, PERSONAL, THREAD, Posted, Reference
 from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
 from adapters.teams.spans import Reader
-from adapters.text.card_text import mark_repeated
+from adapters.text.card_text import mark_as_resent
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
 from bot.phrases import Localizers
@@ -57,7 +57,7 @@ class TeamsMessenger:
         """Posts a card and returns its reference. A repeated card says so, because we cannot find `mark`."""
         target = await self._find_target(address)
         if repeat:
-            card = mark_repeated(card, self._localizers(card.language))
+            card = mark_as_resent(card, self._localizers(card.language))
         activity = self.write_activity(card, await self._find_reader(address, target, card))
         try:
             message = await self.send(target, activity)

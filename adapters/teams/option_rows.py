@@ -5,7 +5,7 @@ from __future__ import annotations
 from adapters.teams.buttons import render_choice
 from adapters.teams.lines import Block
 from adapters.teams.spans import SpanWriter
-from adapters.text.bars import draw_bar
+from adapters.text.bars import format_bar
 from bot.views import OptionRow, OptionRows
 
 _SMALL = {"isSubtle": True, "size": "Small"}
@@ -18,7 +18,7 @@ def render_option_rows(options: OptionRows, writer: SpanWriter, *, dialog: bool)
 def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, dialog: bool) -> Block:
     lines = writer.render_paragraphs((row.label,), options.language, {})
     if row.count is not None:
-        spans = (f"{draw_bar(row.count, options.total)} ", *row.figures)
+        spans = (f"{format_bar(row.count, options.total)} ", *row.figures)
         figures = writer.render_paragraphs(spans, options.language, _SMALL)
         lines += [block | {"spacing": "None"} for block in figures]
     columns = [_render_column("stretch", lines)]

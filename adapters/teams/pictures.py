@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from adapters.teams.lines import Block
 from adapters.teams.spans import is_valid_link
-from adapters.text.card_text import cut_title
+from adapters.text.card_text import shorten_title
 from bot.views import Link, Picture
 
 LONGEST_NAME = 200
@@ -12,7 +12,7 @@ LONGEST_NAME = 200
 
 def render_picture(picture: Picture, line: list[Block]) -> list[Block]:
     """A press on the picture opens the members' link."""
-    name = cut_title(picture.link.text, LONGEST_NAME)
+    name = shorten_title(picture.link.text, LONGEST_NAME)
     if not (name and line and is_valid_link(picture.link) and is_valid_link(Link(name, picture.url))):
         return line
     image = {

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from adapters.teams.lines import Block, render_heading, render_line
 from adapters.teams.tables import fits_phone, render_facts, render_grid
-from adapters.text.blocks import draw_lines, show_hosts
+from adapters.text.blocks import add_link_hosts, render_plain_lines
 from bot.domain.prose import Lines, ProseLine, Run, split_tables
 
 EMPTY_CELL = (Run("–"),)
@@ -35,15 +35,17 @@ def _split_parts(lines: Lines) -> Iterator[Lines]:
 def _render_part(part: Lines, *, is_compact: bool) -> list[Block]:
     """Markers are text, because Teams would number the items of a list again."""
     if part[0].is_heading:
-        return render_heading(show_hosts(part[0].runs), "Default")
+        return render_heading(add_link_hosts(part[0].runs), "Default")
     if len(part) > 1 and not is_compact:
         return _render_table(part)
-    first, *others = (block for runs in draw_lines(part) for block in render_line(show_hosts(runs), {}))
+    first, *others = (
+        block for runs in render_plain_lines(part) for block in render_line(add_link_hosts(runs), {})
+    )
     return [first, *(block | {"spacing": "None"} for block in others)]
 
 
 def _render_table(lines: Lines) -> list[Block]:
-    header, *rows = (tuple(map(show_hosts, line.cells)) for line in lines)
+    header, *rows = (tuple(map(add_link_hosts, line.cells)) for line in lines)
     if fits_phone([header, *rows]):
         return [render_grid(header, rows)]
     # Facts leave out an empty cell with its label, and a member's first row need not be a header.

@@ -25,7 +25,7 @@ from adapters.teams.prose import write_prose
 from adapters.teams.shortening import shorten_view
 from adapters.teams.spans import Reader, SpanWriter, is_valid_link
 from adapters.teams.tables import write_table
-from adapters.text.card_text import cut_text, cut_title
+from adapters.text.card_text import shorten_text, shorten_title
 from bot.files.chat_lines import keep_first_picture
 from bot.phrases import Localizer, Localizers
 from bot.views import (
@@ -91,7 +91,7 @@ def _fits(card: Block) -> bool:
 
 def summarise_view(view: View) -> str:
     """One line for notifications and the list of chats."""
-    return cut_title(view.title, LONGEST_SUMMARY)
+    return shorten_title(view.title, LONGEST_SUMMARY)
 
 
 @lru_cache(buttons.CACHE_SIZE)
@@ -116,7 +116,7 @@ class _CardRenderer:
         own = view.own if isinstance(view, Card) and self._reader.voters is not None else None
         body = self._render_elements(keep_first_picture(elements))
         if isinstance(view, Form) or view.is_headed or not elements:
-            body[:0] = _render_title(cut_text(view.title, LONGEST_TITLE))
+            body[:0] = _render_title(shorten_text(view.title, LONGEST_TITLE))
         if own and own.label:
             row = self._render_actions(Actions((Button(own.label, own.command, own.args),)), elements)
             body += buttons.add_data(row, {OWN_VIEW: True})
@@ -135,7 +135,7 @@ class _CardRenderer:
             "type": "AdaptiveCard",
             "version": "1.5",
             "lang": view.language,
-            "fallbackText": cut_text(_write_fallback(view.title, elements), LONGEST_FALLBACK),
+            "fallbackText": shorten_text(_write_fallback(view.title, elements), LONGEST_FALLBACK),
             "body": body,
             "msteams": {"width": "Full", "entities": self._writer.entities},
             **({"refresh": buttons.render_refresh(own, self._reader)} if own else {}),
@@ -216,7 +216,7 @@ class _CardRenderer:
     def _render_fields(self, fields: Fields) -> list[Block]:
         blocks: list[Block] = []
         for label, value in fields.pairs:
-            spans = (Strong(cut_text(label, LONGEST_NAME)), "  ", *value)
+            spans = (Strong(shorten_text(label, LONGEST_NAME)), "  ", *value)
             blocks += self._writer.render_paragraphs(spans, fields.language, {})
         return [{**block, "spacing": "Small"} for block in blocks]
 
@@ -226,7 +226,7 @@ class _CardRenderer:
         for label, count in chart.bars:
             bar = "█" * round(BAR * max(count, 0) / most) if most > 0 else ""
             blocks += self._writer.render_paragraphs(
-                (f"{cut_text(label, LONGEST_NAME)}  ", Strong(str(count)), f"  {bar}"), chart.language, {}
+                (f"{shorten_text(label, LONGEST_NAME)}  ", Strong(str(count)), f"  {bar}"), chart.language, {}
             )
         return [{**block, "spacing": "Small"} for block in blocks]
 

@@ -15,7 +15,7 @@ from adapters.teams import TeamsConnection
 from adapters.teams.files import read_document, read_picture
 from adapters.teams.html_text import Reading, read_html
 from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
-from adapters.text.prose import LONGEST_URL, name_file
+from adapters.text.prose import MAX_URL_LENGTH, build_file_link
 from bot.domain.prose import Lines, ProseLine, Run, parse_plain_text
 from bot.requests import MAX_LINE_LENGTH, Download, Written
 from bot.views import Prose
@@ -127,7 +127,7 @@ def _list_files(
     others = 0
     for attachment in attachments:
         kind = as_text(attachment.get("contentType"))
-        is_emoji = as_text(attachment.get("contentUrl"), LONGEST_URL) in reading.emoji - {""}
+        is_emoji = as_text(attachment.get("contentUrl"), MAX_URL_LENGTH) in reading.emoji - {""}
         if kind == _HTML or is_emoji:
             continue
         pictures += kind.startswith("image/")
@@ -142,11 +142,11 @@ def _list_files(
 def _name_attachment(kind: str, attachment: Json, bot: TeamsConnection) -> Iterator[Run | Download]:
     name = as_text(attachment.get("name"))
     if kind in _FILES:
-        file = name_file(name, as_text(attachment.get("contentUrl"), LONGEST_URL + 1))
+        file = build_file_link(name, as_text(attachment.get("contentUrl"), MAX_URL_LENGTH + 1))
         yield read_document(file, attachment, bot)
     elif kind == _LOOP:
-        yield name_file(
-            name or "Loop", as_text(_read_content(attachment).get("componentUrl"), LONGEST_URL + 1)
+        yield build_file_link(
+            name or "Loop", as_text(_read_content(attachment).get("componentUrl"), MAX_URL_LENGTH + 1)
         )
     elif kind == _QUOTED:
         content = _read_content(attachment)

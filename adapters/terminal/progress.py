@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import TextIO
 
-from adapters.text.bars import draw_bar
+from adapters.text.bars import format_bar
 
 
 class Progress:
@@ -33,7 +33,7 @@ class Progress:
         if self._journey:
             label, start, end = self._journey
             percent = min(int(100 * ((self._now() - start) / (end - start))), 100)
-            self._write(f"{label} {draw_bar(percent, 100)} {percent} %")
+            self._write(f"{label} {format_bar(percent, 100)} {percent} %")
 
     def _write(self, line: str) -> None:
         if self._stream.isatty() and line != self._line:

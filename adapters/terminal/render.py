@@ -10,9 +10,9 @@ from typing import assert_never
 
 from adapters.chat.addressing import SLASH_COMMAND
 from adapters.terminal.entries import Fragment, Look, Row
-from adapters.text.bars import draw_bar
-from adapters.text.blocks import write_plain
-from adapters.text.times import format_near
+from adapters.text.bars import format_bar
+from adapters.text.blocks import format_plain_text
+from adapters.text.times import format_local_time
 from bot import views
 from bot.phrases import Localizer
 
@@ -66,7 +66,7 @@ class Renderer:
     """those that have a number so far, from 1"""
 
     def write_time(self, at: datetime) -> str:
-        return format_near(at, self.zone, self.l10n.language, self.now)
+        return format_local_time(at, self.zone, self.l10n.language, self.now)
 
     def render_card(self, card: views.Card) -> list[Row]:
         title = [(Fragment(Look.STRONG, card.title),)] if card.is_headed and card.title else []
@@ -91,7 +91,7 @@ class Renderer:
             case views.Text(spans=spans, style=style):
                 yield self._render_spans(spans, _LOOKS.get(style, Look.PLAIN))
             case views.Prose(lines=lines):
-                yield (Fragment(Look.PLAIN, write_plain(lines)),)
+                yield (Fragment(Look.PLAIN, format_plain_text(lines)),)
             case views.Fields(pairs=pairs):
                 for label, value in pairs:
                     yield (Fragment(Look.MUTED, f"{label}{colon}"), *self._render_spans(value))
@@ -129,7 +129,7 @@ class Renderer:
         for row in options.rows:
             label = row.label if isinstance(row.label, str) else self.write_time(row.label.at)
             name = self._render_button(row.button, label) if row.button else (Fragment(Look.PLAIN, label),)
-            bar = () if row.count is None else (f"  {draw_bar(row.count, options.total)} ",)
+            bar = () if row.count is None else (f"  {format_bar(row.count, options.total)} ",)
             yield (INDENT, *name, *self._render_spans((*bar, *row.figures)))
 
     def _render_button(self, button: Pressable, label: str) -> Row:
@@ -172,4 +172,4 @@ def _render_chart(chart: views.Chart) -> Iterator[Row]:
     yield (Fragment(Look.STRONG, chart.title),)
     total = sum(count for _, count in chart.bars)
     for label, count in chart.bars:
-        yield (INDENT, Fragment(Look.PLAIN, f"{label}  {draw_bar(count, total)} {count}"))
+        yield (INDENT, Fragment(Look.PLAIN, f"{label}  {format_bar(count, total)} {count}"))

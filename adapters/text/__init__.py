@@ -1,1 +1,1 @@
-"""Translations, times and users' text, as every platform shows them."""
+"""Text handling that all platforms share: translations, dates and times, and members' formatted text."""

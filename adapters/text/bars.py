@@ -1,17 +1,21 @@
-"""Draws a bar with characters, for chats."""
+"""Renders a bar of a chart with block characters, for chat messages."""
 
 from __future__ import annotations
 
-LENGTH = 10
+BAR_LENGTH = 10
 
 
-def draw_bar(count: int, total: int) -> str:
-    """The share as a bar. It is only empty if nobody chose the option, and only full if everybody did."""
+def format_bar(count: int, total: int) -> str:
+    """Returns the share `count` of `total` as a bar: “███░░░░░░░”.
+
+    The bar is only empty if nobody chose the option, and only full if everybody did.
+    """
     if count <= 0:
         filled = 0
     elif count >= total:
-        filled = LENGTH
+        filled = BAR_LENGTH
     else:
-        rounded = (2 * LENGTH * count + total) // (2 * total)
-        filled = min(max(rounded, 1), LENGTH - 1)
-    return "█" * filled + "░" * (LENGTH - filled)
+        # Round half up, in integers.
+        rounded = (2 * BAR_LENGTH * count + total) // (2 * total)
+        filled = min(max(rounded, 1), BAR_LENGTH - 1)
+    return "█" * filled + "░" * (BAR_LENGTH - filled)

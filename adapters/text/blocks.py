@@ -1,4 +1,9 @@
-"""Prepares a member's text for the renderers: as plain lines, or as paragraphs, lists and tables."""
+"""Arranges a member's formatted text for the renderers: as flat lines, or as nested blocks.
+
+The text arrives as a sequence of `ProseLine`s, each made of `Run`s, which are pieces with one style or link.
+A list item is a line with a `marker` and a `depth`. `nest_blocks` groups the lines into paragraphs, lists and
+tables. `flatten_lines` serves formats that have none of these.
+"""
 
 from __future__ import annotations
 
@@ -9,23 +14,25 @@ from urllib.parse import urlsplit
 from adapters.text.directions import is_right_to_left
 from bot.domain.prose import BULLET, EMPTY_CHECKBOX, TICKED_CHECKBOX, Cells, Lines, ProseLine, Run
 
-SHORT_CELL = 16
-"""Characters of a cell that stays in one line, such as a figure, a date or a name."""
+MAX_UNWRAPPED_CELL_LENGTH = 16
+"""A table cell with at most this many characters stays on one line, such as a figure, a date or a name."""
 WIDE_SPACE = "\u2003"
-"""Indents a list, and replaces a tab where a space would make one number of “120” and “500”."""
+"""Indents a list. It also replaces a tab, where a space would make “120” and “500” look like one number."""
 
 
-def show_hosts(runs: Sequence[Run]) -> tuple[Run, ...]:
-    """Names the host after each link whose words are not its address, so that no link deceives."""
+def add_link_hosts(runs: Sequence[Run]) -> tuple[Run, ...]:
+    """Adds the host in brackets after each link whose text is not its URL, so that no link can deceive."""
     with_hosts: list[Run] = []
-    for run, following in zip(runs, (*runs[1:], Run("")), strict=False):
+    for run, next_run in zip(runs, (*runs[1:], Run("")), strict=False):
         with_hosts.append(run)
-        if run.url and following.url != run.url and run.url not in (run.text, f"mailto:{run.text}"):
-            with_hosts.append(Run(f" ({_name_host(run.url)})"))
+        # A link may consist of several runs. The host follows the last one.
+        if run.url and next_run.url != run.url and run.url not in (run.text, f"mailto:{run.text}"):
+            with_hosts.append(Run(f" ({_format_host(run.url)})"))
     return tuple(with_hosts)
 
 
-def _name_host(url: str) -> str:
+def _format_host(url: str) -> str:
+    """Returns the host in ASCII and without “www.”, or the address of a mailto link."""
     try:
         parts = urlsplit(url)
         return (parts.hostname or parts.path).encode("idna").decode().removeprefix("www.")
@@ -33,88 +40,101 @@ def _name_host(url: str) -> str:
         return url
 
 
-def draw_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
-    """The lines with their markers, for a place without lists, tables and headings. A gap has no runs."""
-    for at, line in enumerate(lines):
-        if at and line.gap:
+def render_plain_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
+    """Yields the runs of each line with its list marker, for formats without lists, tables and headings.
+
+    An empty line is an empty tuple.
+    """
+    for index, line in enumerate(lines):
+        if index and line.gap:
             yield ()
         marker = WIDE_SPACE * line.depth + ("◦" if line.depth and line.marker == BULLET else line.marker)
         yield (Run(f"{marker} "), *line.runs) if marker else line.inline_runs
 
 
 @dataclass(frozen=True, slots=True)
-class Item:
+class ListItem:
     runs: tuple[Run, ...]
     number: int
-    """0 for a bullet or a box"""
+    """The item's number; 0 for a bullet or a checkbox."""
     inner: tuple[Block, ...]
+    """The lists that are nested in this item."""
     box: str = ""
-    """`EMPTY_CHECKBOX` or `TICKED_CHECKBOX`, which takes the place of the bullet"""
+    """`EMPTY_CHECKBOX` or `TICKED_CHECKBOX`, which replaces the bullet; otherwise empty."""
 
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """A paragraph (`lines`), a list (`items`), a table (`rows`) or a heading. Links show their hosts."""
+    """A paragraph (`lines`), a list (`items`), a table (`rows`) or a `heading`. Only one of these is set.
+
+    Each link is already followed by its host.
+    """
 
     lines: tuple[tuple[Run, ...], ...] = ()
-    items: tuple[Item, ...] = ()
+    items: tuple[ListItem, ...] = ()
     rows: tuple[Cells, ...] = ()
-    """the cells of a table, with the header first"""
+    """The cells of a table, with the header first."""
     heading: tuple[Run, ...] = ()
-    is_leftwards: bool = False
-    """whether it runs from right to left"""
+    is_right_to_left: bool = False
 
 
 def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
-    """The paragraphs, lists, tables and headings, for pages and documents."""
+    """Groups the lines into paragraphs, lists, tables and headings, for web pages and documents."""
     blocks: list[Block] = []
-    at = 0
-    while at < len(lines):
-        end = at + 1
-        while end < len(lines) and _continues(lines[at], lines[end]):
+    start = 0
+    while start < len(lines):
+        end = start + 1
+        while end < len(lines) and _continues_block(lines[start], lines[end]):
             end += 1
         blocks.append(
-            replace(_make_block(lines[at:end]), is_leftwards=is_right_to_left(lines[at].plain_text))
+            replace(
+                _build_block(lines[start:end]), is_right_to_left=is_right_to_left(lines[start].plain_text)
+            )
         )
-        at = end
+        start = end
     return tuple(blocks)
 
 
-def _continues(first: ProseLine, line: ProseLine) -> bool:
-    """A paragraph or list also ends where the direction of writing changes."""
+def _continues_block(first: ProseLine, line: ProseLine) -> bool:
+    """Whether `line` belongs to the block that begins with `first`.
+
+    A paragraph or list also ends where the direction of writing changes.
+    """
     keeps_direction = is_right_to_left(line.plain_text) == is_right_to_left(first.plain_text)
     if first.marker:
-        is_alike = bool(line.number) == bool(first.number) and keeps_direction
-        return bool(line.marker) and (line.depth > first.depth or is_alike)
-    is_apart = line.marker or line.gap or line.is_heading or first.is_heading
-    return not is_apart and line.is_row == first.is_row and (line.is_row or keeps_direction)
+        is_same_kind = bool(line.number) == bool(first.number) and keeps_direction
+        return bool(line.marker) and (line.depth > first.depth or is_same_kind)
+    starts_new_block = line.marker or line.gap or line.is_heading or first.is_heading
+    return not starts_new_block and line.is_row == first.is_row and (line.is_row or keeps_direction)
 
 
-def _make_block(lines: Sequence[ProseLine]) -> Block:
+def _build_block(lines: Sequence[ProseLine]) -> Block:
     first = lines[0]
     if first.is_row:
-        return Block(rows=tuple(tuple(map(show_hosts, line.cells)) for line in lines))
+        return Block(rows=tuple(tuple(map(add_link_hosts, line.cells)) for line in lines))
     if first.is_heading:
-        return Block(heading=show_hosts(first.runs))
+        return Block(heading=add_link_hosts(first.runs))
     if not first.marker:
-        return Block(lines=tuple(show_hosts(line.runs) for line in lines))
-    items: list[Item] = []
-    at = 0
-    while at < len(lines):
-        line = lines[at]
-        end = at + 1
+        return Block(lines=tuple(add_link_hosts(line.runs) for line in lines))
+    items: list[ListItem] = []
+    start = 0
+    while start < len(lines):
+        line = lines[start]
+        end = start + 1
         while end < len(lines) and lines[end].depth > line.depth:
             end += 1
         box = line.marker if line.marker in (EMPTY_CHECKBOX, TICKED_CHECKBOX) else ""
-        items.append(Item(show_hosts(line.runs), line.number, nest_blocks(lines[at + 1 : end]), box))
-        at = end
+        items.append(
+            ListItem(add_link_hosts(line.runs), line.number, nest_blocks(lines[start + 1 : end]), box)
+        )
+        start = end
     return Block(items=tuple(items))
 
 
-def write_plain(lines: Lines) -> str:
-    """Plain text for mails, with each address after its words."""
+def format_plain_text(lines: Lines) -> str:
+    """Returns the lines as plain text for emails. Each link is followed by its URL."""
 
     def write_run(run: Run) -> str:
         return f"{run.text} <{run.url}>" if run.url and run.url != run.text else run.text
 
-    return "\n".join("".join(map(write_run, runs)) for runs in draw_lines(lines))
+    return "\n".join("".join(map(write_run, runs)) for runs in render_plain_lines(lines))

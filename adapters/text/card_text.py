@@ -1,17 +1,21 @@
-"""Prepares the words of a card for any platform: links addresses, shortens texts and adds remarks."""
+"""Prepares the text of a card for any platform: it links URLs, shortens texts and marks resent cards.
+
+A paragraph of a card is a tuple of spans, each of which is a string or an object such as `Strong` or `Link`.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
 
-from adapters.text.directions import has_names, isolate_names, isolate_spans
-from adapters.text.prose import find_addresses
+from adapters.text.directions import has_rtl_text, isolate_rtl_names, isolate_rtl_spans
+from adapters.text.prose import split_at_urls
 from bot.phrases import Localizer
 from bot.views import Card, Link, Span, Spans, Strong, plain
 
 
-def link_addresses(spans: Spans) -> Spans:
+def link_urls(spans: Spans) -> Spans:
+    """Turns the URLs in plain and bold spans into `Link`s."""
     return tuple(piece for span in spans for piece in _split_span(span))
 
 
@@ -28,41 +32,41 @@ def _split_span(span: Span) -> Iterator[Span]:
 
 
 def _split_text(text: str) -> Iterator[str | Link]:
-    for piece, is_address in find_addresses(text):
+    for piece, is_url in split_at_urls(text):
         if piece:
-            yield Link(piece, piece) if is_address else piece
+            yield Link(piece, piece) if is_url else piece
 
 
 def prepare_paragraph(spans: Spans) -> Spans:
-    """Links addresses and isolates right-to-left names.
+    """Links URLs, and isolates right-to-left names so that they do not reorder the text around them.
 
-    Most paragraphs contain neither. The quick checks save time while somebody waits for an answer.
+    Most paragraphs contain neither. The quick checks save time while somebody waits for a reply.
     """
-    words = plain(spans)
-    if "://" in words:
-        spans = link_addresses(spans)
-    return isolate_spans(spans) if has_names(words) else spans
+    text = plain(spans)
+    if "://" in text:
+        spans = link_urls(spans)
+    return isolate_rtl_spans(spans) if has_rtl_text(text) else spans
 
 
-def cut_text(text: str, most: int) -> str:
-    """Shortens `text` to `most` characters, at the end of a word and with an ellipsis.
+def shorten_text(text: str, max_length: int) -> str:
+    """Shortens `text` to `max_length` characters, at the end of a word and with an ellipsis.
 
-    If that would remove more than half, it cuts within a word: some languages do not use spaces.
+    If that would remove more than half, it cuts within a word, because some languages do not use spaces.
     """
-    if len(text) <= most:
+    if len(text) <= max_length:
         return text
-    kept = text[: most - 1]
-    if kept[-1:].strip() and text[most - 1].strip():  # within a word
-        words = kept[: -len(kept.split()[-1])]
-        kept = words if len(words) * 2 >= len(kept) else kept
-    return f"{kept.rstrip()}…"
+    beginning = text[: max_length - 1]
+    if beginning[-1:].strip() and text[max_length - 1].strip():  # the cut is within a word
+        whole_words = beginning[: -len(beginning.split()[-1])]
+        beginning = whole_words if len(whole_words) * 2 >= len(beginning) else beginning
+    return f"{beginning.rstrip()}…"
 
 
-def cut_title(title: str, most: int) -> str:
-    """A title as one short line, for a notification or the subject of a mail."""
-    return cut_text(isolate_names(" ".join(title.split())), most)
+def shorten_title(title: str, max_length: int) -> str:
+    """Returns a title as one short line, for a notification or the subject of an email."""
+    return shorten_text(isolate_rtl_names(" ".join(title.split())), max_length)
 
 
-def mark_repeated(card: Card, l10n: Localizer) -> Card:
-    """Says in the title that the message was sent before, because notifications only show the title."""
+def mark_as_resent(card: Card, l10n: Localizer) -> Card:
+    """Adds “Resent” to the card's title, because notifications show only the title."""
     return replace(card, title=f"{l10n.words('Resent')}: {card.title}")

@@ -1,4 +1,9 @@
-"""The translations and vocabulary of every shipped language, read from `bot/locales/`."""
+"""Loads the translations and vocabulary of every language in `bot/locales/`, and builds its `Localizer`.
+
+Each localizer has two variants, which can be combined. `for_people` serves communities whose members are
+people, and rewords the sentences about organisations. `for_minutes` has the texts that are printed in the
+minutes of meetings, whose wording never changes.
+"""
 
 from __future__ import annotations
 
@@ -14,23 +19,25 @@ from urllib.parse import parse_qsl
 from adapters.text import times
 from adapters.text.po_files import Translation, read_plural_rule, read_translations
 from adapters.text.prose import read_markdown
-from adapters.text.times import format_day, format_length
+from adapters.text.times import format_day, format_duration
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
 from bot.phrases import ButtonLabel, Localizer, Localizers, Rewording
 from bot.views import Language
 
-SOURCE = "en"
-"""The language of the messages in the code. Its catalogue only contains names such as commands and choices,
-and the minutes' wording of texts that are also shown elsewhere.
+SOURCE_LANGUAGE = "en"
+"""The language of the messages in the code.
+
+Its catalogue contains only names, such as those of commands and choices, and the minutes' wording of texts
+that are also shown elsewhere.
 """
-MINUTES = "minutes"
+MINUTES_CONTEXT = "minutes"
 """The `msgctxt` of the texts that are printed in minutes."""
 
 
-def languages() -> tuple[Language, ...]:
-    """The shipped languages, English first."""
-    others = sorted(language for language in _find_files() if language != SOURCE)
-    return (SOURCE, *others)
+def list_shipped_languages() -> tuple[Language, ...]:
+    """Returns the shipped languages, English first."""
+    others = sorted(language for language in _find_po_files() if language != SOURCE_LANGUAGE)
+    return (SOURCE_LANGUAGE, *others)
 
 
 @cache
@@ -39,45 +46,52 @@ def load_localizers() -> Localizers:
 
     If no language matches exactly, it ignores the region, and then falls back to English.
     """
-    files = _find_files()
-    own = {language: _read_vocabulary(language) for language in files}
-    shipped = {}
+    files = _find_po_files()
+    vocabularies = {language: _read_vocabulary(language) for language in files}
+    localizers = {}
     for language, file in files.items():
         source = file.read_text("utf-8")
         plural_rule = read_plural_rule(source)
         translations = list(read_translations(source))
         l10n = Localizer(
             language,
-            Texts(plural_rule, translations),
-            join_vocabularies(own[language], *(own[other] for other in own if other != language)),
+            PoCatalogue(plural_rule, translations),
+            # The words of all languages are understood together.
+            join_vocabularies(
+                vocabularies[language], *(vocabularies[other] for other in vocabularies if other != language)
+            ),
             partial(format_day, language=language),
             partial(times.format_month, language=language),
             partial(times.list_zones, languages=tuple(files)),
-            partial(format_length, language=language),
-            partial(times.format_near_day, language=language),
+            partial(format_duration, language=language),
+            partial(times.format_short_day, language=language),
             read_markdown,
-            partial(times.name_place, language=language),
+            partial(times.format_zone_city, language=language),
             partial(_read_labels, "labels.tsv"),
             partial(_read_labels, "released_labels.tsv"),
             _read_rewordings,
         )
-        reworded = translations + _read_people_wording(language)
-        people_minutes = replace(l10n, catalogue=Texts(plural_rule, _select_minutes(reworded)))
-        for_people = replace(l10n, catalogue=Texts(plural_rule, reworded), for_minutes=people_minutes)
-        minutes = Texts(plural_rule, _select_minutes(translations))
-        for_minutes = replace(l10n, catalogue=minutes, for_people=people_minutes)
-        shipped[language] = replace(l10n, for_people=for_people, for_minutes=for_minutes)
+        people_translations = translations + _read_people_wording(language)
+        people_minutes = replace(
+            l10n, catalogue=PoCatalogue(plural_rule, _select_minutes(people_translations))
+        )
+        for_people = replace(
+            l10n, catalogue=PoCatalogue(plural_rule, people_translations), for_minutes=people_minutes
+        )
+        minutes_catalogue = PoCatalogue(plural_rule, _select_minutes(translations))
+        for_minutes = replace(l10n, catalogue=minutes_catalogue, for_people=people_minutes)
+        localizers[language] = replace(l10n, for_people=for_people, for_minutes=for_minutes)
 
     def find_l10n(language: Language) -> Localizer:
-        if language in shipped:
-            return shipped[language]
+        if language in localizers:
+            return localizers[language]
         primary = language.replace("_", "-").partition("-")[0].casefold()
-        return shipped.get(primary) or shipped[SOURCE]
+        return localizers.get(primary) or localizers[SOURCE_LANGUAGE]
 
     return find_l10n
 
 
-def _find_files() -> dict[Language, Traversable]:
+def _find_po_files() -> dict[Language, Traversable]:
     folder = files("bot") / "locales"
     return {file.name.removesuffix(".po"): file for file in folder.iterdir() if file.name.endswith(".po")}
 
@@ -92,45 +106,55 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 @cache
 def _read_labels(file_name: str) -> list[ButtonLabel]:
+    """Reads the button labels that people may type.
+
+    A row has the label, its command and URL-encoded values.
+    """
     return [
         ButtonLabel(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
-        for text, command, *values in _read_rows(file_name)
+        for text, command, *values in _read_tsv(file_name)
     ]
 
 
 @cache
 def _read_rewordings() -> list[Rewording]:
-    return [Rewording(label, former) for label, former in _read_rows("reworded_labels.tsv")]
+    """Reads the button labels that have been reworded, each with its earlier text."""
+    return [Rewording(label, former) for label, former in _read_tsv("reworded_labels.tsv")]
 
 
-def _read_rows(file_name: str) -> list[list[str]]:
+def _read_tsv(file_name: str) -> list[list[str]]:
     table = (files("bot") / "locales" / file_name).read_text("utf-8")
     return [row.split("\t") for row in table.splitlines()]
 
 
 def _read_people_wording(language: Language) -> list[Translation]:
-    """The sentences that a community of people reads instead of those about organisations."""
+    """Returns the sentences that a community of people reads instead of those about organisations."""
     file = files("bot") / "locales" / "people" / f"{language}.po"
     return list(read_translations(file.read_text("utf-8"))) if file.is_file() else []
 
 
 def _select_minutes(translations: Iterable[Translation]) -> Iterator[Translation]:
-    """The names, and the texts of the minutes in place of the usual texts."""
+    """Yields the translations that minutes use.
+
+    Entries with `MINUTES_CONTEXT` lose their context, and so replace the ordinary texts. Entries with another
+    context are names, and are kept.
+    """
     for translation in translations:
-        if translation.context == MINUTES:
+        if translation.context == MINUTES_CONTEXT:
             yield translation._replace(context=None)
         elif translation.context:
             yield translation
 
 
-class Texts:
+class PoCatalogue:
     """Implements `bot.phrases.Catalogue`. Messages without a translation stay English.
 
-    The standard library only reads compiled catalogues, and compiling takes as long as reading the source.
+    The standard library's class reads only compiled catalogues, and compiling takes as long as reading the
+    source.
     """
 
     def __init__(self, plural_rule: str, translations: Iterable[Translation]) -> None:
-        self._form = c2py(plural_rule)
+        self._plural_index = c2py(plural_rule)
         self._texts: dict[str, str] = {}
         self._in_context: dict[tuple[str, str], str] = {}
         self._singulars: dict[str, str] = {}
@@ -140,7 +164,7 @@ class Texts:
                 self._in_context[context, message] = forms[0]
             elif has_plural:
                 self._plurals[message] = forms
-                self._singulars[message] = forms[self._form(1)]
+                self._singulars[message] = forms[self._plural_index(1)]
             else:
                 self._texts[message] = forms[0]
 
@@ -149,7 +173,7 @@ class Texts:
 
     def ngettext(self, one: str, many: str, count: int) -> str:
         if texts := self._plurals.get(one):
-            return texts[self._form(count)]
+            return texts[self._plural_index(count)]
         return one if count == 1 else many
 
     def pgettext(self, context: str, message: str) -> str:

@@ -1,4 +1,4 @@
-"""Replaces the names of emoji, which are listed in `emoji.txt`."""
+"""Replaces names such as :tada: with the emoji that `emoji.txt` lists for them."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from collections.abc import Mapping
 from functools import lru_cache
 from importlib.resources import files
 
-_NAMED = re.compile(r"(?<!\w):([a-z0-9_+'-]+):(?!\w)")
+_EMOJI_NAME = re.compile(r"(?<!\w):([a-z0-9_+'-]+):(?!\w)")
 
 
 def replace_emoji_names(text: str) -> str:
-    """Replaces names such as :tada: by the emoji. Names of a workspace's own emoji stay."""
-    return _NAMED.sub(lambda name: _load_emoji().get(name[1], name[0]), text) if ":" in text else text
+    """Replaces each known name with its emoji. The names of a workspace's custom emoji stay."""
+    return _EMOJI_NAME.sub(lambda name: _load_emoji().get(name[1], name[0]), text) if ":" in text else text
 
 
 @lru_cache(1)
 def _load_emoji() -> Mapping[str, str]:
-    """Emoji by name. Each line of the file contains an emoji and its names."""
+    """Returns the emoji by name. Each line of the file contains an emoji and its names."""
     lines = (files("adapters.text") / "emoji.txt").read_text("utf-8").splitlines()
     rows = (line.split() for line in lines if not line.startswith("#"))
-    return {name: picture for picture, *names in rows for name in names}
+    return {name: emoji for emoji, *names in rows for name in names}

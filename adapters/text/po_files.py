@@ -1,6 +1,6 @@
-"""Reads the translations of a `.po` file.
+"""Reads the translations of a gettext `.po` file.
 
-Babel's reader also examines comments and placeholders, which would delay every start.
+Babel's reader is not used, because it also examines comments and placeholders, which would delay every start.
 """
 
 from __future__ import annotations
@@ -20,11 +20,15 @@ class Translation(NamedTuple):
     context: str | None
     message: str
     forms: tuple[str, ...]
+    """The translated text, or one text for each plural form."""
     has_plural: bool
 
 
 def read_translations(source: str) -> Iterator[Translation]:
-    """The finished translations. Entries must have an empty line between them, as after `make texts`."""
+    """Yields the translations that are complete and not marked as fuzzy.
+
+    Entries must have an empty line between them, as they do after `make texts`.
+    """
     for entry in _join_lines(source).split("\n\n"):
         fields = {name: json.loads(quoted) for name, quoted in _FIELD.findall(entry)}
         message = sys.intern(fields.get("msgid", ""))  # all languages have the same messages
@@ -34,10 +38,11 @@ def read_translations(source: str) -> Iterator[Translation]:
 
 
 def read_plural_rule(source: str) -> str:
-    """The expression in C that chooses the form for a number `n`. The default is the English one."""
+    """Returns the C expression that chooses the plural form for a number `n`. The default is English's."""
     rule = _PLURAL_RULE.search(_join_lines(source))
     return rule[1] if rule else "(n != 1)"
 
 
 def _join_lines(source: str) -> str:
+    """Joins the parts of strings that continue over several lines."""
     return source.replace('"\n"', "")

@@ -1,7 +1,10 @@
-"""Reads the Markdown that Plenary stores, and finds the addresses in a text.
+"""Parses the Markdown in which Plenary stores members' texts, and finds the URLs in a text.
 
-Outside tables each line is read separately, as in a chat: a line after a list is not part of its last item.
-markdown-it reads a single line or cell. It knows only bold, italics and links; the rest stays text.
+The result is a tuple of `ProseLine`s, each made of `Run`s, which are pieces with one style or link.
+
+Outside tables each line is parsed separately, as in a chat: a line after a list is not part of its last item.
+This module recognises lists and headings itself. markdown-it parses a single line or cell, and knows only
+bold, italics and links; other markup stays text.
 """
 
 from __future__ import annotations
@@ -30,44 +33,54 @@ if TYPE_CHECKING:
     from markdown_it import MarkdownIt
     from markdown_it.rules_inline import StateInline
 
-LONGEST_URL = 3000  # Slack takes no more
-_ITEM = re.compile(r"([ \t]*)(?:[-*]|\+(?![ \t]+\d)|([1-9]\d{0,2})[.)])[ \t]+(?=\S)")
-"""The start of an item. In “+ 20 tents” the plus belongs to the figure."""
-_BOX = re.compile(r"(?:\\?\[(?: ?|([xX]))\\?\]|☐|([☑☒])\ufe0f?)[ \t]+(?=\S)")
+MAX_URL_LENGTH = 3000  # Slack's limit
+_LIST_ITEM = re.compile(r"([ \t]*)(?:[-*]|\+(?![ \t]+\d)|([1-9]\d{0,2})[.)])[ \t]+(?=\S)")
+"""The start of a list item. Group 1 is its indentation, and group 2 its number, if any.
+
+“+ 20 tents” is not an item, because the plus belongs to the figure.
+"""
+_CHECKBOX = re.compile(r"(?:\\?\[(?: ?|([xX]))\\?\]|☐|([☑☒])\ufe0f?)[ \t]+(?=\S)")
+"""A checkbox such as “[ ]”, “[x]” or “☑”. One of the groups matches if it is ticked."""
 _HEADING = re.compile(r"(#{1,6})[ \t]+(?=\S)")
 _CLOSING_MARKS = re.compile(r" #{2,6}$")
+"""The optional end of a heading, as in “## Title ##”."""
 _COUNT = re.compile(r"\d{1,3}(?![\d.])|.*[:=]\s*\d")
-_FOLLOWABLE = re.compile(r"https?://[\w.:\[\]-]+(?:[/?#][^\s<>\\]*)?|mailto:[^\s<>\\]+", re.IGNORECASE)
-_AFTER_ADDRESS = re.compile(r"[\s“”«»…]")
+"""Text after a “#” that makes it mean “number”: “4 is broken” or “Trucks: 5”."""
+_SAFE_URL = re.compile(r"https?://[\w.:\[\]-]+(?:[/?#][^\s<>\\]*)?|mailto:[^\s<>\\]+", re.IGNORECASE)
+_URL_END = re.compile(r"[\s“”«»…]")
 _ASTERISK_IN_WORD = re.compile(r"(?<=[^\W_])\*(?=[^\W_])")
 _MARKUP = re.compile(r"[\\*_\[<]")
 
 
-def is_followable(url: str) -> bool:
-    """Whether an address leads to the web or to a mailbox, and cannot hide its host behind a user's name."""
-    return len(url) <= LONGEST_URL and _FOLLOWABLE.fullmatch(url) is not None
+def is_safe_url(url: str) -> bool:
+    """Whether a URL may become a link: it is http(s) or mailto, and hides no host behind a user name."""
+    return len(url) <= MAX_URL_LENGTH and _SAFE_URL.fullmatch(url) is not None
 
 
-def name_file(name: str, url: str) -> Run:
-    """An attached file as a link; without an address if nobody could follow it."""
+def build_file_link(name: str, url: str) -> Run:
+    """Returns an attached file's name as a link, or as plain text if its URL is not safe."""
     url = url.replace(" ", "%20")
-    return Run(" ".join(name.split()) or url, url=url) if is_followable(url) else Run(name)
+    return Run(" ".join(name.split()) or url, url=url) if is_safe_url(url) else Run(name)
 
 
 @cache
 def _load_linkify() -> LinkifyIt:
-    """Only complete addresses become links: “report.md” is a file, although .md is a domain."""
+    """Returns the URL finder.
+
+    It accepts only complete URLs: “report.md” is a file, though .md is a domain.
+    """
     from linkify_it import LinkifyIt  # noqa: PLC0415 - most starts never need it
 
+    # The value None disables a scheme.
     schemas = dict.fromkeys(("ftp:", "//", "mailto:"))
     linkify = LinkifyIt(schemas, {"fuzzy_link": False, "fuzzy_email": False, "fuzzy_ip": False})
     match_at_start = linkify.match_at_start
 
-    def match_address(text: str) -> object:
-        start = _AFTER_ADDRESS.split(text[: LONGEST_URL + 1], 1)[0]
-        return match_at_start(start) if len(start) <= LONGEST_URL else None
+    def match_url(text: str) -> object:
+        start = _URL_END.split(text[: MAX_URL_LENGTH + 1], 1)[0]
+        return match_at_start(start) if len(start) <= MAX_URL_LENGTH else None
 
-    linkify.match_at_start = match_address
+    linkify.match_at_start = match_url
     return linkify
 
 
@@ -76,15 +89,19 @@ def _load_parser() -> MarkdownIt:
     from markdown_it import MarkdownIt  # noqa: PLC0415
 
     parser = MarkdownIt("zero", {"linkify": True}).enable(["escape", "emphasis", "link", "autolink"])
-    parser.inline.ruler.enable("linkify")  # an underscore or asterisk in an address is no emphasis
+    parser.inline.ruler.enable("linkify")  # an underscore or asterisk in a URL is not emphasis
     parser.inline.ruler.before("emphasis", "asterisk", _keep_asterisk)
     parser.linkify = _load_linkify()
-    vars(parser).update(validateLink=is_followable, normalizeLink=str, normalizeLinkText=str)
+    # Override the parser's methods, so that it accepts only safe URLs and leaves them unchanged.
+    vars(parser).update(validateLink=is_safe_url, normalizeLink=str, normalizeLinkText=str)
     return parser
 
 
 def _keep_asterisk(state: StateInline, silent: bool) -> bool:
-    """An asterisk inside a word is text. Markdown would turn “3*4 and 5*6” into “34 and 56”."""
+    """A markdown-it rule that keeps an asterisk inside a word as text.
+
+    Markdown would otherwise turn “3*4 and 5*6” into “34 and 56”.
+    """
     if not _ASTERISK_IN_WORD.match(state.src, state.pos):
         return False
     state.pending += "" if silent else "*"
@@ -92,47 +109,56 @@ def _keep_asterisk(state: StateInline, silent: bool) -> bool:
     return True
 
 
-def find_addresses(text: str) -> Iterator[tuple[str, bool]]:
-    """The text in pieces, each with whether it is an address."""
-    at = 0
-    for address in (_load_linkify().match(text) or ()) if "://" in text else ():
-        url = _AFTER_ADDRESS.split(address.raw, 1)[0]
-        if is_followable(url):
-            yield from ((text[at : address.index], False), (url, True))
-            at = address.index + len(url)
-    yield text[at:], False
+def split_at_urls(text: str) -> Iterator[tuple[str, bool]]:
+    """Yields the whole text in pieces, as (piece, whether it is a URL). Pieces may be empty."""
+    position = 0
+    for match in (_load_linkify().match(text) or ()) if "://" in text else ():
+        url = _URL_END.split(match.raw, 1)[0]
+        if is_safe_url(url):
+            yield from ((text[position : match.index], False), (url, True))
+            position = match.index + len(url)
+    yield text[position:], False
 
 
-@lru_cache(1024)  # more than the updates in a briefing's file, or each file would read them all again
+# The cache must hold all updates of a briefing's file, or each file would parse them all again.
+@lru_cache(1024)
 def read_markdown(markdown: str) -> Lines:
-    sources = markdown.split("\n")
-    items = [_ITEM.match(source) for source in sources]
-    if sum(1 for item in items if item and item[2]) == 1:  # “1. Mai” begins no list
+    """Parses a stored text into formatted lines."""
+    source_lines = markdown.split("\n")
+    items = [_LIST_ITEM.match(source) for source in source_lines]
+    # A single numbered line, such as the date “1. Mai”, is not a list.
+    if sum(1 for item in items if item and item[2]) == 1:
         items = [None if item and item[2] else item for item in items]
     lines: list[ProseLine] = []
     indents: list[int] = []
-    at = 0
-    while at < len(sources):
-        rows, length = find_table(sources, at)
-        item = None if rows else items[at]
+    index = 0
+    while index < len(source_lines):
+        rows, table_length = find_table(source_lines, index)
+        item = None if rows else items[index]
         if item:
             indent = len(item[1].expandtabs(4))
+            # `indents` is a stack with the indentation of each open list level.
             indents = [*(outer for outer in indents if outer < indent), indent]
             lines.append(_read_item(item, min(len(indents), MAX_LIST_DEPTH) - 1))
         else:
-            indents = [] if sources[at].strip() else indents
+            indents = [] if source_lines[index].strip() else indents
             table = build_table([_read_runs(cell.strip()) for cell in row] for row in rows)
+            # An empty line keeps two adjacent tables apart.
             if table and lines and lines[-1].is_row:
                 lines.append(ProseLine(()))
-            lines += table or [_read_line(sources[at].strip())]
-        at += length or 1
+            lines += table or [_read_line(source_lines[index].strip())]
+        index += table_length or 1
     return normalise_lines(lines)
 
 
 def _read_item(item: re.Match[str], depth: int) -> ProseLine:
+    """Parses a list item.
+
+    A checkbox replaces a bullet, but in a numbered item it becomes part of the text.
+    """
     source = item.string[item.end() :].strip()
     box = ""
-    if marks := _BOX.match(source):
+    if marks := _CHECKBOX.match(source):
         box = TICKED_CHECKBOX if any(marks.groups()) else EMPTY_CHECKBOX
         source = source[marks.end() :]
     if item[2]:
@@ -141,7 +167,10 @@ def _read_item(item: re.Match[str], depth: int) -> ProseLine:
 
 
 def _read_line(source: str) -> ProseLine:
-    """One “#” often means “number”, as in “# of trucks”, “# Trucks: 5” or “# 4 is broken”."""
+    """Parses a heading or an ordinary line.
+
+    A single “#” often means “number”, so “# of trucks”, “# Trucks: 5” and “# 4 is broken” are not headings.
+    """
     if marks := _HEADING.match(source):
         title = _CLOSING_MARKS.sub("", source[marks.end() :]).strip()
         if len(marks[1]) > 1 or not (title[0].islower() or _COUNT.match(title)):
@@ -150,33 +179,35 @@ def _read_line(source: str) -> ProseLine:
 
 
 def _read_runs(source: str) -> tuple[Run, ...]:
+    """Parses the inline markup of a line or cell, and links its bare URLs. Plain text skips the parser."""
     if source.strip() and not _MARKUP.search(source) and "://" not in source:
         return (Run(source),)
     runs = parse_runs(source) if _MARKUP.search(source) else (Run(source),)
-    return tuple(piece for line in normalise_lines([ProseLine(runs)]) for piece in _link_addresses(line.runs))
+    return tuple(piece for line in normalise_lines([ProseLine(runs)]) for piece in _link_urls(line.runs))
 
 
 def parse_runs(source: str) -> tuple[Run, ...]:
-    """The runs of one line of Markdown."""
+    """Parses the bold text, italics and links in one line of Markdown."""
     runs: list[Run] = []
     levels, url = {"strong": 0, "em": 0}, ""
     for token in _load_parser().parseInline(source)[0].children or ():
         if token.tag in levels:
             levels[token.tag] += token.nesting
         elif token.tag == "a":
-            if token.nesting < 0 and not (runs and runs[-1].url == url):  # a link without words
+            if token.nesting < 0 and not (runs and runs[-1].url == url):  # a link without text
                 runs.append(Run(url, url=url))
             url = str(token.attrs.get("href", ""))
         elif token.content.strip() or not url:
             runs.append(Run(token.content, levels["strong"] > 0, levels["em"] > 0, url))
+        # Whitespace inside a link is kept only after some of its text.
         elif runs and runs[-1].url == url:
             runs.append(replace(runs[-1], text=token.content))
     return tuple(runs)
 
 
-def _link_addresses(runs: Iterable[Run]) -> Iterator[Run]:
+def _link_urls(runs: Iterable[Run]) -> Iterator[Run]:
     for run in runs:
-        pieces = ((run.text, False),) if run.url else find_addresses(run.text)
+        pieces = ((run.text, False),) if run.url else split_at_urls(run.text)
         yield from (
             replace(run, text=text, url=text if is_url else run.url) for text, is_url in pieces if text
         )

@@ -1,4 +1,8 @@
-"""Finds the tables in Markdown: rows with pipes and a rule below the first, or cells with tabs."""
+"""Finds the tables in a member's Markdown text.
+
+A table either has pipes between its cells and a rule (“---|---”) below its first row, or has tabs between its
+cells, as when it is pasted from a spreadsheet.
+"""
 
 from __future__ import annotations
 
@@ -7,57 +11,71 @@ from collections.abc import Sequence
 from itertools import takewhile
 
 _RULE = re.compile(r"\|?(?:\s*+:?[-–—]++:?\s*+(?:\||$))++")
-"""Phones turn two hyphens into a dash."""
-_PIPE = re.compile(r"(?<!\\)\|")
+"""The line below a table's header. It may contain dashes, because phones turn two hyphens into one."""
+_UNESCAPED_PIPE = re.compile(r"(?<!\\)\|")
 _TAB_BETWEEN = re.compile(r"\S *+\t\s*+\S")
 _TABS = re.compile(r"\t+")
-_ITEM = re.compile(
+_LIST_ITEM = re.compile(
     r"\s*+(?:\\?[-+*] .*|(?:\\?[^\w\s#]|\(?(?:\d{1,3}|[a-zA-Z]|[ivx]+)\\?[.)]|\d+(?:\.\d+)+\.?)\t[^\t]*)"
 )
-"""An item of a list. Word puts a tab after its bullet, number or letter."""
+"""A list item, which must not be taken for a row: Word puts a tab after its bullet, number or letter."""
 
 
-def find_table(sources: Sequence[str], at: int) -> tuple[list[list[str]], int]:
-    """The cells of the table that begins at a line, and its number of lines; none if there is no table."""
-    if _has_rule_below(sources, at):
-        has_edge = sources[at].lstrip().startswith("|")
-        below = (sources[number].strip() for number in range(at + 2, len(sources)))
-        rows = list(takewhile(lambda row: row.startswith("|") if has_edge else _PIPE.search(row), below))
-        return [_split_pipes(row) for row in (sources[at], *rows)], len(rows) + 2
-    if not _has_cells(sources[at]):
+def find_table(lines: Sequence[str], start: int) -> tuple[list[list[str]], int]:
+    """Returns the rows of the table that begins at `lines[start]`, and how many lines it takes.
+
+    It returns ([], 0) if no table begins there.
+    """
+    if _has_rule_below(lines, start):
+        has_leading_pipe = lines[start].lstrip().startswith("|")
+        next_lines = (lines[index].strip() for index in range(start + 2, len(lines)))
+        rows = list(
+            takewhile(
+                lambda row: row.startswith("|") if has_leading_pipe else _UNESCAPED_PIPE.search(row),
+                next_lines,
+            )
+        )
+        return [_split_pipes(row) for row in (lines[start], *rows)], len(rows) + 2
+    if not _is_tab_separated_row(lines[start]):
         return [], 0
-    tabs = sources[at].count("\t")
-    below = (sources[number] for number in range(at, len(sources)))
-    rows = list(takewhile(lambda row: row.count("\t") == tabs or _has_cells(row), below))
+    tab_count = lines[start].count("\t")
+    next_lines = (lines[index] for index in range(start, len(lines)))
+    rows = list(takewhile(lambda row: row.count("\t") == tab_count or _is_tab_separated_row(row), next_lines))
     if len(rows) < 2:
         return [], 0
-    return _split_tabs(rows, is_trimmed=at == 0), len(rows)
+    return _split_tabs(rows, is_trimmed=start == 0), len(rows)
 
 
-def _has_rule_below(sources: Sequence[str], at: int) -> bool:
-    rule = sources[at + 1].strip() if at + 1 < len(sources) else ""
-    return bool("|" in rule and _RULE.fullmatch(rule) and _PIPE.search(sources[at]))
+def _has_rule_below(lines: Sequence[str], start: int) -> bool:
+    rule = lines[start + 1].strip() if start + 1 < len(lines) else ""
+    return bool("|" in rule and _RULE.fullmatch(rule) and _UNESCAPED_PIPE.search(lines[start]))
 
 
 def _split_pipes(row: str) -> list[str]:
-    cells = _PIPE.split(row.strip().removeprefix("|"))
+    cells = _UNESCAPED_PIPE.split(row.strip().removeprefix("|"))
     return [cell.replace("\\|", "|") for cell in (cells if cells[-1] else cells[:-1])]
 
 
-def _has_cells(source: str) -> bool:
-    return bool(_TAB_BETWEEN.search(source)) and not _ITEM.fullmatch(source)
+def _is_tab_separated_row(line: str) -> bool:
+    return bool(_TAB_BETWEEN.search(line)) and not _LIST_ITEM.fullmatch(line)
 
 
 def _split_tabs(rows: Sequence[str], *, is_trimmed: bool) -> list[list[str]]:
-    """A spreadsheet gives each row as many tabs as the others. People press the key until it looks right."""
+    """Splits tab-separated rows into cells. `is_trimmed` says that the table is at the start of the text.
+
+    A spreadsheet gives every row the same number of tabs. People instead press the key until it looks right,
+    so several tabs count as one if only that gives rows of equal length.
+    """
     cells = [row.split("\t") for row in rows]
     aligned = [_TABS.split(row.rstrip()) for row in rows]
-    if not _is_even(cells) and _is_even(aligned):
+    if not _has_equal_lengths(cells) and _has_equal_lengths(aligned):
         return aligned
-    if is_trimmed:  # the text has lost an empty corner, and the empty cells at its end
+    if is_trimmed:
+        # Trimming the text has removed an empty top left cell, so pad the header at its beginning. The last
+        # row is no guide to the width, because it may have lost its empty cells at the end.
         cells[0][:0] = [""] * (min(map(len, cells[1:-1] or cells[1:])) - len(cells[0]))
     return cells
 
 
-def _is_even(rows: Sequence[Sequence[str]]) -> bool:
+def _has_equal_lengths(rows: Sequence[Sequence[str]]) -> bool:
     return all(len(row) == len(rows[0]) for row in rows)

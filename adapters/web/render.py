@@ -18,10 +18,10 @@ from adapters.chat import ranking
 from adapters.chat.form_values import build_hidden_fields, is_folded
 from adapters.chat.pickers import build_text_box, list_pickers
 from adapters.text.card_text import prepare_paragraph
-from adapters.text.directions import isolate_spans
+from adapters.text.directions import isolate_rtl_spans
 from adapters.text.prose import read_markdown
-from adapters.text.prose_html import Look, write_html
-from adapters.text.times import format_near
+from adapters.text.prose_html import HtmlAttributes, render_prose_html
+from adapters.text.times import format_local_time
 from adapters.web.live_parts import name_parts
 from bot import views
 from bot.files.cards import upload_button
@@ -42,7 +42,7 @@ ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*"
 _VOTING = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
 
-_PROSE = Look(
+_PROSE = HtmlAttributes(
     heading=' class="title"', box=' class="box"', frame=' class="wide"', table=' class="figures"',
     figure=' class="end"',
 )  # fmt: skip
@@ -75,7 +75,7 @@ class Reader:
 
     def time(self, at: datetime) -> str:
         """Formats a time in the reader's zone, which the page names at the bottom."""
-        return format_near(at, self.zone, self.language, self.now)
+        return format_local_time(at, self.zone, self.language, self.now)
 
     @property
     def language(self) -> views.Language:
@@ -174,7 +174,7 @@ class Renderer:
 
     def spans(self, spans: views.Spans) -> str:
         """Renders a text that may itself be part of a link."""
-        return self._join(self._render_span(span) for span in isolate_spans(spans))
+        return self._join(self._render_span(span) for span in isolate_rtl_spans(spans))
 
     def linking(self, spans: views.Spans) -> str:
         """Renders a text and turns addresses in it into links."""
@@ -470,7 +470,7 @@ class Renderer:
 def render_prose(text: views.Prose | str) -> str:
     """Renders a member's text, or its Markdown. Templates have it as the filter `prose`."""
     lines = read_markdown(text) if isinstance(text, str) else text.lines
-    return do_mark_safe(f'<div class="text">{write_html(lines, _PROSE)}</div>')
+    return do_mark_safe(f'<div class="text">{render_prose_html(lines, _PROSE)}</div>')
 
 
 def _measure_bar(number: int, most: int) -> int:

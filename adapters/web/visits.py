@@ -11,7 +11,7 @@ from typing import Any
 from babel import negotiate_locale
 from starlette.requests import Request as HttpRequest
 
-from adapters.text.times import format_length, format_near
+from adapters.text.times import format_duration, format_local_time
 from adapters.web.answers import Answer
 from adapters.web.render import Reader
 from adapters.web.session import Session
@@ -98,8 +98,8 @@ class Visit:
         return self.l10n.place(self.zone)
 
     def describe_time_left(self, until: datetime, now: datetime) -> Spans:
-        left = format_length(until - now, self.l10n.language)
-        at = format_near(until, self.zone, self.l10n.language)
+        left = format_duration(until - now, self.l10n.language)
+        at = format_local_time(until, self.zone, self.l10n.language)
         return self.l10n.say("{time} left, until {at}", time=Strong(left), at=at)
 
     def request(self, key: str, command: str, args: Args) -> Request:

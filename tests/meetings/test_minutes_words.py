@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from adapters.web.parts.minutes_sheet import _split_sections
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
@@ -67,7 +67,7 @@ def render_minutes(tx: Transaction, l10n: Localizer) -> list[object]:
 
 
 def assert_unaffected(tx: Transaction) -> None:
-    for language in languages():
+    for language in list_shipped_languages():
         l10n = WORDS(language).fit(tx.community)
 
         assert render_minutes(tx, reword_other_texts(l10n)) == render_minutes(tx, l10n)

@@ -10,7 +10,7 @@ from typing import cast
 
 import yaml
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from adapters.web import session
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
@@ -46,8 +46,8 @@ NAMES = (*VOTERS, SILENT, GUEST)
 
 _FORMAL = {"body": "plenary", "certified": True}
 _PROFILES = {
-    "sealed": {**_FORMAL, "name": dict.fromkeys(languages(), "Secret"), "secrecy": "sealed"},
-    "veto": {**_FORMAL, "name": dict.fromkeys(languages(), "Veto"), "threshold": {"veto": True}},
+    "sealed": {**_FORMAL, "name": dict.fromkeys(list_shipped_languages(), "Secret"), "secrecy": "sealed"},
+    "veto": {**_FORMAL, "name": dict.fromkeys(list_shipped_languages(), "Veto"), "threshold": {"veto": True}},
     "seat-election": {**_FORMAL, "from_meeting": True},
 }
 """These results can be challenged, so that the club also reads the words for that."""

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import select
 
 from adapters.formats.record import files
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from bot.commands.params import format_example
 from bot.domain.expecting import expect
 from bot.domain.people.retention import ERASURE_DELAY
@@ -117,7 +117,9 @@ def read_pages(client: WebClient, reader: Credentials) -> dict[str, str]:
 
 
 @pytest.mark.timeout(600)  # every command and every page, for four readers
-@pytest.mark.parametrize(("club", "language"), [(code, code) for code in languages()], indirect=["club"])
+@pytest.mark.parametrize(
+    ("club", "language"), [(code, code) for code in list_shipped_languages()], indirect=["club"]
+)
 def test_nobody_reads_of_organisations_or_a_name_twice(club: LivelyClub, language: str) -> None:
     readers = {name: club.sign_in(name) for name in READERS}
     try_every_command(club, language)

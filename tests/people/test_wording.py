@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from babel.messages.catalog import Message
 
-from adapters.text.catalogues import MINUTES, SOURCE, languages, load_localizers
+from adapters.text.catalogues import MINUTES_CONTEXT, SOURCE_LANGUAGE, list_shipped_languages, load_localizers
 from bot.domain.expecting import expect
 from bot.phrases import Localizer
 from tests import texts
@@ -61,16 +61,16 @@ def list_reached() -> Iterator[Entry]:
             yield context, message
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_every_language_words_the_same_sentences_and_the_product_has_them(language: str) -> None:
     wording = read_wording(language)
 
-    assert wording.keys() == read_wording(SOURCE).keys()
+    assert wording.keys() == read_wording(SOURCE_LANGUAGE).keys()
     assert [m.id for m in wording.values() if not texts.is_said(m)] == [], "Run `make texts`."
     assert [m.id for m in wording.values() if m.fuzzy or not all(texts.list_forms(m.string))] == []
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_a_wording_has_no_placeholder_that_its_original_lacks(language: str) -> None:
     def find_placeholders(text: object) -> set[str]:
         return set(PLACEHOLDER.findall(" ".join(texts.list_forms(text))))
@@ -80,11 +80,17 @@ def test_a_wording_has_no_placeholder_that_its_original_lacks(language: str) -> 
     assert [m.id for m in wording if not find_placeholders(m.string) <= find_placeholders(m.id)] == []
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) -> None:
     wording = read_wording(language)
-    worded = ((m.context, texts.list_forms(m.id)) for m in wording.values() if m.context in (None, MINUTES))
-    names = [speak(language).name(context, key) for context, key in wording if context and context != MINUTES]
+    worded = (
+        (m.context, texts.list_forms(m.id)) for m in wording.values() if m.context in (None, MINUTES_CONTEXT)
+    )
+    names = [
+        speak(language).name(context, key)
+        for context, key in wording
+        if context and context != MINUTES_CONTEXT
+    ]
     messages = {*list_reached(), *worded}
     wrong = sorted(m[1][0] for m in messages if any(map(OF_ORGANISATIONS.search, list_shown(m, language))))
 
@@ -92,7 +98,7 @@ def test_no_text_that_people_can_reach_speaks_of_organisations(language: str) ->
     assert [name for name in names if OF_ORGANISATIONS.search(name)] == []
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_no_text_that_people_can_reach_speaks_of_seats(language: str) -> None:
     """A translation may name the seat where English says “it”. The command keeps its word."""
     others = {*list_reached()} - {(None, (REGISTRY.commands["seat"].example,))}
@@ -104,10 +110,10 @@ def test_every_listed_text_exists_and_has_no_wording() -> None:
     said = {message[0] for _, message, _ in texts.found().list_entries()}
 
     assert TEXTS_OF_ORGANISATIONS - said == set()
-    assert TEXTS_OF_ORGANISATIONS & {text for _, text in read_wording(SOURCE)} == set()
+    assert TEXTS_OF_ORGANISATIONS & {text for _, text in read_wording(SOURCE_LANGUAGE)} == set()
 
 
-@pytest.mark.parametrize("language", languages()[1:])
+@pytest.mark.parametrize("language", list_shipped_languages()[1:])
 def test_a_translation_speaks_of_a_mandate_only_where_english_does(language: str) -> None:
     """French and Spanish usually have the same word for the term of a seat."""
 
@@ -116,10 +122,10 @@ def test_a_translation_speaks_of_a_mandate_only_where_english_does(language: str
 
     others = {*list_reached()} - {(None, (REGISTRY.commands["prolong"].example,))}  # it prolongs mandates
 
-    assert [m for m in others if has_mandate(m, language) and not has_mandate(m, SOURCE)] == []
+    assert [m for m in others if has_mandate(m, language) and not has_mandate(m, SOURCE_LANGUAGE)] == []
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_people_can_type_the_commands_as_they_read_them(language: str) -> None:
     l10n = speak(language)
     for command in REGISTRY.commands.values():
@@ -139,7 +145,7 @@ def test_making_the_texts_drops_a_wording_whose_sentence_is_gone(tmp_path: Path)
     assert file.read_text("utf-8") == before
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_no_text_speaks_of_a_consensus_call(language: str) -> None:
     shown = (form for entry in list_reached() for form in list_shown(entry, language))
 

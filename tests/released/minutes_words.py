@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.domain.expecting import expect
 from bot.phrases import Localizer
 from tests import texts
@@ -21,8 +21,8 @@ def list_current() -> set[str]:
     """Rows have the printed English instead of the `msgid`, which changes when a shared text is reworded."""
     rows = set()
     for message in texts.found().minutes:
-        english = _write_forms(message, load_localizers()(texts.SOURCE))
-        for l10n in map(load_localizers(), languages()):
+        english = _write_forms(message, load_localizers()(texts.SOURCE_LANGUAGE))
+        for l10n in map(load_localizers(), list_shipped_languages()):
             usual = _write_forms(message, l10n)
             for_people = _write_forms(message, expect(l10n.for_people))
             cells = (l10n.language, english, usual, *([for_people] if for_people != usual else []))

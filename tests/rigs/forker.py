@@ -179,7 +179,7 @@ def _preload() -> None:
     for name in PRELOADED:
         importlib.import_module(name)
     catalogues = importlib.import_module("adapters.text.catalogues")
-    for language in catalogues.languages():
+    for language in catalogues.list_shipped_languages():
         vocabulary = catalogues.load_localizers()(language).vocabulary
         _ = vocabulary.typo_corrector, vocabulary.is_ordinary_word("nonsense")  # for typed words
     templates = importlib.import_module("adapters.web.templating").make_environment()

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from bot.commands.command import Command, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.params import format_example
@@ -57,7 +57,7 @@ def list_sentences(command: Command) -> Iterator[str]:
         for param in command.params
         if param.keyword and param.takes in FREE_TEXT_TYPES
     ]
-    for language in languages():
+    for language in list_shipped_languages():
         verb = WORDS(language).name("verb", command.name)
         for start in {"", before, *(keywords if language == "en" else ())}:
             for words in SENTENCES[language]:

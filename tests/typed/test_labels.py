@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from bot.domain.groups.groups import Role
 from bot.ports import Transaction
 from bot.views import Card, Form
@@ -53,7 +53,7 @@ def list_commands(card: object) -> list[str]:
     return [button.command for button in card.buttons]
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language: str) -> None:
     l10n = WORDS(language)
     labels = list_plain_labels() - {*COMMANDS}
@@ -67,7 +67,9 @@ def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language:
 
 def test_every_released_label_leads_somewhere_and_changes_nothing(stage: Stage) -> None:
     """The test above covers the labels that are still in use."""
-    in_use = {l10n.words(text) for l10n in map(WORDS, languages()) for text in list_plain_labels()}
+    in_use = {
+        l10n.words(text) for l10n in map(WORDS, list_shipped_languages()) for text in list_plain_labels()
+    }
     released = {label.text for label in WORDS("en").list_released_labels() if "{" not in label.text}
     assert len(released) > 1500
 
@@ -178,7 +180,7 @@ def test_an_endorsement_begins_at_the_outputs(stage: Stage) -> None:
     assert list_commands(answer.reply.view) == ["output", "motion", "groups"]
 
 
-@pytest.mark.parametrize("language", languages())
+@pytest.mark.parametrize("language", list_shipped_languages())
 def test_add_to_calendar_shows_the_calendars(stage: Stage, language: str) -> None:
     assert stage.types("delegate", WORDS(language).words("Add to calendar")).reply.view.title == "Calendars"
 

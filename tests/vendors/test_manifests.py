@@ -13,7 +13,7 @@ import yaml
 
 from adapters.slack.manifest import write_manifest
 from adapters.teams.manifest import LONGEST_NAME, write_package
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from tests.standins.teams.people import Json
 from tests.vendors.rig import Vendors
 
@@ -42,7 +42,7 @@ def test_every_teams_manifest_and_translation_matches_its_schema(vendors: Vendor
 
     faults = dict(zip(files, vendors.check_teams_files(list(files.values())), strict=True))
 
-    assert len(files) == len(variants) * len(languages())
+    assert len(files) == len(variants) * len(list_shipped_languages())
     assert {name: found for name, found in faults.items() if found} == {}
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.text.bars import draw_bar
+from adapters.text.bars import format_bar
 from bot.views import Card, OptionRows
 from tests.crowd.screens import read_view
 from tests.rigs.chat_club import ChatClub
@@ -64,7 +64,7 @@ def test_a_bar_is_the_share_of_the_people_who_answered(club: ChatClub) -> None:
     ("count", "total", "filled"), [(0, 0, 0), (0, 9, 0), (1, 200, 1), (5, 9, 6), (199, 200, 9), (4, 4, 10)]
 )
 def test_a_bar_is_only_empty_for_nobody_and_only_full_for_all(count: int, total: int, filled: int) -> None:
-    assert draw_bar(count, total) == "█" * filled + "░" * (10 - filled)
+    assert format_bar(count, total) == "█" * filled + "░" * (10 - filled)
 
 
 def test_an_anonymous_poll_names_nobody_open_or_closed(club: ChatClub) -> None:

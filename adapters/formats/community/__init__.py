@@ -88,7 +88,7 @@ def list_warnings(source: str, name: str) -> list[str]:
 
 def require_spoken(source: str, name: str) -> None:
     """Raises CommunityErrors if the file lists a language that the bot does not speak."""
-    document, spoken = parse_document(source, name), catalogues.languages()
+    document, spoken = parse_document(source, name), catalogues.list_shipped_languages()
     if foreign := [language for language in find_languages(document.tree) if language not in spoken]:
         what = f"Plenary is not available in {', '.join(foreign)}"
         raise CommunityErrors([document.problem(("languages",), what, f"choose from {', '.join(spoken)}")])

@@ -25,7 +25,7 @@ from docx.text.run import Run
 from adapters.files import write_zip
 from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
 from adapters.formats.documents.tables import Column, fit_table, share_width
-from adapters.text.blocks import Block, Item, nest_blocks
+from adapters.text.blocks import Block, ListItem, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
 from bot.domain import prose
@@ -130,7 +130,7 @@ def _add_columns(word: Word, columns: Sequence[Column]) -> None:
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT
 
 
-def _add_items(word: Word, items: Iterable[Item], depth: int) -> None:
+def _add_items(word: Word, items: Iterable[ListItem], depth: int) -> None:
     """Each list gets its own numbering, because Word would continue that of the list before."""
     numbering, expected = 0, 0
     for item in items:

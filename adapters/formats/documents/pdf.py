@@ -12,7 +12,7 @@ from typing import assert_never
 from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
 from adapters.formats.documents.tables import Column, fit_table, share_width
 from adapters.formats.documents.typesetter import meets_standard, typeset
-from adapters.text.blocks import WIDE_SPACE, Block, Item, nest_blocks
+from adapters.text.blocks import WIDE_SPACE, Block, ListItem, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
 from bot.domain.prose import Run
@@ -95,7 +95,7 @@ def _write_text(text: views.Text, document: Document) -> str:
 
 def _write_blocks(blocks: Iterable[Block]) -> str:
     sources = (
-        f"{'leftwards' if block.is_leftwards else 'rightwards'}({{ {_write_block(block)} }})"
+        f"{'leftwards' if block.is_right_to_left else 'rightwards'}({{ {_write_block(block)} }})"
         for block in blocks
     )
     return "{ " + "; ".join(sources) + " }"
@@ -115,7 +115,7 @@ def _write_block(block: Block) -> str:
     return f"list{_write_list(map(_write_item, block.items))}"
 
 
-def _write_item(item: Item) -> str:
+def _write_item(item: ListItem) -> str:
     return f"{_write_runs(item.runs)} + {_write_blocks(item.inner)}"
 
 

@@ -6,7 +6,7 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from adapters.text.blocks import SHORT_CELL
+from adapters.text.blocks import MAX_UNWRAPPED_CELL_LENGTH
 from bot.domain.prose import Cells, Run, detect_numeric_columns, join_run_texts
 
 LINE = 88
@@ -66,8 +66,8 @@ def _measure_least(cells: Sequence[tuple[Run, ...]]) -> float:
     """The width in which no word and no short cell is broken."""
     texts = [join_run_texts(cell) for cell in cells]
     words = [word for text in texts for word in text.split() if len(word) < LONG_WORD]
-    starts = [text[:SHORT_CELL] for text in texts[1:]]
-    return min(max(map(_measure, words + starts), default=SHORT_CELL), WIDEST_WORD) + PADDING
+    starts = [text[:MAX_UNWRAPPED_CELL_LENGTH] for text in texts[1:]]
+    return min(max(map(_measure, words + starts), default=MAX_UNWRAPPED_CELL_LENGTH), WIDEST_WORD) + PADDING
 
 
 def _measure(text: str) -> float:

@@ -8,7 +8,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_near
+from adapters.text.times import format_local_time
 from adapters.web.pages.decisions import Row, list_rows
 from adapters.web.parts.vote_panel import list_panels
 from adapters.web.public import list_public_pieces
@@ -57,7 +57,7 @@ def _describe_meeting(meeting: Meeting, visit: Visit) -> Spans:
     return visit.l10n.say(
         "Next meeting: {meeting}, {at}",
         meeting=Link(visit.l10n.title(meeting), f"{HERE}/meetings/{meeting.id}"),
-        at=format_near(meeting.starts_at, visit.zone, visit.l10n.language),
+        at=format_local_time(meeting.starts_at, visit.zone, visit.l10n.language),
     )
 
 

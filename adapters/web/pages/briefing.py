@@ -10,7 +10,7 @@ from starlette.routing import Route
 
 from adapters.formats.documents import MEDIA, Document
 from adapters.formats.documents.workshop import Order, make_order
-from adapters.text.times import format_weekday
+from adapters.text.times import format_local_short_day
 from adapters.web.downloads import attach_file, say_missing_font
 from adapters.web.pages.meeting import build_own_part
 from adapters.web.site import NoSuchPage, Site
@@ -96,7 +96,7 @@ def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content
 def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, AgendaLine]]]]:
     """Only runs for the first reader of a time zone, because the others get the rendered agenda."""
     for at, lines in briefing.list_days(visit.zone):
-        yield format_weekday(at, visit.zone, visit.l10n.language), lines
+        yield format_local_short_day(at, visit.zone, visit.l10n.language), lines
 
 
 def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:

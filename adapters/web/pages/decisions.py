@@ -13,7 +13,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_day_of
+from adapters.text.times import format_local_day
 from adapters.web.public import Numbers, list_endorsed_pieces, list_public_pieces
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
@@ -233,7 +233,7 @@ def list_rows(hits: Iterable[search.Hit], visit: Visit) -> list[Row]:
     return [
         Row(
             hit,
-            format_day_of(hit.at, visit.zone, visit.l10n.language).replace(" ", "\u00a0"),
+            format_local_day(hit.at, visit.zone, visit.l10n.language).replace(" ", "\u00a0"),
             hit.path if visit.sees or hit.is_final else "",
         )
         for hit in hits

@@ -6,7 +6,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_length, format_near
+from adapters.text.times import format_duration, format_local_time
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit, own_path
 from bot.domain.profiles import Profile
@@ -100,9 +100,9 @@ def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit
             return l10n.say("Voting opens when the meeting reaches this item")
         return l10n.say("Opens {at}. Closes {until}.", at=vote.opens_at, until=vote.closes_at)
     closes_at = calculate_deadline(vote, profile, tx.now)
-    at = format_near(closes_at, visit.zone, l10n.language)
+    at = format_local_time(closes_at, visit.zone, l10n.language)
     if closes_at <= tx.now:
         return l10n.say("The deadline ({at}) has already passed. Choose a later one.", at=at)
     return l10n.say(
-        "Open for {time}, until {at}", time=format_length(closes_at - tx.now, l10n.language), at=at
+        "Open for {time}, until {at}", time=format_duration(closes_at - tx.now, l10n.language), at=at
     )

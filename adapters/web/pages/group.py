@@ -6,7 +6,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_weekday
+from adapters.text.times import format_local_short_day
 from adapters.web.pages import group_about
 from adapters.web.pages.new_vote import ASK, DECIDE, list_doors
 from adapters.web.pages.report import describe_progress, find_working_group
@@ -53,7 +53,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "channels": len(tx.conversations.list_followers(group.id)),
         "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
         "call": call,
-        "call_day": format_weekday(call.starts_at, visit.zone, visit.l10n.language) if call else "",
+        "call_day": format_local_short_day(call.starts_at, visit.zone, visit.l10n.language) if call else "",
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
         "report": describe_progress(tx, group, visit),

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 from starlette.routing import Route
 
-from adapters.text.times import format_day, format_distance
+from adapters.text.times import format_day, format_relative_time
 from adapters.web.pages.report import describe_progress, find_working_group
 from adapters.web.parts.group_heading import describe_group
 from adapters.web.site import Site
@@ -109,8 +109,8 @@ def _measure_time(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -
     ends = find_mandate_end(mandate.charter, zone)
     share = min(max((now - begins) / (ends - begins), 0), 1)
     words = (
-        l10n.words("The mandate ended {ago}", ago=format_distance(ends, now, l10n.language))
+        l10n.words("The mandate ended {ago}", ago=format_relative_time(ends, now, l10n.language))
         if now >= ends
-        else l10n.words("The mandate ends {ahead}", ahead=format_distance(ends, now, l10n.language))
+        else l10n.words("The mandate ends {ahead}", ahead=format_relative_time(ends, now, l10n.language))
     )
     return f"{words} ({format_day(mandate.charter.end, l10n.language)})", int(100 * share), 0

@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_distance
+from adapters.text.times import format_relative_time
 from adapters.web import unsent_forms
 from adapters.web.pages import fewer_mails
 from adapters.web.pages.answer import redirect_to_answer
@@ -204,7 +204,7 @@ def _describe_meeting(tx: Transaction, member: Member, visit: Visit, *, is_asked
         "path": f"/meetings/{meeting.id}",
         "title": visit.l10n.title(meeting, is_dated=True),
         "starts_at": meeting.starts_at,
-        "away": format_distance(meeting.starts_at, tx.now, visit.l10n.language),
+        "away": format_relative_time(meeting.starts_at, tx.now, visit.l10n.language),
         "coming": coming,
     }
 

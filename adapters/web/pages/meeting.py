@@ -11,7 +11,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_days, format_distance
+from adapters.text.times import format_day_range, format_relative_time
 from adapters.web.parts.agenda_editor import Unsaved, build_editor
 from adapters.web.parts.chair_desk import build_chair_desk
 from adapters.web.parts.hall import MOST_VOTES, build_hall, describe_gathering, has_few_members, list_decided
@@ -175,13 +175,13 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
     is_held = meeting.dropped_at is None
     is_coming = meeting.starts_at > tx.now and is_held
     papers_at = find_phases(tx, meeting)[Phase.PAPERS]
-    days = format_days(meeting.starts_at, meeting.ends_at, visit.zone, l10n.language, has_year=True)
+    days = format_day_range(meeting.starts_at, meeting.ends_at, visit.zone, l10n.language, has_year=True)
     return {
         "number": meeting.id,
         "title": l10n.title(meeting),
         "dates": " · ".join(filter(None, (days, format_meeting_place(tx, meeting, l10n)))),
         "chair": meeting.chair if sees else "",
-        "away": format_distance(meeting.starts_at, tx.now, l10n.language) if is_coming else "",
+        "away": format_relative_time(meeting.starts_at, tx.now, l10n.language) if is_coming else "",
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": is_coming,
         "is_next": sees and is_next_meeting(tx, meeting.starts_at),

@@ -10,7 +10,7 @@ from starlette.routing import Route
 
 from adapters.formats.documents import MEDIA, Document
 from adapters.formats.documents.workshop import Order, make_order
-from adapters.text.addresses import is_local
+from adapters.text.local_urls import is_local_url
 from adapters.web.downloads import attach_file, name_file, say_missing_font
 from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
 from adapters.web.site import NoSuchPage, Site
@@ -176,7 +176,7 @@ def _build_document(
     minutes, version = wanted.minutes, wanted.version
     content = wanted.read_content(tx, l10n)
     card = cards.render_edition(
-        tx, minutes, content, version, edition, l10n, url=None if is_local(url) else url
+        tx, minutes, content, version, edition, l10n, url=None if is_local_url(url) else url
     )
     # With the day as its time, an unchanged draft is written once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)

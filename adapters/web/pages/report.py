@@ -10,7 +10,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.text.times import format_weekday
+from adapters.text.times import format_local_short_day
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
 from adapters.web.visits import HERE, Content, Visit
@@ -93,7 +93,7 @@ def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | 
         "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MAX_ATTACHED_FILES,
         "badge": _name_progress(report, l10n),
         "tone": TONES.get(report.state, "") if report else "",
-        "due": format_weekday(due, visit.zone, l10n.language),
+        "due": format_local_short_day(due, visit.zone, l10n.language),
         "is_late": due < tx.now,
         "writes": visit.member is not None and bool(list_acting_roles(tx, group, visit.member)),
     }

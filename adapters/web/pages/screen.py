@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from starlette.routing import Route
 
-from adapters.text.times import format_distance
+from adapters.text.times import format_relative_time
 from adapters.web.parts.hall import (
     build_hall,
     build_topic,
@@ -62,7 +62,7 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     return {
         "number": meeting.id,
         "title": visit.l10n.title(meeting),
-        "away": format_distance(meeting.starts_at, tx.now, visit.l10n.language) if is_coming else "",
+        "away": format_relative_time(meeting.starts_at, tx.now, visit.l10n.language) if is_coming else "",
         "hall": hall,
         "panel": vote,
         "is_welcome": hall and not (item or counted or (held and is_show_of_hands(tx, held))),

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from adapters.text.times import format_weekday
+from adapters.text.times import format_local_short_day
 from adapters.web.visits import Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
@@ -142,7 +142,7 @@ def _format_hour(at: datetime, visit: Visit) -> str:
 def _name_session(session: Session, visit: Visit) -> str:
     when = visit.l10n.words(
         "{day}, {start} to {end}",
-        day=format_weekday(session.starts_at, visit.zone, visit.l10n.language),
+        day=format_local_short_day(session.starts_at, visit.zone, visit.l10n.language),
         start=_format_hour(session.starts_at, visit),
         end=_format_hour(session.ends_at, visit),
     )

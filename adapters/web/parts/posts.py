@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
-from adapters.text.times import format_day_of, format_distance
+from adapters.text.times import format_local_day, format_relative_time
 from adapters.web.render import render_prose
 from adapters.web.visits import HERE, Content, Visit
 from bot.domain.expecting import expect
@@ -138,5 +138,7 @@ def format_age(at: datetime, now: datetime, visit: Visit) -> str:
     if now - at < timedelta(minutes=1):
         return visit.l10n.words("just now")
     return (
-        format_distance(at, now, language) if now - at < RECENT else format_day_of(at, visit.zone, language)
+        format_relative_time(at, now, language)
+        if now - at < RECENT
+        else format_local_day(at, visit.zone, language)
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from adapters.text.times import format_days, format_weekday
+from adapters.text.times import format_day_range, format_local_short_day
 from adapters.web.visits import Content, Visit
 from bot.domain.meetings.meetings import Meeting, Phase
 from bot.domain.meetings.minutes import MinutesState
@@ -44,7 +44,7 @@ def _list_plans(
     ]
     holds: dict[Plan, tuple[str, ...]] = {}
     for step in forecast_steps(tx, meeting, visit.l10n):
-        plan = (format_weekday(step.at, visit.zone, visit.l10n.language), step.name, "")
+        plan = (format_local_short_day(step.at, visit.zone, visit.l10n.language), step.name, "")
         rows.append((step.at, plan))
         if step.hold:
             routine, number = step.hold
@@ -55,9 +55,9 @@ def _list_plans(
 
 
 def _describe_sending(sending: UpcomingMessage, visit: Visit) -> Plan:
-    days = format_days(sending.first_at, sending.last_at, visit.zone, visit.l10n.language)
+    days = format_day_range(sending.first_at, sending.last_at, visit.zone, visit.l10n.language)
     if sending.first_at == sending.last_at:
-        days = format_weekday(sending.first_at, visit.zone, visit.l10n.language)
+        days = format_local_short_day(sending.first_at, visit.zone, visit.l10n.language)
     audience = describe_audience(len(sending.readers), sending.channel_count, visit.l10n)
     return (
         days,
@@ -72,7 +72,7 @@ def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]
     minutes = tx.minutes.get(meeting.id)
 
     def write(*days: datetime) -> str:
-        return format_days(days[0], days[-1], visit.zone, l10n.language)
+        return format_day_range(days[0], days[-1], visit.zone, l10n.language)
 
     asks = [max(rule.before) for rule in tx.community.prompts if rule.about == "registration" and rule.before]
     asked_at = meeting.starts_at - max(asks) if asks else None

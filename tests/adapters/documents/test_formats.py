@@ -19,7 +19,7 @@ from hypothesis import strategies as st
 from adapters.formats.documents import Document, markdown, pdf
 from adapters.formats.documents import docx as word
 from adapters.text.prose import read_markdown
-from adapters.text.prose_html import Look, write_html
+from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from bot.views import (
     Actions,
     Button,
@@ -215,7 +215,7 @@ def test_an_arabic_item_in_an_english_list_runs_from_right_to_left() -> None:
         ("left", "2"),
         ("right", "3"),
     ]
-    assert write_html(listed.lines, Look()).count('<ol dir="auto">') == 3
+    assert render_prose_html(listed.lines, HtmlAttributes()).count('<ol dir="auto">') == 3
 
 
 def test_markdown_says_what_the_card_says_and_no_text_is_markup() -> None:

@@ -19,7 +19,7 @@ from typer.testing import CliRunner
 from adapters.program import cli
 from adapters.teams.extension import FIND, POST, PUT, SEARCH
 from adapters.teams.manifest import FILES, TEXTS, write_package
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.service.all_commands import all_commands
 from tests.rigs.server import ROOT
 
@@ -28,7 +28,7 @@ URL = "https://plenary.example.org"
 KEY = re.compile(r"bots\[0\]\.commandLists\[(\d)\]\.commands\[(\d)\]\.(title|description)")
 RELEASED = (1, 6, 0)
 """The highest version of a package that has no time in it."""
-OTHERS = languages()[1:]
+OTHERS = list_shipped_languages()[1:]
 LIMITS = {"name.short": 30, "name.full": 100, "description.short": 80, "description.full": 4000}
 
 

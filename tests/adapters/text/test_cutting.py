@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.text.card_text import cut_text
+from adapters.text.card_text import shorten_text
 
 
 @pytest.mark.parametrize(
@@ -21,9 +21,9 @@ from adapters.text.card_text import cut_text
     ],
 )
 def test_a_text_is_cut_between_its_words(text: str, most: int, shown: str) -> None:
-    assert cut_text(text, most) == shown
+    assert shorten_text(text, most) == shown
 
 
 @given(st.text(), st.integers(1, 40))
 def test_nothing_is_longer_than_it_may_be(text: str, most: int) -> None:
-    assert len(cut_text(text, most)) <= most
+    assert len(shorten_text(text, most)) <= most

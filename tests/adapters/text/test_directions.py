@@ -12,7 +12,7 @@ from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_localizers
-from adapters.text.directions import isolate_names, isolate_spans
+from adapters.text.directions import isolate_rtl_names, isolate_rtl_spans
 from bot.views import Card, Chart, Element, Fields, OptionRow, OptionRows, Person, Strong, Table, Text
 from tests.adapters.web.rendered import of
 
@@ -46,11 +46,11 @@ def alone(name: str) -> str:
     ],
 )
 def test_names_are_isolated_where_the_line_is_not_theirs(text: str, shown: str) -> None:
-    assert isolate_names(text) == shown
+    assert isolate_rtl_names(text) == shown
 
 
 def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> None:
-    assert isolate_spans((f"{CRESCENT}: ", Strong(MAGEN), Person(CRESCENT))) == (
+    assert isolate_rtl_spans((f"{CRESCENT}: ", Strong(MAGEN), Person(CRESCENT))) == (
         "\u200e",  # otherwise the whole line would change direction
         f"{alone(CRESCENT)}: ",
         Strong(alone(MAGEN)),

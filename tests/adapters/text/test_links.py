@@ -11,7 +11,7 @@ from adapters.slack.render import render_message
 from adapters.slack.spans import Place
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
-from adapters.text.card_text import link_addresses
+from adapters.text.card_text import link_urls
 from adapters.text.catalogues import load_localizers
 from bot.views import Card, Link, Spans, Strong, Style, Text
 from tests.adapters.web.rendered import of
@@ -29,7 +29,7 @@ PAPER = "https://example.org/a_b?c=1"
     ],
 )
 def test_an_address_ends_before_the_signs_of_its_sentence(spans: Spans, shown: Spans | None) -> None:
-    assert link_addresses(spans) == (shown or spans)
+    assert link_urls(spans) == (shown or spans)
 
 
 @pytest.mark.parametrize("style", [Style.NORMAL, Style.MUTED, Style.HEADING])

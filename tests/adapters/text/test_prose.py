@@ -7,9 +7,9 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from adapters.slack import rich_text
-from adapters.text.blocks import write_plain
+from adapters.text.blocks import format_plain_text
 from adapters.text.prose import read_markdown
-from adapters.text.prose_html import Look, write_html
+from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from bot.domain.prose import (
     ProseLine,
     Run,
@@ -31,7 +31,7 @@ PIECES = st.sampled_from([*"*_\\[]()<>!&#`~-+.:|é1 ", "**", "word", "&amp;", "<
 
 
 def as_html(markdown: str) -> str:
-    html = write_html(read_markdown(normalise_pasted_text(markdown)), Look())
+    html = render_prose_html(read_markdown(normalise_pasted_text(markdown)), HtmlAttributes())
     return html.replace(' dir="auto"', "").replace(' rel="noopener noreferrer"', "")
 
 
@@ -225,7 +225,9 @@ def test_an_excerpt_in_one_line_keeps_items_and_cells_apart(markdown: str, excer
     ],
 )
 def test_an_excerpt_ends_after_a_line_and_never_inside_a_link(markdown: str, excerpt: str) -> None:
-    assert write_plain(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
+    assert (
+        format_plain_text(Prose(read_markdown(markdown), "en").cut(lines=3, characters=24).lines) == excerpt
+    )
 
 
 def test_an_excerpt_of_a_text_without_spaces_is_more_than_its_label() -> None:

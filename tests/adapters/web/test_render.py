@@ -9,7 +9,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.text.times import format_near
+from adapters.text.times import format_local_time
 from adapters.web.render import Keys, Reader, Renderer
 from bot.views import (
     Actions,
@@ -143,7 +143,7 @@ def word(span: Span) -> str:
         case Person(name=name):
             return name
         case Moment(at=at):
-            return format_near(at, "America/Panama", "en", CLOSES)
+            return format_local_time(at, "America/Panama", "en", CLOSES)
         case Strong(text=text) | Link(text=text) | Code(text=text) | Typed(text=text):
             return text
 

@@ -8,7 +8,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, Page
 
-from adapters.text.catalogues import languages
+from adapters.text.catalogues import list_shipped_languages
 from tests.adapters.web.browsers import context, signed_in
 from tests.adapters.web.crowd import SizedSite
 from tests.adapters.web.rig import Website
@@ -104,9 +104,9 @@ WITHOUT_NEWS = """() => document.querySelectorAll("[id^=update-], section:has(#n
 @pytest.mark.parametrize("sized_site", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
 def test_no_page_is_cut_or_in_anybodys_way(sized_site: SizedSite, chromium: Browser) -> None:
     """Checks each page in one language, in turn. Only full pages are checked for accessibility."""
-    wrong, turns = [], len(languages())
+    wrong, turns = [], len(list_shipped_languages())
     schemes = ("light",) if sized_site.size == "full" else ()
-    for turn, language in enumerate(languages()):
+    for turn, language in enumerate(list_shipped_languages()):
         wrong += _wrong(sized_site, chromium, language, slice(turn, None, turns), schemes)
 
     assert not wrong, "\n".join(wrong)
@@ -119,7 +119,7 @@ def test_no_page_is_cut_or_in_anybodys_way_in_any_language(sized_site: SizedSite
         sized_site.size == "usual"
     )  # the full site covers its texts in all languages and with longer names
     in_english = ("light", "dark") if is_usual else ("light",)
-    for language in ("en",) if is_usual else languages():
+    for language in ("en",) if is_usual else list_shipped_languages():
         schemes = in_english if language == "en" else ()  # colours do not depend on the language
         wrong += _wrong(sized_site, chromium, language, slice(None), schemes)
 
@@ -132,7 +132,7 @@ def test_home_without_its_news_is_short_in_every_language_however_much_there_is(
     heights = {}
     with context(chromium, "en", viewport={"width": 360, "height": 780}) as member:
         page = signed_in(sized_site.site, member, sized_site.member)
-        for language in languages():
+        for language in list_shipped_languages():
             _speaks(sized_site, language)
             page.goto(f"{sized_site.site.url}/chat")
             page.evaluate(WITHOUT_NEWS)

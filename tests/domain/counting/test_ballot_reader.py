@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.text.catalogues import languages, load_localizers
+from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.domain.counting.ballot_reader import BallotReader
 from bot.domain.counting.motion import MOTION_CHOICES
 from bot.domain.profiles import BallotForm
@@ -128,7 +128,9 @@ def test_a_yes_that_is_and_or_if_in_another_language_chooses_where_nothing_else_
     line: str, choice: str
 ) -> None:
     spoken = [
-        (key, load_localizers()(code).names("choice", key)) for key in MOTION_CHOICES for code in languages()
+        (key, load_localizers()(code).names("choice", key))
+        for key in MOTION_CHOICES
+        for code in list_shipped_languages()
     ]
     synonyms = {
         key: [name for one, names in spoken for name in names if one == key] for key in MOTION_CHOICES

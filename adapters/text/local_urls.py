@@ -1,4 +1,4 @@
-"""Whether other machines can reach an address."""
+"""Recognises URLs that other machines cannot reach."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ from ipaddress import ip_address
 from urllib.parse import urlsplit
 
 
-def is_local(url: str) -> bool:
-    """Whether the address is missing, or names whichever machine opens it."""
+def is_local_url(url: str) -> bool:
+    """Whether the URL has no host, or points to the machine that opens it, as localhost and 0.0.0.0 do."""
     try:
         host = urlsplit(url).hostname
         if not host or host.rpartition(".")[2] == "localhost":
             return True
         address = ip_address(host)
-    except ValueError:  # a name
+    except ValueError:  # a domain name, not an IP address
         return False
     return address.is_loopback or address.is_unspecified
