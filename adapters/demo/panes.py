@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from adapters.demo.cast import CAST, CHANNELS
 from adapters.demo.chats import FORM, MOST_MESSAGES, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
-from adapters.slack.button_data import parse_button
+from adapters.slack.button_data import parse_button_value
 from adapters.web.visits import own_path
 from bot.views import Button
 
@@ -62,7 +62,7 @@ def _list_buttons(part: object) -> Iterator[Payload]:
 def _read_button(button: Payload) -> Button | None:
     match button:
         case {"action_id": _, "value": str(value)}:
-            return Button("", *parse_button(value))
+            return Button("", *parse_button_value(value))
         case {"data": {"command": str(command), "args": list(args)}}:
             return Button("", command, tuple(map(str, args)))
         case _:

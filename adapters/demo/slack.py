@@ -12,14 +12,14 @@ import orjson
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.rate_limits import RateLimits
 from adapters.demo.cast import ChatPerson, Persona
-from adapters.slack import COMMAND, SlackConnection, rich_text
+from adapters.slack import DEFAULT_SLASH_COMMAND, SlackConnection, rich_text
 from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
 from adapters.slack.people import People, Profile
 from adapters.slack.render import render_message
 from adapters.slack.replies import Replies
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
 from bot.domain.prose import write_markdown
@@ -43,12 +43,12 @@ _CHOSEN = {
 
 def write_message(card: Card, address: Address, localizers: Localizers) -> Payload:
     """The message that Slack receives for a card."""
-    return render_message(card, Place(address.conversation.tenant, localizers, address.zone))
+    return render_message(card, RenderTarget(address.conversation.tenant, localizers, address.zone))
 
 
 def write_editable(value: Payload | str) -> str:
     """The first value of an input. Rich text is edited as Markdown, because the page has no script."""
-    return value if isinstance(value, str) else write_markdown(rich_text.read_input(value))
+    return value if isinstance(value, str) else write_markdown(rich_text.read_rich_text(value))
 
 
 class _KnownPeople(People):
@@ -61,10 +61,10 @@ class _KnownPeople(People):
 class _KnownChannels(Channels):
     """The only direct message is the chat with the bot, and there is no Slack to ask for names."""
 
-    async def identify(self, request: Request) -> None:
+    async def classify_direct_message(self, request: Request) -> None:
         """Does nothing."""
 
-    async def add_names(self, payload: object) -> bool:  # noqa: ARG002
+    async def add_channel_names(self, payload: object) -> bool:  # noqa: ARG002
         return False
 
 
@@ -80,21 +80,21 @@ class _Replies(Replies):
         self.keep(content)
 
     async def open_modal(
-        self, reply: Reply, request: Request, trigger: str, response_url: str, step: str = ""
+        self, reply: Reply, request: Request, trigger_id: str, response_url: str, step_url: str = ""
     ) -> None:
-        del trigger, response_url
-        self.views.append(self.render_modal(reply.view, request, step))
+        del trigger_id, response_url
+        self.views.append(self.render_modal(reply.view, request, step_url))
 
-    async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:  # noqa: ARG002
-        self.views[-1:] = [self.render_modal(reply.view, request, step)]
+    async def update_modal(self, view_id: str, reply: Reply, request: Request, step_url: str = "") -> None:  # noqa: ARG002
+        self.views[-1:] = [self.render_modal(reply.view, request, step_url)]
 
-    def render_modal(self, view: View, request: Request, step: str = "") -> Payload:
-        return {**super().render_modal(view, request, step), "hash": secrets.token_hex(8)}
+    def render_modal(self, view: View, request: Request, step_url: str = "") -> Payload:
+        return {**super().render_modal(view, request, step_url), "hash": secrets.token_hex(8)}
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Does nothing, because the stage shows public answers to everybody."""
 
-    async def post_lasting(self, reply: Reply, request: Request) -> bool:  # noqa: ARG002
+    async def try_post_permanently(self, reply: Reply, request: Request) -> bool:  # noqa: ARG002
         """Posts nothing, because the stage keeps one private answer for each person."""
         return False
 
@@ -133,7 +133,7 @@ class SlackPerson(ChatPerson):
 
     async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
         """Types the slash command."""
-        return await self._send(dispatch, {"command": COMMAND, "text": text}, ())
+        return await self._send(dispatch, {"command": DEFAULT_SLASH_COMMAND, "text": text}, ())
 
     async def _send(
         self, dispatch: Dispatch, payload: Payload, views: Sequence[Payload]
@@ -188,7 +188,10 @@ def _read_input(element: Payload, fields: Mapping[str, str], persona: Persona) -
         case "plain_text_input" | "number_input":
             return {"type": kind, "value": value}
         case "rich_text_input":
-            return {"type": kind, "rich_text_value": value and rich_text.write_input(read_markdown(value))}
+            return {
+                "type": kind,
+                "rich_text_value": value and rich_text.render_editable_text(read_markdown(value)),
+            }
         case "radio_buttons" | "static_select":
             return {"type": kind, "selected_option": value and {"value": value}}
         case "checkboxes" | "multi_static_select":

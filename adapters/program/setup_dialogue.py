@@ -19,7 +19,7 @@ from adapters.program.setup_description import READERS
 from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Answers, has_any
 from adapters.program.setup_terminal import WrongAnswer, ask, choose, may_write, say
 from adapters.slack import API_URL
-from adapters.slack.manifest import write_creation_link
+from adapters.slack.manifest import build_creation_link
 from adapters.teams import NAME
 from adapters.teams.manifest import write_package
 from bot.domain.spelling import find_nearest
@@ -155,7 +155,7 @@ class Dialogue:
         has_socket = bool(self.answers.get("SLACK_APP_TOKEN")) or not url.startswith("https://")
         if not self.answers.get("SLACK_BOT_TOKEN"):
             try:
-                link = write_creation_link(url, socket_mode=has_socket)
+                link = build_creation_link(url, socket_mode=has_socket)
             except ValueError as error:
                 raise SettingsErrors([f"--url: {error}"]) from None
             self._say_step(f"Open this link, choose your workspace and press Create:\n   {link}")

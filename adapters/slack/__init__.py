@@ -1,27 +1,35 @@
-"""Slack: receives signed requests and sends Block Kit. This module has our credentials."""
+"""The Slack adapter, which receives Slack's requests and sends messages in Block Kit, Slack's JSON layout.
+
+A request passes through `gate` (or `socket_mode`), `listeners` and `handlers`, and `replies` shows the
+answer. `messenger` sends the messages of the outbox. This module holds only the credentials. Slack's API
+calls a workspace a “team”, and so does this package.
+"""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 
 API_URL = "https://slack.com/api/"
-COMMAND = "/wg"
+DEFAULT_SLASH_COMMAND = "/wg"
 """The slash command in the app's manifest."""
 
 
 @dataclass(frozen=True, slots=True)
-class SlackClient:
-    """Our app, which any workspace can install. Its `repr` shows no secrets."""
+class InstallableApp:
+    """The OAuth credentials of our app, with which any workspace can install it.
+
+    Its `repr` shows no secrets.
+    """
 
     client_id: str
     client_secret: str = field(repr=False)
     signing_secret: str = field(repr=False)
     api_url: str = API_URL
     app_token: str = field(default="", repr=False)
-    command: str = COMMAND
+    command: str = DEFAULT_SLASH_COMMAND
 
-    def connection(self, team: str, bot_token: str) -> SlackConnection:
-        """The connection to a workspace that has installed the app."""
+    def build_connection(self, team: str, bot_token: str) -> SlackConnection:
+        """Returns the connection to a workspace that has installed the app."""
         return SlackConnection(
             team, "", self.signing_secret, bot_token, self.api_url, self.app_token, self.command
         )
@@ -42,7 +50,7 @@ class SlackConnection:
     bot_token: str = field(repr=False)
     api_url: str = API_URL
     app_token: str = field(default="", repr=False)
-    command: str = COMMAND
+    command: str = DEFAULT_SLASH_COMMAND
 
     def __post_init__(self) -> None:
         if not self.team or not self.bot_token:

@@ -1,4 +1,8 @@
-"""The Slack application: it connects the gate and the sockets to the listeners and the workspaces."""
+"""Wires the parts of the Slack adapter together, and routes each payload to its workspace.
+
+A payload arrives over HTTP, where the `Gate` verifies its signature, or over a WebSocket (`SocketMode`). Both
+call `SlackApp.route`, which finds the `Workspace` and passes the payload to the Bolt `Listeners`.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +17,8 @@ from adapters.chat.installing import Installer
 from adapters.chat.rate_limits import RateLimits
 from adapters.chat.render_check import check_rendering
 from adapters.microsoft import MicrosoftLogin
-from adapters.slack import SlackClient, SlackConnection
-from adapters.slack.api import make_client
+from adapters.slack import InstallableApp, SlackConnection
+from adapters.slack.api import create_web_client
 from adapters.slack.gate import OTHER_WORKSPACE, Gate, Payload, SlackConnections
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
@@ -28,14 +32,15 @@ from bot.service.dispatch import Dispatch
 from bot.views import View
 
 DRAIN_SECONDS = 5.0
+"""How long the shutdown waits for each queue of background tasks."""
 
 
 class SlackApp:
-    """Serves POST /slack/events with `asgi`, and sends to the workspaces with `messengers`.
+    """Implements `ChatApp`: `asgi` serves POST /slack/events, and `messengers` send to the workspaces.
 
-    `now` must be the real time in UTC, because Slack's signatures are dated. `clock` decides when people's
-    profiles are read again. `session` must stay open until `close`. With a `client`, further workspaces can
-    be connected while it runs.
+    `now` must return the real time in UTC, because Slack's signatures contain a timestamp. `clock` decides
+    when cached profiles expire. `session` must stay open until `close`. With an `installable_app`, further
+    workspaces can be connected at run time.
     """
 
     def __init__(
@@ -48,7 +53,7 @@ class SlackApp:
         limits: RateLimits,
         clock: Callable[[], datetime] | None = None,
         changes: PlatformChanges | None = None,
-        client: SlackClient | None = None,
+        installable_app: InstallableApp | None = None,
     ) -> None:
         if len({connection.team for connection in connections}) < len(connections):
             raise ValueError("two Slack connections name the same workspace")
@@ -56,51 +61,57 @@ class SlackApp:
         self._localizers = localizers
         self._clock = clock or now
         self._changes = changes
-        self.handlers = Handlers(check_rendering(dispatch, self._render_view, localizers), changes)
+        self.handlers = Handlers(check_rendering(dispatch, self._prerender_view, localizers), changes)
         self._listeners = Listeners(self.handlers, limits)
         self.asgi = Gate((), now, self.route)
-        if client:  # its signature is valid before anybody has installed it
-            self.asgi.get_connections(client.signing_secret)
+        if installable_app:  # accept its signature even before any workspace has installed it
+            self.asgi.get_connections(installable_app.signing_secret)
         self._workspaces: dict[str, Workspace] = {}
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
         self.installer: Installer | None = None
+        # `ChatApp` requires these two, but Slack has neither a messenger for all tenants nor Microsoft
+        # logins.
         self.shared_messenger = None
         self.logins: Mapping[str, MicrosoftLogin] = {}
         self._socket_apps = {
             (app.app_token, app.api_url, app.signing_secret)
-            for app in (*connections, client)
+            for app in (*connections, installable_app)
             if app and app.app_token
         }
         self._sockets: list[SocketMode] = []
 
-    def _render_view(self, view: View, request: Request) -> None:
+    def _prerender_view(self, view: View, request: Request) -> None:
         self._workspaces[request.conversation.tenant].replies.prerender(view, request)
 
     def connect(self, connection: SlackConnection) -> SlackMessenger:
-        """Serves another workspace, or a known one with a new token."""
+        """Starts to serve a new workspace, or a known one with a new token. Returns its messenger."""
         workspace = Workspace(connection, self.session, self._localizers, self._clock, self._changes)
         self._workspaces[connection.team] = workspace
         self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
         return workspace.messenger
 
     async def warm_up(self) -> None:
-        """Opens the sockets of Socket Mode, which need not delay the start."""
+        """Opens the sockets for Socket Mode. This is separate, because the start-up need not wait for it."""
         for app_token, api_url, signing_secret in self._socket_apps:
-            client = make_client(self.session, api_url)
+            client = create_web_client(self.session, api_url)
             self._sockets.append(
                 SocketMode(app_token, client, self.asgi.get_connections(signing_secret), self.route)
             )
 
     async def close(self) -> None:
-        """Closes the sockets and finishes current work."""
+        """Closes the sockets, and waits for the background tasks."""
         for socket in self._sockets:
             await socket.close()
         await self.handlers.close(DRAIN_SECONDS)
 
-    async def route(self, teams: SlackConnections, payload: Payload) -> HttpResponse:
-        """Passes a verified payload for one of `teams` to the listeners."""
-        if ours := find_connection(payload, teams):
-            return await self._listeners.answer(self._workspaces[ours.team], payload)
+    async def route(self, connections: SlackConnections, payload: Payload) -> HttpResponse:
+        """Passes a verified payload to the listeners, and returns the HTTP response.
+
+        `connections` are the workspaces for which its signature is valid. Raises `RequestRejected` if it is
+        for none of them, unless it is an event.
+        """
+        if connection := find_connection(payload, connections):
+            return await self._listeners.answer(self._workspaces[connection.team], payload)
         if payload.get("type") == "event_callback":
             return EMPTY_OK_RESPONSE  # Slack still sends events for a while after an app was removed
         raise RequestRejected(403, OTHER_WORKSPACE)

@@ -1,4 +1,9 @@
-"""The data that we store in buttons and modals, and read again when Slack sends it back."""
+"""Encodes the data that we store in buttons and modals, and decodes it when Slack sends it back.
+
+A button's `value` is a JSON list of a command and its arguments. A modal's `private_metadata` is a
+`ModalData` as JSON. A *step* is a private preview or question, such as “Post this?”, that its result
+replaces.
+"""
 
 from __future__ import annotations
 
@@ -9,65 +14,69 @@ import orjson
 
 from adapters.chat.json_fields import is_storable_text, optional_text_at
 
-ACTION = "plenary"
-"""The start of all our action ids."""
-STEP = f"{ACTION}-step"
-"""The start of the action ids on a card that `is_step`."""
-LONGEST_METADATA = 3000
-LONGEST_VALUE = 2000
+ACTION_ID_PREFIX = "plenary"
+"""The start of the action id of every button that runs a command."""
+STEP_ACTION_ID_PREFIX = f"{ACTION_ID_PREFIX}-step"
+"""The start of the action ids on a step, so that a press shows that it comes from one."""
+MAX_METADATA_LENGTH = 3000
+MAX_BUTTON_VALUE_LENGTH = 2000
 
 
 @dataclass(frozen=True, slots=True)
 class ModalData:
-    """Data stored in a modal: the form's command and arguments, and the channel in which it was opened.
-
-    `needed` contains an error message for each required input that Slack would accept empty. `step` is the
-    response_url of the step whose button has opened the modal.
-    """
+    """The data that is hidden in a modal. The field names are JSON keys in modals that are already open."""
 
     command: str = ""
+    """The command that the form submits; empty if the modal shows a card."""
     args: Mapping[str, str] = field(default_factory=dict)
+    """The form's hidden values."""
     channel: str = ""
+    """The channel in which the modal was opened; empty for a private conversation or the Home tab."""
     needed: Mapping[str, str] = field(default_factory=dict)
+    """An error message for each required input that Slack would accept empty, by the input's name."""
     step: str = ""
+    """The response_url of the step whose button opened the modal; empty if there is none."""
 
 
-def write_button(command: str, args: tuple[str, ...]) -> str:
+def encode_button_value(command: str, args: tuple[str, ...]) -> str:
     return orjson.dumps([command, *args]).decode()
 
 
-def parse_button(value: str) -> tuple[str, tuple[str, ...]]:
-    """Returns the command and arguments of a button; raises ValueError if it is not ours."""
-    words = orjson.loads(value)
-    if not isinstance(words, list) or not words or not all(map(is_storable_text, words)):
+def parse_button_value(value: str) -> tuple[str, tuple[str, ...]]:
+    """Returns the command and arguments in a button's value. Raises ValueError if it is not ours."""
+    parts = orjson.loads(value)
+    if not isinstance(parts, list) or not parts or not all(map(is_storable_text, parts)):
         raise ValueError("not a button's value")
-    command, *args = words
+    command, *args = parts
     return command, tuple(args)
 
 
-def fits_button(command: str, args: tuple[str, ...]) -> bool:
-    return len(write_button(command, args)) <= LONGEST_VALUE
+def fits_in_button(command: str, args: tuple[str, ...]) -> bool:
+    return len(encode_button_value(command, args)) <= MAX_BUTTON_VALUE_LENGTH
 
 
-def fits_modal(data: ModalData) -> bool:
-    return len(write_modal_data(data)) <= LONGEST_METADATA
+def fits_in_modal(data: ModalData) -> bool:
+    return len(encode_modal_data(data)) <= MAX_METADATA_LENGTH
 
 
-def write_modal_data(data: ModalData) -> str:
-    """Writes a modal's private_metadata."""
+def encode_modal_data(data: ModalData) -> str:
+    """Returns the text for a modal's `private_metadata`."""
     return orjson.dumps(data).decode()
 
 
 def parse_modal_data(text: str) -> ModalData:
-    """Reads what `write_modal_data` has written. An empty text has no data; raises ValueError for others."""
+    """Decodes a modal's `private_metadata`.
+
+    An empty text gives the defaults; an invalid one raises ValueError.
+    """
     if not text:
         return ModalData()
     match orjson.loads(text):
-        case {"command": str(command), "args": dict(args), "channel": str(channel), **more} if all(
+        case {"command": str(command), "args": dict(args), "channel": str(channel), **other_fields} if all(
             map(is_storable_text, (command, channel, *args.values()))
         ):
-            needed = more.get("needed")
-            step = optional_text_at(more, "step")
+            needed = other_fields.get("needed")
+            step = optional_text_at(other_fields, "step")
             return ModalData(command, args, channel, needed if isinstance(needed, dict) else {}, step)
         case _:
             raise ValueError("not the data of a modal")

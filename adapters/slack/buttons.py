@@ -1,103 +1,131 @@
-"""Renders buttons, in rows that fit on a phone or as a menu."""
+"""Renders buttons as Block Kit, in rows that fit on a phone or as a drop-down menu.
+
+A row shows its first few buttons, and moves the others to an overflow menu (“…”). Each element gets an action
+id of its own, which is its parent's id with a suffix.
+"""
 
 from __future__ import annotations
 
 import itertools
 from collections.abc import Iterable
 
-from adapters.slack.button_data import write_button
-from adapters.slack.shortening import BUTTONS_A_BLOCK, LONGEST_LABEL
-from adapters.slack.spans import NOTHING, Json, Place, render_lines, render_plain
+from adapters.slack.button_data import encode_button_value
+from adapters.slack.shortening import BUTTONS_PER_BLOCK, MAX_LABEL_LENGTH
+from adapters.slack.spans import EMPTY_PLACEHOLDER, Json, RenderTarget, render_lines, render_plain_text
 from adapters.text.card_text import shorten_text
 from bot.views import Actions, Button, Style
 
-LONGEST_OPTION_VALUE = 150
-MOST_IN_MENU = 100
-MOST_IN_OVERFLOW = 5
-AT_ONCE = 3  # buttons, on a phone
+MAX_OPTION_VALUE_LENGTH = 150
+MAX_MENU_OPTIONS = 100
+MAX_OVERFLOW_OPTIONS = 5
+VISIBLE_BUTTONS = 3  # as many as a phone shows side by side
 _STYLES = {Style.PRIMARY: "primary", Style.DANGER: "danger"}
 
 
-def render_actions(actions: Actions, place: Place, name: str) -> list[Json]:
+def render_actions(actions: Actions, target: RenderTarget, id_prefix: str) -> list[Json]:
+    """Returns the blocks for a group of buttons: one menu if `actions.menu` is set, otherwise rows."""
     buttons = actions.buttons
     if actions.menu:
-        select = {"type": "actions", "elements": [_render_menu(buttons, actions.menu, f"{name}:menu")]}
-        return [*render_lines([(actions.above,)], place), select] if actions.above else [select]
+        menu_block = {
+            "type": "actions",
+            "elements": [_render_menu(buttons, actions.menu, f"{id_prefix}:menu")],
+        }
+        return [*render_lines([(actions.above,)], target), menu_block] if actions.above else [menu_block]
     return [
-        {"type": "actions", "elements": _render_row(buttons[start : start + BUTTONS_A_BLOCK], f"{name}:{n}")}
-        for n, start in enumerate(range(0, len(buttons), BUTTONS_A_BLOCK))
+        {
+            "type": "actions",
+            "elements": _render_row(buttons[start : start + BUTTONS_PER_BLOCK], f"{id_prefix}:{n}"),
+        }
+        for n, start in enumerate(range(0, len(buttons), BUTTONS_PER_BLOCK))
     ]
 
 
-def _render_row(buttons: tuple[Button, ...], action: str) -> list[Json]:
-    """Renders the first buttons and a menu with the others, unless their values are too long for a menu."""
-    first = _count_visible(buttons)
-    pressed = (button for button in buttons[first:] if not button.url)
-    behind = [
-        button for button in pressed if len(write_button(button.command, button.args)) <= LONGEST_OPTION_VALUE
+def _render_row(buttons: tuple[Button, ...], id_prefix: str) -> list[Json]:
+    """Renders the first buttons, and an overflow menu with the others.
+
+    Links, and buttons whose values are too long for a menu, always stay in the row.
+    """
+    visible_count = _count_visible(buttons)
+    candidates = (button for button in buttons[visible_count:] if not button.url)
+    overflow_buttons = [
+        button
+        for button in candidates
+        if len(encode_button_value(button.command, button.args)) <= MAX_OPTION_VALUE_LENGTH
     ]
-    behind = behind[-MOST_IN_OVERFLOW:]
+    overflow_buttons = overflow_buttons[-MAX_OVERFLOW_OPTIONS:]
     elements = [
-        _render_button(button, f"{action}:{n}") for n, button in enumerate(buttons) if button not in behind
+        _render_button(button, f"{id_prefix}:{n}")
+        for n, button in enumerate(buttons)
+        if button not in overflow_buttons
     ]
-    if behind:
+    if overflow_buttons:
         elements.append(
-            {"type": "overflow", "action_id": f"{action}:more", "options": _render_options(behind)}
+            {
+                "type": "overflow",
+                "action_id": f"{id_prefix}:more",
+                "options": _render_options(overflow_buttons),
+            }
         )
     return elements
 
 
-def _render_menu(buttons: tuple[Button, ...], name: str, action: str) -> Json:
-    """One menu of all buttons."""
+def _render_menu(buttons: tuple[Button, ...], placeholder: str, action_id: str) -> Json:
+    """Renders all buttons as the options of one drop-down menu."""
     return {
         "type": "static_select",
-        "action_id": action,
-        "placeholder": render_plain(name, LONGEST_OPTION_VALUE),
-        "options": _render_options(buttons)[:MOST_IN_MENU],
+        "action_id": action_id,
+        "placeholder": render_plain_text(placeholder, MAX_OPTION_VALUE_LENGTH),
+        "options": _render_options(buttons)[:MAX_MENU_OPTIONS],
     }
 
 
 def _render_options(buttons: Iterable[Button]) -> list[Json]:
     return [
         {
-            "text": render_plain(button.label, LONGEST_LABEL),
-            "value": write_button(button.command, button.args),
+            "text": render_plain_text(button.label, MAX_LABEL_LENGTH),
+            "value": encode_button_value(button.command, button.args),
         }
         for button in buttons
     ]
 
 
 def _count_visible(buttons: tuple[Button, ...]) -> int:
-    """The number of buttons next to each other: three, or all answers to a question and one more.
+    """Returns the number of buttons outside the menu: three, or all answers to a question and one more.
 
-    Answers only differ in their last argument. All of them must be equally easy to choose. Buttons that few
-    people need are always in the menu.
+    Answers are the buttons that differ from the first one only in their last argument. All of them must be
+    equally easy to choose. Muted buttons, which few people need, are never counted, nor are those after them.
     """
     buttons = tuple(itertools.takewhile(lambda button: button.style is not Style.MUTED, buttons))
     if not buttons:
         return 0
     question = (buttons[0].command, buttons[0].args[:-1])
-    answers = sum((button.command, button.args[:-1]) == question for button in buttons) if question[1] else 0
-    return min(max(AT_ONCE, answers + 1), len(buttons))
+    # Buttons with fewer than two arguments name no question, so they are not answers.
+    answer_count = (
+        sum((button.command, button.args[:-1]) == question for button in buttons) if question[1] else 0
+    )
+    return min(max(VISIBLE_BUTTONS, answer_count + 1), len(buttons))
 
 
-def render_choice(button: Button, words: str, action: str) -> Json:
-    """The button next to an option. It shows `words`, and screen readers say its label."""
+def render_option_button(button: Button, text: str, action_id: str) -> Json:
+    """Renders the button next to an option of a poll or vote.
+
+    It shows `text`; screen readers say its label.
+    """
     return {
         "type": "button",
-        "action_id": action,
-        "text": render_plain(words, LONGEST_LABEL),
-        "value": write_button(button.command, button.args),
-        "accessibility_label": shorten_text(button.label, LONGEST_LABEL) or NOTHING,
+        "action_id": action_id,
+        "text": render_plain_text(text, MAX_LABEL_LENGTH),
+        "value": encode_button_value(button.command, button.args),
+        "accessibility_label": shorten_text(button.label, MAX_LABEL_LENGTH) or EMPTY_PLACEHOLDER,
     }
 
 
-def _render_button(button: Button, action: str) -> Json:
+def _render_button(button: Button, action_id: str) -> Json:
     element: Json = {
         "type": "button",
-        "action_id": action,
-        "text": render_plain(button.label, LONGEST_LABEL),
-        "value": write_button(button.command, () if button.url else button.args),
+        "action_id": action_id,
+        "text": render_plain_text(button.label, MAX_LABEL_LENGTH),
+        "value": encode_button_value(button.command, () if button.url else button.args),
     }
     if button.url:
         element["url"] = button.url

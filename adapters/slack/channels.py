@@ -1,4 +1,8 @@
-"""Asks Slack about conversations: their names, whether we are in them, and whose they are."""
+"""Looks up facts about conversations that Slack's payloads leave out.
+
+These are a channel's name, whether the bot is in it, and whether a direct message (DM) is with the bot. A
+slash command can also be typed in a DM between two people, where the bot cannot post.
+"""
 
 from __future__ import annotations
 
@@ -20,16 +24,17 @@ from bot.ports import Gone
 from bot.requests import Request
 from bot.sending.bounded_dict import BoundedDict
 
-DIRECT = "D"
-"""The start of the id of a direct message, with us or between two people."""
-MOST_NAMED = 10
-"""Number of channels whose names are looked up for one message."""
-LONGEST_NAME = 80
-_UNNAMED = re.compile(r"<#(\w+)\|?>")
+DIRECT_MESSAGE_PREFIX = "D"
+"""The start of the id of a DM, whether it is with the bot or between two people."""
+MAX_NAME_LOOKUPS = 10
+"""The maximum number of channels whose names are looked up for one message."""
+MAX_CHANNEL_NAME_LENGTH = 80
+_UNNAMED_CHANNEL_TAG = re.compile(r"<#(\w+)\|?>")
+"""A mention of a channel without its name: `<#C123>` or `<#C123|>`."""
 
 
 class Channels:
-    """The conversations of one workspace. `now` returns aware UTC."""
+    """Looks up and caches the conversations of one workspace. `now` returns aware UTC."""
 
     def __init__(self, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._client = client
@@ -37,60 +42,78 @@ class Channels:
         self._chats = LookupCache(now, "", timedelta(days=30))
         self._between_people = BoundedDict[str, None](MAX_CACHE_ENTRIES)
 
-    async def is_joined(self, channel: str) -> bool:
-        """Whether we can write in a conversation; raises the exceptions of a `Messenger`."""
+    async def can_post(self, channel: str) -> bool:
+        """Whether the bot can post in a conversation. Raises `Undelivered` if Slack does not say."""
         if channel in self._between_people:
             return False
         try:
-            answer = await call_slack(self._client.conversations_info(channel=channel))
+            response = await call_slack(self._client.conversations_info(channel=channel))
         except Gone:  # Slack hides private channels from those who are not in them
             return False
-        return value_at(answer.data, "channel", "is_member") is not False
+        return value_at(response.data, "channel", "is_member") is not False
 
-    async def identify(self, request: Request) -> None:
-        """Finds out whether a direct message is the person's chat with us. Slack's payloads do not say."""
+    async def classify_direct_message(self, request: Request) -> None:
+        """Records whether the request comes from a DM between two people.
+
+        Slack's payloads do not say, so it compares the conversation with the sender's DM with the bot.
+        """
         channel, user = request.conversation.id, request.identity.user
-        if channel.startswith(DIRECT):
-            ours = await self._chats.get(user, partial(self._fetch_chat, user))
-            if ours and ours != channel:
+        if channel.startswith(DIRECT_MESSAGE_PREFIX):
+            bot_chat = await self._chats.get(user, partial(self._fetch_bot_chat, user))
+            if bot_chat and bot_chat != channel:
                 self._between_people[channel] = None
 
-    def correct(self, request: Request) -> Request:
-        """A direct message that is known to be between two people is not private."""
+    def correct_privacy(self, request: Request) -> Request:
+        """Returns the request, with `personal` cleared if it comes from a known DM between two people."""
         if request.conversation.id not in self._between_people:
             return request
         return replace(request, conversation=replace(request.conversation, personal=False))
 
-    async def add_names(self, payload: object) -> bool:
-        """Writes the names of mentioned public channels into a payload; returns whether it has changed."""
-        parts = list(_list_objects(payload))
-        texts = [part for part in parts if isinstance(part.get("text"), str)]
-        elements = [part for part in parts if part.get("type") == "channel"]
-        mentioned = [channel for part in texts for channel in _UNNAMED.findall(part["text"])]
-        mentioned += [part["channel_id"] for part in elements if isinstance(part.get("channel_id"), str)]
-        channels = list(dict.fromkeys(mentioned))[:MOST_NAMED]
+    async def add_channel_names(self, payload: object) -> bool:
+        """Writes the names of mentioned public channels into the payload, in place.
+
+        Returns whether it found any.
+        """
+        nodes = list(_walk_objects(payload))
+        # A channel is mentioned as a tag in a text, or as an element of rich text.
+        text_nodes = [node for node in nodes if isinstance(node.get("text"), str)]
+        channel_nodes = [node for node in nodes if node.get("type") == "channel"]
+        mentioned_ids = [
+            channel for node in text_nodes for channel in _UNNAMED_CHANNEL_TAG.findall(node["text"])
+        ]
+        mentioned_ids += [
+            node["channel_id"] for node in channel_nodes if isinstance(node.get("channel_id"), str)
+        ]
+        channels = list(dict.fromkeys(mentioned_ids))[:MAX_NAME_LOOKUPS]
         lookups = (self._names.get(channel, partial(self._fetch_name, channel)) for channel in channels)
         names = dict(zip(channels, await asyncio.gather(*lookups), strict=True))
-        for part in texts:
-            part["text"] = _UNNAMED.sub(lambda tag: f"<#{tag[1]}|{names.get(tag[1], '')}>", part["text"])
-        for part in elements:
-            part["name"] = names.get(str(part.get("channel_id")), "")
+        for node in text_nodes:
+            node["text"] = _UNNAMED_CHANNEL_TAG.sub(
+                lambda tag: f"<#{tag[1]}|{names.get(tag[1], '')}>", node["text"]
+            )
+        for node in channel_nodes:
+            node["name"] = names.get(str(node.get("channel_id")), "")
         return any(names.values())
 
-    async def _fetch_chat(self, user: str) -> str:
-        answer = await call_slack(self._client.conversations_open(users=user))
-        return str(value_at(answer.data, "channel", "id") or "")
+    async def _fetch_bot_chat(self, user: str) -> str:
+        """Returns the id of the user's DM with the bot."""
+        response = await call_slack(self._client.conversations_open(users=user))
+        return str(value_at(response.data, "channel", "id") or "")
 
     async def _fetch_name(self, channel: str) -> str:
-        """A private channel has no name here, because other organisations read the text."""
-        answer = await call_slack(self._client.conversations_info(channel=channel))
-        name, is_private = (value_at(answer.data, "channel", key) for key in ("name", "is_private"))
-        return escape_text(name, LONGEST_NAME) if isinstance(name, str) and not is_private else ""
+        """Returns a channel's escaped name.
+
+        A private one gets "", because other organisations read the text.
+        """
+        response = await call_slack(self._client.conversations_info(channel=channel))
+        name, is_private = (value_at(response.data, "channel", key) for key in ("name", "is_private"))
+        return escape_text(name, MAX_CHANNEL_NAME_LENGTH) if isinstance(name, str) and not is_private else ""
 
 
-def _list_objects(tree: object) -> Iterator[dict[str, Any]]:
+def _walk_objects(tree: object) -> Iterator[dict[str, Any]]:
+    """Yields every dict in a JSON value, at any depth."""
     if isinstance(tree, dict):
         yield tree
     if isinstance(tree, dict | list):
         for branch in tree.values() if isinstance(tree, dict) else tree:
-            yield from _list_objects(branch)
+            yield from _walk_objects(branch)

@@ -1,4 +1,8 @@
-"""Explains errors of Slack's Web API."""
+"""Converts the errors of Slack's Web API to subclasses of `Undelivered`.
+
+The subclass tells the caller what is affected (one message, one conversation or the whole workspace), and
+whether to try again.
+"""
 
 from __future__ import annotations
 
@@ -21,20 +25,20 @@ from bot.ports import (
 )
 from bot.ports.messenger import MessengerCall
 
-UNABLE = frozenset(
+METHOD_DENIED_CODES = frozenset(
     {
         "deprecated_endpoint", "enterprise_is_restricted", "is_bot", "method_deprecated", "missing_scope",
         "not_allowed_token_type", "unknown_method",
     }
 )  # fmt: skip
 """Our app may not call this method, but perhaps others."""
-SEVERED = UNABLE | {
+CONNECTION_BROKEN_CODES = METHOD_DENIED_CODES | {
     "accesslimited", "account_inactive", "invalid_auth", "messages_tab_disabled", "not_authed",
     "org_login_required", "team_access_not_granted", "team_added_to_org", "token_expired", "token_revoked",
     "two_factor_setup_required",
 }  # fmt: skip
 """The workspace blocks our app until somebody repairs that. All messages wait."""
-GONE = frozenset(
+CONVERSATION_GONE_CODES = frozenset(
     {
         "channel_not_found", "invalid_user_combination", "is_archived", "is_inactive",
         "method_not_supported_for_channel_type", "not_in_channel", "restricted_action",
@@ -44,66 +48,80 @@ GONE = frozenset(
     }
 )  # fmt: skip
 """This conversation cannot be reached, but others can."""
-BARRED = frozenset({"access_denied", "app_access_restricted", "ekm_access_denied", "no_permission"})
+FORBIDDEN_CODES = frozenset({"access_denied", "app_access_restricted", "ekm_access_denied", "no_permission"})
 """The workspace's administrators forbid this."""
-CLOSED = "user_disabled"
-"""The account is deactivated. One that Slack does not find may only be hidden from us."""
-MISSING = frozenset({"block_mismatch", "cant_update_message", "edit_window_closed", "message_not_found"})
+ACCOUNT_CLOSED_CODE = "user_disabled"
+"""The account is deactivated. "user_not_found" does not prove that: the account may only be hidden
+from us.
+"""
+MESSAGE_MISSING_CODES = frozenset(
+    {"block_mismatch", "cant_update_message", "edit_window_closed", "message_not_found"}
+)
 """The message to edit no longer exists or cannot be edited. Its conversation still exists."""
-UNSURE = frozenset(
+UNCERTAIN_CODES = frozenset(
     {
         "external_channel_migrating", "fatal_error", "fetch_members_failed", "internal_error",
         "request_timeout", "service_unavailable", "streaming_state_conflict", "update_failed",
     }
 )  # fmt: skip
 """According to Slack's documentation, part of the work may have been done."""
-FULL, HOUR = "message_limit_exceeded", 3600.0
+WORKSPACE_LIMIT_CODE, WORKSPACE_LIMIT_PAUSE_SECONDS = "message_limit_exceeded", 3600.0
 """The workspace accepts no more messages for now, from anybody."""
-CROWDED, MINUTE = "rate_limited", 60.0
-"""Too many messages in one conversation. This error has an underscore and no status 429."""
+CHANNEL_LIMIT_CODE, CHANNEL_LIMIT_PAUSE_SECONDS = "rate_limited", 60.0
+"""Too many messages in one conversation. Unlike "ratelimited", this code comes without status 429."""
 
 
-def explain_error_code(word: str) -> Undelivered:
-    """Converts Slack's error code to an exception. Unknown codes only affect the message itself."""
-    if word == FULL:
-        return Throttled(HOUR, word)
-    if word == CROWDED:
-        return Deferred(MINUTE, word)
-    if word == CLOSED:
-        return Gone(word, UnreachableReason.CLOSED)
-    kinds = (
-        (SEVERED, ConnectionBroken),
-        (GONE, Gone),
-        (BARRED, Forbidden),
-        (MISSING, Missing),
-        (UNSURE, Uncertain),
+def convert_error_code(code: str) -> Undelivered:
+    """Returns the exception for one of Slack's error codes.
+
+    An unknown code affects only the message itself.
+    """
+    if code == WORKSPACE_LIMIT_CODE:
+        return Throttled(WORKSPACE_LIMIT_PAUSE_SECONDS, code)
+    if code == CHANNEL_LIMIT_CODE:
+        return Deferred(CHANNEL_LIMIT_PAUSE_SECONDS, code)
+    if code == ACCOUNT_CLOSED_CODE:
+        return Gone(code, UnreachableReason.CLOSED)
+    error_classes = (
+        (CONNECTION_BROKEN_CODES, ConnectionBroken),
+        (CONVERSATION_GONE_CODES, Gone),
+        (FORBIDDEN_CODES, Forbidden),
+        (MESSAGE_MISSING_CODES, Missing),
+        (UNCERTAIN_CODES, Uncertain),
     )
-    return next((kind(word) for words, kind in kinds if word in words), ContentRejected(word))
+    return next(
+        (error_class(code) for codes, error_class in error_classes if code in codes), ContentRejected(code)
+    )
 
 
-PAUSE_SECONDS = 30.0  # if Slack asks for a pause without a duration
-LONGEST_PAUSE_SECONDS = 3600.0
-CALLS: Mapping[str, MessengerCall] = {"chat.postMessage": "post", "chat.update": "edit"}
-"""Slack limits each method separately. Only these two delay messages."""
+DEFAULT_PAUSE_SECONDS = 30.0  # if Slack asks for a pause without a duration
+MAX_PAUSE_SECONDS = 3600.0
+MESSENGER_CALLS_BY_METHOD: Mapping[str, MessengerCall] = {"chat.postMessage": "post", "chat.update": "edit"}
+"""Slack has a separate rate limit for each method. Only the limits of these two hold up other messages."""
 
 
-def explain_error(error: SlackApiError) -> Undelivered:
-    answer = error.response
-    if not isinstance(answer, AsyncSlackResponse):
+def convert_api_error(error: SlackApiError) -> Undelivered:
+    """Returns the exception for a failed API call, according to its HTTP status and error code."""
+    response = error.response
+    if not isinstance(response, AsyncSlackResponse):
         return Uncertain("no answer of Slack's")
-    word = str(answer.data.get("error") or "") if isinstance(answer.data, dict) else ""
-    if answer.status_code == 429 or word == "ratelimited":
-        method = answer.api_url.rpartition("/")[2]
-        seconds = retry_after(answer.headers)
-        return Throttled(seconds, call=CALLS[method]) if method in CALLS else Deferred(seconds, method)
+    code = str(response.data.get("error") or "") if isinstance(response.data, dict) else ""
+    if response.status_code == 429 or code == "ratelimited":
+        method = response.api_url.rpartition("/")[2]
+        seconds = parse_retry_after(response.headers)
+        return (
+            Throttled(seconds, call=MESSENGER_CALLS_BY_METHOD[method])
+            if method in MESSENGER_CALLS_BY_METHOD
+            else Deferred(seconds, method)
+        )
     return (
-        explain_error_code(word)
-        if word and answer.status_code < 500
-        else Uncertain(word or str(answer.status_code))
+        convert_error_code(code)
+        if code and response.status_code < 500
+        else Uncertain(code or str(response.status_code))
     )
 
 
-def retry_after(headers: Mapping[str, str]) -> float:
-    """The pause in seconds that Retry-After asks for."""
+def parse_retry_after(headers: Mapping[str, str]) -> float:
+    """Returns the seconds in the Retry-After header, up to a limit; a default if it has no number."""
     seconds = headers.get("Retry-After", "")
-    return min(float(seconds), LONGEST_PAUSE_SECONDS) if seconds.isdigit() else PAUSE_SECONDS
+    return min(float(seconds), MAX_PAUSE_SECONDS) if seconds.isdigit() else DEFAULT_PAUSE_SECONDS

@@ -1,4 +1,10 @@
-"""Converts Slack's events to acts: messages, mentions, invitations and the Home tab."""
+"""Converts Slack's events to requests: messages, mentions, invitations and visits to the Home tab.
+
+Each `read_…` function takes the whole payload, and returns None if the event does not concern the bot. Slack
+identifies a message by its channel and its timestamp `ts`, so our reference to it is "channel:ts". A reply
+has the `thread_ts` of its thread's first message. A request that is `unasked` was overheard, not addressed to
+the bot, and usually gets no answer.
+"""
 
 from __future__ import annotations
 
@@ -8,242 +14,287 @@ from dataclasses import replace
 from adapters.chat.addressing import MENTION_PLACEHOLDER, begins_with_mention, drop_slash_command
 from adapters.chat.json_fields import optional_text_at, value_at
 from adapters.slack import SlackConnection
-from adapters.slack.acts import HomeOpened, Mention
 from adapters.slack.fields import identifier_at, object_at, text_at, token_at
-from adapters.slack.message_text import list_removed_files, read_written, write_pasted
-from adapters.slack.payloads import Payload, name_conversation, name_origin, name_user
-from adapters.slack.typed_text import decode_text, find_first_mentioned, mark_mentions
+from adapters.slack.interactions import HomeOpened, IncomingMessage
+from adapters.slack.message_text import extract_pasted_text, list_removed_files, read_written
+from adapters.slack.payloads import Payload, build_conversation_key, build_identity_key, build_message_origin
+from adapters.slack.typed_text import decode_text, find_first_mentioned, mark_bot_mentions
 from bot.domain.people.people import Platform
 from bot.groups.commands.message_files import DETACH_FILES_COMMAND
 from bot.requests import Args, ConversationKey, Request, split_command
 
-EVERYTHING = Args.from_button("everything")
-"""Shows the complete start page on the Home tab."""
-_NEW_MESSAGE = (None, "thread_broadcast", "file_share")
-"""Subtypes of new messages."""
+FULL_HOME_ARGS = Args.from_button("everything")
+"""The arguments with which the command `home` shows the complete start page, for the Home tab."""
+_NEW_MESSAGE_SUBTYPES = (None, "thread_broadcast", "file_share")
+"""The subtypes of newly written messages. An ordinary message has no subtype."""
 
 
-def read_home_opened(payload: Payload, ours: SlackConnection) -> HomeOpened | None:
+def read_home_opened(payload: Payload, connection: SlackConnection) -> HomeOpened | None:
     event = object_at(payload, "event")
     if event.get("tab") != "home":
         return None
-    own = name_conversation(identifier_at(event, "user"), ours, personal=True)
-    request = _build_event_request(payload, event, ours, own, "")
-    return HomeOpened(replace(request, command="home", args=EVERYTHING, in_chat=False))
+    conversation = build_conversation_key(identifier_at(event, "user"), connection, personal=True)
+    request = _build_event_request(payload, event, connection, conversation, "")
+    return HomeOpened(replace(request, command="home", args=FULL_HOME_ARGS, in_chat=False))
 
 
-def read_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """An `app_mention` event."""
-    return _read_mention(payload, object_at(payload, "event"), ours)
+def read_mention(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads an `app_mention` event."""
+    return _read_channel_mention(payload, object_at(payload, "event"), connection)
 
 
-def _read_mention(payload: Payload, message: Payload, ours: SlackConnection) -> Mention | None:
-    """A person mentions us in a channel. We never answer other bots."""
+def _read_channel_mention(
+    payload: Payload, message: Payload, connection: SlackConnection
+) -> IncomingMessage | None:
+    """Reads a message that mentions us in a channel; None if a bot wrote it, because we never answer bots."""
     if message.get("bot_id") is not None:
         return None
     text = text_at(message, "text")
-    here = name_conversation(identifier_at(payload, "event", "channel"), ours)
-    reference = f"{here.id}:{token_at(message, 'ts')}"
-    request = _build_message_request(payload, message, ours, here, text)
+    conversation = build_conversation_key(identifier_at(payload, "event", "channel"), connection)
+    reference = f"{conversation.id}:{token_at(message, 'ts')}"
+    request = _build_message_request(payload, message, connection, conversation, text)
     thread = "" if message.get("thread_ts") is None else token_at(message, "thread_ts")
     if thread:
-        request = replace(request, answers=f"{here.id}:{thread}", message=reference)
+        request = replace(request, answers=f"{conversation.id}:{thread}", message=reference)
     edited_at = optional_text_at(message, "edited", "ts")
-    mention = _build_mention(payload, request, thread, message, text)
+    mention = _build_incoming_message(payload, request, thread, message, text)
     return replace(mention, version=f"{reference}:{edited_at}")
 
 
-def read_invitation(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """Somebody has invited us to a channel, which asks for a greeting."""
+def read_invitation(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Returns a request for the greeting, in the inviter's name, if the bot was invited to a channel."""
     event = object_at(payload, "event")
-    if event.get("user") != _find_our_user(payload) or event.get("inviter") is None:
+    if event.get("user") != _find_bot_user_id(payload) or event.get("inviter") is None:
         return None
-    here = name_conversation(identifier_at(event, "channel"), ours)
-    return Mention(_build_event_request(payload, {"user": event["inviter"]}, ours, here, "welcome"), "")
+    conversation = build_conversation_key(identifier_at(event, "channel"), connection)
+    return IncomingMessage(
+        _build_event_request(payload, {"user": event["inviter"]}, connection, conversation, "welcome"), ""
+    )
 
 
-def read_message(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """A message that concerns us. We do not read what people write to each other elsewhere."""
+def read_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads a `message` event, if it concerns us.
+
+    We do not read what people write to each other elsewhere.
+    """
     event = value_at(payload, "event")
-    # A message with replies leaves a tombstone, which Slack reports as a change.
+    # A deleted message with replies leaves a placeholder (“tombstone”), which Slack reports as an edit.
     if (
         value_at(event, "subtype") == "message_deleted"
         or value_at(event, "message", "subtype") == "tombstone"
     ):
-        return _read_deletion(payload, ours)
+        return _read_deletion(payload, connection)
     return (
-        _read_private_message(payload, ours)
-        or _read_mentioning_message(payload, ours)
-        or _read_thread_reply(payload, ours)
-        or _read_former_mention(payload, ours)
+        _read_private_message(payload, connection)
+        or _read_mentioning_message(payload, connection)
+        or _read_thread_reply(payload, connection)
+        or _read_former_mention(payload, connection)
     )
 
 
-def read_file_removal(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """Which files a person's message has lost. It may have been an update or a comment."""
+def read_file_removal(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Returns a request to detach the files that were removed from a person's message.
+
+    That message may have become an update or a comment.
+    """
     event = value_at(payload, "event")
     if value_at(event, "subtype") != "message_changed":
         return None
     message = value_at(event, "message")
-    removed = list_removed_files(message, value_at(event, "previous_message"))
-    request = _build_report(payload, message, ours) if removed else None
+    removed_files = list_removed_files(message, value_at(event, "previous_message"))
+    request = _build_silent_request(payload, message, connection) if removed_files else None
     if request is None:
         return None
-    return Mention(replace(request, command=DETACH_FILES_COMMAND, args=Args.from_button(*removed)), "")
+    return IncomingMessage(
+        replace(request, command=DETACH_FILES_COMMAND, args=Args.from_button(*removed_files)), ""
+    )
 
 
-def _read_deletion(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """Which message a person has deleted, without its text. It may have been an update or a comment."""
-    request = _build_report(payload, value_at(payload, "event", "previous_message"), ours)
-    return Mention(replace(request, is_deleted=True), "") if request else None
+def _read_deletion(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Returns a request that names a deleted message, without its text.
+
+    That message may have become an update or a comment.
+    """
+    request = _build_silent_request(payload, value_at(payload, "event", "previous_message"), connection)
+    return IncomingMessage(replace(request, is_deleted=True), "") if request else None
 
 
-def _build_report(payload: Payload, message: object, ours: SlackConnection) -> Request | None:
-    """A request that only names a person's message, and gets no answer."""
-    if not isinstance(message, dict) or message.get("bot_id") or message.get("subtype") not in _NEW_MESSAGE:
+def _build_silent_request(payload: Payload, message: object, connection: SlackConnection) -> Request | None:
+    """Returns a request that only identifies a message, and gets no answer; None unless a person wrote it."""
+    if (
+        not isinstance(message, dict)
+        or message.get("bot_id")
+        or message.get("subtype") not in _NEW_MESSAGE_SUBTYPES
+    ):
         return None
-    if message.get("user") in (None, _find_our_user(payload)):
+    if message.get("user") in (None, _find_bot_user_id(payload)):
         return None
-    here = name_conversation(identifier_at(payload, "event", "channel"), ours)
+    conversation = build_conversation_key(identifier_at(payload, "event", "channel"), connection)
     return replace(
-        _build_event_request(payload, message, ours, here, ""),
-        message=f"{here.id}:{token_at(message, 'ts')}",
-        origin=name_origin(here, message),
+        _build_event_request(payload, message, connection, conversation, ""),
+        message=f"{conversation.id}:{token_at(message, 'ts')}",
+        origin=build_message_origin(conversation, message),
         unasked=True,
     )
 
 
-def _read_mentioning_message(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """Slack does not always send `app_mention` too, for example if the message shares a file."""
+def _read_mentioning_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads a mention from a `message` event.
+
+    Slack does not always send `app_mention` too, for example if the message shares a file.
+    """
     event = value_at(payload, "event")
-    message = _find_message(event, value_at(event, "subtype"))
-    return _read_mention(payload, message, ours) if message and _mentions_us(payload, message) else None
+    message = _find_new_or_edited_message(event, value_at(event, "subtype"))
+    return (
+        _read_channel_mention(payload, message, connection)
+        if message and _mentions_us(payload, message)
+        else None
+    )
 
 
-def _read_former_mention(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """An edit that removes the mention still changes the update that the message has become."""
+def _read_former_mention(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads an edit that removes the mention, because it still changes the update that the message became."""
     event = value_at(payload, "event")
-    message = _find_message(event, value_at(event, "subtype"))
+    message = _find_new_or_edited_message(event, value_at(event, "subtype"))
     was_mention = _mentions_us(payload, value_at(event, "previous_message"))
-    return _read_mention(payload, message, ours) if message and was_mention else None
+    return _read_channel_mention(payload, message, connection) if message and was_mention else None
 
 
 def _mentions_us(payload: Payload, message: object) -> bool:
-    bot = _find_our_user(payload)
-    if not isinstance(bot, str) or value_at(message, "user") in (None, bot):
+    """Whether somebody other than the bot wrote the message, and it mentions the bot."""
+    bot_id = _find_bot_user_id(payload)
+    if not isinstance(bot_id, str) or value_at(message, "user") in (None, bot_id):
         return False
-    return MENTION_PLACEHOLDER in mark_mentions(optional_text_at(message, "text"), bot)
+    return MENTION_PLACEHOLDER in mark_bot_mentions(optional_text_at(message, "text"), bot_id)
 
 
-def _read_private_message(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """A new or edited message from a person in their private conversation with the bot."""
-    event, bot = value_at(payload, "event"), _find_our_user(payload)
-    kind = value_at(event, "subtype")
-    message = _find_message(event, kind)
+def _read_private_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads a new or edited message from a person in their private conversation with the bot."""
+    event, bot_id = value_at(payload, "event"), _find_bot_user_id(payload)
+    subtype = value_at(event, "subtype")
+    message = _find_new_or_edited_message(event, subtype)
     if message is None or value_at(event, "channel_type") != "im":
         return None
     text = message.get("text")
-    if message.get("bot_id") or message.get("user") == bot or not isinstance(text, str):
+    if message.get("bot_id") or message.get("user") == bot_id or not isinstance(text, str):
         return None
     if _is_empty(message, text):
         return None
     channel = identifier_at(event, "channel")
-    here = ConversationKey(Platform.SLACK, ours.team, channel, personal=True)
-    request = drop_slash_command(_build_message_request(payload, message, ours, here, text), (ours.command,))
+    conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=True)
+    request = drop_slash_command(
+        _build_message_request(payload, message, connection, conversation, text), (connection.command,)
+    )
     if message.get("thread_ts") is None:
-        return _build_mention(payload, request, "", message, text)
+        return _build_incoming_message(payload, request, "", message, text)
     thread = token_at(message, "thread_ts")
-    return _build_mention(payload, replace(request, answers=f"{channel}:{thread}"), thread, message, text)
+    return _build_incoming_message(
+        payload, replace(request, answers=f"{channel}:{thread}"), thread, message, text
+    )
 
 
-def _read_thread_reply(payload: Payload, ours: SlackConnection) -> Mention | None:
-    """A reply to one of our messages in its current version."""
-    event, bot = value_at(payload, "event"), _find_our_user(payload)
-    kind = value_at(event, "subtype")
-    message = _find_message(event, kind)
-    if message is None or not _is_ours(message, bot):
+def _read_thread_reply(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
+    """Reads a new or edited reply in the thread of one of our messages."""
+    event, bot_id = value_at(payload, "event"), _find_bot_user_id(payload)
+    subtype = value_at(event, "subtype")
+    message = _find_new_or_edited_message(event, subtype)
+    if message is None or not _is_reply_in_our_thread(message, bot_id):
         return None
     text = message.get("text")
     if not isinstance(text, str):
         return None
-    if kind in _NEW_MESSAGE and _is_empty(message, text):
+    if subtype in _NEW_MESSAGE_SUBTYPES and _is_empty(message, text):
         return None
     channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
-    here = ConversationKey(Platform.SLACK, ours.team, channel, personal=False)
+    conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=False)
     request = replace(
-        _build_message_request(payload, message, ours, here, text),
+        _build_message_request(payload, message, connection, conversation, text),
         # For edits, we only look for comments that we already know.
-        answers=f"{channel}:{thread}" if kind in _NEW_MESSAGE else "",
+        answers=f"{channel}:{thread}" if subtype in _NEW_MESSAGE_SUBTYPES else "",
         message=f"{channel}:{token_at(message, 'ts')}",
         unasked=True,
     )
-    return _build_mention(payload, request, thread, message, text)
+    return _build_incoming_message(payload, request, thread, message, text)
 
 
-def _find_message(event: object, kind: object) -> Mapping[str, object] | None:
-    """The message that an event is about, if people can write such messages."""
-    message = event if kind in _NEW_MESSAGE else None
-    if kind == "message_changed":
+def _find_new_or_edited_message(event: object, subtype: object) -> Mapping[str, object] | None:
+    """Returns the message if the event reports a new one or an edit of its text; otherwise None."""
+    message = event if subtype in _NEW_MESSAGE_SUBTYPES else None
+    if subtype == "message_changed":
         message = value_at(event, "message")
-        before = value_at(event, "previous_message")
-        has_same_text = value_at(message, "text") == value_at(before, "text")
-        if has_same_text and write_pasted(message) == write_pasted(before):
+        previous_message = value_at(event, "previous_message")
+        has_same_text = value_at(message, "text") == value_at(previous_message, "text")
+        if has_same_text and extract_pasted_text(message) == extract_pasted_text(previous_message):
             return None  # Slack has added the preview of a link, or counted a reply
     return message if isinstance(message, dict) else None
 
 
 def _is_empty(message: Payload, text: str) -> bool:
-    return not (text.strip() or message.get("files") or message.get("attachments") or write_pasted(message))
+    return not (
+        text.strip() or message.get("files") or message.get("attachments") or extract_pasted_text(message)
+    )
 
 
-def _build_mention(payload: Payload, request: Request, thread: str, message: Payload, text: str) -> Mention:
-    """Outside a thread, a new message without words of its own can only be meant as news."""
-    words = mark_mentions(text, _identify_bot(payload, text)).replace(MENTION_PLACEHOLDER, "")
-    pasted = write_pasted(message)
-    is_offer = bool(pasted) and not (words.strip() or thread or request.is_edit)
-    return Mention(request, thread, is_offer)
+def _build_incoming_message(
+    payload: Payload, request: Request, thread: str, message: Payload, text: str
+) -> IncomingMessage:
+    """Wraps the request, and decides whether to offer the message as an update.
+
+    Outside a thread, a new message with only a table or a forwarded message can have no other purpose.
+    """
+    own_text = mark_bot_mentions(text, _guess_bot_user_id(payload, text)).replace(MENTION_PLACEHOLDER, "")
+    pasted_text = extract_pasted_text(message)
+    should_offer = bool(pasted_text) and not (own_text.strip() or thread or request.is_edit)
+    return IncomingMessage(request, thread, should_offer)
 
 
-def _is_ours(message: Mapping[str, object], bot: object) -> bool:
-    """Whether a person wrote it in the thread of one of our messages, as far as Slack says so."""
+def _is_reply_in_our_thread(message: Mapping[str, object], bot_id: object) -> bool:
+    """Whether a person wrote it in the thread of one of our messages.
+
+    If Slack does not say who began the thread, it counts as ours.
+    """
     thread = message.get("thread_ts")
     if thread is None or thread == message.get("ts") or message.get("bot_id") is not None:
         return False
-    return message.get("parent_user_id") in (None, bot) and message.get("user") not in (None, bot)
+    return message.get("parent_user_id") in (None, bot_id) and message.get("user") not in (None, bot_id)
 
 
-def _find_our_user(payload: Payload) -> object:
+def _find_bot_user_id(payload: Payload) -> object:
+    """Returns the bot's user id, or None if the payload does not give it."""
     return value_at(payload, "authorizations", 0, "user_id")
 
 
-def _identify_bot(payload: Payload, text: str) -> str:
-    """The id by which a text mentions us. Slack does not always say it."""
-    bot = _find_our_user(payload)
-    return bot if isinstance(bot, str) else find_first_mentioned(text)
+def _guess_bot_user_id(payload: Payload, text: str) -> str:
+    """Returns the bot's user id. If Slack does not give it, takes the first user whom the text mentions."""
+    bot_id = _find_bot_user_id(payload)
+    return bot_id if isinstance(bot_id, str) else find_first_mentioned(text)
 
 
 def _build_event_request(
-    payload: Payload, event: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
+    payload: Payload, event: Payload, connection: SlackConnection, conversation: ConversationKey, text: str
 ) -> Request:
-    """The request that somebody makes with an event."""
-    word, args = split_command(decode_text(text))
-    identity = name_user(identifier_at(event, "user"), ours)
-    return Request(f"slack:{token_at(payload, 'event_id')}", identity, conversation, word, args)
+    """Builds a request from the event's `user`, as if they had typed `text`."""
+    command, args = split_command(decode_text(text))
+    identity = build_identity_key(identifier_at(event, "user"), connection)
+    return Request(f"slack:{token_at(payload, 'event_id')}", identity, conversation, command, args)
 
 
 def _build_message_request(
-    payload: Payload, message: Payload, ours: SlackConnection, conversation: ConversationKey, text: str
+    payload: Payload, message: Payload, connection: SlackConnection, conversation: ConversationKey, text: str
 ) -> Request:
-    """The request that somebody makes with a message. Slack sends a mention again when it is `edited`."""
-    bot = _identify_bot(payload, text)
-    written = read_written(message, text, bot)
-    word, args = split_command(written.line)
+    """Builds the request for a message, with its formatting and files.
+
+    After an edit, Slack sends the mention again, with the key `edited`.
+    """
+    bot_id = _guess_bot_user_id(payload, text)
+    written = read_written(message, text, bot_id)
+    command, args = split_command(written.line)
     return replace(
-        _build_event_request(payload, message, ours, conversation, ""),
-        command=word,
+        _build_event_request(payload, message, connection, conversation, ""),
+        command=command,
         args=args,
         written=written,
-        is_addressed=begins_with_mention(mark_mentions(text, bot)),
-        origin=name_origin(conversation, message),
+        is_addressed=begins_with_mention(mark_bot_mentions(text, bot_id)),
+        origin=build_message_origin(conversation, message),
         is_edit="edited" in message or value_at(payload, "event", "subtype") == "message_changed",
     )

@@ -1,4 +1,9 @@
-"""The files of a workspace: whether we may read them, and their content."""
+"""Downloads the files that people attach to messages, if the workspace allows that.
+
+Downloads need the OAuth scope `files:read`; without it, Plenary keeps only a link to each file. In a channel
+that is shared with another company (Slack Connect), a message may carry only a file's id. Such a file is a
+*stub*, and its name and URL have to be looked up.
+"""
 
 from __future__ import annotations
 
@@ -28,13 +33,13 @@ from bot.requests import Download, Request
 FILES_SCOPE = "files:read"
 SLACK_DOMAINS = ("slack.com", "slack-gov.com")
 CDN_DOMAINS = ("slack-edge.com", "slack-files.com")
-"""Slack may redirect there. These hosts get no token."""
-SCOPES_KEPT = timedelta(minutes=5)
-"""A workspace that installs the app again keeps its token, which then has other scopes."""
+"""Slack may redirect a download to these hosts. They do not get our token."""
+SCOPE_CACHE_LIFETIME = timedelta(minutes=5)
+"""It is short, because a workspace that reinstalls the app keeps its token, which then has other scopes."""
 
 
-class Files:
-    """`now` decides when the token's scopes are read again."""
+class WorkspaceFiles:
+    """The files of one workspace. `now` decides when the token's cached scopes expire."""
 
     def __init__(
         self,
@@ -47,11 +52,12 @@ class Files:
         self._session = session
         self._client = client
         self._api_origin = URL(connection.api_url).origin()
-        # If Slack does not tell us, we try: a file whose download fails still stays a link.
-        self._has_scope = LookupCache(now, default=True, lifetime=SCOPES_KEPT)
+        # If Slack does not answer, assume that we have the scope. After a failed download, the file is still
+        # kept as a link.
+        self._has_scope = LookupCache(now, default=True, lifetime=SCOPE_CACHE_LIFETIME)
 
-    async def check_downloads(self, request: Request) -> Request:
-        """Without the scope, all files stay links. With it, the stubs of Slack Connect get their names."""
+    async def resolve_downloads(self, request: Request) -> Request:
+        """Returns the request with its stubs looked up, or without downloads if we lack the scope."""
         written = request.written
         if written is None or not written.downloads:
             return request
@@ -60,47 +66,55 @@ class Files:
         stubs = [download for download in written.downloads if is_stub(download)][:MAX_ATTACHED_FILES]
         files = list(written.files)
         downloads = list(written.downloads)
-        for stub, found in zip(stubs, await asyncio.gather(*map(self._look_up, stubs)), strict=True):
-            place = downloads.index(stub)
-            downloads[place : place + 1] = [found] if isinstance(found, Download) else []
-            files[files.index(stub.file)] = found.file if isinstance(found, Download) else found
+        for stub, resolved in zip(stubs, await asyncio.gather(*map(self._resolve_stub, stubs)), strict=True):
+            index = downloads.index(stub)
+            # A stub that turns out to be only a link is removed from the downloads.
+            downloads[index : index + 1] = [resolved] if isinstance(resolved, Download) else []
+            files[files.index(stub.file)] = resolved.file if isinstance(resolved, Download) else resolved
         return replace(request, written=replace(written, files=tuple(files), downloads=tuple(downloads)))
 
     async def download(self, source: str) -> ByteStream:
-        """`source` is a URL, or the id of a stub. Raises the exceptions of a `FileSource`."""
-        url = source if "://" in source else await self._find_url(source)
-        hosts = FileHosts(self._is_allowed, self._gets_token, self._connection.bot_token)
+        """Streams a file's content.
+
+        `source` is a URL, or the id of a stub. Raises the exceptions of a `FileSource`.
+        """
+        url = source if "://" in source else await self._fetch_download_url(source)
+        hosts = FileHosts(self._is_allowed, self._may_receive_token, self._connection.bot_token)
         async with aclosing(stream_file(self._session, url, hosts)) as content:
-            async for piece in content:
-                yield piece
+            async for chunk in content:
+                yield chunk
 
     async def _fetch_has_scope(self) -> bool:
-        ours = self._connection
-        token = await inspect_token(self._session, ours.api_url, ours.bot_token)
-        return FILES_SCOPE not in (token.missing or ())
+        connection = self._connection
+        token = await inspect_token(self._session, connection.api_url, connection.bot_token)
+        return FILES_SCOPE not in (token.missing_scopes or ())
 
-    async def _look_up(self, stub: Download) -> Run | Download:
-        """If Slack is slow, the stub stays, and the download asks again."""
+    async def _resolve_stub(self, stub: Download) -> Run | Download:
+        """Returns the file behind a stub.
+
+        If Slack fails or is slow, the stub stays, and the download asks again.
+        """
         with suppress(Undelivered, TimeoutError):
             async with asyncio.timeout(LOOKUP_TIMEOUT_SECONDS):
                 return await self._fetch_file(stub.id)
         return stub
 
-    async def _find_url(self, file_id: str) -> str:
+    async def _fetch_download_url(self, file_id: str) -> str:
         try:
             file = await self._fetch_file(file_id)
-        except (ConnectionBroken, ContentRejected, Gone) as refused:
-            raise refuse_download(str(refused)) from None
+        except (ConnectionBroken, ContentRejected, Gone) as error:
+            raise refuse_download(str(error)) from None
         if not isinstance(file, Download) or is_stub(file):
             raise refuse_download("Slack does not have its content")
         return file.source
 
     async def _fetch_file(self, file_id: str) -> Run | Download:
-        answer = await call_slack(self._client.files_info(file=file_id))
-        return read_file(value_at(answer.data, "file"))
+        """Asks Slack about a file. Returns a `Run`, which is only a link, if it cannot be downloaded."""
+        response = await call_slack(self._client.files_info(file=file_id))
+        return read_file(value_at(response.data, "file"))
 
-    def _gets_token(self, url: URL) -> bool:
+    def _may_receive_token(self, url: URL) -> bool:
         return is_in_domains(url, SLACK_DOMAINS) or url.origin() == self._api_origin
 
     def _is_allowed(self, url: URL) -> bool:
-        return self._gets_token(url) or is_in_domains(url, CDN_DOMAINS)
+        return self._may_receive_token(url) or is_in_domains(url, CDN_DOMAINS)

@@ -1,8 +1,8 @@
-"""Decides which event of a mention gets the answer.
+"""Makes sure that a mention is answered once, although Slack may send two events for it.
 
 For a mention in a channel, Slack sends `app_mention`, `message` or both. They come in any order, and may
-reach different replicas. The first one claims the message in the store. If it then fails, Slack sends it
-again with the same id, so it still holds the claim.
+reach different replicas. The first one *claims* the message: it stores its request id under the message's
+key. If it then fails, Slack sends it again with the same id, so it still holds the claim.
 """
 
 from __future__ import annotations
@@ -10,27 +10,31 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from adapters.chat.changes import PlatformChanges
-from adapters.slack.acts import Mention
+from adapters.slack.interactions import IncomingMessage
 from bot.domain.keys import join_key
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
 from bot.requests import Request, Written
 from bot.sending.bounded_dict import BoundedDict
 
-MOST_CACHED = 1_000
+MAX_CACHED_CLAIMS = 1_000
 
 
 @dataclass(frozen=True, slots=True)
 class FirstEvent:
+    """The event that has claimed a message, and the files that it carried."""
+
     request_id: str
     file_hashes: tuple[str, ...] = ()
 
-    def find_missing_files(self, second: Request) -> Written | None:
-        """The files of the second event that this one does not have, as a message without words."""
-        files = tuple(file for file in _list_files(second) if _hash_file(file) not in self.file_hashes)
-        if not (files and second.written):
+    def find_missing_files(self, second_request: Request) -> Written | None:
+        """Returns the files that only the second event has, as a message without text; or None."""
+        files = tuple(
+            file for file in _list_files(second_request) if _hash_file(file) not in self.file_hashes
+        )
+        if not (files and second_request.written):
             return None
-        downloads = tuple(download for download in second.written.downloads if download.file in files)
+        downloads = tuple(download for download in second_request.written.downloads if download.file in files)
         return Written("", (), files, downloads)
 
 
@@ -39,15 +43,19 @@ class FirstEvents:
 
     def __init__(self, changes: PlatformChanges | None) -> None:
         self._changes = changes
-        self._cache = BoundedDict[str, str](MOST_CACHED)
+        self._cache = BoundedDict[str, str](MAX_CACHED_CLAIMS)
 
-    async def claim(self, mention: Mention) -> FirstEvent:
-        """Returns the first event for this version of a message, which may be this one."""
+    async def claim(self, mention: IncomingMessage) -> FirstEvent:
+        """Returns the first event for this version of a message, which may be this one.
+
+        A message without a `version` comes in only one event, and needs no claim.
+        """
         if not mention.version:
             return FirstEvent(mention.request.id)
         key = join_key("slack-mention", mention.version)
         claim = self._cache.get(key)
         if claim is None:
+            # A claim is the request id, followed by a hash for each file.
             claim = " ".join((mention.request.id, *map(_hash_file, _list_files(mention.request))))
             if self._changes:
                 claim = await self._changes.claim(key, claim)
@@ -61,5 +69,5 @@ def _list_files(request: Request) -> tuple[Run, ...]:
 
 
 def _hash_file(file: Run) -> str:
-    """The store keeps no names or URLs of files here, because they may be personal."""
+    """Returns a short hash. Claims contain no names or URLs of files, because those may be personal data."""
     return hash_text(file.url or file.text)[:16]

@@ -1,4 +1,8 @@
-"""Folds the rare inputs of a modal. Slack cannot hide blocks, so the button *More* carries them."""
+"""Hides the rarely used inputs of a modal behind a *More* button, and shows them when it is pressed.
+
+Slack cannot hide blocks. So the blocks are compressed into the button's value, and a press replaces the
+button with them.
+"""
 
 from __future__ import annotations
 
@@ -10,48 +14,52 @@ import orjson
 
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.json_fields import value_at
-from adapters.slack.button_data import fits_button, parse_button, write_button
+from adapters.slack.button_data import encode_button_value, fits_in_button, parse_button_value
 from adapters.slack.fields import object_at, text_at
-from adapters.slack.shortening import LONGEST_LABEL
-from adapters.slack.spans import Json, render_plain
+from adapters.slack.shortening import MAX_LABEL_LENGTH
+from adapters.slack.spans import Json, render_plain_text
 
-UNFOLD = "unfold"
-"""The action id of the button. It is no command, and so does not begin like the ids of the others."""
-MOST_BYTES = 250_000  # of a view
-_SETTINGS = ("type", "title", "callback_id", "close", "submit", "private_metadata")
+UNFOLD_ACTION_ID = "unfold"
+"""The id of the button and of its block. The button runs no command, so it lacks the prefix of the others."""
+MAX_VIEW_BYTES = 250_000
+_MODAL_KEYS = ("type", "title", "callback_id", "close", "submit", "private_metadata")
+"""The keys that are copied from the open modal to its new version."""
 
 
 def fold_blocks(blocks: Sequence[Json], label: str) -> Json | None:
-    """A block with the button that shows these blocks; None if they are too long for a button."""
+    """Returns a block with the button that reveals these blocks; None if they are too long for a button."""
     packed = base64.b85encode(zlib.compress(orjson.dumps(blocks), 9)).decode()
-    if not fits_button(UNFOLD, (packed,)):
+    if not fits_in_button(UNFOLD_ACTION_ID, (packed,)):
         return None
     button = {
         "type": "button",
-        "action_id": UNFOLD,
-        "text": render_plain(label, LONGEST_LABEL),
-        "value": write_button(UNFOLD, (packed,)),
+        "action_id": UNFOLD_ACTION_ID,
+        "text": render_plain_text(label, MAX_LABEL_LENGTH),
+        "value": encode_button_value(UNFOLD_ACTION_ID, (packed,)),
     }
-    return {"type": "actions", "block_id": UNFOLD, "elements": [button]}
+    return {"type": "actions", "block_id": UNFOLD_ACTION_ID, "elements": [button]}
 
 
-def unfold_modal(press: object) -> Json:
-    """The modal of a press, with the blocks in place of their button. Slack keeps what is typed."""
-    view = object_at(press, "view")
-    shown = view.get("blocks")
-    if not isinstance(shown, list):
+def unfold_modal(payload: object) -> Json:
+    """Returns the modal in which *More* was pressed, with the hidden blocks in place of that button.
+
+    Slack keeps what has already been typed.
+    """
+    view = object_at(payload, "view")
+    visible_blocks = view.get("blocks")
+    if not isinstance(visible_blocks, list):
         raise RequestRejected(400, "no blocks")
-    hidden = _unpack(text_at(press, "actions", 0, "value"))
+    hidden_blocks = _unpack(text_at(payload, "actions", 0, "value"))
     blocks: list[Json] = []
-    for block in shown:
-        blocks += hidden if value_at(block, "block_id") == UNFOLD else [block]
-    return {name: view[name] for name in _SETTINGS if name in view} | {"blocks": blocks}
+    for block in visible_blocks:
+        blocks += hidden_blocks if value_at(block, "block_id") == UNFOLD_ACTION_ID else [block]
+    return {name: view[name] for name in _MODAL_KEYS if name in view} | {"blocks": blocks}
 
 
 def _unpack(value: str) -> list[Json]:
     try:
-        _, (packed,) = parse_button(value)
-        blocks = orjson.loads(zlib.decompressobj().decompress(base64.b85decode(packed), MOST_BYTES))
+        _, (packed,) = parse_button_value(value)
+        blocks = orjson.loads(zlib.decompressobj().decompress(base64.b85decode(packed), MAX_VIEW_BYTES))
     except (ValueError, zlib.error):
         raise RequestRejected(400, "not our button") from None
     if not isinstance(blocks, list):

@@ -1,4 +1,8 @@
-"""The gate in front of Bolt. It checks the signature before anything is parsed, logged or routed."""
+"""The HTTP endpoint for Slack, which checks the signature before anything is parsed, logged or routed.
+
+It runs before Bolt, Slack's framework. It answers Slack's checks of our URL and certificate itself, and
+passes every other payload to `route`. To reject a request, it raises `RequestRejected` with an HTTP status.
+"""
 
 from __future__ import annotations
 
@@ -24,18 +28,20 @@ from adapters.slack import SlackConnection
 
 log = logging.getLogger("plenary.slack")
 
-MOST_BYTES = 1024 * 1024
-MOST_FIELDS = 64
-MOST_CHALLENGE = 1024
-FRESH_SECONDS = 300
+MAX_BODY_BYTES = 1024 * 1024
+MAX_FORM_FIELDS = 64
+MAX_CHALLENGE_LENGTH = 1024
+MAX_SIGNATURE_AGE_SECONDS = 300
+# Reasons for a rejection that point to a wrong setting. `platform.py` explains them to the operator.
 BAD_SIGNATURE = "bad signature"
-STALE = "stale timestamp"
+STALE_TIMESTAMP = "stale timestamp"
 OTHER_WORKSPACE = "workspace not connected"
 
 Payload = dict[str, Any]
 SlackConnections = Mapping[str, SlackConnection]
-"""The connections of one app by team. Its signature is valid for all of them."""
+"""The connections of one app, by workspace id. The app's signature is valid for all of them."""
 Route = Callable[[SlackConnections, Payload], Awaitable[HttpResponse]]
+"""Handles a verified payload for one of these connections, and returns the HTTP response."""
 
 
 class Gate:
@@ -54,7 +60,10 @@ class Gate:
         self._route = route
 
     def get_connections(self, signing_secret: str) -> dict[str, SlackConnection]:
-        """The workspaces of the app with this signing secret. More can be added at any time."""
+        """Returns the connections of the app with this signing secret, and registers the secret if it is new.
+
+        Callers add workspaces to the returned dict at any time.
+        """
         return self._apps.setdefault(signing_secret.encode(), {})
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -64,39 +73,42 @@ class Gate:
         if scope["method"] != "POST":
             return _answer_certificate_check(scope)
         headers = dict(scope["headers"])
-        body = await read_body(scope, receive, MOST_BYTES)
-        teams = self._verify(headers, body)
+        body = await read_body(scope, receive, MAX_BODY_BYTES)
+        connections = self._verify_signature(headers, body)
         payload = decode_payload(headers.get(b"content-type", b""), body)
         if payload.get("ssl_check") == "1":
             return EMPTY_OK_RESPONSE
         if payload.get("type") == "url_verification":
             return _repeat_challenge(payload)
-        return await self._route(teams, payload)
+        return await self._route(connections, payload)
 
-    def _verify(self, headers: Mapping[bytes, bytes], body: bytes) -> SlackConnections:
+    def _verify_signature(self, headers: Mapping[bytes, bytes], body: bytes) -> SlackConnections:
         """Returns the connections of the app that signed `body`. Headers may be any bytes, not only text."""
-        stamp = headers.get(b"x-slack-request-timestamp", b"")
-        if not stamp.isdigit() or len(stamp) > 12:
+        timestamp = headers.get(b"x-slack-request-timestamp", b"")
+        if not timestamp.isdigit() or len(timestamp) > 12:
             raise RequestRejected(401, "no timestamp")
-        if abs(self._now().timestamp() - int(stamp)) > FRESH_SECONDS:
-            raise RequestRejected(401, STALE)
-        given = headers.get(b"x-slack-signature", b"")
-        signed = b"v0:%b:%b" % (stamp, body)
-        for secret, teams in self._apps.items():
-            expected = "v0=" + hmac.digest(secret, signed, "sha256").hex()
-            if hmac.compare_digest(expected.encode(), given):
-                return teams
+        if abs(self._now().timestamp() - int(timestamp)) > MAX_SIGNATURE_AGE_SECONDS:
+            raise RequestRejected(401, STALE_TIMESTAMP)
+        signature = headers.get(b"x-slack-signature", b"")
+        signed_content = b"v0:%b:%b" % (timestamp, body)
+        for secret, connections in self._apps.items():
+            expected_signature = "v0=" + hmac.digest(secret, signed_content, "sha256").hex()
+            if hmac.compare_digest(expected_signature.encode(), signature):
+                return connections
         raise RequestRejected(401, BAD_SIGNATURE)
 
 
 async def answer_challenges(scope: Scope, receive: Receive, send: Send) -> None:
-    """Answers only Slack's check of our address. Slack sends it before we have a secret to verify it."""
+    """The ASGI application for the time before Slack is configured. It only answers Slack's check of our URL.
+
+    Slack sends that check before we have a secret with which to verify it.
+    """
     await send_response(_answer_challenge(scope, receive), send, log)
 
 
 async def _answer_challenge(scope: Scope, receive: Receive) -> HttpResponse:
     payload = decode_payload(
-        dict(scope["headers"]).get(b"content-type", b""), await read_body(scope, receive, MOST_BYTES)
+        dict(scope["headers"]).get(b"content-type", b""), await read_body(scope, receive, MAX_BODY_BYTES)
     )
     if payload.get("type") != "url_verification":
         raise RequestRejected(404, "Slack is not connected")
@@ -111,18 +123,19 @@ def _answer_certificate_check(scope: Scope) -> HttpResponse:
 
 
 def _repeat_challenge(payload: Payload) -> HttpResponse:
+    """Answers Slack's check of our URL by sending its `challenge` back."""
     challenge = payload.get("challenge")
-    if not isinstance(challenge, str) or len(challenge) > MOST_CHALLENGE:
+    if not isinstance(challenge, str) or len(challenge) > MAX_CHALLENGE_LENGTH:
         raise RequestRejected(400, "no challenge")
     return HttpResponse.json({"challenge": challenge})
 
 
 def decode_payload(content_type: bytes, body: bytes) -> Payload:
     """Returns the JSON object of an event or interaction, or the fields of a command."""
-    kind = content_type.partition(b";")[0].strip().lower()
-    if kind == b"application/json":
+    media_type = content_type.partition(b";")[0].strip().lower()
+    if media_type == b"application/json":
         return parse_json_object(body)
-    if kind != b"application/x-www-form-urlencoded":
+    if media_type != b"application/x-www-form-urlencoded":
         raise RequestRejected(415, "neither a form nor JSON")
     fields = parse_form(body)
     return parse_json_object(fields["payload"]) if "payload" in fields else fields
@@ -130,4 +143,4 @@ def decode_payload(content_type: bytes, body: bytes) -> Payload:
 
 def parse_form(body: bytes) -> dict[str, str]:
     """Returns the fields of a form. If a name occurs twice, the last value counts."""
-    return dict(decode_form(body, MOST_FIELDS))
+    return dict(decode_form(body, MAX_FORM_FIELDS))

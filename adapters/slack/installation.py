@@ -1,4 +1,4 @@
-"""Installs our app in a workspace: Slack's page for consent, and the token."""
+"""Lets a workspace install our app through OAuth: builds the consent URL, and fetches the bot token."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from yarl import URL
 
 from adapters.chat.installing import Grant, InstallFailure, NotInstalled
 from adapters.chat.json_fields import value_at
-from adapters.slack import SlackClient
-from adapters.slack.api import call_slack, log, make_client
+from adapters.slack import InstallableApp
+from adapters.slack.api import call_slack, create_web_client, log
 from adapters.slack.app import SlackApp
-from adapters.slack.handlers import Removed
+from adapters.slack.handlers import RemovalCallback
 from adapters.slack.manifest import list_scopes
 from bot.ports import Deferred, Messenger, Throttled, Uncertain, Undelivered
 
-_REFUSALS = {
+_ERROR_CODES_BY_FAILURE = {
     InstallFailure.EXPIRED: "code_already_used invalid_code",
     InstallFailure.WHOLE_ORGANISATION: "cannot_install_an_org_installed_app enterprise_is_restricted",
     InstallFailure.UNREACHABLE: "org_login_required team_added_to_org",
@@ -21,53 +21,58 @@ _REFUSALS = {
     "preview_feature_not_available team_access_not_granted",
     InstallFailure.ACCOUNT: "two_factor_setup_required user_email_unverified",
 }
-"""The errors of oauth.v2.access. Only the operator can fix the others."""
+"""The error codes of `oauth.v2.access`, separated by spaces. Only the operator can fix any other error."""
 
 
-def explain_refusal(error: Undelivered) -> InstallFailure:
+def classify_failure(error: Undelivered) -> InstallFailure:
+    """Returns why the installation failed, given the error of the token request."""
     if isinstance(error, Deferred | Throttled | Uncertain):
         return InstallFailure.UNREACHABLE
-    failures = (why for why, words in _REFUSALS.items() if str(error) in words.split())
+    failures = (failure for failure, codes in _ERROR_CODES_BY_FAILURE.items() if str(error) in codes.split())
     return next(failures, InstallFailure.MISCONFIGURED)
 
 
 class SlackInstaller:
     """Implements `adapters.chat.installing.Installer`."""
 
-    def __init__(self, app: SlackApp, client: SlackClient) -> None:
+    def __init__(self, app: SlackApp, installable_app: InstallableApp) -> None:
         self._app = app
-        self._client = client
+        self._client = installable_app
 
     def build_consent_url(self, state: str, redirect_url: str) -> str:
-        asked_for = {"client_id": self._client.client_id, "scope": ",".join(list_scopes())}
-        where = URL(self._client.api_url).origin() / "oauth/v2/authorize"
-        return str(where.with_query({**asked_for, "redirect_uri": redirect_url, "state": state}))
+        """Returns the URL of Slack's consent page, which then redirects back to us with `state`."""
+        query = {"client_id": self._client.client_id, "scope": ",".join(list_scopes())}
+        consent_url = URL(self._client.api_url).origin() / "oauth/v2/authorize"
+        return str(consent_url.with_query({**query, "redirect_uri": redirect_url, "state": state}))
 
     async def exchange_code(self, code: str, redirect_url: str) -> Grant:
-        """Exchanges a code for the token. Each code works once."""
-        ours = self._client
-        slack = make_client(self._app.session, ours.api_url)
+        """Exchanges an OAuth code for the workspace's bot token, or raises `NotInstalled`.
+
+        Each code works once.
+        """
+        credentials = self._client
+        slack = create_web_client(self._app.session, credentials.api_url)
         try:
-            answer = await call_slack(
+            response = await call_slack(
                 slack.oauth_v2_access(
-                    client_id=ours.client_id,
-                    client_secret=ours.client_secret,
+                    client_id=credentials.client_id,
+                    client_secret=credentials.client_secret,
                     code=code,
                     redirect_uri=redirect_url,
                 )
             )
         except Undelivered as error:
             log.warning("the app was not installed", extra={"reason": str(error)})
-            raise NotInstalled(explain_refusal(error), str(error)) from error
-        if value_at(answer.data, "is_enterprise_install") or not value_at(answer.data, "team", "id"):
+            raise NotInstalled(classify_failure(error), str(error)) from error
+        if value_at(response.data, "is_enterprise_install") or not value_at(response.data, "team", "id"):
             raise NotInstalled(InstallFailure.WHOLE_ORGANISATION)
         return Grant(
-            tenant=answer["team"]["id"], name=answer["team"]["name"], app=answer["app_id"],
-            installer=answer["authed_user"]["id"], scopes=answer["scope"], token=answer["access_token"],
+            tenant=response["team"]["id"], name=response["team"]["name"], app=response["app_id"],
+            installer=response["authed_user"]["id"], scopes=response["scope"], token=response["access_token"],
         )  # fmt: skip
 
     def connect(self, tenant: str, token: str) -> Messenger:
-        return self._app.connect(self._client.connection(tenant, token))
+        return self._app.connect(self._client.build_connection(tenant, token))
 
-    def on_removal(self, callback: Removed) -> None:
+    def on_removal(self, callback: RemovalCallback) -> None:
         self._app.handlers.removed = callback

@@ -1,4 +1,8 @@
-"""The Bolt app. Every verified payload passes through its listeners, from HTTP and from Socket Mode."""
+"""Routes every verified payload, from HTTP or Socket Mode, to its listener in Bolt, Slack's framework.
+
+Bolt passes arguments to listeners by parameter name, so these names must stay: `ack` acknowledges the
+request, `event` is the event inside the payload, and `call` is our own `Call` from the request's context.
+"""
 
 from __future__ import annotations
 
@@ -15,24 +19,24 @@ from adapters.chat.asgi import JSON_HEADERS, HttpResponse, RequestRejected, is_d
 from adapters.chat.json_fields import value_at
 from adapters.chat.rate_limits import RateLimits
 from adapters.slack import SlackConnection, events, payloads
-from adapters.slack.acts import Act
 from adapters.slack.api import get_quiet_logger
-from adapters.slack.button_data import ACTION
-from adapters.slack.fields import DEEPEST, epoch_at, identifier_at
-from adapters.slack.folding import UNFOLD, unfold_modal
+from adapters.slack.button_data import ACTION_ID_PREFIX
+from adapters.slack.fields import MAX_PAYLOAD_DEPTH, epoch_at, identifier_at
+from adapters.slack.folding import UNFOLD_ACTION_ID, unfold_modal
 from adapters.slack.gate import Payload
 from adapters.slack.handlers import Handlers
-from adapters.slack.people import SLACK_ITSELF
+from adapters.slack.interactions import Interaction
+from adapters.slack.people import SLACK_SYSTEM_USERS
 from adapters.slack.workspace import Workspace
 from bot.ports import Overloaded
 
-A = TypeVar("A", bound=Act)
+InteractionT = TypeVar("InteractionT", bound=Interaction)
 
-OURS = re.compile(f"^{ACTION}")
-ANY = re.compile("")
-CLOSED = re.compile("^(channel|group)_(archive|deleted|left)$")
+OUR_ACTION_IDS = re.compile(f"^{ACTION_ID_PREFIX}")
+ANY_NAME = re.compile("")
+CHANNEL_CLOSED_EVENTS = re.compile("^(channel|group)_(archive|deleted|left)$")
 """The events after which we cannot write in a public or private channel."""
-BUSY_SECONDS = 1.0
+BUSY_RETRY_AFTER_SECONDS = 1.0
 
 
 class Listeners:
@@ -43,36 +47,40 @@ class Listeners:
         self._limits = limits
         self._app = app = _create_app()
         # Bolt tries the listeners in this order and each try takes time, so the most frequent come first.
-        app.action(OURS)(self._on_press)
+        app.action(OUR_ACTION_IDS)(self._on_press)
         app.event("message")(self._on_message)
-        app.command(ANY)(self._on_command)  # each workspace may have its own name for it
-        app.view(ANY)(self._on_submission)  # the modals of version 0.1.0 have no callback id
-        app.action(UNFOLD)(self._on_unfold)
+        app.command(ANY_NAME)(self._on_command)  # each workspace may have its own name for it
+        app.view(ANY_NAME)(self._on_submission)  # the modals of version 0.1.0 have no callback id
+        app.action(UNFOLD_ACTION_ID)(self._on_unfold)
         app.message_shortcut(payloads.PUT_TO_VOTE)(self._on_put_to_vote)
         app.message_shortcut(payloads.POST_AS_UPDATE)(self._on_post_as_update)
         app.event("app_home_opened")(self._on_home_opened)
         app.event("app_mention")(self._on_mention)
         app.event("member_joined_channel")(self._on_join)
         app.event("member_left_channel")(self._on_leave)
-        app.event(CLOSED)(self._on_channel_closed)
+        app.event(CHANNEL_CLOSED_EVENTS)(self._on_channel_closed)
         app.event("user_change")(self._on_user_changed)
         app.event("channel_id_changed")(self._on_channel_moved)
         app.event("grid_migration_finished")(self._on_migration)
         app.event("app_uninstalled")(self._on_removal)
         app.event("tokens_revoked")(self._on_tokens_revoked)
-        app.event(ANY)(_ignore_event)
+        app.event(ANY_NAME)(_ignore_event)
 
     async def answer(self, workspace: Workspace, payload: Payload) -> HttpResponse:
-        """Returns the listener's acknowledgement; raises the listener's exception, or Refused."""
+        """Runs the payload's listener, and returns its acknowledgement as an HTTP response.
+
+        Raises `RequestRejected` if the payload is invalid or the store is busy. Other exceptions of a
+        listener pass through.
+        """
         call = Call(workspace, payload, self._limits)
-        if not call.is_press and is_deeper_than(payload, DEEPEST):
+        if not call.is_press and is_deeper_than(payload, MAX_PAYLOAD_DEPTH):
             raise RequestRejected(400, "too deep")
         try:
             # In this mode Bolt takes a payload that is already verified and parsed.
             request = AsyncBoltRequest(body=payload, mode="socket_mode", context={"call": call})
             response = await self._app.async_dispatch(request)
         except Overloaded:
-            raise RequestRejected(503, "busy, please try again", BUSY_SECONDS) from None
+            raise RequestRejected(503, "busy, please try again", BUSY_RETRY_AFTER_SECONDS) from None
         except Exception:
             if call.has_listener:
                 raise
@@ -88,7 +96,7 @@ class Listeners:
 
     async def _on_unfold(self, ack: AsyncAck, call: Call) -> None:
         if press := await call.read(payloads.read_press):
-            self._handlers.show_modal(call.workspace, press.view, unfold_modal(call.payload))
+            self._handlers.show_modal(call.workspace, press.view_id, unfold_modal(call.payload))
         await ack()
 
     async def _on_command(self, ack: AsyncAck, call: Call) -> None:
@@ -113,54 +121,56 @@ class Listeners:
 
     async def _on_message(self, call: Call) -> None:
         if removal := await call.read(events.read_file_removal):
-            await self._handlers.answer_mention(call.workspace, removal)
+            await self._handlers.answer_message(call.workspace, removal)
         if mention := await call.read(events.read_message):
-            await self._handlers.answer_mention(call.workspace, mention)
+            await self._handlers.answer_message(call.workspace, mention)
 
     async def _on_mention(self, call: Call) -> None:
         if mention := await call.read(events.read_mention):
-            await self._handlers.answer_mention(call.workspace, mention)
+            await self._handlers.answer_message(call.workspace, mention)
 
-    # The next four are not limited, because Slack sends hundreds when somebody fills a channel.
+    # The next four skip the rate limit, because Slack sends hundreds of events when somebody fills a channel.
 
     async def _on_join(self, event: Payload, call: Call) -> None:
         call.has_listener = True
-        await self._handlers.note_members(call.workspace, identifier_at(event, "channel"))
+        await self._handlers.record_member_change(call.workspace, identifier_at(event, "channel"))
         if mention := await call.read(events.read_invitation):
-            await self._handlers.answer_mention(call.workspace, mention)
+            await self._handlers.answer_message(call.workspace, mention)
 
     async def _on_leave(self, event: Payload, call: Call) -> None:
         call.has_listener = True
-        left = [identifier_at(event, "user")]
-        await self._handlers.note_members(call.workspace, identifier_at(event, "channel"), left)
+        departed_users = [identifier_at(event, "user")]
+        await self._handlers.record_member_change(
+            call.workspace, identifier_at(event, "channel"), departed_users
+        )
 
     async def _on_channel_closed(self, event: Payload, call: Call) -> None:
         call.has_listener = True
-        await self._handlers.doubt_channel(call.workspace, identifier_at(event, "channel"))
+        await self._handlers.mark_channel_for_check(call.workspace, identifier_at(event, "channel"))
 
     async def _on_user_changed(self, event: Payload, call: Call) -> None:
         call.has_listener = True
         is_closed = value_at(event, "user", "deleted") is True
-        await self._handlers.note_account(
+        await self._handlers.record_account_change(
             call.workspace, identifier_at(event, "user", "id"), is_closed=is_closed
         )
 
     async def _on_home_opened(self, call: Call) -> None:
-        if opened := await call.read(events.read_home_opened):
-            await self._handlers.show_home(call.workspace, opened.request)
+        if visit := await call.read(events.read_home_opened):
+            await self._handlers.show_home(call.workspace, visit.request)
 
     async def _on_channel_moved(self, event: Payload, call: Call) -> None:
-        call.admit()
-        before, now = identifier_at(event, "old_channel_id"), identifier_at(event, "new_channel_id")
-        await self._handlers.move_channel(call.workspace, before, now)
+        call.check_rate_limit()
+        old_id, new_id = identifier_at(event, "old_channel_id"), identifier_at(event, "new_channel_id")
+        await self._handlers.move_channel(call.workspace, old_id, new_id)
 
     async def _on_migration(self, call: Call) -> None:
-        call.admit()
+        call.check_rate_limit()
         await self._handlers.store_global_ids(call.workspace)
 
     async def _on_removal(self, call: Call) -> None:
-        call.admit()
-        await self._handlers.note_removal(call.workspace, epoch_at(call.payload, "event_time"))
+        call.check_rate_limit()
+        await self._handlers.record_removal(call.workspace, epoch_at(call.payload, "event_time"))
 
     async def _on_tokens_revoked(self, event: Payload, call: Call) -> None:
         if value_at(event, "tokens", "bot"):
@@ -168,7 +178,7 @@ class Listeners:
 
 
 async def _ignore_event() -> None:
-    """Slack switches off the events of an app that refuses too many."""
+    """Accepts any other event, because Slack switches off the events of an app that rejects too many."""
 
 
 @dataclass(slots=True)
@@ -179,31 +189,47 @@ class Call:
     payload: Payload
     limits: RateLimits
     has_listener: bool = False
-    """whether Bolt could read the payload and has passed it on"""
+    """Whether Bolt could read the payload and has passed it to a listener.
+
+    Until then, an exception means that the payload is invalid.
+    """
 
     @property
     def is_press(self) -> bool:
-        """Button presses skip the depth check and the look-up of channel names, to keep ballots fast."""
+        """Whether it is a button press.
+
+        Presses skip the depth check and the look-up of channel names, to keep ballots fast.
+        """
         return self.payload.get("type") == "block_actions"
 
-    def admit(self, person: tuple[str, str] | None = None) -> None:
-        """Counts the call for a person, or for the workspace itself; raises Refused past the limit."""
+    def check_rate_limit(self, person: tuple[str, str] | None = None) -> None:
+        """Counts the call towards a rate limit, and raises `RequestRejected` if that is exceeded.
+
+        The limit is that of `person`, who is given as (workspace, user), or otherwise that of the workspace
+        itself.
+        """
         self.has_listener = True
         team = self.workspace.connection.team
-        if wait := self.limits.count_request(person or team, team):
-            raise RequestRejected(429, "too many requests", wait)
+        if wait_seconds := self.limits.count_request(person or team, team):
+            raise RequestRejected(429, "too many requests", wait_seconds)
 
-    async def read(self, read_act: Callable[[Payload, SlackConnection], A | None]) -> A | None:
-        """Returns what somebody did, or None if it does not concern us; raises Refused or `Overloaded`."""
+    async def read(
+        self, read_act: Callable[[Payload, SlackConnection], InteractionT | None]
+    ) -> InteractionT | None:
+        """Parses the payload with `read_act`, and applies the sender's rate limit.
+
+        Returns None if the payload does not concern us. Raises `RequestRejected` or `Overloaded`.
+        """
         self.has_listener = True
-        ours = self.workspace.connection
-        act = read_act(self.payload, ours)
-        if act is None or act.request.identity.user in SLACK_ITSELF:
+        connection = self.workspace.connection
+        interaction = read_act(self.payload, connection)
+        if interaction is None or interaction.request.identity.user in SLACK_SYSTEM_USERS:
             return None
-        self.admit((act.request.identity.tenant, act.request.identity.user))
-        if not self.is_press and await self.workspace.channels.add_names(self.payload):
-            act = read_act(self.payload, ours) or act
-        return act
+        self.check_rate_limit((interaction.request.identity.tenant, interaction.request.identity.user))
+        if not self.is_press and await self.workspace.channels.add_channel_names(self.payload):
+            # Parse it again, because the payload now contains the names of the mentioned channels.
+            interaction = read_act(self.payload, connection) or interaction
+        return interaction
 
 
 def _create_app() -> AsyncApp:
@@ -214,7 +240,7 @@ def _create_app() -> AsyncApp:
         authorize=_authorise,
         process_before_response=True,  # otherwise Bolt polls for the acknowledgement and may lose it
         raise_error_for_unhandled_request=True,
-        # The gate does these three, because Bolt would parse a body of any size before it verifies it.
+        # `Gate` does the next three checks, because Bolt would parse a body of any size before verifying it.
         request_verification_enabled=False,
         ssl_check_enabled=False,
         url_verification_enabled=False,
@@ -227,9 +253,9 @@ def _create_app() -> AsyncApp:
 
 
 async def _authorise(call: Call) -> AuthorizeResult:
-    """Uses the workspace's own token. By default Bolt would ask Slack in every request."""
-    ours = call.workspace.connection
-    return AuthorizeResult(enterprise_id=None, team_id=ours.team, bot_token=ours.bot_token)
+    """Gives Bolt the workspace's own token. By default Bolt would ask Slack in every request."""
+    connection = call.workspace.connection
+    return AuthorizeResult(enterprise_id=None, team_id=connection.team, bot_token=connection.bot_token)
 
 
 async def _reraise(error: Exception) -> None:

@@ -16,11 +16,14 @@ from bot.domain.prose import ProseLine
 from bot.requests import Args, Request, split_command
 
 _MENTION = re.compile(r"<@(?P<user>\w+)(?P<pipe>\\?\|)(?P<label>[^<>]*)>")
-"""In a Markdown table, the pipe is escaped. The value of a picker has none, and is left alone."""
+"""A mention with a label, such as `<@U123|kq1987>`. In a Markdown table, the pipe is escaped.
+
+The value of a user picker has no pipe, so it does not match and is left alone.
+"""
 
 
-def list_mentioned(request: Request) -> list[str]:
-    """The ids of the mentioned people, each once."""
+def list_mentioned_users(request: Request) -> list[str]:
+    """Returns the user ids of the mentioned people, each once."""
     texts = list(request.args.fields.values())
     if request.written:
         texts += [request.written.line, *(line.plain_text for line in request.written.lines)]
@@ -28,22 +31,25 @@ def list_mentioned(request: Request) -> list[str]:
 
 
 def insert_names(request: Request, names: Mapping[str, str]) -> Request:
-    """A mention keeps its label if `names` has no name for it."""
+    """Returns the request with each mention labelled from `names`, which maps user ids to names.
+
+    A mention keeps its label if `names` has no name for it.
+    """
     if request.args.fields:
-        fields = {name: _name_people(text, names) for name, text in request.args.fields.items()}
+        fields = {name: _label_mentions(text, names) for name, text in request.args.fields.items()}
         return replace(request, args=Args.from_form(fields))
     written = expect(request.written)
-    line = _name_people(written.line, names)
-    lines = tuple(_name_people_in_runs(one, names) for one in written.lines)
+    line = _label_mentions(written.line, names)
+    lines = tuple(_label_mentions_in_line(prose_line, names) for prose_line in written.lines)
     command, args = split_command(line)
     return replace(request, command=command, args=args, written=replace(written, line=line, lines=lines))
 
 
-def _name_people_in_runs(line: ProseLine, names: Mapping[str, str]) -> ProseLine:
-    return replace(line, runs=tuple(replace(run, text=_name_people(run.text, names)) for run in line.runs))
+def _label_mentions_in_line(line: ProseLine, names: Mapping[str, str]) -> ProseLine:
+    return replace(line, runs=tuple(replace(run, text=_label_mentions(run.text, names)) for run in line.runs))
 
 
-def _name_people(text: str, names: Mapping[str, str]) -> str:
+def _label_mentions(text: str, names: Mapping[str, str]) -> str:
     def write_mention(mention: re.Match[str]) -> str:
         label = to_single_word(names.get(mention["user"], "")) or mention["label"]
         return f"<@{mention['user']}{mention['pipe']}{label}>"

@@ -1,4 +1,10 @@
-"""Reads a whole message: its own words, its tables, the messages that it forwards, and its files."""
+"""Reads a whole Slack message: its own text, its tables, the messages that it forwards, and its files.
+
+Slack sends the text twice: as *mrkdwn*, its own markup, and as `blocks` of rich text. `attachments` are not
+files, but forwarded messages, link previews and the like. The result is a `Written`, with a plain `line` for
+the parser and formatted `lines`. Each of those consists of `Run`s, which are pieces of text with one style; a
+file's link is a `Run` too.
+"""
 
 from __future__ import annotations
 
@@ -9,51 +15,66 @@ from dataclasses import replace
 from adapters.chat.addressing import MENTION_PLACEHOLDER, begins_with_mention, replace_mentions
 from adapters.chat.downloads import add_attachments
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
-from adapters.slack.rich_text import TABLES, list_unread, quote_lines, read_blocks, read_mrkdwn
-from adapters.slack.typed_text import decode_text, mark_mentions
+from adapters.slack.rich_text import (
+    TABLE_BLOCK_TYPES,
+    list_non_text_blocks,
+    quote_lines,
+    read_blocks,
+    read_mrkdwn,
+)
+from adapters.slack.typed_text import decode_text, mark_bot_mentions
 from adapters.text.prose import build_file_link, is_safe_url
 from bot.domain.prose import MAX_RICH_TEXT_LENGTH, ProseLine, Run, normalise_lines
 from bot.requests import Download, Written
 
-_NAMED = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
-_PREVIEW = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_msg_unfurl")
-"""An attachment with one of these fields shows what is behind a link."""
-_GAP = ProseLine(())
-_UPLOADED = ("", "hosted", "snippet")
-"""The modes of files that Slack has as they were uploaded, unlike a canvas or a list."""
+_NAMED_TAG = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
+"""A mention of a channel or user group with its name, such as `<#C123|general>`."""
+_LINK_PREVIEW_KEYS = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_msg_unfurl")
+"""An attachment with one of these keys is the preview of a link."""
+_EMPTY_LINE = ProseLine(())
+_UPLOADED_FILE_MODES = ("", "hosted", "snippet")
+"""The modes of files that Slack stores as they were uploaded, unlike a canvas or a list."""
 
 
-def read_written(message: object, mrkdwn: str, bot: str = "") -> Written:
-    """A message in its shape. `mrkdwn` is its mrkdwn, which may mention the `bot`.
+def read_written(message: object, mrkdwn: str, bot_id: str = "") -> Written:
+    """Returns a message's text, formatting and files.
 
-    Tables and forwarded messages are only in the shape, so that their words are never part of a command.
-    They are the plain line too if the message has no other words.
+    `mrkdwn` is its text, which may mention the user `bot_id`.
+
+    Tables and forwarded messages are only in the formatted `lines`, so that their text is never part of a
+    command. They become the plain `line` too if the message has no other text.
     """
-    marked = mark_mentions(mrkdwn, bot)
+    # Each mention of the bot becomes a placeholder character, which the last step removes or turns into the
+    # bot's name.
+    marked_text = mark_bot_mentions(mrkdwn, bot_id)
     line = (
-        decode_text(marked)
-        if marked.replace(MENTION_PLACEHOLDER, "").strip()
-        else marked + write_pasted(message)
+        decode_text(marked_text)
+        if marked_text.replace(MENTION_PLACEHOLDER, "").strip()
+        else marked_text + extract_pasted_text(message)
     )
     if len(line) > MAX_RICH_TEXT_LENGTH:
         return replace_mentions(Written(line, ()))
-    own = _read_own_lines(list_at(message, "blocks"), mrkdwn, _find_named(message))
-    lines = [one if one.is_row else _mark_line(one, bot) for one in own]
+    own_lines = _read_own_lines(list_at(message, "blocks"), mrkdwn, _collect_named_tags(message))
+    lines = [own_line if own_line.is_row else _mark_bot_mentions(own_line, bot_id) for own_line in own_lines]
     if begins_with_mention(line):
         lines = _put_command_first(lines)
-    shape = normalise_lines([*lines, *_read_attachments(message)])
-    attached = (*map(read_file, _list_attached(message)), *_list_other_parts(message))
-    return replace_mentions(add_attachments(Written(line, shape), attached))
+    rich_lines = normalise_lines([*lines, *_read_attachments(message)])
+    files = (*map(read_file, _list_files(message)), *_list_non_text_parts(message))
+    return replace_mentions(add_attachments(Written(line, rich_lines), files))
 
 
 def read_file(file: object) -> Run | Download:
-    """A file object. An external file, such as a document in Google Drive, is only a link."""
-    link = _name_file(file)
+    """Reads one of Slack's file objects. Returns a `Download`, or only a link if it cannot be downloaded.
+
+    An external file, such as a document in Google Drive, is only a link.
+    """
+    link = _build_file_link(file)
     file_id = optional_text_at(file, "id")
     if file_id.isalnum() and value_at(file, "file_access") == "check_file_info":
+        # A stub: the id takes the place of the URL (see `is_stub`).
         return Download(link, file_id, file_id)
     url = optional_text_at(file, "url_private_download")
-    is_uploaded = optional_text_at(file, "mode") in _UPLOADED and not value_at(file, "is_external")
+    is_uploaded = optional_text_at(file, "mode") in _UPLOADED_FILE_MODES and not value_at(file, "is_external")
     if not (file_id and "://" in url and is_uploaded):
         return link
     size = value_at(file, "size")
@@ -61,105 +82,117 @@ def read_file(file: object) -> Run | Download:
 
 
 def is_stub(download: Download) -> bool:
-    """In Slack Connect, a message may have only the id of a file."""
+    """Whether only the file's id is known, as may happen in channels shared through Slack Connect."""
     return download.source == download.id
 
 
-def _name_file(file: object) -> Run:
+def _build_file_link(file: object) -> Run:
     name = optional_text_at(file, "name") or optional_text_at(file, "title")
     return build_file_link(name, optional_text_at(file, "permalink"))
 
 
-def write_pasted(message: object) -> str:
-    """The plain words of a message's tables, and of the messages that it forwards."""
-    tables = (block for block in list_at(message, "blocks") if value_at(block, "type") in TABLES)
-    lines = normalise_lines([*read_blocks(tables, _find_named(message)), *_read_attachments(message)])
+def extract_pasted_text(message: object) -> str:
+    """Returns the plain text of a message's tables, and of the messages that it forwards."""
+    tables = (block for block in list_at(message, "blocks") if value_at(block, "type") in TABLE_BLOCK_TYPES)
+    lines = normalise_lines([*read_blocks(tables, _collect_named_tags(message)), *_read_attachments(message)])
     return "\n".join(line.plain_text for line in lines)
 
 
-def list_removed_files(message: object, before: object) -> list[str]:
-    """The URL of each file that a message has lost since its version `before`.
+def list_removed_files(message: object, previous_message: object) -> list[str]:
+    """Returns the URL of each file that was in `previous_message`, but is not in `message`.
 
-    Slack may already show the file as deleted in that version too. Then only its id is known.
+    Slack may already show the file as deleted in the previous version too. The list then has its id instead.
     """
-    kept = {optional_text_at(file, "id") for file in _list_attached(message)}
-    lost = (file for file in list_at(before, "files") if optional_text_at(file, "id") not in kept)
-    return [optional_text_at(file, "permalink") or optional_text_at(file, "id") for file in lost]
+    remaining_ids = {optional_text_at(file, "id") for file in _list_files(message)}
+    removed_files = (
+        file
+        for file in list_at(previous_message, "files")
+        if optional_text_at(file, "id") not in remaining_ids
+    )
+    return [optional_text_at(file, "permalink") or optional_text_at(file, "id") for file in removed_files]
 
 
-def _list_attached(message: object) -> list[object]:
-    """A deleted file leaves a tombstone in its message."""
+def _list_files(message: object) -> list[object]:
+    """Returns a message's files, without the placeholders (“tombstones”) that deleted files leave."""
     return [file for file in list_at(message, "files") if value_at(file, "mode") != "tombstone"]
 
 
-def _find_named(message: object) -> dict[str, str]:
-    """The names of channels and groups are only in the mrkdwn."""
-    return {tag[1]: tag[0] for tag in _NAMED.finditer(optional_text_at(message, "text"))}
+def _collect_named_tags(message: object) -> dict[str, str]:
+    """Returns the tag of each mentioned channel and user group, by id. Only the mrkdwn has their names."""
+    return {tag[1]: tag[0] for tag in _NAMED_TAG.finditer(optional_text_at(message, "text"))}
 
 
 def _has_text(blocks: list[object]) -> bool:
     return any(value_at(block, "type") in ("rich_text", "section") for block in blocks)
 
 
-def _read_own_lines(blocks: list[object], mrkdwn: str, named: Mapping[str, str]) -> list[ProseLine]:
-    return [*([] if _has_text(blocks) else read_mrkdwn(mrkdwn)), *read_blocks(blocks, named)]
+def _read_own_lines(blocks: list[object], mrkdwn: str, named_tags: Mapping[str, str]) -> list[ProseLine]:
+    """Returns the lines of the blocks, after those of the mrkdwn if no block has the message's text."""
+    return [*([] if _has_text(blocks) else read_mrkdwn(mrkdwn)), *read_blocks(blocks, named_tags)]
 
 
-def _mark_line(line: ProseLine, bot: str) -> ProseLine:
-    return replace(line, runs=tuple(replace(run, text=mark_mentions(run.text, bot)) for run in line.runs))
+def _mark_bot_mentions(line: ProseLine, bot_id: str) -> ProseLine:
+    return replace(
+        line, runs=tuple(replace(run, text=mark_bot_mentions(run.text, bot_id)) for run in line.runs)
+    )
 
 
 def _put_command_first(lines: list[ProseLine]) -> list[ProseLine]:
-    """The lines from the first mention on, followed by the tables before it."""
-    first = next((number for number, line in enumerate(lines) if MENTION_PLACEHOLDER in line.plain_text), 0)
-    return [*lines[first:], *lines[:first]]
+    """Moves the lines before the first mention of the bot, such as a table, to the end."""
+    mention_index = next(
+        (index for index, line in enumerate(lines) if MENTION_PLACEHOLDER in line.plain_text), 0
+    )
+    return [*lines[mention_index:], *lines[:mention_index]]
 
 
 def _list_attachments(message: object) -> Iterator[object]:
-    """The attachments without the previews of links, which nobody has written."""
+    """Yields the attachments except link previews, which nobody has written."""
     text = optional_text_at(message, "text")
     for attachment in list_at(message, "attachments"):
         url = optional_text_at(attachment, "from_url").partition("?")[0]
+        # A shared message whose URL is in the text is only the preview of that link.
         is_forwarded = value_at(attachment, "is_share") and not (url and url in text)
-        if is_forwarded or not any(value_at(attachment, name) for name in _PREVIEW):
+        if is_forwarded or not any(value_at(attachment, name) for name in _LINK_PREVIEW_KEYS):
             yield attachment
 
 
 def _list_blocks(attachment: object) -> list[object]:
-    forwarded = list_at(attachment, "message_blocks", 0, "message", "blocks")
-    return forwarded or list_at(attachment, "blocks")
+    """Returns the blocks of the message that an attachment forwards, or otherwise its own blocks."""
+    forwarded_blocks = list_at(attachment, "message_blocks", 0, "message", "blocks")
+    return forwarded_blocks or list_at(attachment, "blocks")
 
 
 def _read_attachments(message: object) -> Iterator[ProseLine]:
+    """Yields the text of each attachment after an empty line. A forwarded message becomes a quotation."""
     for attachment in _list_attachments(message):
         text = optional_text_at(attachment, "text")
-        lines = _read_own_lines(_list_blocks(attachment), text, _find_named(attachment))
-        yield _GAP
+        lines = _read_own_lines(_list_blocks(attachment), text, _collect_named_tags(attachment))
+        yield _EMPTY_LINE
         if value_at(attachment, "is_share"):
-            yield from quote_lines([*_name_source(attachment), *lines, *_read_attachments(attachment)])
+            yield from quote_lines([*_build_attribution(attachment), *lines, *_read_attachments(attachment)])
         else:
             yield from lines
 
 
-def _name_source(forwarded: object) -> list[ProseLine]:
-    """Who wrote a forwarded message, as a link to it."""
-    url = optional_text_at(forwarded, "from_url")
+def _build_attribution(attachment: object) -> list[ProseLine]:
+    """Returns a line with the author of a forwarded message and its link; none if both are unknown."""
+    url = optional_text_at(attachment, "from_url")
     url = url if is_safe_url(url) else ""
-    author = optional_text_at(forwarded, "author_name") or optional_text_at(forwarded, "author_subname")
+    author = optional_text_at(attachment, "author_name") or optional_text_at(attachment, "author_subname")
     if name := " ".join(author.split()):
         return [ProseLine((Run(name, url=url), Run(":")))]
     return [ProseLine((Run(url, url=url),))] if url else []
 
 
-def _list_other_parts(message: object) -> Iterator[Run]:
-    """The names of everything else that has no text to keep.
+def _list_non_text_parts(message: object) -> Iterator[Run]:
+    """Yields a name or link for each other part that has no text to keep, such as a picture or a video.
 
     The files of a forwarded message stay links, because its author has not agreed to a copy.
     """
-    yield from list_unread(_list_blocks(message))
+    yield from list_non_text_blocks(_list_blocks(message))
     for attachment in _list_attachments(message):
-        yield from map(_name_file, _list_attached(attachment))
-        yield from _list_other_parts(attachment)
+        yield from map(_build_file_link, _list_files(attachment))
+        yield from _list_non_text_parts(attachment)
         has_text = (
             value_at(attachment, "is_share") or value_at(attachment, "text") or _list_blocks(attachment)
         )

@@ -1,4 +1,9 @@
-"""Posts, edits and finds messages in a Slack workspace, and reads who is in its channels."""
+"""Sends the outbox's messages to a Slack workspace, and reads its channels, profiles and files.
+
+A message's *reference* is "channel:ts", where `ts` is Slack's id of the message. Each posted message has a
+unique *mark* in its metadata, by which `find` can tell whether an attempt with an unknown outcome arrived.
+Calls to Slack raise subclasses of `Undelivered`; the text of such an exception is usually Slack's error code.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +15,12 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.slack import SlackConnection
 from adapters.slack.api import call_slack
-from adapters.slack.errors import UNABLE
-from adapters.slack.files import Files
+from adapters.slack.errors import METHOD_DENIED_CODES
+from adapters.slack.files import WorkspaceFiles
 from adapters.slack.people import parse_profile
-from adapters.slack.pictures import Send, send_content
+from adapters.slack.pictures import SendContent, send_content
 from adapters.slack.render import render_message
-from adapters.slack.spans import Json, Place, write_channel_link
+from adapters.slack.spans import Json, RenderTarget, build_channel_link
 from adapters.text.card_text import mark_as_resent
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, UnreachableReason
@@ -29,24 +34,28 @@ from bot.views import Card
 
 log = logging.getLogger("plenary.slack")
 
-EVENT_TYPE = "plenary"
-LOOKED_THROUGH = 100
-MOST_REPLIES = 999
+METADATA_EVENT_TYPE = "plenary"
+MAX_SEARCHED_MESSAGES = 100
+MAX_SEARCHED_REPLIES = 999
 """Slack returns the oldest replies first, so we read the whole thread."""
 MEMBERS_PER_PAGE = 200
 """Slack recommends no more."""
-AMBIGUOUS = "account_inactive"
+ACCOUNT_INACTIVE_CODE = "account_inactive"
 """Either our own account or the recipient's is inactive."""
-LEFT = "channel_not_found"
+CHANNEL_NOT_FOUND_CODE = "channel_not_found"
 """The person may have left the workspace. Slack also says this if only the conversation is lost."""
-UNKNOWN = "user_not_found"
+USER_NOT_FOUND_CODE = "user_not_found"
 
 
 class SlackMessenger:
-    """Implements `Messenger` and reads rosters, profiles, accounts and files. References are "channel:ts"."""
+    """One workspace's `Messenger`, `RosterReader`, `ProfileReader`, `AccountReader` and `FileSource`."""
 
     def __init__(
-        self, connection: SlackConnection, client: AsyncWebClient, localizers: Localizers, files: Files
+        self,
+        connection: SlackConnection,
+        client: AsyncWebClient,
+        localizers: Localizers,
+        files: WorkspaceFiles,
     ) -> None:
         self._connection = connection
         self._client = client
@@ -54,12 +63,15 @@ class SlackMessenger:
         self._files = files
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
-        """Posts a message with `mark` in its metadata. Members can read it there."""
+        """Posts a message and returns its reference.
+
+        `mark` goes into the metadata, which members can read.
+        """
         if repeat:
             card = mark_as_resent(card, self._localizers(card.language))
         channel = address.person.user if address.person else address.conversation.id
         thread = address.thread.partition(":")[2] or None
-        metadata = {"event_type": EVENT_TYPE, "event_payload": {"mark": mark}}
+        metadata = {"event_type": METADATA_EVENT_TYPE, "event_payload": {"mark": mark}}
 
         async def send(content: Json) -> AsyncSlackResponse:
             return await self._client.chat_postMessage(
@@ -67,8 +79,8 @@ class SlackMessenger:
                 **content,
             )  # fmt: skip
 
-        answer = await self._send(address, card, send)
-        return f"{answer['channel']}:{answer['ts']}"
+        response = await self._send(address, card, send)
+        return f"{response['channel']}:{response['ts']}"
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         """Replaces text and blocks. The metadata stays."""
@@ -80,59 +92,75 @@ class SlackMessenger:
         await self._send(address, card, send)
 
     async def find(self, address: Address, mark: str) -> str | None:
-        """Searches the latest messages of the conversation, or all replies of a thread.
+        """Returns the reference of the message with `mark`: "" if there is none, None if unknown.
 
-        Slack returns fewer messages to apps outside its Marketplace, and some workspaces return none.
+        It searches the latest messages of the conversation, or all replies of a thread. Slack returns fewer
+        messages to apps outside its Marketplace, and some workspaces return none.
         """
         try:
             channel, client = await self._find_channel(address), self._client
             if thread := address.thread.partition(":")[2]:
-                limit = MOST_REPLIES
-                looking = client.conversations_replies(
+                limit = MAX_SEARCHED_REPLIES
+                api_call = client.conversations_replies(
                     channel=channel, ts=thread, limit=limit, include_all_metadata=True
                 )
             else:
-                limit = LOOKED_THROUGH
-                looking = client.conversations_history(
+                limit = MAX_SEARCHED_MESSAGES
+                api_call = client.conversations_history(
                     channel=channel, limit=limit, include_all_metadata=True
                 )
-            answer = await call_slack(looking)
-        except (ConnectionBroken, ContentRejected) as refused:
-            if isinstance(refused, ConnectionBroken) and str(refused) not in UNABLE:
+            response = await call_slack(api_call)
+        except (ConnectionBroken, ContentRejected) as error:
+            if isinstance(error, ConnectionBroken) and str(error) not in METHOD_DENIED_CODES:
                 raise
-            return None  # we may still be able to write
-        for message in answer["messages"]:
+            return None  # we may not read the history, but may still be able to post
+        for message in response["messages"]:
             metadata = message.get("metadata") or {}
-            if metadata.get("event_type") == EVENT_TYPE and metadata.get("event_payload") == {"mark": mark}:
+            if metadata.get("event_type") == METADATA_EVENT_TYPE and metadata.get("event_payload") == {
+                "mark": mark
+            }:
                 return f"{channel}:{message['ts']}"
-        return None if answer.get("has_more") and len(answer["messages"]) < limit else ""
+        # If Slack has held back messages that we asked for, ours may be among them.
+        return None if response.get("has_more") and len(response["messages"]) < limit else ""
 
     async def find_entrance(self, address: Address) -> ChannelAccess:
-        """Slack also lists the members of archived channels, and of public ones that we are not in."""
+        """Returns a channel's link, name and visibility.
+
+        Raises `Gone` if the bot cannot post there.
+
+        This must be checked here, because Slack also lists the members of archived channels, and of public
+        ones that we are not in.
+        """
         channel = address.conversation.id
-        about = value_at((await call_slack(self._client.conversations_info(channel=channel))).data, "channel")
-        if value_at(about, "is_archived") is True:
+        channel_info = value_at(
+            (await call_slack(self._client.conversations_info(channel=channel))).data, "channel"
+        )
+        if value_at(channel_info, "is_archived") is True:
             raise Gone("is_archived")
-        if value_at(about, "is_member") is False:
+        if value_at(channel_info, "is_member") is False:
             raise Gone("not_in_channel")
-        link = write_channel_link(self._connection.team, channel)
-        name = "" if value_at(about, "is_mpim") is True else optional_text_at(about, "name")
-        is_private = value_at(about, "is_private")
-        written = f"#{name}" if name else None
-        return ChannelAccess(link, is_open=is_private is False, name=written, is_private=is_private is True)
+        link = build_channel_link(self._connection.team, channel)
+        # An “mpim” is a direct message between several people.
+        name = "" if value_at(channel_info, "is_mpim") is True else optional_text_at(channel_info, "name")
+        is_private = value_at(channel_info, "is_private")
+        display_name = f"#{name}" if name else None
+        return ChannelAccess(
+            link, is_open=is_private is False, name=display_name, is_private=is_private is True
+        )
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
-        """In a shared channel, this includes the people of other workspaces."""
-        asking = self._client.conversations_members(
+        """Returns one page of a channel's members. A shared channel includes people of other workspaces."""
+        api_call = self._client.conversations_members(
             channel=address.conversation.id, cursor=cursor or None, limit=MEMBERS_PER_PAGE
         )
-        page = (await call_slack(asking)).data
+        page = (await call_slack(api_call)).data
         users = [user for user in list_at(page, "members") if isinstance(user, str)]
         return RosterPage(users, str(value_at(page, "response_metadata", "next_cursor") or ""))
 
     async def read_profile(self, user: str) -> Hints:
-        answer = await call_slack(self._client.users_info(user=user, include_locale=True))
-        profile = parse_profile(user, value_at(answer.data, "user"))
+        """Returns a profile; `NO_PROFILE` for apps, closed accounts, pending invitations and outsiders."""
+        response = await call_slack(self._client.users_info(user=user, include_locale=True))
+        profile = parse_profile(user, value_at(response.data, "user"))
         is_colleague = profile.is_person_of(self._connection.team) and not profile.is_invited
         return profile.hints if is_colleague else NO_PROFILE
 
@@ -143,44 +171,51 @@ class SlackMessenger:
         return await self.is_deactivated(expect(address.person).user)
 
     async def is_deactivated(self, user: str) -> bool:
-        """Slack never deletes an account, but marks it. Raises the exceptions of a `Messenger`."""
-        answer = await call_slack(self._client.users_info(user=user))
-        return value_at(answer.data, "user", "deleted") is True
+        """Whether an account is deactivated. Slack never deletes one, but only marks it as `deleted`."""
+        response = await call_slack(self._client.users_info(user=user))
+        return value_at(response.data, "user", "deleted") is True
 
     async def _has_left(self, person: IdentityKey) -> bool:
-        """Whether a private message has failed because its reader's account is gone."""
+        """Whether the person's account is deactivated, or their own workspace does not know it any more."""
         try:
             return await self.is_deactivated(person.user)
-        except Undelivered as refused:
-            return str(refused) == UNKNOWN and person.tenant == self._connection.team
+        except Undelivered as error:
+            return str(error) == USER_NOT_FOUND_CODE and person.tenant == self._connection.team
 
     async def _find_channel(self, address: Address) -> str:
+        """Returns the id of the address's conversation. For a person, it opens their chat with the bot."""
         if address.person is None:
             return address.conversation.id
-        opened = await call_slack(self._client.conversations_open(users=address.person.user))
-        return str(opened["channel"]["id"])
+        response = await call_slack(self._client.conversations_open(users=address.person.user))
+        return str(response["channel"]["id"])
 
-    async def _send(self, address: Address, card: Card, send: Send) -> AsyncSlackResponse:
-        """Sends the card. If Slack refuses an account, finds out whether it is ours or the recipient's."""
+    async def _send(self, address: Address, card: Card, send: SendContent) -> AsyncSlackResponse:
+        """Sends the card. If a private message fails, finds out whether the recipient's account is closed."""
         try:
-            return await self._send_simplified(card, address.zone, send)
-        except (Gone, ConnectionBroken) as refused:
-            if address.person is None or str(refused) not in (AMBIGUOUS, LEFT):
+            return await self._send_with_fallbacks(card, address.zone, send)
+        except (Gone, ConnectionBroken) as error:
+            if address.person is None or str(error) not in (ACCOUNT_INACTIVE_CODE, CHANNEL_NOT_FOUND_CODE):
                 raise
-            if str(refused) == AMBIGUOUS:
+            if str(error) == ACCOUNT_INACTIVE_CODE:
                 await call_slack(self._client.auth_test())  # this also fails if our own account is the cause
             elif not await self._has_left(address.person):
                 raise
-            raise Gone(str(refused), UnreachableReason.CLOSED) from refused
+            raise Gone(str(error), UnreachableReason.CLOSED) from error
 
-    async def _send_simplified(self, card: Card, zone: str, send: Send) -> AsyncSlackResponse:
-        """If Slack refuses the card, tries without its picture, without tables, and as plain text."""
-        ours = self._connection
-        place = Place(ours.team, self._localizers, zone, ours.command)
-        whole, worded = render_message(card, place), render_message(card, place, tables=False)
-        for content in (whole, worded):
+    async def _send_with_fallbacks(self, card: Card, zone: str, send: SendContent) -> AsyncSlackResponse:
+        """Sends the card.
+
+        If Slack rejects it, tries without its picture, without tables, and as plain text.
+        """
+        connection = self._connection
+        target = RenderTarget(connection.team, self._localizers, zone, connection.command)
+        with_tables, without_tables = (
+            render_message(card, target),
+            render_message(card, target, allows_table=False),
+        )
+        for content in (with_tables, without_tables):
             try:
                 return await send_content(send, content)
-            except ContentRejected as refused:
-                log.warning("a message is sent in a plainer form", extra={"reason": str(refused)})
-        return await call_slack(send({"text": worded["text"], "blocks": []}))
+            except ContentRejected as error:
+                log.warning("a message is sent in a plainer form", extra={"reason": str(error)})
+        return await call_slack(send({"text": without_tables["text"], "blocks": []}))

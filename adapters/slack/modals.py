@@ -1,4 +1,8 @@
-"""Forms and cards as Slack's modals and Home tabs."""
+"""Renders forms and cards as Slack's modals and as the Home tab.
+
+A modal carries hidden data (`ModalData`), which Slack sends back with a press or a submission. That includes
+the response_url of the *step* that opened it: a private preview or question that the result will replace.
+"""
 
 from __future__ import annotations
 
@@ -9,92 +13,117 @@ from typing import assert_never
 
 from adapters.chat import ranking
 from adapters.chat.form_values import build_hidden_fields
-from adapters.slack.button_data import ACTION, ModalData, fits_modal, write_modal_data
+from adapters.slack.button_data import ACTION_ID_PREFIX, ModalData, encode_modal_data, fits_in_modal
 from adapters.slack.buttons import render_actions
-from adapters.slack.inputs import is_cut, is_offered, list_rare, predict_untouched, render_inputs
-from adapters.slack.pickers import write_missing_errors
+from adapters.slack.inputs import (
+    can_show_all_options,
+    list_hidden_inputs,
+    predict_untouched,
+    render_inputs,
+    would_lose_text,
+)
+from adapters.slack.pickers import build_required_errors
 from adapters.slack.pictures import drop_picture
 from adapters.slack.render import render_blocks
-from adapters.slack.shortening import VIEW, Room
-from adapters.slack.spans import Json, Place, render_plain
+from adapters.slack.shortening import VIEW_CAPACITY, Capacity
+from adapters.slack.spans import Json, RenderTarget, render_plain_text
 from bot.views import Actions, Button, Card, Form, Style, View
 
-LONGEST_TITLE = 24
-MOST_JSON = 240_000  # characters of blocks; Slack accepts 250 KB per view
+MAX_TITLE_LENGTH = 24
+MAX_BLOCKS_JSON_LENGTH = 240_000  # Slack accepts 250 KB per modal
 
 
-def render_home(view: View, place: Place) -> Json:
-    """A person's Home tab. A form becomes a button that opens it."""
-    card = view if isinstance(view, Card) else build_opener_card(view, place)
-    return {"type": "home", "blocks": render_blocks(card.title, card.body, card.language, place, VIEW)}
+def render_home(view: View, target: RenderTarget) -> Json:
+    """Renders a person's Home tab. A form becomes a button that opens it."""
+    card = view if isinstance(view, Card) else build_opener_card(view, target)
+    return {
+        "type": "home",
+        "blocks": render_blocks(card.title, card.body, card.language, target, VIEW_CAPACITY),
+    }
 
 
-def render_modal(view: View, place: Place, channel: str, step: str = "") -> Json:
-    """A modal. `channel` is the conversation in which it was opened, or "" for a private one."""
+def render_modal(view: View, target: RenderTarget, channel: str, step_url: str = "") -> Json:
+    """Renders a modal. A form that is too big for Slack becomes a card that says where else to fill it in.
+
+    `channel` is the conversation in which the modal was opened, or "" for a private one.
+    """
     match view:
         case Card():
-            blocks = render_blocks(view.title, view.body, view.language, place, VIEW)
-            return _render_modal(view, blocks, place, ModalData(channel=channel, step=step))
+            blocks = render_blocks(view.title, view.body, view.language, target, VIEW_CAPACITY)
+            return _wrap_in_modal(view, blocks, target, ModalData(channel=channel, step=step_url))
         case Form():
-            modal = _render_form(view, place, ModalData(view.command, channel=channel, step=step))
-            l10n = place.localizers(view.language)
-            return modal or render_modal(ranking.render_form_too_long(view, l10n, "Slack"), place, channel)
+            modal = _render_form(view, target, ModalData(view.command, channel=channel, step=step_url))
+            l10n = target.localizers(view.language)
+            return modal or render_modal(ranking.render_form_too_long(view, l10n, "Slack"), target, channel)
         case _:
             assert_never(view)
 
 
-def _render_form(form: Form, place: Place, data: ModalData) -> Json | None:
-    """The modal of a form; None if Slack could not show or carry all of it."""
-    l10n = place.localizers(form.language)
-    inputs = render_inputs(form, l10n) + render_actions(Actions(form.others), place, f"{ACTION}:others")
-    room = Room(VIEW.blocks - len(inputs), VIEW.characters)
-    blocks = render_blocks(form.title, form.intro, form.language, place, room) + inputs
-    loses_text = any(is_cut(field, l10n) for field in form.inputs)
-    if loses_text or (ranking.needs_all_options(form) and not _is_whole(form, blocks)):
+def _render_form(form: Form, target: RenderTarget, data: ModalData) -> Json | None:
+    """Returns the modal for a form; None if Slack could not show all of it, or store its hidden values."""
+    l10n = target.localizers(form.language)
+    inputs = render_inputs(form, l10n) + render_actions(
+        Actions(form.others), target, f"{ACTION_ID_PREFIX}:others"
+    )
+    room = Capacity(VIEW_CAPACITY.blocks - len(inputs), VIEW_CAPACITY.characters)
+    blocks = render_blocks(form.title, form.intro, form.language, target, room) + inputs
+    loses_text = any(would_lose_text(field, l10n) for field in form.inputs)
+    if loses_text or (ranking.needs_all_options(form) and not _fits_completely(form, blocks)):
         return None
-    carried = build_hidden_fields(form, lambda field: predict_untouched(field, l10n))
-    carried |= {field.name: "" for field in list_rare(form, l10n)}
-    data = replace(data, args=carried, needed=write_missing_errors(form.inputs, l10n))
-    # *More* sends a form's blocks back to Slack, and could not replace a picture that Slack then refuses.
-    return drop_picture(_render_modal(form, blocks, place, data)) if fits_modal(data) else None
+    hidden_values = build_hidden_fields(form, lambda field: predict_untouched(field, l10n))
+    # Slack sends nothing for the inputs behind *More*, so they default to "".
+    hidden_values |= {field.name: "" for field in list_hidden_inputs(form, l10n)}
+    data = replace(data, args=hidden_values, needed=build_required_errors(form.inputs, l10n))
+    # Forms have no pictures. *More* sends their blocks back to Slack, and could not replace a picture that
+    # Slack then rejects.
+    return drop_picture(_wrap_in_modal(form, blocks, target, data)) if fits_in_modal(data) else None
 
 
-def renew_inputs(modal: Json) -> Json:
-    """The modal with new ids for its inputs. With the old ones, Slack would keep what they contained."""
-    mark = secrets.token_hex(2)
+def renew_input_ids(modal: Json) -> Json:
+    """Returns the modal with new block ids for its inputs.
+
+    With the old ones, Slack would keep their old content.
+    """
+    suffix = secrets.token_hex(2)
     blocks = [
-        block | {"block_id": f"{block['block_id']}~{mark}"} if block["type"] == "input" else block
+        block | {"block_id": f"{block['block_id']}~{suffix}"} if block["type"] == "input" else block
         for block in modal["blocks"]
     ]
     return modal | {"blocks": blocks}
 
 
-def _render_modal(view: View, blocks: list[Json], place: Place, data: ModalData) -> Json:
-    submit = {"submit": render_plain(view.submit, LONGEST_TITLE)} if isinstance(view, Form) else {}
+def _wrap_in_modal(view: View, blocks: list[Json], target: RenderTarget, data: ModalData) -> Json:
+    """Adds the title, the buttons and the hidden data to `blocks`, whose first block is the view's title."""
+    submit = {"submit": render_plain_text(view.submit, MAX_TITLE_LENGTH)} if isinstance(view, Form) else {}
     title = " ".join(view.title.split())
-    if len(title) <= LONGEST_TITLE and len(blocks) > 1:
+    if len(title) <= MAX_TITLE_LENGTH and len(blocks) > 1:
         blocks = blocks[1:]  # the modal already has this title
     elif isinstance(view, Card):
-        title = "Plenary"  # an answer is not shown twice, once cut off
+        title = "Plenary"  # otherwise the title would appear twice, once cut off
     return {
         "type": "modal",
-        "title": render_plain(title, LONGEST_TITLE),
-        "callback_id": f"{ACTION}:{data.command}",
-        "close": render_plain(place.localizers(view.language).words("Close"), LONGEST_TITLE),
-        "private_metadata": write_modal_data(data),
+        "title": render_plain_text(title, MAX_TITLE_LENGTH),
+        "callback_id": f"{ACTION_ID_PREFIX}:{data.command}",
+        "close": render_plain_text(target.localizers(view.language).words("Close"), MAX_TITLE_LENGTH),
+        "private_metadata": encode_modal_data(data),
         "blocks": blocks,
         **submit,
     }
 
 
-def build_opener_card(form: Form, place: Place, command: str = "", args: tuple[str, ...] = ()) -> Card:
-    """A card that replaces a form if no modal can be opened. A press on its button may open one."""
-    label = place.localizers(form.language).words("Open form")
+def build_opener_card(
+    form: Form, target: RenderTarget, command: str = "", args: tuple[str, ...] = ()
+) -> Card:
+    """Returns a card with an *Open form* button, which replaces a form when no modal can be opened.
+
+    A press on that button allows us to open one.
+    """
+    label = target.localizers(form.language).words("Open form")
     button = Button(label, command, args, Style.PRIMARY)
     return Card(form.title, (*form.intro, Actions((button,))), form.language, is_step=True)
 
 
-def _is_whole(form: Form, blocks: list[Json]) -> bool:
+def _fits_completely(form: Form, blocks: list[Json]) -> bool:
     """Whether Slack accepts the form with all its options."""
-    fits = len(blocks) <= VIEW.blocks and len(json.dumps(blocks)) <= MOST_JSON
-    return fits and all(map(is_offered, form.inputs))
+    fits = len(blocks) <= VIEW_CAPACITY.blocks and len(json.dumps(blocks)) <= MAX_BLOCKS_JSON_LENGTH
+    return fits and all(map(can_show_all_options, form.inputs))

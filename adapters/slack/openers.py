@@ -1,34 +1,40 @@
-"""Remembers what opens a form, if that is too long for a button of Slack."""
+"""Keeps the arguments of an *Open form* button in memory if they are too long for a Slack button.
+
+When no modal can be opened, the reply is a button that opens the form, and its arguments may include a long
+text. The button then carries only a token. If the press reaches a process that does not know the token, it
+opens the command's empty form.
+"""
 
 from __future__ import annotations
 
 import secrets
 from dataclasses import replace
 
-from adapters.slack.button_data import fits_button
+from adapters.slack.button_data import fits_in_button
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.requests import Args, Request
 from bot.sending.bounded_dict import BoundedDict
 
-MOST = 200
-_KEPT = "opener"
+MAX_STORED_BUTTONS = 200
+_OPENER_FIELD = "opener"
 
 
-class Openers:
-    """Long buttons of one workspace. If this process does not know one, it opens the command's empty form."""
+class FormOpeners:
+    """The oversized buttons of one workspace, by user and token."""
 
     def __init__(self) -> None:
-        self._buttons = BoundedDict[tuple[str, str], tuple[str, ...]](MOST)
+        self._buttons = BoundedDict[tuple[str, str], tuple[str, ...]](MAX_STORED_BUTTONS)
 
     def pack(self, button: tuple[str, ...], user: str, form_command: str) -> tuple[str, ...]:
-        """The command and arguments of a button, or short ones that stand for them."""
-        if fits_button(button[0], button[1:]):
+        """Returns `button`, which is a command and its arguments, or a short substitute if it is too long."""
+        if fits_in_button(button[0], button[1:]):
             return button
         token = secrets.token_urlsafe(8)
         self._buttons[user, token] = button
-        return (form_command, *Args.from_names({OPEN_FORM_FIELD: "yes", _KEPT: token}).to_button())
+        return (form_command, *Args.from_names({OPEN_FORM_FIELD: "yes", _OPENER_FIELD: token}).to_button())
 
     def unpack(self, request: Request) -> Request:
-        token = request.args.named.get(_KEPT)
+        """Returns the request with the stored command and arguments; unchanged if it has no known token."""
+        token = request.args.named.get(_OPENER_FIELD)
         button = self._buttons.get((request.identity.user, token)) if token else None
         return replace(request, command=button[0], args=Args.from_button(*button[1:])) if button else request

@@ -2,54 +2,58 @@
 
 from __future__ import annotations
 
-from adapters.slack.buttons import render_choice
+from adapters.slack.buttons import render_option_button
 from adapters.slack.shortening import is_compact
 from adapters.slack.spans import (
-    LONGEST_CONTEXT,
-    LONGEST_PART,
+    MAX_CONTEXT_LENGTH,
+    MAX_PART_LENGTH,
     Json,
-    Place,
+    RenderTarget,
     render_date_text,
     render_lines,
-    render_plain,
+    render_plain_text,
 )
 from adapters.text.bars import format_bar
 from bot.views import Moment, OptionRow, OptionRows, Spans
 
-DATE = "{date_long}, {time}"
-"""With the day of the week."""
+WEEKDAY_DATE_FORMAT = "{date_long}, {time}"
+"""Slack's date format that includes the day of the week."""
 
 
-def render_option_rows(options: OptionRows, place: Place, name: str) -> list[Json]:
-    """A section and a line in small type for each option. Only a section can have a button next to it."""
+def render_option_rows(options: OptionRows, target: RenderTarget, id_prefix: str) -> list[Json]:
+    """Renders each option as a section block, with its bar in small type below it.
+
+    Only a section can have a button next to it. Many options without buttons share one block instead.
+    """
     if is_compact(options):
-        return render_lines([_write_lines(row, options.total) for row in options.rows], place)
+        return render_lines([_build_compact_row(row, options.total) for row in options.rows], target)
     blocks = []
-    for at, row in enumerate(options.rows):
-        section: Json = {"type": "section", "text": _render_label(row.label, place)}
+    for index, row in enumerate(options.rows):
+        section: Json = {"type": "section", "text": _render_label(row.label, target)}
         if row.button:
-            section["accessory"] = render_choice(row.button, options.choose, f"{name}:{at}")
+            section["accessory"] = render_option_button(row.button, options.choose, f"{id_prefix}:{index}")
         blocks.append(section)
         if row.count is not None:
             blocks.append(_render_figures(row.count, options.total, row.names))
     return blocks
 
 
-def _write_lines(row: OptionRow, total: int) -> Spans:
+def _build_compact_row(row: OptionRow, total: int) -> Spans:
     return row.to_line(f"\n{format_bar(row.count or 0, total)} ")
 
 
-def _render_label(label: str | Moment, place: Place) -> Json:
-    """Members' words are never mrkdwn."""
+def _render_label(label: str | Moment, target: RenderTarget) -> Json:
+    """Renders a member's text as plain text, never as Slack's markup, and a time in each reader's zone."""
     return (
-        render_plain(label, LONGEST_PART)
+        render_plain_text(label, MAX_PART_LENGTH)
         if isinstance(label, str)
-        else render_date_text(label.at, place, DATE)
+        else render_date_text(label.at, target, WEEKDAY_DATE_FORMAT)
     )
 
 
 def _render_figures(count: int, total: int, names: str) -> Json:
+    """Renders the line below an option: its bar, its count and who chose it."""
     elements = [{"type": "mrkdwn", "text": f"{format_bar(count, total)} *{count}*"}]
     if names:
-        elements.append(render_plain(f"· {names}", LONGEST_CONTEXT))
+        elements.append(render_plain_text(f"· {names}", MAX_CONTEXT_LENGTH))
     return {"type": "context", "elements": elements}

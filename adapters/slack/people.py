@@ -1,4 +1,8 @@
-"""Reads people's profiles from Slack: their own workspaces, name, language, time zone and mail address."""
+"""Fetches and caches Slack profiles: a person's workspaces, name, language, time zone and email address.
+
+The command handler gets a profile as `Hints`. A person's `homes` are the workspaces that they belong to,
+which in a shared channel need not include ours.
+"""
 
 from __future__ import annotations
 
@@ -13,15 +17,15 @@ from slack_sdk.web.async_client import AsyncWebClient
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
 from adapters.chat.lookup_cache import LookupCache
 from adapters.slack.api import call_slack
-from adapters.slack.mentioned_people import insert_names, list_mentioned
+from adapters.slack.mentioned_people import insert_names, list_mentioned_users
 from bot.ports import Uncertain, Undelivered
 from bot.requests import NO_PROFILE, Hints, Request
 
-MOST_EXCHANGED = 400
-"""Number of people whose new ids Slack returns in one call."""
-MOST_NAMED = 50
-"""Number of people whose names are looked up for one message."""
-SLACK_ITSELF = frozenset({"USLACK", "USLACKBOT"})
+MAX_IDS_PER_EXCHANGE = 400
+"""The maximum number of people whose new ids Slack returns in one call of `migration.exchange`."""
+MAX_NAME_LOOKUPS = 50
+"""The maximum number of people whose names are looked up for one message."""
+SLACK_SYSTEM_USERS = frozenset({"USLACK", "USLACKBOT"})
 """The users under which Slack sends its own notices and reminders. It does not mark them as bots."""
 _GUEST_FLAGS = ("is_restricted", "is_ultra_restricted", "is_stranger")
 
@@ -32,17 +36,18 @@ class Profile:
 
     hints: Hints = NO_PROFILE
     homes: tuple[str, ...] = ()
+    """The ids of the workspaces that the user belongs to."""
     is_person: bool = False
-    """whether it is neither an app nor a closed account"""
+    """Whether the user is neither an app nor a closed account."""
     is_invited: bool = False
-    """whether they were invited to the workspace, and have never signed in"""
+    """Whether the user was invited to the workspace, and has never signed in."""
 
     def is_person_of(self, team: str) -> bool:
         return self.is_person and team in self.homes
 
 
 class People:
-    """The people whom one workspace can see, by user id. `now` returns aware UTC."""
+    """The profiles of the people whom one workspace can see, by user id. `now` returns aware UTC."""
 
     def __init__(self, team: str, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._team = team
@@ -51,23 +56,27 @@ class People:
         self._workspace_name = ""
 
     async def get_profile(self, user: str) -> Profile:
-        """The profile of `user`; empty if Slack does not answer in time."""
-        return await self._profiles.get(user, lambda: self._fetch(user))
+        """Returns a user's profile, which is cached for a day.
+
+        If Slack does not answer in time, it returns the previous profile or an empty one.
+        """
+        return await self._profiles.get(user, lambda: self._fetch_profile(user))
 
     async def add_profile(self, request: Request) -> Request:
+        """Returns the request with the sender's profile and workspaces."""
         profile = await self.get_profile(request.identity.user)
         return replace(request, hints=profile.hints, homes=profile.homes)
 
-    async def add_names(self, request: Request) -> Request:
-        """Writes the names of mentioned people into a request, as far as Slack returns them in time."""
-        mentioned = list_mentioned(request)
-        if not mentioned:
+    async def add_mentioned_names(self, request: Request) -> Request:
+        """Returns the request with the names of mentioned people, if Slack supplies them in time."""
+        mentioned_ids = list_mentioned_users(request)
+        if not mentioned_ids:
             return request
-        profiles = await self._get_profiles(mentioned[:MOST_NAMED])
+        profiles = await self._get_profiles(mentioned_ids[:MAX_NAME_LOOKUPS])
         return insert_names(request, {user: profile.hints.name for user, profile in profiles.items()})
 
     async def get_colleagues(self, users: Sequence[str]) -> Mapping[str, Hints]:
-        """The profiles of those users who are people of this workspace, and not apps or former members."""
+        """Returns the profiles of the `users` from this workspace, except apps and closed accounts."""
         return {
             user: profile.hints
             for user, profile in (await self._get_profiles(users)).items()
@@ -75,30 +84,30 @@ class People:
         }
 
     async def fetch_global_ids(self, users: Sequence[str]) -> Mapping[str, str]:
-        """The new ids of at most `MOST_EXCHANGED` people after the workspace has joined an enterprise.
+        """Returns people's new ids by their old ones, after the workspace has joined an enterprise.
 
-        Raises the exceptions of a `Messenger`.
+        It takes at most `MAX_IDS_PER_EXCHANGE` users, and raises `Undelivered` if the call fails.
         """
-        answer = await call_slack(self._client.migration_exchange(users=users))
-        ids = answer.get("user_id_map")
+        response = await call_slack(self._client.migration_exchange(users=users))
+        ids = response.get("user_id_map")
         return ids if isinstance(ids, dict) else {}
 
-    def forget(self) -> None:
-        """Clears the cache, for example after the app was removed."""
+    def clear_cache(self) -> None:
+        """Drops all cached profiles, for example after the app was removed."""
         self._profiles.clear()
 
     async def _get_profiles(self, users: Sequence[str]) -> Mapping[str, Profile]:
         return dict(zip(users, await asyncio.gather(*map(self.get_profile, users)), strict=True))
 
-    async def _fetch(self, user: str) -> Profile:
+    async def _fetch_profile(self, user: str) -> Profile:
         try:
-            answer = await call_slack(self._client.users_info(user=user, include_locale=True))
+            response = await call_slack(self._client.users_info(user=user, include_locale=True))
         except SlackClientError as error:
             raise Uncertain(type(error).__name__) from error
-        return parse_profile(user, answer["user"], await self._fetch_workspace_name())
+        return parse_profile(user, response["user"], await self._fetch_workspace_name())
 
     async def _fetch_workspace_name(self) -> str:
-        """What the workspace calls itself, asked once."""
+        """Returns the workspace's name, which is fetched only once; "" if the call fails."""
         if not self._workspace_name:
             try:
                 self._workspace_name = optional_text_at(
@@ -109,28 +118,35 @@ class People:
         return self._workspace_name
 
 
-def parse_profile(user: str, person: object, workspace: str = "") -> Profile:
-    """Reads the `user` object of `users.info`."""
-    is_nobody = user in SLACK_ITSELF or any(value_at(person, flag) is True for flag in ("is_bot", "deleted"))
-    # An unconfirmed mail address may belong to somebody else.
-    confirmed = value_at(person, "is_email_confirmed") is not False
-    hints = Hints(
-        name=optional_text_at(person, "profile", "real_name") or optional_text_at(person, "real_name"),
-        locale=optional_text_at(person, "locale"),
-        zone=optional_text_at(person, "tz"),
-        mail=optional_text_at(person, "profile", "email") if confirmed else "",
-        workspace=workspace,
-        may_be_guest=any(value_at(person, flag) is True for flag in _GUEST_FLAGS),
+def parse_profile(user: str, user_info: object, workspace_name: str = "") -> Profile:
+    """Parses the `user` object in the response of `users.info`."""
+    is_bot_or_closed = user in SLACK_SYSTEM_USERS or any(
+        value_at(user_info, flag) is True for flag in ("is_bot", "deleted")
     )
-    is_invited = value_at(person, "is_invited_user") is True
-    return Profile(hints, _list_homes(person), is_person=not is_nobody, is_invited=is_invited)
+    # An unconfirmed email address may belong to somebody else.
+    is_email_confirmed = value_at(user_info, "is_email_confirmed") is not False
+    hints = Hints(
+        name=optional_text_at(user_info, "profile", "real_name") or optional_text_at(user_info, "real_name"),
+        locale=optional_text_at(user_info, "locale"),
+        zone=optional_text_at(user_info, "tz"),
+        mail=optional_text_at(user_info, "profile", "email") if is_email_confirmed else "",
+        workspace=workspace_name,
+        may_be_guest=any(value_at(user_info, flag) is True for flag in _GUEST_FLAGS),
+    )
+    is_invited = value_at(user_info, "is_invited_user") is True
+    return Profile(hints, _list_homes(user_info), is_person=not is_bot_or_closed, is_invited=is_invited)
 
 
-def _list_homes(person: object) -> tuple[str, ...]:
-    """The workspaces that somebody belongs to. Of another company, Slack may name only the enterprise.
+def _list_homes(user_info: object) -> tuple[str, ...]:
+    """Returns the ids of a user's workspaces. For another company, Slack may give only the enterprise's id.
 
-    In an enterprise, `team_id` is any one workspace, or missing. Somebody in a shared channel is no stranger.
+    In an enterprise, `team_id` is any one workspace, or missing. The flag `is_stranger` does not help,
+    because it is not set for somebody in a shared channel.
     """
-    teams = [team for team in list_at(person, "enterprise_user", "teams") if isinstance(team, str) and team]
-    home = optional_text_at(person, "team_id") or optional_text_at(person, "enterprise_user", "enterprise_id")
+    teams = [
+        team for team in list_at(user_info, "enterprise_user", "teams") if isinstance(team, str) and team
+    ]
+    home = optional_text_at(user_info, "team_id") or optional_text_at(
+        user_info, "enterprise_user", "enterprise_id"
+    )
     return tuple(teams or filter(None, [home]))

@@ -1,4 +1,8 @@
-"""Slack's pickers for people, dates and times. Below each is an input for the same value in words."""
+"""Renders Slack's pickers for people, dates and times, and reads their values.
+
+A form's `Line` says what kind of value it `holds`. It gets one or more pickers, and below them a text box in
+which people can type the same value instead. A picker's name is that of the `Line` with a suffix.
+"""
 
 from __future__ import annotations
 
@@ -16,16 +20,20 @@ from bot.views import Line
 
 
 def render_pickers(field: Line, l10n: Localizer) -> list[tuple[Line, Json]]:
-    """The pickers for an input. They may stay empty, because people can also use words."""
+    """Returns the pickers for an input, each as a `Line` with its name and label, and its Block Kit element.
+
+    All of them are optional, because people can also type the value.
+    """
     pickers = list_pickers(field, l10n)
-    only = Line(f"{field.name}{PICKER_SUFFIX}", field.label, optional=True)
+    single_picker = Line(f"{field.name}{PICKER_SUFFIX}", field.label, optional=True)
+    # Only dates and times have entries in `pickers`, so this input holds a person.
     if not pickers:
-        return [(only, {"type": "users_select"})]
-    if field.holds == "moment" and not pickers[0].value:  # it is exact in every time zone
-        return [(only, {"type": "datetimepicker"})]
+        return [(single_picker, {"type": "users_select"})]
+    if field.holds == "moment" and not pickers[0].value:  # this picker is exact in every time zone
+        return [(single_picker, {"type": "datetimepicker"})]
     if field.holds == "hours":
-        first = replace(pickers[0], label=l10n.words("{label} (start)", label=field.label))
-        pickers = [first, replace(pickers[1], label=l10n.words("{label} (end)", label=field.label))]
+        start_picker = replace(pickers[0], label=l10n.words("{label} (start)", label=field.label))
+        pickers = [start_picker, replace(pickers[1], label=l10n.words("{label} (end)", label=field.label))]
     return [(Line(picker.name, picker.label, optional=True), _render_picker(picker)) for picker in pickers]
 
 
@@ -36,14 +44,17 @@ def _render_picker(picker: Picker) -> Json:
     }
 
 
-def write_missing_errors(fields: tuple[object, ...], l10n: Localizer) -> dict[str, str]:
-    """Errors for required inputs without a value. Slack could only require one of picker and words."""
+def build_required_errors(fields: tuple[object, ...], l10n: Localizer) -> dict[str, str]:
+    """Returns, by name, the error to show if a required input with pickers is left empty.
+
+    We check this ourselves, because Slack cannot require “either the picker or the text box”.
+    """
     lines = (field for field in fields if isinstance(field, Line) and field.holds and not field.optional)
     return {line.name: l10n.words("This field is required.") for line in lines}
 
 
 def read_picked(state: object) -> str | None:
-    """The value of a picker as people would type it; None for other inputs."""
+    """Returns the value of a picker as people would type it; "" if it is empty, and None for other inputs."""
     match value_at(state, "type"):
         case "users_select":
             return (
@@ -61,10 +72,15 @@ def read_picked(state: object) -> str | None:
             return None
 
 
-def find_missing_inputs(fields: Mapping[str, str], sentences: Mapping[str, str]) -> dict[str, str]:
-    """Errors for Slack, which shows them below the pickers."""
+def find_missing_inputs(fields: Mapping[str, str], required_errors: Mapping[str, str]) -> dict[str, str]:
+    """Returns those `required_errors` whose inputs are empty, under their pickers' names.
+
+    Slack then shows each error below the picker.
+    """
     return {
-        f"{name}{PICKER_SUFFIX}": text for name, text in sentences.items() if not fields.get(name, "").strip()
+        f"{name}{PICKER_SUFFIX}": text
+        for name, text in required_errors.items()
+        if not fields.get(name, "").strip()
     }
 
 

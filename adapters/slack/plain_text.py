@@ -1,11 +1,11 @@
-"""Cards as plain text, for notifications and screen readers."""
+"""Renders a card as plain text, which Slack uses for notifications and screen readers."""
 
 from __future__ import annotations
 
 import re
 from typing import assert_never
 
-from adapters.slack.spans import NOTHING, Place, format_instant
+from adapters.slack.spans import EMPTY_PLACEHOLDER, RenderTarget, format_instant
 from adapters.text.blocks import render_plain_lines
 from adapters.text.card_text import prepare_paragraph, shorten_text
 from adapters.text.directions import isolate_rtl_names
@@ -28,74 +28,87 @@ from bot.views import (
     plain,
 )
 
-LONGEST_TEXT = 3900  # chat.update takes 4000
+MAX_TEXT_LENGTH = 3900  # chat.update takes 4000
 
 
-def summarise_card(card: Card, place: Place) -> str:
-    """The card as escaped text with one line per element, without buttons, which do not work there."""
+def render_fallback_text(card: Card, target: RenderTarget) -> str:
+    """Returns the card as escaped text, line by line.
+
+    Buttons are left out, because they do not work there.
+    """
     lines = [
         isolate_rtl_names(card.title),
-        *(line for element in card.body for line in _summarise(element, place)),
+        *(line for element in card.body for line in _format_element(element, target)),
     ]
-    return escape_text("\n".join(line for line in lines if line.strip()) or NOTHING, LONGEST_TEXT)
+    return escape_text(
+        "\n".join(line for line in lines if line.strip()) or EMPTY_PLACEHOLDER, MAX_TEXT_LENGTH
+    )
 
 
-def _summarise(element: Element, place: Place) -> list[str]:
+def _format_element(element: Element, target: RenderTarget) -> list[str]:
     match element:
         case Text():
-            return [_write_spans(element.spans, place)]
+            return [_format_spans(element.spans, target)]
         case Prose(lines=lines):
             return ["".join(run.text for run in runs) for runs in render_plain_lines(lines)]
         case Actions():
             return [element.above]
         case Fields(pairs=pairs, language=language):
-            colon = place.colon(language)
-            return [_write_spans((label, colon, *value), place) for label, value in pairs]
+            colon = target.get_colon(language)
+            return [_format_spans((label, colon, *value), target) for label, value in pairs]
         case Table(header=header, rows=rows):
-            return [" · ".join(header), *(_write_spans(join_cells(row), place) for row in rows)]
+            return [" · ".join(header), *(_format_spans(join_cells(row), target) for row in rows)]
         case Chart(title=title, bars=bars, language=language):
-            colon = place.colon(language)
-            return [title, *(_write_spans((label, f"{colon}{count}"), place) for label, count in bars)]
+            colon = target.get_colon(language)
+            return [title, *(_format_spans((label, f"{colon}{count}"), target) for label, count in bars)]
         case OptionRows(rows=options, language=language):
-            colon = place.colon(language)
-            return [_write_spans(_write_count(row, colon), place) for row in options]
+            colon = target.get_colon(language)
+            return [_format_spans(_format_option_row(row, colon), target) for row in options]
         case Divider():
             return []
         case _:
             assert_never(element)
 
 
-def _write_count(row: OptionRow, colon: str) -> Spans:
-    """Without names, because Slack notifies people whose keywords are in this text."""
+def _format_option_row(row: OptionRow, colon: str) -> Spans:
+    """Returns an option and its count.
+
+    It omits names, because Slack notifies people whose keywords appear here.
+    """
     return (row.label,) if row.count is None else (row.label, f"{colon}{row.count}")
 
 
-def _write_spans(spans: Spans, place: Place) -> str:
-    return "".join([_write_span(span, place) for span in prepare_paragraph(spans)])
+def _format_spans(spans: Spans, target: RenderTarget) -> str:
+    return "".join([_format_span(span, target) for span in prepare_paragraph(spans)])
 
 
-def _write_span(span: Span, place: Place) -> str:
+def _format_span(span: Span, target: RenderTarget) -> str:
     match span:
         case str():
             return span
         case Typed():
-            return place.typed(span.text)
+            return target.format_command(span.text)
         case Moment():
-            return format_instant(span.at, place.zone)
+            return format_instant(span.at, target.zone)
         case _:
             return plain((span,))
 
 
 def join_cells(cells: tuple[Spans, ...]) -> Spans:
-    """A table row as text."""
-    spans = [span for cell in cells for span in (" · ", *(cell or (NOTHING,)))]
+    """Joins the cells of a table row with “ · ”. An empty cell becomes a dash."""
+    spans = [span for cell in cells for span in (" · ", *(cell or (EMPTY_PLACEHOLDER,)))]
     return tuple(spans[1:])
 
 
-_TAIL = re.compile(r"&\w{0,4}$")
+_INCOMPLETE_ENTITY = re.compile(r"&\w{0,4}$")
+"""The start of an entity such as `&amp;` that was cut off at the end of a text."""
 
 
-def escape_text(text: str, most: int) -> str:
-    """Escapes text for a field with markup, and shortens it to `most` characters."""
-    safe = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
-    return safe if len(safe) <= most else _TAIL.sub("", shorten_text(safe, most)[:-1]) + "…"
+def escape_text(text: str, max_length: int) -> str:
+    """Escapes text for a field in which Slack interprets markup, and cuts it to `max_length`."""
+    escaped_text = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
+    return (
+        escaped_text
+        if len(escaped_text) <= max_length
+        else _INCOMPLETE_ENTITY.sub("", shorten_text(escaped_text, max_length)[:-1]) + "…"
+    )

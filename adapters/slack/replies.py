@@ -1,4 +1,17 @@
-"""Decides where a reply appears, and sends it."""
+"""Decides where the reply to a request appears in Slack, and sends it there.
+
+A reply can be a normal message, an *ephemeral* one (which only one person sees, until they reload), a modal
+or the Home tab. After a press or a slash command, Slack gives us a *response_url*, through which we can
+answer, or replace or delete the pressed message. We may have appended "#channel:ts" to it, which identifies
+that message.
+
+A *step* is a private preview or question that its result replaces. These flags of a `Reply` matter here:
+
+- `posted`: the outbox posts the result, so the reply need not be shown.
+- `replaces`, `keeps`: the reply replaces the pressed message, or leaves it as it is.
+- `settles`: it replaces the private message that it comes from permanently.
+- `lasts`: it must survive a reload, so it should not be ephemeral.
+"""
 
 from __future__ import annotations
 
@@ -16,15 +29,15 @@ from adapters.chat.background import send_with_retries
 from adapters.chat.changes import PlatformChanges
 from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.slack import SlackConnection
-from adapters.slack.acts import Mention, Press
-from adapters.slack.api import call_slack, make_client
-from adapters.slack.channels import DIRECT, Channels
-from adapters.slack.errors import retry_after
-from adapters.slack.modals import build_opener_card, render_home, render_modal, renew_inputs
-from adapters.slack.openers import Openers
+from adapters.slack.api import call_slack, create_web_client
+from adapters.slack.channels import DIRECT_MESSAGE_PREFIX, Channels
+from adapters.slack.errors import parse_retry_after
+from adapters.slack.interactions import IncomingMessage, Press
+from adapters.slack.modals import build_opener_card, render_home, render_modal, renew_input_ids
+from adapters.slack.openers import FormOpeners
 from adapters.slack.pictures import drop_picture, has_picture, send_content
 from adapters.slack.render import render_message
-from adapters.slack.spans import Json, Place
+from adapters.slack.spans import Json, RenderTarget
 from bot.domain.refusal import command_hint
 from bot.phrases import Localizer, Localizers
 from bot.ports import Undelivered
@@ -34,15 +47,15 @@ from bot.views import Card, Code, Form, Language, View
 
 log = logging.getLogger("plenary.slack")
 
-ATTEMPTS = 3
-LONGEST_PAUSE = 30.0
-LONGEST_LOOK = 1.0
-"""Seconds: Slack waits for three in all."""
-MOST_PRERENDERED = 250
-"""Enough for a hall that votes at once."""
-MOST_SPOKEN = 10_000
-"""People whose language is remembered."""
-SLACK_HOSTS = frozenset({"hooks.slack.com", "hooks.slack-gov.com"})
+MAX_RESPOND_ATTEMPTS = 3
+MAX_RETRY_PAUSE_SECONDS = 30.0
+CHANNEL_LOOKUP_TIMEOUT_SECONDS = 1.0
+"""It is short, because Slack waits only three seconds for the whole request."""
+MAX_PRERENDERED_CARDS = 250
+"""Enough for a hall full of people who vote at once."""
+MAX_CACHE_ENTRIES = 10_000
+"""How many people's languages are remembered, and how many of our answers to messages."""
+RESPONSE_URL_HOSTS = frozenset({"hooks.slack.com", "hooks.slack-gov.com"})
 
 
 class Replies:
@@ -58,24 +71,26 @@ class Replies:
     ) -> None:
         self._connection = connection
         self._session = session
-        self._client = make_client(session, connection.api_url, connection.bot_token)
+        self._client = create_web_client(session, connection.api_url, connection.bot_token)
         self._channels = channels
         self._localizers = localizers
         self._changes = changes
         self._api_origin = URL(connection.api_url).origin()
-        self.openers = Openers()
+        self.openers = FormOpeners()
         self.proposals = OpenProposals()
-        self._spoken = BoundedDict[str, Language](MOST_SPOKEN)
-        self._answers = BoundedDict[str, str](MOST_SPOKEN)
-        self._prerendered = BoundedDict[str, tuple[Card, Place, Json]](MOST_PRERENDERED)
+        # The language of each user's last reply.
+        self._spoken = BoundedDict[str, Language](MAX_CACHE_ENTRIES)
+        # The `ts` (Slack's message id) of our answer to each message, by `Request.origin`.
+        self._answers = BoundedDict[str, str](MAX_CACHE_ENTRIES)
+        self._prerendered = BoundedDict[str, tuple[Card, RenderTarget, Json]](MAX_PRERENDERED_CARDS)
 
     def prerender(self, view: View, request: Request) -> None:
-        """Raises if the view cannot be rendered. Keeps a card's result, so that it is rendered only once."""
+        """Renders a view in advance, and raises if that fails. A card's result is cached for sending."""
         if isinstance(view, Form):
             self.render_modal(view, request)
             return
-        place = self._make_place(request)
-        self._prerendered[request.id] = (view, place, render_message(view, place))
+        target = self._build_render_target(request)
+        self._prerendered[request.id] = (view, target, render_message(view, target))
 
     def render_message(self, reply: Reply, request: Request) -> Json:
         """Renders a reply for the whole conversation, or only for the person who asked."""
@@ -86,47 +101,62 @@ class Replies:
 
     def _render(self, reply: Reply, request: Request) -> Json:
         """Returns the text and the blocks of a reply. A form becomes a button that opens it."""
-        card, place = reply.view, self._make_place(request)
+        card, target = reply.view, self._build_render_target(request)
         self._spoken[request.identity.user] = card.language
         if isinstance(card, Form):
-            opens = reply.opens or (request.command, *request.args.to_button())
-            command, *args = self.openers.pack(opens, request.identity.user, card.command)
-            card = build_opener_card(card, place, command, tuple(args))
-        kept = self._prerendered.pop(request.id, None)
-        return kept[2] if kept and kept[:2] == (card, place) else render_message(card, place)
+            opener_button = reply.opens or (request.command, *request.args.to_button())
+            command, *args = self.openers.pack(opener_button, request.identity.user, card.command)
+            card = build_opener_card(card, target, command, tuple(args))
+        cached = self._prerendered.pop(request.id, None)
+        # The cache holds (card, target, content). The content is valid only for the same card and target.
+        return cached[2] if cached and cached[:2] == (card, target) else render_message(card, target)
 
     def get_l10n(self, request: Request) -> Localizer:
-        """The language to use while the store is busy: the person's, or the last one used here."""
+        """Returns a localizer without asking the store, which may be busy.
+
+        It has the language of the person's last reply, or otherwise the last one used in this workspace.
+        """
         language = self._spoken.get(request.identity.user) or next(reversed(self._spoken.values()), "")
         return self._localizers(language)
 
-    def render_modal(self, view: View, request: Request, step: str = "") -> Json:
-        """A view as a modal that knows in which conversation it was opened, and by which step."""
+    def render_modal(self, view: View, request: Request, step_url: str = "") -> Json:
+        """Renders a modal that remembers the conversation and the step that it was opened from."""
         channel = "" if request.conversation.personal else request.conversation.id
-        return render_modal(view, self._make_place(request), channel, step)
+        return render_modal(view, self._build_render_target(request), channel, step_url)
 
     async def answer_press(self, press: Press, reply: Reply) -> None:
-        """Shows the answer in the message's place, next to it, in the modal, or in front of the Home tab."""
+        """Shows the reply to a press: in a modal, in place of the pressed message, or next to it."""
         request = press.request
-        if press.view and not press.home:
-            await self.settle_step(press.step, reply, request)
-            await self.update_modal(press.view, reply, request, carry_step(press.step, reply))
-        elif press.view or isinstance(reply.view, Form):
-            await self.open_modal(reply, request, press.trigger, press.response_url, press.step)
+        if press.view_id and not press.is_on_home_tab:
+            # The button is in a modal, so the reply appears there.
+            await self.replace_step(press.step_url, reply, request)
+            await self.update_modal(
+                press.view_id, reply, request, get_remaining_step_url(press.step_url, reply)
+            )
+        elif press.view_id or isinstance(reply.view, Form):
+            # The button is on the Home tab, or the reply is a form.
+            await self.open_modal(reply, request, press.trigger_id, press.response_url, press.step_url)
         elif reply.pressed_card:
             await self._answer_with_note(press.response_url, reply.pressed_card, reply, request)
         elif reply.posted:
-            if reply.settles or (press.ephemeral and not reply.keeps):
-                hinted = await self.add_invite_hint(reply, request)
-                await self._replace_pressed(press.response_url, hinted, request)
+            # The outbox posts the result, so the pressed message is deleted. If the bot cannot post here, a
+            # hint replaces that message instead.
+            if reply.settles or (press.is_ephemeral and not reply.keeps):
+                reply_or_hint = await self.add_invite_hint(reply, request)
+                await self._replace_pressed(press.response_url, reply_or_hint, request)
         else:
-            is_own_ballot = press.ephemeral and not (reply.keeps or reply.public)
-            replaces = reply.replaces or reply.settles or is_own_ballot
-            if reply.lasts and (press.ephemeral or not replaces) and await self.post_lasting(reply, request):
-                if replaces:
+            replaces_ephemeral = press.is_ephemeral and not (reply.keeps or reply.public)
+            should_replace = reply.replaces or reply.settles or replaces_ephemeral
+            # A reply that must last needs a new message, unless it replaces a permanent one.
+            if (
+                reply.lasts
+                and (press.is_ephemeral or not should_replace)
+                and await self.try_post_permanently(reply, request)
+            ):
+                if should_replace:
                     await self.respond(press.response_url, {"delete_original": True})
                 return
-            if replaces:
+            if should_replace:
                 await self._replace_pressed(press.response_url, reply, request)
             else:
                 content = {**self.render_message(reply, request), "replace_original": False}
@@ -134,32 +164,34 @@ class Replies:
 
     async def _answer_with_note(self, url: str, pressed_card: Card, note: Reply, request: Request) -> None:
         """Brings the pressed message up to date, and shows the note to the person who pressed."""
-        current = Reply(pressed_card, public=not request.conversation.personal)
+        updated_message = Reply(pressed_card, public=not request.conversation.personal)
         content = self.render_message(note, request)
-        await self._replace_pressed(url, current, request)
+        await self._replace_pressed(url, updated_message, request)
         await self.respond(url, {**content, "replace_original": False})
 
     async def _replace_pressed(self, url: str, reply: Reply, request: Request) -> None:
-        """Puts the reply in a message's place, or removes the message if the conversation shows the reply."""
+        """Replaces the pressed message with the reply, or deletes it if the outbox posts the result."""
         if reply.posted:
             await self.respond(url, {"delete_original": True})
             return
         sending = self.respond(url, {**self.render_message(reply, request), "replace_original": True})
         if reply.settles and (reference := url.partition("#")[2]):
-            await asyncio.gather(sending, self._note_answer(reference, reply, request))
+            await asyncio.gather(sending, self._record_answer(reference, reply, request))
         else:
             await sending
 
-    async def _note_answer(
+    async def _record_answer(
         self, reference: str, reply: Reply, request: Request, *, is_new: bool = False
     ) -> None:
+        """Records what a private message shows, so that it is edited when a text that it quotes changes."""
         if self._changes:
             await self._changes.record_reply(request.identity, reference, reply, is_new=is_new)
 
-    async def post_lasting(self, reply: Reply, request: Request) -> bool:
-        """Posts an answer in the private conversation; returns False if Slack does not allow that.
+    async def try_post_permanently(self, reply: Reply, request: Request) -> bool:
+        """Posts a reply as a normal message in the private conversation. Returns False if that fails.
 
-        A response_url could also show it to the other person in a direct message between two people.
+        It avoids the response_url, which could also show the reply to the other person in a direct message
+        between two people.
         """
         try:
             await self.post(reply, request)
@@ -168,34 +200,39 @@ class Replies:
             return False
         return True
 
-    async def close_proposal(self, message: str, reply: Reply, request: Request) -> None:
-        """Edits the message with a proposal that typed words have answered."""
-        closed = build_closed_card(reply)
-        content = render_message(closed, self._make_place(request))
+    async def close_proposal(self, message_ts: str, reply: Reply, request: Request) -> None:
+        """Removes the buttons of a proposal (a question before Plenary acts) after a typed answer."""
+        closed_card = build_closed_card(reply)
+        content = render_message(closed_card, self._build_render_target(request))
         channel = request.conversation.id
         with suppress(Undelivered):
-            await call_slack(self._client.chat_update(channel=channel, ts=message, **content))
-            await self._note_answer(f"{channel}:{message}", Reply(closed), request)
+            await call_slack(self._client.chat_update(channel=channel, ts=message_ts, **content))
+            await self._record_answer(f"{channel}:{message_ts}", Reply(closed_card), request)
 
-    async def settle_step(self, step: str, reply: Reply, request: Request) -> None:
-        """Shows the answer of a modal in the place of the message that has opened it."""
-        if step and reply.settles and isinstance(reply.view, Card):
-            await self._replace_pressed(step, reply, request)
+    async def replace_step(self, step_url: str, reply: Reply, request: Request) -> None:
+        """Replaces the step that opened a modal with the modal's result, if the reply `settles` it."""
+        if step_url and reply.settles and isinstance(reply.view, Card):
+            await self._replace_pressed(step_url, reply, request)
 
-    async def update_modal(self, view: str, reply: Reply, request: Request, step: str = "") -> None:
+    async def update_modal(self, view_id: str, reply: Reply, request: Request, step_url: str = "") -> None:
         """Shows a reply in an open modal."""
-        await self.replace_modal(view, renew_inputs(self.render_modal(reply.view, request, step)))
+        await self.replace_modal(view_id, renew_input_ids(self.render_modal(reply.view, request, step_url)))
 
-    async def replace_modal(self, view: str, modal: Json) -> None:
-        await send_content(lambda shown: self._client.views_update(view_id=view, view=shown), modal)
+    async def replace_modal(self, view_id: str, modal: Json) -> None:
+        await send_content(lambda content: self._client.views_update(view_id=view_id, view=content), modal)
 
     async def open_modal(
-        self, reply: Reply, request: Request, trigger: str, response_url: str, step: str = ""
+        self, reply: Reply, request: Request, trigger_id: str, response_url: str, step_url: str = ""
     ) -> None:
-        """Opens a modal within Slack's three seconds. If that fails, posts a button to open it."""
-        modal = self.render_modal(reply.view, request, step)
+        """Opens a modal, which Slack allows for three seconds. If that fails, answers through `response_url`.
+
+        A form then becomes a button that opens it.
+        """
+        modal = self.render_modal(reply.view, request, step_url)
         try:
-            await send_content(lambda shown: self._client.views_open(trigger_id=trigger, view=shown), modal)
+            await send_content(
+                lambda content: self._client.views_open(trigger_id=trigger_id, view=content), modal
+            )
         except Undelivered as error:
             log.warning("a modal did not open: %s", error)
             if response_url:
@@ -203,8 +240,11 @@ class Replies:
                     response_url, {**self.render_message(reply, request), "replace_original": False}
                 )
 
-    async def answer_mention(self, mention: Mention, reply: Reply) -> None:
-        """Answers in the mention's thread, only for the person who wrote it unless the answer is public."""
+    async def answer_message(self, mention: IncomingMessage, reply: Reply) -> None:
+        """Answers a message, in its thread if it has one.
+
+        In a channel, only a public reply is shown to everybody.
+        """
         request, thread = mention.request, mention.thread or None
         if reply.replaces and request.is_edit and request.conversation.personal:
             await self._replace_answer(reply, request, thread)
@@ -223,83 +263,91 @@ class Replies:
         return await send_with_retries(lambda: send_content(lambda fields: method(**fields), message))
 
     async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
-        """Changes our answer to an edited message if this process has sent it; otherwise answers again."""
-        if answer := self._answers.get(request.origin):
+        """Edits our earlier answer to a message that was edited.
+
+        If this process cannot, it posts a new answer.
+        """
+        if answer_ts := self._answers.get(request.origin):
             with suppress(Undelivered):
-                message = {"channel": request.conversation.id, "ts": answer, **self._render(reply, request)}
+                message = {
+                    "channel": request.conversation.id,
+                    "ts": answer_ts,
+                    **self._render(reply, request),
+                }
                 await send_content(lambda fields: self._client.chat_update(**fields), message)
-                self.proposals.remember(request.identity, reply, answer)
-                await self._note_answer(f"{request.conversation.id}:{answer}", reply, request)
+                self.proposals.remember(request.identity, reply, answer_ts)
+                await self._record_answer(f"{request.conversation.id}:{answer_ts}", reply, request)
                 return
         await self.post(reply, request, thread)
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
-        """Posts a public answer in the conversation in which somebody asked."""
+        """Posts the reply as a normal message in the conversation, and remembers it for later edits."""
         message = {"channel": request.conversation.id, "thread_ts": thread, **self._render(reply, request)}
         message |= {"unfurl_links": False, "unfurl_media": False}
-        posted = await self._send_message(self._client.chat_postMessage, message)
+        response = await self._send_message(self._client.chat_postMessage, message)
         if request.origin:
-            self._answers[request.origin] = posted["ts"]
+            self._answers[request.origin] = response["ts"]
         if request.conversation.personal:
-            self.proposals.remember(request.identity, reply, posted["ts"])
-            await self._note_answer(f"{posted['channel']}:{posted['ts']}", reply, request, is_new=True)
+            self.proposals.remember(request.identity, reply, response["ts"])
+            await self._record_answer(f"{response['channel']}:{response['ts']}", reply, request, is_new=True)
 
     async def publish_home(self, view: View, request: Request) -> None:
         """Shows the view on the person's Home tab."""
-        home = render_home(view, self._make_place(request))
+        home = render_home(view, self._build_render_target(request))
         user = request.identity.user
-        await send_content(lambda shown: self._client.views_publish(user_id=user, view=shown), home)
+        await send_content(lambda content: self._client.views_publish(user_id=user, view=content), home)
 
     async def respond(self, url: str, content: Json) -> None:
-        """Posts to a response_url and repeats this after temporary errors. Duplicates are harmless there."""
-        target = find_response_address(url.partition("#")[0], self._api_origin)
-        if target is None:
+        """Posts to a response_url, and retries after temporary errors. Duplicates are harmless there."""
+        checked_url = parse_response_url(url.partition("#")[0], self._api_origin)
+        if checked_url is None:
             log.error("a response_url leads away from Slack")
             return
-        for attempt in range(ATTEMPTS):
-            pause = await self._try_respond(target, content)
+        for attempt in range(MAX_RESPOND_ATTEMPTS):
+            pause = await self._try_respond(checked_url, content)
             if pause is None:
                 return
-            content = drop_picture(content)  # a response_url does not say what it has refused
-            if attempt + 1 < ATTEMPTS:
-                await asyncio.sleep(min(pause, LONGEST_PAUSE))
+            content = drop_picture(content)  # the response does not say whether the picture was the cause
+            if attempt + 1 < MAX_RESPOND_ATTEMPTS:
+                await asyncio.sleep(min(pause, MAX_RETRY_PAUSE_SECONDS))
         log.error("a private answer was not delivered")
 
     async def _try_respond(self, url: URL, content: Json) -> float | None:
         """Tries once. Returns the seconds to wait before the next attempt, or None to stop."""
         body = BytesPayload(orjson.dumps(content), content_type="application/json")
         try:
-            async with self._session.post(url, data=body, allow_redirects=False) as answer:
-                if answer.status == 429:
-                    return retry_after(answer.headers)
-                if answer.status >= 500:
+            async with self._session.post(url, data=body, allow_redirects=False) as response:
+                if response.status == 429:
+                    return parse_retry_after(response.headers)
+                if response.status >= 500:
                     return 1.0
-                if answer.status != 200 and has_picture(content):
+                if response.status != 200 and has_picture(content):
                     return 0.0
-                is_gone = answer.status == 404 and "delete_original" in content  # after a reload
-                if answer.status != 200 and not is_gone:
-                    log.error("a private answer was refused with %d", answer.status)
+                # After a reload, the ephemeral message to delete is already gone.
+                is_gone = response.status == 404 and "delete_original" in content
+                if response.status != 200 and not is_gone:
+                    log.error("a private answer was refused with %d", response.status)
                 return None
         except (TimeoutError, ClientError):
             return 1.0
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:
-        """Makes a public reply private and says how to invite us, if we are not in the channel.
+        """Returns the reply, or a private hint if the bot cannot post it in this conversation.
 
         Slack shows answers to slash commands everywhere, but later messages only in channels that we have
-        joined.
+        joined. In a channel, the hint says how to invite the bot.
         """
-        is_for_all = (reply.public or reply.posted) and not request.conversation.personal
-        if not is_for_all or isinstance(reply.view, Form):
+        is_for_everybody = (reply.public or reply.posted) and not request.conversation.personal
+        if not is_for_everybody or isinstance(reply.view, Form):
             return reply
         try:
-            async with asyncio.timeout(LONGEST_LOOK):
-                if await self._channels.is_joined(request.conversation.id):
+            async with asyncio.timeout(CHANNEL_LOOKUP_TIMEOUT_SECONDS):
+                if await self._channels.can_post(request.conversation.id):
                     return reply
-        except (Undelivered, TimeoutError) as unknown:
-            log.info("whether we are in a channel is not known: %s", unknown)
+        except (Undelivered, TimeoutError) as error:
+            log.info("whether we are in a channel is not known: %s", error)
             return reply
-        if not request.conversation.id.startswith(DIRECT):
+        if not request.conversation.id.startswith(DIRECT_MESSAGE_PREFIX):
             return Reply(self._build_invite_card(reply.view))
         if request.written:  # nobody can invite us here, but both people see the answer to a slash command
             return Reply(reply.view, public=True)
@@ -319,23 +367,32 @@ class Replies:
         )
         return Card(l10n.words("Invite me to this channel"), (invite, *card.body), card.language)
 
-    def _make_place(self, request: Request) -> Place:
-        ours = self._connection
-        return Place(ours.team, self._localizers, request.hints.zone or "UTC", ours.command)
+    def _build_render_target(self, request: Request) -> RenderTarget:
+        connection = self._connection
+        return RenderTarget(
+            connection.team, self._localizers, request.hints.zone or "UTC", connection.command
+        )
 
 
-def carry_step(step: str, reply: Reply) -> str:
-    """The step that a modal still belongs to when it shows this reply; "" if the reply has ended it."""
+def get_remaining_step_url(step_url: str, reply: Reply) -> str:
+    """Returns the step that a modal still belongs to after this reply; "" if the reply ends it."""
     has_ended = reply.settles and isinstance(reply.view, Card) and not reply.view.is_step
-    return "" if has_ended else step
+    return "" if has_ended else step_url
 
 
-def find_response_address(url: str, api_origin: URL) -> URL | None:
-    """Returns a safe address or None, because anybody with an app's secret can sign any response_url."""
+def parse_response_url(url: str, api_origin: URL) -> URL | None:
+    """Returns the URL if it leads to Slack or to the configured API; otherwise None.
+
+    It must be checked, because anybody with an app's secret can sign a payload with any response_url.
+    """
     try:
-        target = URL(url)
+        parsed_url = URL(url)
     except ValueError:
         return None
-    if target.scheme == "https" and target.host in SLACK_HOSTS and target.explicit_port is None:
-        return target
-    return target if target.absolute and target.origin() == api_origin else None
+    if (
+        parsed_url.scheme == "https"
+        and parsed_url.host in RESPONSE_URL_HOSTS
+        and parsed_url.explicit_port is None
+    ):
+        return parsed_url
+    return parsed_url if parsed_url.absolute and parsed_url.origin() == api_origin else None

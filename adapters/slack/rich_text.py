@@ -1,6 +1,11 @@
-"""Reads the shape of what people write in Slack, and gives an input its text to edit.
+"""Converts Slack's formatted text to Plenary's `ProseLine`s, and back again for editing in a modal.
 
-Messages and modals have rich text. A slash command has only mrkdwn.
+Messages and modals have *rich text*: JSON blocks that contain sections, lists, quotations and code. A slash
+command has only *mrkdwn*, Slack's own markup, with `*bold*`, `_italic_` and tags such as `<url|label>`.
+
+A `ProseLine` consists of `Run`s, which are pieces of text with one style. A `style` parameter is a `Run` of
+which only the formatting is used. `named_tags` has the mrkdwn tags of the mentioned channels and user groups
+by id, because rich text lacks their names.
 """
 
 from __future__ import annotations
@@ -12,8 +17,8 @@ from itertools import groupby
 from typing import Any
 
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
-from adapters.slack.shortening import MOST_SECTIONS
-from adapters.slack.spans import QUOTE, write_runs
+from adapters.slack.shortening import MAX_SECTIONS
+from adapters.slack.spans import QUOTE_PREFIX, render_runs
 from adapters.slack.typed_text import decode_text
 from adapters.text.blocks import render_plain_lines
 from adapters.text.emoji_names import replace_emoji_names
@@ -37,192 +42,220 @@ _MRKDWN = re.compile(
     r"`[^`\n]+`|https?://[^\s<]+|(?P<tag><[^<>\n]+>)"
     r"|(?<![^\W_])(?P<mark>[*_])(?=\S)(?P<inner>(?:<[^<>\n]*>|(?!(?P=mark))[^<\n])+)(?<=\S)(?P=mark)(?![^\W_])"
 )
+"""Matches a tag, or bold or italic text.
+
+It also matches inline code and bare URLs, but without a group, so that a `*` or `_` inside them is not read
+as markup.
+"""
 _CODE_BLOCK = re.compile(r"```(.+?)```", re.DOTALL)
-_GUTTER = re.compile(" {2,}")
-_RULE = re.compile(r"[-=─ ]{3,}")
-_TYPED_BOXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
-_APP_TEXTS = ("header", "section", "context")
-TABLES = ("table", "data_table")
+_COLUMN_GAP = re.compile(" {2,}")
+_HORIZONTAL_RULE = re.compile(r"[-=─ ]{3,}")
+_CHECKBOX_PREFIXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
+"""How people type each kind of checkbox at the start of a list item."""
+_APP_TEXT_BLOCK_TYPES = ("header", "section", "context")
+"""The blocks in which apps write their text."""
+TABLE_BLOCK_TYPES = ("table", "data_table")
 
 
-def read_input(block: object) -> Lines:
+def read_rich_text(block: object) -> Lines:
+    """Returns the lines of a rich text block, such as the value of a modal's input."""
     return normalise_lines(_read_block(block, {}))
 
 
 def read_mrkdwn(text: str) -> list[ProseLine]:
     lines: list[ProseLine] = []
     passages = _CODE_BLOCK.split(text)
-    for at, passage in enumerate(passages):
-        if at % 2:
+    for index, passage in enumerate(passages):
+        # `split` puts the content of the code blocks at the odd indexes.
+        if index % 2:
             lines += _read_code([Run(decode_text(passage))])
-        else:  # a code block begins and ends its lines itself
-            words = passage.removeprefix("\n") if at else passage
-            lines += _split_part(_read_mrkdwn(words, Run("")))
+        else:  # the line break after a code block does not make an empty line
+            markup = passage.removeprefix("\n") if index else passage
+            lines += _split_section(_read_inline_markup(markup, Run("")))
     return lines
 
 
-def read_blocks(blocks: Iterable[object], named: Mapping[str, str]) -> list[ProseLine]:
-    """The text of a message's blocks. `named` has the tags of its channels and groups, with their names."""
+def read_blocks(blocks: Iterable[object], named_tags: Mapping[str, str]) -> list[ProseLine]:
+    """Returns the text and tables in a message's blocks."""
     lines: list[ProseLine] = []
     for block in blocks:
         kind = value_at(block, "type")
         if kind == "rich_text":
-            lines += _read_block(block, named)
-        elif kind in TABLES:
-            lines += _read_table(block, named)
-        elif kind in _APP_TEXTS:
+            lines += _read_block(block, named_tags)
+        elif kind in TABLE_BLOCK_TYPES:
+            lines += _read_table(block, named_tags)
+        elif kind in _APP_TEXT_BLOCK_TYPES:
             texts = (value_at(block, "text"), *list_at(block, "fields"), *list_at(block, "elements"))
             lines += (line for text in texts for line in _read_app_text(text, is_heading=kind == "header"))
     return lines
 
 
-def list_unread(blocks: Iterable[object]) -> list[Run]:
-    """The names of pictures, videos and other blocks that have no text to keep."""
+def list_non_text_blocks(blocks: Iterable[object]) -> list[Run]:
+    """Returns the titles of pictures, videos and other blocks that have no text to keep."""
     return [
         Run(optional_text_at(block, "title", "text") or optional_text_at(block, "alt_text"))
         for block in blocks
-        if value_at(block, "type") not in ("rich_text", *TABLES, *_APP_TEXTS, "actions", "divider", "input")
+        if value_at(block, "type")
+        not in ("rich_text", *TABLE_BLOCK_TYPES, *_APP_TEXT_BLOCK_TYPES, "actions", "divider", "input")
     ]
 
 
 def _read_app_text(text: object, *, is_heading: bool) -> list[ProseLine]:
-    words = optional_text_at(text, "text")
-    lines = read_mrkdwn(words) if value_at(text, "type") == "mrkdwn" else _split_part([Run(words)])
+    content = optional_text_at(text, "text")
+    lines = read_mrkdwn(content) if value_at(text, "type") == "mrkdwn" else _split_section([Run(content)])
     return [replace(line, is_heading=is_heading) for line in lines]
 
 
-def _read_table(block: object, named: Mapping[str, str]) -> list[ProseLine]:
-    """Its rows between empty lines, so that it joins no other table."""
-    rows = build_table([_read_cell(cell, named) for cell in list_at(row)] for row in list_at(block, "rows"))
+def _read_table(block: object, named_tags: Mapping[str, str]) -> list[ProseLine]:
+    """Returns a table's rows between two empty lines, so that it does not merge with another table."""
+    rows = build_table(
+        [_read_cell(cell, named_tags) for cell in list_at(row)] for row in list_at(block, "rows")
+    )
     return [ProseLine(()), *rows, ProseLine(())]
 
 
-def _read_cell(cell: object, named: Mapping[str, str]) -> list[Run]:
-    """A cell is rich text, raw text or a number. An empty one may be null."""
+def _read_cell(cell: object, named_tags: Mapping[str, str]) -> list[Run]:
+    """Reads a cell, which is rich text, raw text or a number. An empty one may be null."""
     if value_at(cell, "type") == "rich_text":
-        lines = flatten_lines(normalise_lines(_read_block(cell, named)))
+        lines = flatten_lines(normalise_lines(_read_block(cell, named_tags)))
         return [run for line in lines for run in line.runs]
     number = value_at(cell, "value")
     return [Run(optional_text_at(cell, "text") or (str(number) if isinstance(number, int | float) else ""))]
 
 
 def quote_lines(lines: Iterable[ProseLine]) -> Iterator[ProseLine]:
-    """The lines as a quotation, as in mails. A table stays a table."""
+    """Yields the lines with “> ” in front, as in emails. Table rows and empty lines stay as they are."""
     for line in lines:
         if line.is_row or not line.plain_text.strip():
             yield line
         else:
             (runs,) = render_plain_lines((line,))
-            yield ProseLine((Run(QUOTE), *runs), gap=line.gap)
+            yield ProseLine((Run(QUOTE_PREFIX), *runs), gap=line.gap)
 
 
-def _read_mrkdwn(text: str, look: Run) -> Iterator[Run]:
-    at = 0
+def _read_inline_markup(text: str, style: Run) -> Iterator[Run]:
+    """Yields the runs of mrkdwn without code blocks.
+
+    It calls itself for the inside of bold and italic text.
+    """
+    position = 0
     for markup in _MRKDWN.finditer(text):
         if markup["tag"] or markup["mark"]:
-            yield replace(look, text=decode_text(text[at : markup.start()]))
-            at = markup.end()
+            yield replace(style, text=decode_text(text[position : markup.start()]))
+            position = markup.end()
         if markup["tag"]:
-            yield _read_tag(markup["tag"], look)
+            yield _read_tag(markup["tag"], style)
         elif markup["mark"]:
-            inner = replace(look, bold=True) if markup["mark"] == "*" else replace(look, italic=True)
-            yield from _read_mrkdwn(markup["inner"], inner)
-    yield replace(look, text=decode_text(text[at:]))
+            inner_style = replace(style, bold=True) if markup["mark"] == "*" else replace(style, italic=True)
+            yield from _read_inline_markup(markup["inner"], inner_style)
+    yield replace(style, text=decode_text(text[position:]))
 
 
-def _read_tag(tag: str, look: Run) -> Run:
-    """A link, or the words for a person or a channel."""
+def _read_tag(tag: str, style: Run) -> Run:
+    """Reads a tag in angle brackets: a link, or a mention of a person (@), a channel (#) or a group (!)."""
     if tag[1] in "@#!":
-        return replace(look, text=decode_text(tag))
-    url, _, words = tag[1:-1].partition("|")
-    return _make_link(decode_text(words), url.replace("&amp;", "&"), look)
+        return replace(style, text=decode_text(tag))
+    url, _, label = tag[1:-1].partition("|")
+    return _make_link(decode_text(label), url.replace("&amp;", "&"), style)
 
 
-def _make_link(words: str, url: str, look: Run) -> Run:
+def _make_link(label: str, url: str, style: Run) -> Run:
+    """Returns a link, or plain text if the URL is not one that we link to.
+
+    The URL then follows the label in brackets, unless the label only repeats it.
+    """
     if is_safe_url(url):
-        return replace(look, text=words.strip() or url, url=url)
-    is_plain = words in url or re.sub(r"[^\d+]", "", words) == url.removeprefix("tel:")
-    return replace(look, text=words or url if is_plain else f"{words} ({url})")
+        return replace(style, text=label.strip() or url, url=url)
+    label_repeats_url = label in url or re.sub(r"[^\d+]", "", label) == url.removeprefix("tel:")
+    return replace(style, text=label or url if label_repeats_url else f"{label} ({url})")
 
 
-def _read_block(block: object, named: Mapping[str, str]) -> Iterator[ProseLine]:
+def _read_block(block: object, named_tags: Mapping[str, str]) -> Iterator[ProseLine]:
     for part in list_at(block, "elements"):
         match value_at(part, "type"):
             case "rich_text_list":
-                items = _read_list(part, named)
+                items = _read_list(part, named_tags)
+                # A list with a border is inside a quotation.
                 yield from quote_lines(items) if _number_at(part, "border") else items
             case "rich_text_quote":
-                yield from quote_lines(_split_part(_read_runs(part, named)))
+                yield from quote_lines(_split_section(_read_runs(part, named_tags)))
             case "rich_text_preformatted":
-                yield from _read_code(_read_runs(part, named))
+                yield from _read_code(_read_runs(part, named_tags))
             case _:
-                yield from _split_part(_read_runs(part, named))
+                yield from _split_section(_read_runs(part, named_tags))
 
 
-def _split_part(runs: Iterable[Run]) -> list[ProseLine]:
-    """A part ends its last line itself."""
+def _split_section(runs: Iterable[Run]) -> list[ProseLine]:
+    """Splits runs into lines. A final line break only ends the last line, and adds no empty one."""
     lines = split_into_lines(runs)
     return lines if lines[-1].plain_text else lines[:-1]
 
 
-def _read_list(part: object, named: Mapping[str, str]) -> Iterator[ProseLine]:
+def _read_list(part: object, named_tags: Mapping[str, str]) -> Iterator[ProseLine]:
+    """Yields a list's items. Further lines within an item become ordinary lines."""
     depth = min(_number_at(part, "indent"), MAX_LIST_DEPTH - 1)
     for number, item in enumerate(list_at(part, "elements"), _number_at(part, "offset") + 1):
-        first, *others = split_into_lines(_read_runs(item, named))
+        first, *others = split_into_lines(_read_runs(item, named_tags))
         marker = f"{number}." if value_at(part, "style") == "ordered" else BULLET
-        yield from (_read_box(replace(first, marker=marker, depth=depth)), *others)
+        yield from (_read_checkbox(replace(first, marker=marker, depth=depth)), *others)
 
 
-def _read_box(item: ProseLine) -> ProseLine:
-    for box, typed in _TYPED_BOXES.items():
-        if item.marker == BULLET and item.runs and item.runs[0].text.startswith(typed):
-            first = replace(item.runs[0], text=item.runs[0].text.removeprefix(typed))
-            return replace(item, runs=(first, *item.runs[1:]), marker=box)
+def _read_checkbox(item: ProseLine) -> ProseLine:
+    """Turns a bullet that begins with “[ ]” or “[x]” into a checkbox."""
+    for marker, prefix in _CHECKBOX_PREFIXES.items():
+        if item.marker == BULLET and item.runs and item.runs[0].text.startswith(prefix):
+            first = replace(item.runs[0], text=item.runs[0].text.removeprefix(prefix))
+            return replace(item, runs=(first, *item.runs[1:]), marker=marker)
     return item
 
 
 def _read_code(runs: Iterable[Run]) -> list[ProseLine]:
-    """The lines of a code block. If spaces line its words up in columns, it is a table."""
+    """Returns the lines of a code block, or a table if spaces arrange its text in columns."""
     lines = [*normalise_lines(split_into_lines(runs))]
-    rows = [line for line in lines if not _RULE.fullmatch(line.plain_text)]
-    counts = {len(_GUTTER.findall(row.plain_text.strip())) for row in rows}
+    rows = [line for line in lines if not _HORIZONTAL_RULE.fullmatch(line.plain_text)]
+    gap_counts = {len(_COLUMN_GAP.findall(row.plain_text.strip())) for row in rows}
+    # A table has several rows, each with the same number of gaps, and no “|” or tab.
     if (
         len(rows) < 2
-        or len(counts) > 1
-        or 0 in counts
+        or len(gap_counts) > 1
+        or 0 in gap_counts
         or any({"|", "\t"} & {*row.plain_text} for row in rows)
     ):
         return lines
-    tabbed = [ProseLine(tuple(replace(r, text=_GUTTER.sub("\t", r.text)) for r in row.runs)) for row in rows]
+    tabbed_rows = [
+        ProseLine(tuple(replace(r, text=_COLUMN_GAP.sub("\t", r.text)) for r in row.runs)) for row in rows
+    ]
     return [
         ProseLine(()),
-        *build_table([cell for cell in row.cells if cell] for row in tabbed),
+        *build_table([cell for cell in row.cells if cell] for row in tabbed_rows),
         ProseLine(()),
     ]
 
 
-def _read_runs(section: object, named: Mapping[str, str]) -> Iterator[Run]:
+def _read_runs(section: object, named_tags: Mapping[str, str]) -> Iterator[Run]:
     for element in list_at(section, "elements"):
         bold, italic, strike = (
             value_at(element, "style", name) is True for name in ("bold", "italic", "strike")
         )
-        words, look = _read_words(element, named), Run("", bold, italic)
+        text, style = _read_element_text(element, named_tags), Run("", bold, italic)
         run = (
-            _make_link(words, url, look)
+            _make_link(text, url, style)
             if (url := optional_text_at(element, "url"))
-            else replace(look, text=words)
+            else replace(style, text=text)
         )
-        yield from (Run("~"), run, Run("~")) if strike else (run,)  # unmarked, they would look valid
+        # A `Run` cannot be struck through. Without the tildes, such text would look valid.
+        yield from (Run("~"), run, Run("~")) if strike else (run,)
 
 
-def _read_words(element: object, named: Mapping[str, str]) -> str:
+def _read_element_text(element: object, named_tags: Mapping[str, str]) -> str:
+    """Returns the text of an inline element. A person becomes `<@U123|…>`; their name is filled in later."""
     match element:
         case {"type": "user", "user_id": str(user)}:
             return f"<@{user}|…>"
         case {"type": "channel", "channel_id": str(channel)}:
-            return decode_text(named.get(channel) or f"#{optional_text_at(element, 'name') or '…'}")
+            return decode_text(named_tags.get(channel) or f"#{optional_text_at(element, 'name') or '…'}")
         case {"type": "usergroup", "usergroup_id": str(group)}:
-            return decode_text(named.get(group, "@…"))
+            return decode_text(named_tags.get(group, "@…"))
         case {"type": "broadcast"}:
             return f"@{optional_text_at(element, 'range')}"
         case {"type": "emoji"}:
@@ -238,34 +271,39 @@ def _read_words(element: object, named: Mapping[str, str]) -> str:
 
 
 def _number_at(source: object, name: str) -> int:
+    """Returns the positive integer under this key, or 0."""
     value = value_at(source, name)
     return value if isinstance(value, int) and value > 0 else 0
 
 
-def write_input(lines: Lines) -> dict[str, Any]:
-    """Rich text with real lists, so that people can go on writing them.
+def render_editable_text(lines: Lines) -> dict[str, Any]:
+    """Returns the lines as the initial value of a rich text input, with real lists that people can continue.
 
-    Slack's editor has no tables, headings and boxes, so they are typed as in Markdown.
+    Slack's editor has no tables, headings or checkboxes, so these are written as in Markdown.
     """
     parts: list[dict[str, Any]] = []
-    typed = (line for passage in split_tables(lines) for line in _type_marks(passage))
-    for (kind, depth), same in groupby(typed, lambda line: (line.marker[-1:], line.depth)):
-        group = list(same)
+    editable_lines = (line for passage in split_tables(lines) for line in _spell_out_markdown(passage))
+    # The marker's last character tells the kinds apart: "." for numbers, a bullet, or "" outside a list.
+    for (list_kind, depth), grouped_lines in groupby(
+        editable_lines, lambda line: (line.marker[-1:], line.depth)
+    ):
+        group = list(grouped_lines)
         if parts and group[0].gap:
-            parts.append(_write_section([Run("\n")]))
-        if not kind:
+            parts.append(_render_section([Run("\n")]))
+        if not list_kind:
             runs = [run for line in group for run in (Run("\n\n" if line.gap else "\n"), *line.runs)]
-            parts.append(_write_section(runs[1:]))
+            parts.append(_render_section(runs[1:]))
             continue
-        for at in range(0, len(group), MOST_SECTIONS):
-            number = group[at].number
+        for start in range(0, len(group), MAX_SECTIONS):
+            number = group[start].number
             style = {"style": "ordered", "offset": number - 1} if number else {"style": "bullet"}
-            items = [_write_section(line.runs) for line in group[at : at + MOST_SECTIONS]]
+            items = [_render_section(line.runs) for line in group[start : start + MAX_SECTIONS]]
             parts.append({"type": "rich_text_list", **style, "indent": depth, "elements": items})
     return {"type": "rich_text", "elements": parts}
 
 
-def _type_marks(passage: Lines) -> Iterator[ProseLine]:
+def _spell_out_markdown(passage: Lines) -> Iterator[ProseLine]:
+    """Yields the lines with their tables, headings and checkboxes written out in Markdown."""
     for line in passage:
         if line.is_row:
             runs = (run for cell in line.cells for run in (Run(" "), *map(_escape_pipes, cell), Run(" |")))
@@ -274,8 +312,8 @@ def _type_marks(passage: Lines) -> Iterator[ProseLine]:
                 yield ProseLine((Run("|" + " --- |" * len(line.cells)),))
         elif line.is_heading:
             yield ProseLine((Run("## "), *line.runs), gap=line.gap)
-        elif line.marker in _TYPED_BOXES:
-            yield replace(line, runs=(Run(_TYPED_BOXES[line.marker]), *line.runs), marker=BULLET)
+        elif line.marker in _CHECKBOX_PREFIXES:
+            yield replace(line, runs=(Run(_CHECKBOX_PREFIXES[line.marker]), *line.runs), marker=BULLET)
         else:
             yield line
 
@@ -285,5 +323,5 @@ def _escape_pipes(run: Run) -> Run:
     return replace(run, text=url if run.text == run.url else run.text.replace("|", "\\|"), url=url)
 
 
-def _write_section(runs: Iterable[Run]) -> dict[str, Any]:
-    return {"type": "rich_text_section", "elements": write_runs(runs)}
+def _render_section(runs: Iterable[Run]) -> dict[str, Any]:
+    return {"type": "rich_text_section", "elements": render_runs(runs)}

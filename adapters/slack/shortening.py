@@ -1,4 +1,9 @@
-"""Shortens cards to the size that Slack accepts, from the end. Files and buttons are the last to go."""
+"""Shortens a card's body to the size that Slack accepts, and defines those limits.
+
+Slack limits both the blocks and the characters of a message or view. An element's *weight* is an estimate of
+the characters that it uses. If the body does not fit, buttons get their space first, then links to files, and
+then the other elements from the top, so that the end is cut off. A *part* is one inline element of rich text.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +12,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import TypeVar, assert_never
 
-from adapters.slack.button_data import write_button
+from adapters.slack.button_data import encode_button_value
 from adapters.text.card_text import shorten_text
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.files.chat_lines import find_file_link
@@ -27,161 +32,172 @@ from bot.views import (
     plain,
 )
 
-BUTTONS_A_BLOCK = 8
-"""Slack accepts 25; these are three buttons and a menu with five more."""
-LONGEST_LABEL = 75
-LONGEST_VALUE = 2000
-MOST_LINES = 99  # a table has 100 rows, including its header
-MOST_SECTIONS = 100  # of a rich text or a list
-MOST_COLUMNS = 20
-MOST_PARTS = 1000  # of a rich text
-A_DATE = 80  # characters of a date in mrkdwn
-MOST_ROWS = 10  # options that get blocks of their own
-A_PART = 5  # characters that count for the braces around a span, cell or line
+BUTTONS_PER_BLOCK = 8
+"""Three visible buttons and an overflow menu with five more. Slack would accept 25."""
+MAX_LABEL_LENGTH = 75
+MAX_BUTTON_VALUE_LENGTH = 2000
+MAX_TABLE_ROWS = 99  # Slack allows 100, including the header
+MAX_SECTIONS = 100  # in one rich text block or list
+MAX_TABLE_COLUMNS = 20
+MAX_RICH_TEXT_PARTS = 1000
+DATE_WEIGHT = 80  # the characters of a date in Slack's markup
+MAX_SEPARATE_OPTIONS = 10  # more options share one block, unless they have buttons
+PART_WEIGHT = 5  # the characters counted for the JSON around each span, cell or line
 
 Item = TypeVar("Item")
 
 
 @dataclass(frozen=True, slots=True)
-class Room:
-    """The space that is left in a message or view."""
+class Capacity:
+    """The space that is available in a message or view."""
 
     blocks: int
     characters: int
 
 
 # Slack refuses messages from about 11,000 characters, and counts more than it documents.
-MESSAGE = Room(blocks=50, characters=10_000)
-VIEW = Room(blocks=100, characters=12_000)
+MESSAGE_CAPACITY = Capacity(blocks=50, characters=10_000)
+VIEW_CAPACITY = Capacity(blocks=100, characters=12_000)
+"""The space in a modal or on the Home tab."""
 
 
 @dataclass(slots=True)
-class Spare:
-    """The room that the content leaves. Tables use it for a better layout, so that they push nothing out."""
+class SpareCapacity:
+    """The space that is left after all content is in.
+
+    Tables use it for a better layout, and so displace nothing.
+    """
 
     blocks: int
     characters: int
-    has_table: bool
-    """whether a table block is still allowed"""
+    allows_table: bool
+    """Whether a table block is still allowed. A message can have only one."""
 
-    def take(self, characters: int) -> bool:
+    def try_reserve(self, characters: int) -> bool:
+        """Uses up this many characters if they are left, and returns whether they were."""
         fits = characters <= self.characters
         self.characters -= characters if fits else 0
         return fits
 
 
-def fit_elements(body: tuple[Element, ...], room: Room) -> tuple[tuple[Element, ...], Room]:
-    """Returns the part of `body` that fits, in its order, and the room that it leaves."""
-    if left := _measure_rest(body, room):
-        return body, left
-    blocks = room.blocks
-    characters = room.characters
-    kept: dict[int, Element] = {}
-    for at in _order_by_need(body):
-        element = _shorten(body[at], Room(blocks, characters))
+def fit_elements(body: tuple[Element, ...], capacity: Capacity) -> tuple[tuple[Element, ...], Capacity]:
+    """Returns as much of `body` as fits, in its original order, and the space that is then left."""
+    if remaining := _measure_remaining(body, capacity):
+        return body, remaining
+    blocks = capacity.blocks
+    characters = capacity.characters
+    kept_elements: dict[int, Element] = {}
+    for index in _order_by_priority(body):
+        element = _shorten(body[index], Capacity(blocks, characters))
         if element is not None:
-            kept[at] = element
+            kept_elements[index] = element
             blocks -= _count_blocks(element)
             characters -= _weigh_element(element)
-    return tuple(kept[at] for at in sorted(kept)), Room(blocks, characters)
+    return tuple(kept_elements[index] for index in sorted(kept_elements)), Capacity(blocks, characters)
 
 
-def _order_by_need(body: Sequence[Element]) -> list[int]:
-    """The places of the buttons, of one text's files, and then of everything else."""
-    buttons = [at for at, element in enumerate(body) if isinstance(element, Actions | OptionRows)]
-    files = [at for at, element in enumerate(body) if find_file_link(element)][:MAX_ATTACHED_FILES]
+def _order_by_priority(body: Sequence[Element]) -> list[int]:
+    """Returns the elements' indexes: buttons, then as many files as one text can have, then the rest."""
+    buttons = [index for index, element in enumerate(body) if isinstance(element, Actions | OptionRows)]
+    files = [index for index, element in enumerate(body) if find_file_link(element)][:MAX_ATTACHED_FILES]
     return list(dict.fromkeys((*buttons, *files, *range(len(body)))))
 
 
-def _measure_rest(body: Sequence[Element], room: Room) -> Room | None:
-    """The room that is left if everything fits, as it does on nearly every card."""
-    blocks, characters = room.blocks, room.characters
+def _measure_remaining(body: Sequence[Element], capacity: Capacity) -> Capacity | None:
+    """Returns the space that is left if everything fits, as on nearly every card; otherwise None."""
+    blocks, characters = capacity.blocks, capacity.characters
     for element in body:
         weight = _weigh_element(element)
         blocks -= _count_blocks(element)
         characters -= weight
-        if not _is_whole(element, weight):
+        if not _is_within_element_limits(element, weight):
             return None
-    return Room(blocks, characters) if blocks >= 0 and characters >= 0 else None
+    return Capacity(blocks, characters) if blocks >= 0 and characters >= 0 else None
 
 
-def _is_whole(element: Element, weight: int) -> bool:
+def _is_within_element_limits(element: Element, weight: int) -> bool:
+    """Whether the element respects Slack's limits for its own kind, such as the rows of a table."""
     if isinstance(element, Prose):
-        return _count_parts(element) <= MOST_PARTS
+        return _count_parts(element) <= MAX_RICH_TEXT_PARTS
     if isinstance(element, Table):
-        return len(element.header) <= MOST_COLUMNS and len(element.rows) <= MOST_LINES
-    if isinstance(element, OptionRows) and len(element.rows) > MOST_LINES:
+        return len(element.header) <= MAX_TABLE_COLUMNS and len(element.rows) <= MAX_TABLE_ROWS
+    if isinstance(element, OptionRows) and len(element.rows) > MAX_TABLE_ROWS:
         return False
     if not isinstance(element, Actions | OptionRows):
         return True
     # If all buttons together are this small, so is each of them.
-    return weight <= LONGEST_VALUE or all(map(is_small, element.buttons))
+    return weight <= MAX_BUTTON_VALUE_LENGTH or all(map(has_acceptable_value, element.buttons))
 
 
 def is_compact(options: OptionRows) -> bool:
-    """Whether the options are lines of one block, because there are many and they have no buttons."""
-    return len(options.rows) > MOST_ROWS and not options.buttons
+    """Whether the options share one block, because there are many and they have no buttons."""
+    return len(options.rows) > MAX_SEPARATE_OPTIONS and not options.buttons
 
 
-def is_small(button: Button) -> bool:
+def has_acceptable_value(button: Button) -> bool:
     """Whether Slack accepts the button's complete value. Otherwise the button is left out."""
-    return len(write_button(button.command, button.args)) <= LONGEST_VALUE
+    return len(encode_button_value(button.command, button.args)) <= MAX_BUTTON_VALUE_LENGTH
 
 
-def _shorten(element: Element, room: Room) -> Element | None:
+def _shorten(element: Element, capacity: Capacity) -> Element | None:
     """Returns as much of the element as fits, or None."""
-    if room.blocks < 1:
+    if capacity.blocks < 1:
         return None
     match element:
         case Text(spans=spans):
-            left = _cut_spans(spans, room.characters)
-            return replace(element, spans=left) if left else None
+            kept_spans = _cut_spans(spans, capacity.characters)
+            return replace(element, spans=kept_spans) if kept_spans else None
         case Prose():
-            return _cut_prose(element, room.characters)
+            return _cut_prose(element, capacity.characters)
         case Fields(pairs=pairs):
-            return replace(element, pairs=_take_leading(pairs, _weigh_pair, room.characters))
+            return replace(element, pairs=_take_leading(pairs, _weigh_pair, capacity.characters))
         case Table():
-            return _cut_table(element, room.characters)
+            return _cut_table(element, capacity.characters)
         case Chart(title=title, bars=bars):
-            left_over = room.characters - len(title) - A_PART
+            remaining = capacity.characters - len(title) - PART_WEIGHT
             return (
-                replace(element, bars=_take_leading(bars, _weigh_bar, left_over)) if left_over > 0 else None
+                replace(element, bars=_take_leading(bars, _weigh_bar, remaining)) if remaining > 0 else None
             )
         case OptionRows():
-            return _cut_options(element, room)
+            return _cut_options(element, capacity)
         case Divider():
             return element
         case Actions(buttons=buttons):
-            small = tuple(filter(is_small, buttons))
-            kept = _take_leading(small, _weigh_button, room.characters)[: room.blocks * BUTTONS_A_BLOCK]
-            return replace(element, buttons=kept)
+            usable_buttons = tuple(filter(has_acceptable_value, buttons))
+            kept_buttons = _take_leading(usable_buttons, _weigh_button, capacity.characters)[
+                : capacity.blocks * BUTTONS_PER_BLOCK
+            ]
+            return replace(element, buttons=kept_buttons)
         case _:
             assert_never(element)
 
 
-def _take_leading(items: tuple[Item, ...], weight: Callable[[Item], int], room: int) -> tuple[Item, ...]:
-    """Returns the first items that fit into `room` together."""
+def _take_leading(items: tuple[Item, ...], weigh: Callable[[Item], int], budget: int) -> tuple[Item, ...]:
+    """Returns the first items whose weights add up to at most `budget`."""
     for count, item in enumerate(items):
-        room -= weight(item)
-        if room < 0:
+        budget -= weigh(item)
+        if budget < 0:
             return items[:count]
     return items
 
 
-def _cut_spans(spans: Spans, room: int) -> Spans:
+def _cut_spans(spans: Spans, budget: int) -> Spans:
     """Returns the first spans that fit, and the start of the next one if it is plain text."""
-    kept = _take_leading(spans, lambda span: _weigh_spans((span,)), room)
-    left_over = room - _weigh_spans(kept) - A_PART
-    following = spans[len(kept)] if len(kept) < len(spans) else None
+    kept_spans = _take_leading(spans, lambda span: _weigh_spans((span,)), budget)
+    remaining = budget - _weigh_spans(kept_spans) - PART_WEIGHT
+    next_span = spans[len(kept_spans)] if len(kept_spans) < len(spans) else None
     return (
-        (*kept, shorten_text(following, left_over)) if isinstance(following, str) and left_over > 1 else kept
+        (*kept_spans, shorten_text(next_span, remaining))
+        if isinstance(next_span, str) and remaining > 1
+        else kept_spans
     )
 
 
-def _cut_prose(prose: Prose, room: int) -> Prose | None:
+def _cut_prose(prose: Prose, budget: int) -> Prose | None:
+    """Shortens the text by at least a tenth at a time until it fits. Returns None if nothing of it does."""
     characters = len(prose.words)
-    while not (_weigh_element(prose) <= room and _count_parts(prose) <= MOST_PARTS):
-        characters = min(characters * 9 // 10, room)
+    while not (_weigh_element(prose) <= budget and _count_parts(prose) <= MAX_RICH_TEXT_PARTS):
+        characters = min(characters * 9 // 10, budget)
         if characters <= 0:
             return None
         prose = prose.cut(characters=characters)
@@ -189,32 +205,45 @@ def _cut_prose(prose: Prose, room: int) -> Prose | None:
 
 
 def _count_parts(prose: Prose) -> int:
-    """At most: a gap, a break and a marker for each line, and a host after each link."""
+    """Returns an upper bound for the parts of a text.
+
+    Besides its runs, each line may need a gap, a line break and a list marker, and each link is followed by
+    its host.
+    """
     return sum(3 + len(line.runs) + sum(bool(run.url) for run in line.runs) for line in prose.lines)
 
 
-def _cut_table(table: Table, room: int) -> Table | None:
-    """Returns the columns and rows that fit."""
-    if len(table.header) > MOST_COLUMNS:
+def _cut_table(table: Table, budget: int) -> Table | None:
+    """Returns the columns and rows that fit; None if not even the header does."""
+    if len(table.header) > MAX_TABLE_COLUMNS:
         table = Table(
-            table.header[:MOST_COLUMNS], tuple(row[:MOST_COLUMNS] for row in table.rows), table.language
+            table.header[:MAX_TABLE_COLUMNS],
+            tuple(row[:MAX_TABLE_COLUMNS] for row in table.rows),
+            table.language,
         )
-    left_over = room - _weigh_row(tuple((name,) for name in table.header))
-    rows = _take_leading(table.rows, _weigh_row, left_over)[:MOST_LINES]
-    return replace(table, rows=rows) if left_over >= 0 else None
+    remaining = budget - _weigh_row(tuple((name,) for name in table.header))
+    rows = _take_leading(table.rows, _weigh_row, remaining)[:MAX_TABLE_ROWS]
+    return replace(table, rows=rows) if remaining >= 0 else None
 
 
-def _cut_options(options: OptionRows, room: Room) -> OptionRows:
-    rows = tuple(row for row in options.rows if not row.button or is_small(row.button))
-    kept = replace(options, rows=_take_leading(rows, _weigh_option, room.characters)[:MOST_LINES])
-    return kept if _count_blocks(kept) <= room.blocks else replace(kept, rows=kept.rows[: room.blocks // 2])
+def _cut_options(options: OptionRows, capacity: Capacity) -> OptionRows:
+    """Returns the first options that fit. Unless they share one block, each needs two."""
+    rows = tuple(row for row in options.rows if not row.button or has_acceptable_value(row.button))
+    kept_options = replace(
+        options, rows=_take_leading(rows, _weigh_option, capacity.characters)[:MAX_TABLE_ROWS]
+    )
+    return (
+        kept_options
+        if _count_blocks(kept_options) <= capacity.blocks
+        else replace(kept_options, rows=kept_options.rows[: capacity.blocks // 2])
+    )
 
 
 def _count_blocks(element: Element) -> int:
     if isinstance(element, OptionRows) and not is_compact(element):
         return 2 * len(element.rows)
     if isinstance(element, Actions):
-        return math.ceil(len(element.buttons) / BUTTONS_A_BLOCK) + bool(element.above)
+        return math.ceil(len(element.buttons) / BUTTONS_PER_BLOCK) + bool(element.above)
     return 1
 
 
@@ -224,7 +253,7 @@ def _weigh_element(element: Element) -> int:
             return _weigh_spans(element.spans)
         case Prose():
             cells = sum(line.plain_text.count("\t") for line in element.lines if line.is_row)
-            return len(element.words) + A_PART * (_count_parts(element) + cells)
+            return len(element.words) + PART_WEIGHT * (_count_parts(element) + cells)
         case Actions():
             return len(element.above) + sum(map(_weigh_button, element.buttons))
         case Fields(pairs=pairs):
@@ -232,7 +261,7 @@ def _weigh_element(element: Element) -> int:
         case Table(header=header, rows=rows):
             return _weigh_row(tuple((name,) for name in header)) + sum(map(_weigh_row, rows))
         case Chart(title=title, bars=bars):
-            return len(title) + A_PART + sum(map(_weigh_bar, bars))
+            return len(title) + PART_WEIGHT + sum(map(_weigh_bar, bars))
         case OptionRows(rows=options):
             return sum(map(_weigh_option, options))
         case Divider():
@@ -242,28 +271,28 @@ def _weigh_element(element: Element) -> int:
 
 
 def _weigh_spans(spans: Spans) -> int:
-    return len(plain(spans)) + A_PART * len(spans)
+    return len(plain(spans)) + PART_WEIGHT * len(spans)
 
 
 def _weigh_pair(pair: tuple[str, Spans]) -> int:
     label, value = pair
-    return len(label) + A_PART + _weigh_spans(value)
+    return len(label) + PART_WEIGHT + _weigh_spans(value)
 
 
 def _weigh_row(row: tuple[Spans, ...]) -> int:
-    return sum(_weigh_spans(cell) + A_PART for cell in row)
+    return sum(_weigh_spans(cell) + PART_WEIGHT for cell in row)
 
 
 def _weigh_bar(bar: tuple[str, int]) -> int:
     label, _ = bar
-    return len(label) + 30 + A_PART
+    return len(label) + 30 + PART_WEIGHT
 
 
 def _weigh_option(row: OptionRow) -> int:
-    label = len(row.label) if isinstance(row.label, str) else A_DATE
-    button = _weigh_button(row.button) + LONGEST_LABEL if row.button else 0
-    return label + len(row.names) + 30 + 3 * A_PART + button
+    label = len(row.label) if isinstance(row.label, str) else DATE_WEIGHT
+    button = _weigh_button(row.button) + MAX_LABEL_LENGTH if row.button else 0
+    return label + len(row.names) + 30 + 3 * PART_WEIGHT + button
 
 
 def _weigh_button(button: Button) -> int:
-    return min(len(button.label), LONGEST_LABEL) + len(write_button(button.command, button.args))
+    return min(len(button.label), MAX_LABEL_LENGTH) + len(encode_button_value(button.command, button.args))

@@ -1,4 +1,4 @@
-"""Receives payloads over Socket Mode, if Slack cannot reach us over HTTP."""
+"""Receives payloads over Socket Mode, a WebSocket that we open if Slack cannot reach us over HTTP."""
 
 from __future__ import annotations
 
@@ -28,14 +28,19 @@ class SocketMode:
     """
 
     def __init__(
-        self, app_token: str, api: AsyncWebClient, teams: Mapping[str, SlackConnection], route: Route
+        self,
+        app_token: str,
+        web_client: AsyncWebClient,
+        connections: Mapping[str, SlackConnection],
+        route: Route,
     ) -> None:
         """Opens the socket in the background, and again whenever the connection is lost."""
-        self._teams = teams
+        self._teams = connections
         self._route = route
-        self._client = SocketModeClient(app_token, logger=get_quiet_logger(), web_client=api)
+        self._client = SocketModeClient(app_token, logger=get_quiet_logger(), web_client=web_client)
         self._client.socket_mode_request_listeners.append(self._receive)
-        # It repeats this until it succeeds, so that an outage of Slack does not delay other platforms.
+        # The SDK retries until it connects. That runs as a task, so that an outage of Slack does not delay
+        # other platforms.
         self._opening = asyncio.create_task(self._client.connect())  # type: ignore[no-untyped-call]
 
     async def close(self) -> None:
@@ -44,7 +49,7 @@ class SocketMode:
         await self._client.close()  # type: ignore[no-untyped-call]
 
     async def _receive(self, client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
-        """Acknowledges successful requests only. Slack then shows the person that a request has failed."""
+        """Routes a payload. Only a success is acknowledged, so that Slack shows the person a failure."""
         try:
             answer = await self._route(self._teams, request.payload)
         except RequestRejected as refusal:

@@ -1,6 +1,8 @@
-"""Renders spans as Slack's rich text.
+"""Renders spans (the pieces of a sentence) as Slack's rich text, and has the basics of all renderers.
 
-Rich text is literal: members cannot add mentions or styles, and only complete addresses become links.
+Rich text is literal: members cannot add mentions or styles, and only complete URLs become links. A rich text
+block contains *sections*, and a section contains *parts*: inline elements such as text, a link or a date. A
+*context* block is a line in small type. *mrkdwn* is Slack's own markup.
 """
 
 from __future__ import annotations
@@ -13,8 +15,8 @@ from itertools import groupby
 from typing import Any, assert_never
 from zoneinfo import ZoneInfo
 
-from adapters.slack import COMMAND
-from adapters.slack.shortening import MOST_PARTS, MOST_SECTIONS
+from adapters.slack import DEFAULT_SLASH_COMMAND
+from adapters.slack.shortening import MAX_RICH_TEXT_PARTS, MAX_SECTIONS
 from adapters.text.card_text import prepare_paragraph, shorten_text
 from adapters.text.directions import isolate_rtl_names
 from adapters.text.prose import MAX_URL_LENGTH
@@ -26,104 +28,112 @@ from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong,
 
 Json = dict[str, Any]
 
-NOTHING = "–"
-QUOTE = "> "
+EMPTY_PLACEHOLDER = "–"
+"""Shown in place of an empty text."""
+QUOTE_PREFIX = "> "
 """Begins each line of a quotation in members' text."""
-LONGEST_CONTEXT = 2000
-LONGEST_PART = 3000
-LAST_TIMESTAMP = 10**11
-DATE = "{date_short_pretty}, {time}"
+MAX_CONTEXT_LENGTH = 2000
+MAX_PART_LENGTH = 3000
+MAX_TIMESTAMP = 10**11
+DATE_FORMAT = "{date_short_pretty}, {time}"
 BOLD, CODE = {"bold": True}, {"code": True}
 
-_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
-_CHANNEL = re.compile(r"https://slack\.com/app_redirect\?team=(?P<team>\w+)&channel=(?P<channel>\w+)")
-_PART = re.compile(rf".{{1,{LONGEST_PART}}}(?:(?<=\s)|\Z)|.{{{LONGEST_PART}}}", re.DOTALL)
+_LINKABLE_URL = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
+_CHANNEL_URL = re.compile(r"https://slack\.com/app_redirect\?team=(?P<team>\w+)&channel=(?P<channel>\w+)")
+_TEXT_CHUNK = re.compile(rf".{{1,{MAX_PART_LENGTH}}}(?:(?<=\s)|\Z)|.{{{MAX_PART_LENGTH}}}", re.DOTALL)
+"""As much text as fits into one part. It ends after whitespace if it can."""
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
-    """The workspace in which a card appears, and the time zone for plain text."""
+class RenderTarget:
+    """What a renderer needs to know about where a card will appear."""
 
     team: str
+    """The id of the workspace."""
     localizers: Localizers
     zone: str = "UTC"
-    command: str = COMMAND
+    """The time zone for plain text, in which Slack cannot show each reader their own."""
+    command: str = DEFAULT_SLASH_COMMAND
+    """The workspace's slash command."""
 
-    def typed(self, words: str) -> str:
-        """What people type for the command `words`."""
-        return f"{self.command} {words}"
+    def format_command(self, text: str) -> str:
+        """Returns a command as people type it here, such as “/wg join” for “join”."""
+        return f"{self.command} {text}"
 
-    def colon(self, language: Language) -> str:
-        """The separator between a label and its value."""
+    def get_colon(self, language: Language) -> str:
+        """Returns the separator between a label and its value in this language."""
         return self.localizers(language).words(": ")
 
 
 def format_instant(at: datetime, zone: str) -> str:
-    """Formats a time with the place of an IANA zone, or in UTC if the zone is unknown."""
+    """Formats a time in an IANA zone, followed by the zone's name; in UTC if the zone is unknown."""
     try:
-        local = at.astimezone(ZoneInfo(zone))
+        local_time = at.astimezone(ZoneInfo(zone))
     except (KeyError, ValueError, OSError, OverflowError):
-        local = at.astimezone(UTC)
+        local_time = at.astimezone(UTC)
         zone = "UTC"
-    return f"{local:%Y-%m-%d %H:%M} {describe_zone(zone)}"
+    return f"{local_time:%Y-%m-%d %H:%M} {describe_zone(zone)}"
 
 
-def write_channel_link(team: str, channel: str) -> str:
-    """The address that opens a channel. In its own workspace, a link to it appears as “#name”."""
+def build_channel_link(team: str, channel: str) -> str:
+    """Returns the URL that opens a channel. In its own workspace, a link to it is rendered as “#name”."""
     return f"https://slack.com/app_redirect?team={team}&channel={channel}"
 
 
-def render_plain(text: str, most: int) -> Json:
-    """A text object that shows its text literally, including emoji names."""
+def render_plain_text(text: str, max_length: int) -> Json:
+    """Returns a text object that shows `text` literally, even emoji names, cut to `max_length` characters."""
     return {
         "type": "plain_text",
-        "text": shorten_text(isolate_rtl_names(text), most) if text.strip() else NOTHING,
+        "text": shorten_text(isolate_rtl_names(text), max_length) if text.strip() else EMPTY_PLACEHOLDER,
         "emoji": False,
     }
 
 
 def render_context(text: str) -> Json:
-    """A note in small type."""
-    return {"type": "context", "elements": [render_plain(text, LONGEST_CONTEXT)]}
+    """Returns a block with a note in small type."""
+    return {"type": "context", "elements": [render_plain_text(text, MAX_CONTEXT_LENGTH)]}
 
 
 def render_section(parts: list[Json]) -> Json:
-    """A rich text with one section."""
+    """Returns a rich text block with one section."""
     return {"type": "rich_text", "elements": [{"type": "rich_text_section", "elements": parts}]}
 
 
-def render_label(words: str) -> Json:
-    """A line that labels what follows."""
-    return render_section(_render_literal(words if words.strip() else NOTHING, BOLD))
+def render_label(text: str) -> Json:
+    """Returns a block with one line in bold."""
+    return render_section(_render_literal(text if text.strip() else EMPTY_PLACEHOLDER, BOLD))
 
 
-def write_runs(runs: Iterable[Run]) -> list[Json]:
-    """Members' words. Neighbours that look alike become one part, because Slack counts the parts."""
-    alike = groupby((run for run in runs if run.text), lambda run: replace(run, text=""))
-    joined = (replace(look, text="".join(run.text for run in same)) for look, same in alike)
-    return [part for run in joined for part in _write_run(run)]
+def render_runs(runs: Iterable[Run]) -> list[Json]:
+    """Renders the runs (pieces with one style) of a member's text.
+
+    Neighbours with the same style become one part, because Slack limits the number of parts.
+    """
+    style_groups = groupby((run for run in runs if run.text), lambda run: replace(run, text=""))
+    merged_runs = (replace(style, text="".join(run.text for run in group)) for style, group in style_groups)
+    return [part for run in merged_runs for part in _render_run(run)]
 
 
-def _write_run(run: Run) -> list[Json]:
+def _render_run(run: Run) -> list[Json]:
     style = {name: True for name, is_set in (("bold", run.bold), ("italic", run.italic)) if is_set}
     link = {"type": "link", "url": run.url} if run.url else {}
     return [part | link for part in _render_literal(run.text, style)]
 
 
-def render_lines(lines: list[Spans], place: Place, kind: str = "rich_text_section") -> list[Json]:
-    """Renders a rich text with a section for each line."""
-    sections = [{"type": kind, "elements": parts} for line in lines if (parts := render_spans(line, place))]
-    return [{"type": "rich_text", "elements": sections[:MOST_SECTIONS]}] if sections else []
+def render_lines(lines: list[Spans], target: RenderTarget, kind: str = "rich_text_section") -> list[Json]:
+    """Returns a rich text block with a section of type `kind` for each line; no block if all are empty."""
+    sections = [{"type": kind, "elements": parts} for line in lines if (parts := render_spans(line, target))]
+    return [{"type": "rich_text", "elements": sections[:MAX_SECTIONS]}] if sections else []
 
 
-def render_spans(spans: Spans, place: Place) -> list[Json]:
+def render_spans(spans: Spans, target: RenderTarget) -> list[Json]:
     parts: list[Json] = []
     for span in prepare_paragraph(spans):
-        parts += _render_span(span, place)
-    return parts[:MOST_PARTS]
+        parts += _render_span(span, target)
+    return parts[:MAX_RICH_TEXT_PARTS]
 
 
-def _render_span(span: Span, place: Place) -> list[Json]:
+def _render_span(span: Span, target: RenderTarget) -> list[Json]:
     match span:
         case str():
             return _render_literal(span)
@@ -132,51 +142,53 @@ def _render_span(span: Span, place: Place) -> list[Json]:
         case Code():
             return _render_literal(span.text, CODE)
         case Typed():
-            return _render_literal(place.typed(span.text), CODE)
+            return _render_literal(target.format_command(span.text), CODE)
         case Link():
-            return _render_link(span, place)
+            return _render_link(span, target)
         case Person(name=name, references=references):
-            here = (
+            local_users = (
                 user
                 for platform, team, user in references
-                if (platform, team) == (Platform.SLACK, place.team)
+                if (platform, team) == (Platform.SLACK, target.team)
             )
-            user = next(here, None)
+            user = next(local_users, None)
             return [{"type": "user", "user_id": user}] if user else _render_literal(name)
         case Moment():
-            return [_render_date(span.at, place)]
+            return [_render_date(span.at, target)]
         case _:
             assert_never(span)
 
 
-def _render_link(link: Link, place: Place) -> list[Json]:
-    if len(link.url) > MAX_URL_LENGTH or not _ADDRESS.fullmatch(link.url):
+def _render_link(link: Link, target: RenderTarget) -> list[Json]:
+    """Renders a link. An unusable URL becomes plain text, and a channel of this workspace a mention."""
+    if len(link.url) > MAX_URL_LENGTH or not _LINKABLE_URL.fullmatch(link.url):
         return _render_literal(link.text)
-    if (named := _CHANNEL.fullmatch(link.url)) and named["team"] == place.team:
-        return [{"type": "channel", "channel_id": named["channel"]}]
-    return [{"type": "link", "url": link.url, "text": shorten_text(link.text or link.url, LONGEST_PART)}]
+    if (channel_match := _CHANNEL_URL.fullmatch(link.url)) and channel_match["team"] == target.team:
+        return [{"type": "channel", "channel_id": channel_match["channel"]}]
+    return [{"type": "link", "url": link.url, "text": shorten_text(link.text or link.url, MAX_PART_LENGTH)}]
 
 
 def _render_literal(text: str, style: Json | None = None) -> list[Json]:
+    """Renders text as one part, as several if it is too long, or as none if it is empty."""
     part: Json = {"type": "text", "text": text}
     if style:
         part["style"] = style
-    if 0 < len(text) <= LONGEST_PART:
+    if 0 < len(text) <= MAX_PART_LENGTH:
         return [part]
-    return [part | {"text": words} for words in _PART.findall(text)]
+    return [part | {"text": chunk} for chunk in _TEXT_CHUNK.findall(text)]
 
 
-def render_date_text(at: datetime, place: Place, pattern: str = DATE) -> Json:
-    """The same as `_render_date` for a section or a context, where only mrkdwn can show it."""
-    date = _render_date(at, place)
+def render_date_text(at: datetime, target: RenderTarget, pattern: str = DATE_FORMAT) -> Json:
+    """Renders a time in each reader's zone as mrkdwn, which section and context blocks require for that."""
+    date = _render_date(at, target)
     if date["type"] != "date":
-        return render_plain(date["text"], LONGEST_CONTEXT)
+        return render_plain_text(date["text"], MAX_CONTEXT_LENGTH)
     return {"type": "mrkdwn", "text": f"<!date^{date['timestamp']}^{pattern}|{date['fallback']}>"}
 
 
-def _render_date(at: datetime, place: Place) -> Json:
-    """A time that Slack shows in each reader's zone, unless its year is out of Slack's range."""
-    timestamp, words = int(at.timestamp()), format_instant(at, place.zone)
-    if not 0 <= timestamp < LAST_TIMESTAMP:
-        return {"type": "text", "text": words}
-    return {"type": "date", "timestamp": timestamp, "format": DATE, "fallback": words}
+def _render_date(at: datetime, target: RenderTarget) -> Json:
+    """Renders a time in each reader's zone, or as fixed text if its year is out of Slack's range."""
+    timestamp, fallback_text = int(at.timestamp()), format_instant(at, target.zone)
+    if not 0 <= timestamp < MAX_TIMESTAMP:
+        return {"type": "text", "text": fallback_text}
+    return {"type": "date", "timestamp": timestamp, "format": DATE_FORMAT, "fallback": fallback_text}

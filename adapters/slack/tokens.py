@@ -6,25 +6,27 @@ from dataclasses import dataclass
 
 from aiohttp import ClientSession
 
-from adapters.slack.api import call_slack, make_client
+from adapters.slack.api import call_slack, create_web_client
 from adapters.slack.manifest import list_scopes
 
 
 @dataclass(frozen=True, slots=True)
-class BotToken:
+class BotTokenInfo:
     team: str
-    workspace: str
-    """the name of the workspace"""
-    missing: tuple[str, ...] | None
-    """the scopes of our manifest that the token lacks; None if Slack does not list its scopes"""
+    """The id of the token's workspace."""
+    workspace_name: str
+    missing_scopes: tuple[str, ...] | None
+    """The OAuth scopes of our manifest that the token lacks; None if Slack does not list its scopes."""
 
 
-async def inspect_token(session: ClientSession, api_url: str, token: str) -> BotToken:
-    """Raises the same exceptions as a `Messenger`."""
-    answer = await call_slack(make_client(session, api_url, token).auth_test())
-    listed = answer.headers.get("X-OAuth-Scopes")
-    missing = None
-    if listed is not None:
-        granted = listed.replace(",", " ").split()
-        missing = tuple(scope for scope in list_scopes() if scope not in granted)
-    return BotToken(str(answer["team_id"]), str(answer.get("team") or answer["team_id"]), missing)
+async def inspect_token(session: ClientSession, api_url: str, token: str) -> BotTokenInfo:
+    """Calls `auth.test` with the token. Raises `Undelivered` if that fails."""
+    response = await call_slack(create_web_client(session, api_url, token).auth_test())
+    scopes_header = response.headers.get("X-OAuth-Scopes")
+    missing_scopes = None
+    if scopes_header is not None:
+        granted_scopes = scopes_header.replace(",", " ").split()
+        missing_scopes = tuple(scope for scope in list_scopes() if scope not in granted_scopes)
+    return BotTokenInfo(
+        str(response["team_id"]), str(response.get("team") or response["team_id"]), missing_scopes
+    )

@@ -1,4 +1,8 @@
-"""Reads the text of a message or command, in which Slack encodes links and mentions."""
+"""Decodes the text of a message or command, in which Slack writes links and mentions as tags.
+
+Examples are `<https://example.org|label>`, `<@U123>` for a person, `<#C123|general>` for a channel,
+`<!here>`, and `<!subteam^S123|@leads>` for a user group.
+"""
 
 from __future__ import annotations
 
@@ -7,31 +11,39 @@ import re
 from adapters.chat.addressing import MENTION_PLACEHOLDER
 from adapters.text.emoji_names import replace_emoji_names
 
-_LINK = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
-_CALLED = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]*))?>")
-_UNNAMED = re.compile(r"<@(\w+)>")
+_LINK_TAG = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
+"""A link. Its group is the URL, or the email address without "mailto:"."""
+_CHANNEL_OR_GROUP_TAG = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]*))?>")
+"""Its groups are "#" and the name for a channel, or otherwise the keyword after "!" and the label."""
+_UNLABELLED_USER_TAG = re.compile(r"<@(\w+)>")
 
 
 def decode_text(text: str) -> str:
-    """Returns links, channels and emoji as people see them, and people as <@U123|…> for `insert_names`."""
-    labelled = _UNNAMED.sub(r"<@\1|…>", text)
-    bare = replace_emoji_names(_CALLED.sub(_name_mention, _LINK.sub(r"\1", labelled)))
-    return bare.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
+    """Returns the text with links as bare URLs, and with channels, groups and emoji as people see them.
+
+    A person stays a tag, such as `<@U123|…>`, into which `insert_names` later writes their name.
+    """
+    labelled_text = _UNLABELLED_USER_TAG.sub(r"<@\1|…>", text)
+    decoded_text = replace_emoji_names(
+        _CHANNEL_OR_GROUP_TAG.sub(_format_mention, _LINK_TAG.sub(r"\1", labelled_text))
+    )
+    return decoded_text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
 
 
-def _name_mention(match: re.Match[str]) -> str:
-    """A channel's name, or the name of a group such as @here."""
-    is_channel, channel, everybody, group = match.groups()
+def _format_mention(match: re.Match[str]) -> str:
+    """Returns a channel as “#name”, and a group as “@name”, such as “@here”. An unknown name becomes “…”."""
+    is_channel, channel, keyword, group = match.groups()
     if is_channel:
         return f"#{channel or '…'}"
-    return f"@{group or ('…' if everybody == 'subteam' else everybody)}"
+    return f"@{group or ('…' if keyword == 'subteam' else keyword)}"
 
 
-def mark_mentions(text: str, bot: str) -> str:
-    """Returns the text with `MENTION_PLACEHOLDER` for each mention of the bot."""
-    return re.sub(rf"<@{re.escape(bot)}(?:\|[^<>]*)?>", MENTION_PLACEHOLDER, text)
+def mark_bot_mentions(text: str, bot_id: str) -> str:
+    """Returns the text with a placeholder character in place of each mention of the bot."""
+    return re.sub(rf"<@{re.escape(bot_id)}(?:\|[^<>]*)?>", MENTION_PLACEHOLDER, text)
 
 
 def find_first_mentioned(text: str) -> str:
+    """Returns the id of the first user whom the text mentions, or ""."""
     mention = re.search(r"<@(\w+)", text)
     return mention[1] if mention else ""

@@ -1,4 +1,4 @@
-"""A connected workspace, with everything that we do in it."""
+"""Bundles the objects that serve one connected workspace."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from aiohttp import ClientSession
 
 from adapters.chat.changes import PlatformChanges
 from adapters.slack import SlackConnection
-from adapters.slack.api import make_client
+from adapters.slack.api import create_web_client
 from adapters.slack.channels import Channels
-from adapters.slack.files import Files
+from adapters.slack.files import WorkspaceFiles
 from adapters.slack.messenger import SlackMessenger
 from adapters.slack.people import People
 from adapters.slack.replies import Replies
@@ -19,7 +19,11 @@ from bot.phrases import Localizers
 
 
 class Workspace:
-    """`now` decides when profiles, scopes and the names of channels are read again."""
+    """One workspace's connection, caches and senders.
+
+    `messenger` sends the messages of the outbox, and `replies` answers requests. `now` decides when cached
+    profiles, scopes and channel names expire.
+    """
 
     def __init__(
         self,
@@ -29,9 +33,9 @@ class Workspace:
         now: Callable[[], datetime],
         changes: PlatformChanges | None = None,
     ) -> None:
-        client = make_client(session, connection.api_url, connection.bot_token)
+        client = create_web_client(session, connection.api_url, connection.bot_token)
         self.connection = connection
-        self.files = Files(connection, session, client, now)
+        self.files = WorkspaceFiles(connection, session, client, now)
         self.messenger = SlackMessenger(connection, client, localizers, self.files)
         self.people = People(connection.team, client, now)
         self.channels = Channels(client, now)

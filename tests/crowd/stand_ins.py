@@ -31,9 +31,9 @@ from tests.standins.teams import FakeTeams
 _WITHOUT_HURRY = {
     "adapters.chat.lookup_cache.LOOKUP_TIMEOUT_SECONDS": PATIENCE,
     "adapters.microsoft.TIMEOUT": ClientTimeout(PATIENCE),
-    "adapters.slack.handlers.LONGEST_NOTE": PATIENCE,
-    "adapters.slack.handlers.WAITS": PATIENCE,
-    "adapters.slack.replies.LONGEST_LOOK": PATIENCE,
+    "adapters.slack.handlers.MAX_ACK_DELAY_SECONDS": PATIENCE,
+    "adapters.slack.handlers.ACK_TIMEOUT_SECONDS": PATIENCE,
+    "adapters.slack.replies.CHANNEL_LOOKUP_TIMEOUT_SECONDS": PATIENCE,
     "adapters.teams.api.TIMEOUT": ClientTimeout(PATIENCE),
     "adapters.teams.handlers.LONGEST_SENDING": PATIENCE,
     "adapters.teams.handlers.WAITS": PATIENCE,

@@ -8,7 +8,7 @@ import pytest
 
 from adapters.slack.modals import render_home
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view, summarise_view
 from adapters.teams.spans import Reader
 from bot.domain.groups.groups import Role
@@ -43,7 +43,7 @@ def test_the_author_and_the_first_words_are_the_notification_and_no_heading(room
     room.says("ana", f"update The pilot is finished. {STORY}")
     notice = room.shown("update:1")
 
-    in_slack = render_message(notice, Place("T1", WORDS))
+    in_slack = render_message(notice, RenderTarget("T1", WORDS))
     in_teams = render_view(notice, Reader("UTC", ""), WORDS)
 
     for notification in (in_slack["text"], summarise_view(notice)):
@@ -92,7 +92,7 @@ def test_read_all_goes_on_in_parts_if_one_message_is_too_small(room: Room) -> No
     while "Continue reading" in list_labels(parts[-1]):
         parts.append(room.office.presses("lead", parts[-1], "Continue reading"))
 
-    drawn = repr([render_message(card, Place("T1", WORDS))["blocks"] for card in parts])
+    drawn = repr([render_message(card, RenderTarget("T1", WORDS))["blocks"] for card in parts])
     assert re.findall(r"\bw(\d+)", drawn) == [str(n) for n in range(400)]
 
 
@@ -121,7 +121,7 @@ def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) ->
 
     for command in LISTS:
         card = room.office.chats("lead", command)
-        place = Place("T1", WORDS)
+        place = RenderTarget("T1", WORDS)
         drawn = (
             render_message(card, place),
             render_home(card, place),

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.slack.modals import render_modal
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_localizers
@@ -171,7 +171,7 @@ def test_a_wide_list_has_all_its_menus_in_slack_and_teams(staffed: Office) -> No
     form = show(staffed, f"{header}\n{line}")
     menus = sum(isinstance(field, Choice) for field in form.inputs)
 
-    modal = render_modal(form, Place("T1", load_localizers()), "")
+    modal = render_modal(form, RenderTarget("T1", load_localizers()), "")
     card = render_view(form, Reader("UTC", "T1"), load_localizers())
 
     for shown in (repr(modal), repr(card)):

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from bot.facts.prompts import replan_prompts
 from tests.prompts.prompted import Prompted
 from tests.rigs.office import WORDS
@@ -61,7 +61,7 @@ def test_the_long_weeks_of_several_groups_fit_one_message(tmp_path: Path) -> Non
                 office.says("ben", f"update {group}: Step {number}. {'We met in Goma. ' * 180}")
         (card,) = (one.card for one in office.later(days=8) if one.user == "ana" and "this week" in one.text)
 
-    drawn = repr(render_message(card, Place("T1", WORDS))["blocks"])
+    drawn = repr(render_message(card, RenderTarget("T1", WORDS))["blocks"])
     assert "the end was cut off" not in drawn
     assert drawn.count("Step 5.") == drawn.count("and 5 more") == len(groups)
     rest = {button.args for button in card.buttons if button.command == "updates"}

@@ -11,7 +11,7 @@ from zipfile import ZipFile
 
 import yaml
 
-from adapters.slack.manifest import write_manifest
+from adapters.slack.manifest import build_manifest
 from adapters.teams.manifest import LONGEST_NAME, write_package
 from adapters.text.catalogues import list_shipped_languages
 from tests.standins.teams.people import Json
@@ -65,7 +65,7 @@ def test_a_broken_teams_manifest_or_translation_is_refused(vendors: Vendors) -> 
 
 def test_every_slack_manifest_matches_slacks_types(vendors: Vendors) -> None:
     variants = list(product((URL, "http://127.0.0.1:3978"), BOTH))
-    manifests = [yaml.safe_load(write_manifest(url, socket_mode=mode)) for url, mode in variants]
+    manifests = [yaml.safe_load(build_manifest(url, socket_mode=mode)) for url, mode in variants]
 
     faults = dict(zip(variants, vendors.check_slack_manifests(manifests), strict=True))
 
@@ -79,7 +79,7 @@ def test_a_broken_slack_manifest_is_refused(vendors: Vendors) -> None:
         "should_escape": "should_escaped",
         "type: message": "type: messages",
     }
-    manifest = write_manifest(URL)
+    manifest = build_manifest(URL)
     broken = [yaml.safe_load(manifest.replace(right, wrong)) for right, wrong in mistakes.items()]
 
     faults = vendors.check_slack_manifests(broken)

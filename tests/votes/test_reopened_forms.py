@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 
 from adapters.slack import SlackConnection, payloads
 from adapters.slack.modals import render_modal
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.teams.button_data import parse_button
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
@@ -39,7 +39,7 @@ WORKSPACE = SlackConnection("T1", "A1", "secret", "xoxb-1")
 
 def on_slack(form: Form) -> Sent:
     """The data from Slack if somebody submits the modal unchanged."""
-    view = render_modal(form, Place("T1", WORDS), "")
+    view = render_modal(form, RenderTarget("T1", WORDS), "")
     state = state_of(view["blocks"], {}, {})
     must_be_complete(view["blocks"], state)
     told: dict[str, Any] = {

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 
 from adapters.slack.render import render_message
-from adapters.slack.shortening import MOST_COLUMNS
-from adapters.slack.spans import Place
+from adapters.slack.shortening import MAX_TABLE_COLUMNS
+from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from bot.domain.counting.choices import build_option_key
@@ -35,7 +35,7 @@ LOT = Circumstances(draw_numbers=(7, 42))
 
 def on_slack(card: Card) -> str:
     """The text of a Slack message."""
-    blocks = render_message(card, Place("T1", WORDS))["blocks"]
+    blocks = render_message(card, RenderTarget("T1", WORDS))["blocks"]
     assert block_problems(blocks) == []
     assert not too_much_text(blocks)
     return slack.text_of(blocks)
@@ -71,7 +71,7 @@ def crowded(kind: Kind, options: int, seats: int) -> tuple[Rule, Contest]:
 def joined(rule: Rule, contest: Contest) -> tuple[list[str], dict[str, list[str]]]:
     """All tables of the sheet combined: the header, and each row by its first cell."""
     tables = [e for e in render_count(rule, contest, L10N) if isinstance(e, Table)]
-    assert max(len(table.header) for table in tables) <= MOST_COLUMNS
+    assert max(len(table.header) for table in tables) <= MAX_TABLE_COLUMNS
     assert {table.header[0] for table in tables} == {tables[0].header[0]}
     rows = [[[plain(cell) for cell in row] for row in table.rows] for table in tables]
     first, *others = rows

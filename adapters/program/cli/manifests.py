@@ -28,11 +28,11 @@ def add_commands(app: typer.Typer) -> None:
     def slack(socket_mode: SocketModeOption = False) -> None:
         """Print the manifest of the Slack app for PLENARY_URL."""
         from adapters.program.settings import read_settings
-        from adapters.slack.manifest import write_manifest
+        from adapters.slack.manifest import build_manifest
 
         settings = read_settings()
         url = (settings.url or TRIAL) if socket_mode else settings.address()
-        typer.echo(write_manifest(url, socket_mode=socket_mode), nl=False)
+        typer.echo(build_manifest(url, socket_mode=socket_mode), nl=False)
 
     @manifest.command("teams")
     def teams(

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from adapters.chat.installing import InstallFailure
-from adapters.slack.errors import explain_error_code
-from adapters.slack.installation import explain_refusal
+from adapters.slack.errors import convert_error_code
+from adapters.slack.installation import classify_failure
 from adapters.teams import errors as teams
 from bot.domain.people.people import UnreachableReason
 from bot.ports import (
@@ -70,7 +70,7 @@ TEAMS = [
     ("word", "kind"), [(word, kind) for kind, words in SLACK.items() for word in words.split()]
 )
 def test_a_word_of_slacks_says_how_far_it_reaches(word: str, kind: type[Exception]) -> None:
-    assert type(explain_error_code(word)) is kind
+    assert type(convert_error_code(word)) is kind
 
 
 @pytest.mark.parametrize(
@@ -89,11 +89,11 @@ def test_a_word_of_slacks_says_how_far_it_reaches(word: str, kind: type[Exceptio
 )
 def test_a_refused_installation_says_who_can_help(words: str, why: InstallFailure) -> None:
     errors = (
-        Deferred(1, "oauth.v2.access") if word == "ratelimited" else explain_error_code(word)
+        Deferred(1, "oauth.v2.access") if word == "ratelimited" else convert_error_code(word)
         for word in words.split()
     )
 
-    assert set(map(explain_refusal, errors)) == {why}
+    assert set(map(classify_failure, errors)) == {why}
 
 
 @pytest.mark.parametrize(("status", "code", "kind"), TEAMS)
@@ -126,7 +126,7 @@ def test_the_exact_code_of_teams_tells_that_somebody_has_blocked_us() -> None:
 
 
 def test_a_closed_account_is_told_from_a_closed_channel() -> None:
-    found = {word: explain_error_code(word) for word in ("user_disabled", "is_archived")}
+    found = {word: convert_error_code(word) for word in ("user_disabled", "is_archived")}
 
     assert {word: gone.why for word, gone in found.items() if isinstance(gone, Gone)} == {
         "user_disabled": UnreachableReason.CLOSED,

@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from yarl import URL
 
 from adapters.slack import SlackConnection
-from adapters.slack.replies import find_response_address
+from adapters.slack.replies import parse_response_url
 from bot.requests import Reply
 from bot.views import Actions, Button, Form, Line
 from tests.adapters.slack.rig import CANARY, Scene, card, form_of, scene
@@ -223,7 +223,7 @@ def test_a_tampered_press_is_refused(watched: Scene, place: tuple[Any, ...], val
     ],
 )
 def test_an_address_that_only_looks_like_slacks_is_not_used(url: str) -> None:
-    assert find_response_address(url, URL("https://slack.com")) is None
+    assert parse_response_url(url, URL("https://slack.com")) is None
 
 
 def test_no_answer_goes_anywhere_but_to_slack(watched: Scene, caplog: pytest.LogCaptureFixture) -> None:

@@ -164,7 +164,7 @@ def test_another_host_is_not_asked(slack: FakeSlack, messenger: BlockingMessenge
 @pytest.fixture
 def slow(here: Scene, monkeypatch: pytest.MonkeyPatch) -> Scene:
     """The core answers `save` only after Slack has its acknowledgement."""
-    monkeypatch.setattr("adapters.slack.handlers.WAITS", 0.05)
+    monkeypatch.setattr("adapters.slack.handlers.ACK_TIMEOUT_SECONDS", 0.05)
     here.core.replies["save"] = here.core.replies["preview-update"] = Reply(card("Posted"))
     return here
 
@@ -208,7 +208,7 @@ def test_a_slow_form_is_acknowledged_and_answered_once(here: Scene, monkeypatch:
     here.core.replies["save"] = Reply(card("Posted"))
     here.people.command("UANN", "/wg", "write")
     until(lambda: here.slack.modals("T1", "UANN"))
-    monkeypatch.setattr("adapters.slack.handlers.WAITS", 0.05)
+    monkeypatch.setattr("adapters.slack.handlers.ACK_TIMEOUT_SECONDS", 0.05)
     here.core.waits = True
 
     assert here.people.submit("UANN", {"text": "The stock"}).ok

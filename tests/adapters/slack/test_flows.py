@@ -364,7 +364,7 @@ def test_a_busy_core_is_a_503_that_says_when_to_come_again(here: Scene) -> None:
 
 def _keep_busy(here: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
     """The core does not come to an end, and Slack does not wait for long."""
-    monkeypatch.setattr("adapters.slack.handlers.WAITS", 0.05)
+    monkeypatch.setattr("adapters.slack.handlers.ACK_TIMEOUT_SECONDS", 0.05)
     here.core.waits = True
 
 

@@ -14,8 +14,8 @@ from hypothesis import strategies as st
 
 from adapters.chat.asgi import HttpResponse, RequestRejected, is_deeper_than
 from adapters.slack import SlackConnection
-from adapters.slack.fields import DEEPEST
-from adapters.slack.gate import MOST_BYTES, Gate, answer_challenges, parse_form
+from adapters.slack.fields import MAX_PAYLOAD_DEPTH
+from adapters.slack.gate import MAX_BODY_BYTES, Gate, answer_challenges, parse_form
 from tests.adapters.slack.rig import CANARY, CONNECTION, Routed, form_of, knock, now, signed_headers
 
 FORM = "application/x-www-form-urlencoded"
@@ -125,7 +125,7 @@ def test_twelve_megabytes_of_escapes_are_refused_before_they_are_decoded(
 
 def test_the_largest_body_is_taken_and_one_byte_more_is_not(gate: Gate) -> None:
     empty = b'{"type":"url_verification","challenge":"x","":""}'
-    full = empty[:-2] + b"a" * (MOST_BYTES - len(empty)) + b'"}'
+    full = empty[:-2] + b"a" * (MAX_BODY_BYTES - len(empty)) + b'"}'
     assert knock(gate, full, signed_headers(full, JSON)).status == 200
     assert knock(gate, full + b" ", signed_headers(full + b" ", JSON)).status == 413
 
@@ -265,7 +265,7 @@ def test_whatever_slack_can_encode_is_decoded(fields: dict[str, str]) -> None:
     )
 )
 def test_depth_is_measured_without_recursion(value: Any) -> None:
-    assert not is_deeper_than(value, DEEPEST)
+    assert not is_deeper_than(value, MAX_PAYLOAD_DEPTH)
     for _ in range(3000):
         value = [value]
-    assert is_deeper_than(value, DEEPEST)
+    assert is_deeper_than(value, MAX_PAYLOAD_DEPTH)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import yaml
 
-from adapters.slack.manifest import write_manifest
+from adapters.slack.manifest import build_manifest
 from adapters.slack.payloads import POST_AS_UPDATE, PUT_TO_VOTE
 from tests.rigs.server import ROOT
 
@@ -49,7 +49,7 @@ ADDRESS = "https://wg.example.org/slack/events"
 
 
 def read_manifest() -> dict[str, Any]:
-    return yaml.safe_load(write_manifest("https://wg.example.org/"))
+    return yaml.safe_load(build_manifest("https://wg.example.org/"))
 
 
 def test_it_asks_for_these_scopes_and_no_others() -> None:
@@ -100,7 +100,7 @@ def test_it_uses_http_and_tokens_that_stay() -> None:
 
 @pytest.mark.parametrize(("url", "asked"), [("https://wg.corp", True), ("http://127.0.0.1:3978", False)])
 def test_over_socket_mode_slack_is_given_no_address_to_reach_us_at(url: str, asked: bool) -> None:
-    app = yaml.safe_load(write_manifest(url, socket_mode=asked))
+    app = yaml.safe_load(build_manifest(url, socket_mode=asked))
     settings = app["settings"]
 
     assert settings["socket_mode_enabled"]
@@ -112,7 +112,7 @@ def test_over_socket_mode_slack_is_given_no_address_to_reach_us_at(url: str, ask
 
 
 def test_no_address_is_left_to_fill_in() -> None:
-    assert "PLENARY_URL" not in write_manifest("http://127.0.0.1:3978")
+    assert "PLENARY_URL" not in build_manifest("http://127.0.0.1:3978")
 
 
 @pytest.mark.parametrize(
@@ -120,4 +120,4 @@ def test_no_address_is_left_to_fill_in() -> None:
 )
 def test_what_is_no_address_is_refused(url: str) -> None:
     with pytest.raises(ValueError, match="https"):
-        write_manifest(url)
+        build_manifest(url)

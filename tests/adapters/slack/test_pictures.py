@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from bot.domain.people.people import Platform
 from bot.ports import Address
 from bot.requests import ConversationKey, Reply
@@ -20,7 +20,7 @@ from tests.standins.slack import FakeSlack, text_of
 from tests.standins.slack.blocks import list_pictures
 
 CHANNEL = Address(ConversationKey(Platform.SLACK, "T1", "C1", personal=False), "", "UTC")
-HERE = Place("T1", localizers)
+HERE = RenderTarget("T1", localizers)
 BOTH = pytest.mark.parametrize(("is_fetched", "lines"), [(True, WITH_PICTURE), (False, WITHOUT_PICTURE)])
 
 

@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from adapters.slack.modals import render_home, render_modal
 from adapters.slack.render import render_message
-from adapters.slack.rich_text import read_input, write_input
-from adapters.slack.spans import Place
+from adapters.slack.rich_text import read_rich_text, render_editable_text
+from adapters.slack.spans import RenderTarget
 from adapters.text.catalogues import load_localizers
 from adapters.text.prose import read_markdown
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
@@ -21,7 +21,7 @@ from bot.views import Card, Form, Paragraph
 from tests.standins.slack import mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems
 
-HERE = Place("T1", load_localizers())
+HERE = RenderTarget("T1", load_localizers())
 EN = HERE.localizers("en")
 CUT = "This message is too long for Slack"
 STOCK = "| Depot | Pallets | Tents |\n| --- | --- | --- |\n| Goma | 120 | 7 |\n| Dakar |  | 31 |"
@@ -150,13 +150,13 @@ def test_slack_takes_any_text(pieces: list[str], repeats: int, count: int) -> No
     ],
 )
 def test_an_input_gives_a_text_back_unchanged(markdown: str) -> None:
-    assert write_markdown(read_input(write_input(read_markdown(markdown)))) == markdown
+    assert write_markdown(read_rich_text(render_editable_text(read_markdown(markdown)))) == markdown
 
 
 def test_a_pipe_stays_in_its_cell_in_an_input() -> None:
     lines = read_markdown("| A | B |\n| - | - |\n| yes \\| no | [x \\| y](https://example.org) |")
 
-    assert read_markdown(write_markdown(read_input(write_input(lines)))) == lines
+    assert read_markdown(write_markdown(read_rich_text(render_editable_text(lines)))) == lines
 
 
 @pytest.mark.parametrize(
@@ -177,7 +177,7 @@ def test_a_form_holds_all_of_a_stored_text_or_cannot_be_sent(text: str, is_held:
 
     assert view_problems(modal, "modal") == []
     if is_held:
-        sent = read_input(modal["blocks"][0]["element"]["initial_value"])
+        sent = read_rich_text(modal["blocks"][0]["element"]["initial_value"])
         assert read_markdown(write_markdown(sent)) == read_markdown(text)
     else:
         assert "submit" not in modal

@@ -10,11 +10,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.slack.button_data import parse_button, parse_modal_data
+from adapters.slack.button_data import parse_button_value, parse_modal_data
 from adapters.slack.modals import build_opener_card, render_home, render_modal
 from adapters.slack.plain_text import escape_text
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place, format_instant
+from adapters.slack.spans import RenderTarget, format_instant
 from adapters.slack.typed_text import decode_text
 from adapters.text import catalogues
 from bot.views import (
@@ -49,7 +49,7 @@ from tests.adapters.slack.rig import localizers
 from tests.standins.slack import links, mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems
 
-HERE = Place("T1", localizers, "Europe/Rome")
+HERE = RenderTarget("T1", localizers, "Europe/Rome")
 CUT = "This message is too long for Slack, so the end was cut off."
 CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
@@ -174,7 +174,7 @@ def test_any_card_is_a_message_that_slack_takes(card: Card) -> None:
     assert block_problems(shown["blocks"]) == []
     assert not too_much_text(shown["blocks"])
     assert 0 < len(shown["text"].strip()) <= 4000
-    assert block_problems(render_message(card, HERE, tables=False)["blocks"]) == []
+    assert block_problems(render_message(card, HERE, allows_table=False)["blocks"]) == []
     json.dumps(shown).encode()
 
 
@@ -287,7 +287,7 @@ def test_buttons_carry_their_command_and_have_ids_of_their_own() -> None:
     first, second = _blocks(
         Actions((yes, Button("No", "vote", ("12", "no"), Style.DANGER))), Actions((yes,))
     )[1:]
-    assert [parse_button(button["value"]) for button in first["elements"]] == [
+    assert [parse_button_value(button["value"]) for button in first["elements"]] == [
         ("vote", ("12", "yes")),
         ("vote", ("12", "no")),
     ]
@@ -325,7 +325,7 @@ def test_a_french_label_has_a_french_colon() -> None:
         "Vote 12", (Fields((("Clôture", ("demain",)),), "fr"), Chart("Voix", (("Oui", 3),), "fr")), "fr"
     )
 
-    shown = render_message(card, Place("T1", catalogues.load_localizers()))
+    shown = render_message(card, RenderTarget("T1", catalogues.load_localizers()))
 
     for said in (shown["text"], text_of(shown["blocks"])):
         assert "Clôture\N{NO-BREAK SPACE}: demain" in said

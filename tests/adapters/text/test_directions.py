@@ -8,7 +8,7 @@ import pytest
 
 from adapters.mail.render import Writer
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.catalogues import load_localizers
@@ -60,7 +60,7 @@ def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> 
 
 def test_every_platform_shows_a_result_so() -> None:
     card = Card(f"Passed: {CRESCENT}", RESULT, "en")
-    slack = render_message(card, Place("T1", WORDS), tables=False)
+    slack = render_message(card, RenderTarget("T1", WORDS), allows_table=False)
     letter = Writer(WORDS, "https://plenary.example.org", "UTC").write_mail(card)
     texts = {
         "slack": json.dumps(slack["blocks"], ensure_ascii=False),

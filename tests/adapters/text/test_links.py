@@ -8,7 +8,7 @@ import pytest
 
 from adapters.mail.render import Writer
 from adapters.slack.render import render_message
-from adapters.slack.spans import Place
+from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
 from adapters.teams.spans import Reader
 from adapters.text.card_text import link_urls
@@ -36,7 +36,7 @@ def test_an_address_ends_before_the_signs_of_its_sentence(spans: Spans, shown: S
 def test_slack_and_teams_show_it_as_a_link(style: Style) -> None:
     card = Card("Update", (Text((f"See {PAPER}.",), "en", style),), "en")
 
-    slack = json.dumps(render_message(card, Place("T1", load_localizers()))["blocks"])
+    slack = json.dumps(render_message(card, RenderTarget("T1", load_localizers()))["blocks"])
     assert json.dumps({"type": "link", "url": PAPER, "text": PAPER}) in slack
     if style is not Style.HEADING:
         assert f"]({PAPER})" in json.dumps(render_view(card, Reader("UTC", "T1"), load_localizers())["body"])

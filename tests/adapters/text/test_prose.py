@@ -243,4 +243,7 @@ def test_an_excerpt_is_more_than_a_greeting() -> None:
 def test_a_text_comes_back_from_slacks_input_as_it_went_in() -> None:
     markdown = f"One\n\n**Two**\n\n- a\n    - _b_\n3. [c](<{AWKWARD[0]}>)\n4. d\n\nEnd"
 
-    assert write_markdown(rich_text.read_input(rich_text.write_input(read_markdown(markdown)))) == markdown
+    assert (
+        write_markdown(rich_text.read_rich_text(rich_text.render_editable_text(read_markdown(markdown))))
+        == markdown
+    )

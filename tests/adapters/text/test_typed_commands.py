@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from adapters.mail.render import Writer
-from adapters.slack import COMMAND
+from adapters.slack import DEFAULT_SLASH_COMMAND
 from adapters.teams import NAME
 from adapters.text.catalogues import load_localizers
 from bot.domain.refusal import command_hint, phrase
@@ -75,7 +75,7 @@ def test_names_are_those_of_the_manifests() -> None:
     slack = yaml.safe_load((files("manifest") / "slack.yaml").read_text("utf-8"))
     teams = json.loads((files("manifest") / "teams" / "manifest.json").read_text("utf-8"))
 
-    assert [each["command"] for each in slack["features"]["slash_commands"]] == [COMMAND]
+    assert [each["command"] for each in slack["features"]["slash_commands"]] == [DEFAULT_SLASH_COMMAND]
     assert teams["name"]["short"] == NAME
 
 
