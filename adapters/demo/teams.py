@@ -13,15 +13,15 @@ import orjson
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.lookup_cache import ProfileCache
 from adapters.demo.cast import ChatPerson
-from adapters.teams import NAME, TeamsConnection
+from adapters.teams import DEFAULT_APP_NAME, TeamsConnection
 from adapters.teams.api import Connector
 from adapters.teams.handlers import Handlers
 from adapters.teams.invokes import answer_invoke
 from adapters.teams.messenger import TeamsMessenger
-from adapters.teams.payloads import Arrival, read_activity
+from adapters.teams.payloads import IncomingActivity, read_activity
 from adapters.teams.reference import CHANNEL, PERSONAL, Reference
-from adapters.teams.render import CONTENT_TYPE, render_view
-from adapters.teams.spans import Reader
+from adapters.teams.render import CARD_CONTENT_TYPE, render_view
+from adapters.teams.spans import Audience
 from adapters.text.prose import parse_runs
 from bot.domain.prose import Run
 from bot.phrases import Localizers
@@ -46,8 +46,12 @@ def write_message(card: Card, address: Address, localizers: Localizers, now: dat
     """The Adaptive Card that Teams receives. People who have their own view of it are named in it."""
     is_private = address.person is not None or address.conversation.personal
     voters = tuple(user for *_, user in card.own.readers) if card.own and not is_private else None
-    reader = Reader(
-        address.zone, address.conversation.tenant, "" if is_private else NAME, voters, year=now.year
+    reader = Audience(
+        address.zone,
+        address.conversation.tenant,
+        "" if is_private else DEFAULT_APP_NAME,
+        voters,
+        year=now.year,
     )
     return render_view(card, reader, localizers)
 
@@ -92,18 +96,18 @@ class TeamsPerson(ChatPerson):
 
     async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
         """Writes to the bot. In a channel, people mention it."""
-        mention = {"type": "mention", "text": f"<at>{NAME}</at>", "mentioned": {"id": "28:demo"}}
-        line = text if self.personal else f"<at>{NAME}</at> {text}"
+        mention = {"type": "mention", "text": f"<at>{DEFAULT_APP_NAME}</at>", "mentioned": {"id": "28:demo"}}
+        line = text if self.personal else f"<at>{DEFAULT_APP_NAME}</at> {text}"
         arrival = self._arrive({"type": "message", "text": line}, () if self.personal else (mention,))
         handlers, connector = self._answer(dispatch)
         if reply := await handlers.answer_typed(arrival):
-            await handlers.replies.say(arrival, reply)
+            await handlers.replies.send_reply(arrival, reply)
         return connector.note, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
         value = {"action": action, "trigger": trigger}
         response, note = await self._invoke(dispatch, "adaptiveCard/action", value)
-        return {**response["value"], **_IN_PLACE} if response["type"] == CONTENT_TYPE else note
+        return {**response["value"], **_IN_PLACE} if response["type"] == CARD_CONTENT_TYPE else note
 
     async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> tuple[Payload, Payload | None]:
         """Returns the answer to an invoke, and the message that the bot has sent or edited for it."""
@@ -118,7 +122,7 @@ class TeamsPerson(ChatPerson):
         messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.localizers, self.now)}
         return Handlers(dispatch, self.now, self.localizers, messengers, ProfileCache(self.now)), connector
 
-    def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> Arrival:
+    def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> IncomingActivity:
         user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}
         client = {"type": "clientInfo", "timezone": self.persona.zone, "locale": self.persona.language}
         everywhere = {

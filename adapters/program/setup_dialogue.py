@@ -20,8 +20,8 @@ from adapters.program.setup_questions import QUESTIONS, SLACK, TEAMS, TRIAL, Ans
 from adapters.program.setup_terminal import WrongAnswer, ask, choose, may_write, say
 from adapters.slack import API_URL
 from adapters.slack.manifest import build_creation_link
-from adapters.teams import NAME
-from adapters.teams.manifest import write_package
+from adapters.teams import DEFAULT_APP_NAME
+from adapters.teams.manifest import build_package
 from bot.domain.spelling import find_nearest
 from manifest import list_communities
 
@@ -204,10 +204,10 @@ class Dialogue:
         self._pack_teams_app()
 
     def _pack_teams_app(self) -> None:
-        name = self.answers.get("MICROSOFT_APP_NAME", NAME)
+        name = self.answers.get("MICROSOFT_APP_NAME", DEFAULT_APP_NAME)
         url, app_id = self.answers["PLENARY_URL"], self.answers["MICROSOFT_APP_ID"]
         try:
-            package = write_package(url, app_id, name, at=real_now())
+            package = build_package(url, app_id, name, at=real_now())
         except ValueError as error:
             raise SettingsErrors([str(error)]) from None
         if may_write(self.folder / PACKAGE):

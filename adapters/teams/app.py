@@ -1,4 +1,7 @@
-"""The Teams application. It connects the gate and the messengers, and loads the SDK in the background."""
+"""Assembles the Teams adapter from its HTTP endpoint, its handlers and one messenger for each bot.
+
+Microsoft's Bot Framework SDK is slow to import, so it is loaded in a background thread after the start.
+"""
 
 from __future__ import annotations
 
@@ -18,22 +21,24 @@ from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
 from adapters.teams.gate import Gate, Turns
 from adapters.teams.handlers import Handlers
-from adapters.teams.messenger import Bots, TeamsMessenger
+from adapters.teams.messenger import MultiBotMessenger, TeamsMessenger
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
-from adapters.teams.tokens import Tokens
+from adapters.teams.spans import Audience
+from adapters.teams.tokens import TokenVerifier
 from bot.phrases import Localizers
 from bot.ports import Messenger
 from bot.service.dispatch import Dispatch
 
 DRAIN_SECONDS = 5.0
+"""How long a shutdown waits for replies that have not been sent yet."""
 
 
 class TeamsApp:
-    """Serves POST /api/messages with `asgi`, and sends to every tenant with `shared`.
+    """Implements `ChatApp` for Teams: `asgi` serves POST /api/messages, and `shared` sends to every tenant.
 
-    `now` must be the real time in UTC, because tokens expire by it. `clock` decides when profiles and
-    rosters are read again, and which year a date leaves out. `session` must stay open until `close`.
+    `now` must return the real time in UTC, because it decides when tokens expire. `clock` decides when cached
+    profiles and member lists are read again, and which year is left out of dates. `session` must stay open
+    until `close`.
     """
 
     def __init__(
@@ -41,7 +46,7 @@ class TeamsApp:
         connections: Sequence[TeamsConnection],
         dispatch: Dispatch,
         now: Callable[[], datetime],
-        words: Localizers,
+        localizers: Localizers,
         session: aiohttp.ClientSession,
         limits: RateLimits,
         clock: Callable[[], datetime] | None = None,
@@ -49,47 +54,50 @@ class TeamsApp:
     ) -> None:
         _require_distinct(connections)
         clock = clock or now
-        self._tokens = Tokens(connections, session, now)
+        self._tokens = TokenVerifier(connections, session, now)
         self.logins = {bot.key: MicrosoftLogin(bot.registration, now, session) for bot in connections}
-        bots = {
-            bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), words, clock)
+        messengers_by_app = {
+            bot.app_id: TeamsMessenger(Connector(bot, session, self.logins[bot.key], now), localizers, clock)
             for bot in connections
         }
-        self.shared_messenger: Messenger = Bots(bots)
+        self.shared_messenger: Messenger = MultiBotMessenger(messengers_by_app)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared_messenger for bot in connections}
-        checked = check_rendering(
-            dispatch, lambda view, _: render_view(view, Reader("UTC", ""), words), words
+        checked_dispatch = check_rendering(
+            dispatch, lambda view, _: render_view(view, Audience("UTC", ""), localizers), localizers
         )
-        self._handlers = Handlers(checked, now, words, bots, ProfileCache(clock), changes)
-        self._loading: asyncio.Task[Turns] | None = None
-        self._starting: asyncio.Task[None] | None = None
+        self._handlers = Handlers(
+            checked_dispatch, now, localizers, messengers_by_app, ProfileCache(clock), changes
+        )
+        self._load_task: asyncio.Task[Turns] | None = None
+        self._prepare_task: asyncio.Task[None] | None = None
         self.installer = None
-        self.asgi = Gate(self._tokens, limits, self._handlers, self._turns)
+        self.asgi = Gate(self._tokens, limits, self._handlers, self._get_turns)
 
     async def warm_up(self) -> None:
-        """Starts to prepare what the first requests need, and returns at once."""
-        self._starting = asyncio.create_task(self._prepare())
+        """Starts to fetch the signing keys and to load the SDK, and returns without waiting for them."""
+        self._prepare_task = asyncio.create_task(self._prepare())
 
     async def _prepare(self) -> None:
-        # The keys come first, because loading the SDK blocks the interpreter for longer than a fetch may
-        # take.
+        # Fetch the signing keys first, because loading the SDK blocks the interpreter for longer than the
+        # timeout of that fetch.
         await self._tokens.start()
-        await self._turns()
+        await self._get_turns()
 
     async def close(self) -> None:
-        """Ends what is under way."""
+        """Waits briefly for unsent replies, and ends the background tasks."""
         await self._handlers.replies.close(DRAIN_SECONDS)
         await self._tokens.close()
-        under_way = [task for task in (self._starting, self._loading) if task is not None]
-        await asyncio.gather(*under_way, return_exceptions=True)
+        tasks = [task for task in (self._prepare_task, self._load_task) if task is not None]
+        await asyncio.gather(*tasks, return_exceptions=True)
 
-    async def _turns(self) -> Turns:
-        if self._loading is None:
-            self._loading = asyncio.create_task(asyncio.to_thread(self._load))
-        return await asyncio.shield(self._loading)
+    async def _get_turns(self) -> Turns:
+        """Returns the object that runs activities through the SDK, once the SDK has been loaded."""
+        if self._load_task is None:
+            self._load_task = asyncio.create_task(asyncio.to_thread(self._load_sdk))
+        return await asyncio.shield(self._load_task)
 
-    def _load(self) -> Turns:
-        # By name, because an import statement would load the SDK together with this module.
+    def _load_sdk(self) -> Turns:
+        # Imported by name, because an import statement would load the SDK together with this module.
         turns: Turns = importlib.import_module("adapters.teams.botframework").SdkTurns(self._handlers)
         return turns
 

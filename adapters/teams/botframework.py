@@ -1,8 +1,11 @@
-"""Runs activities through Microsoft's Bot Framework SDK. No other module imports it.
+"""Routes Teams' messages and events to our handlers with Microsoft's Bot Framework SDK.
 
-It takes most of a second to load, so that happens after the start, and ballots never need it. Microsoft has
-archived the SDK. Our own code handles tokens, keys, credentials and sending, so that only this file depends
-on it.
+An *activity* is one message or event from Teams, and a *turn* is the SDK's processing of one activity. The
+SDK calls a method of `_Handler` for each type of activity, and sends replies through `_Adapter`.
+
+The SDK takes most of a second to load, so that happens after the start, and ballots never need it. Microsoft
+has archived it. Our own code therefore handles tokens, keys, credentials and sending, and no other module
+imports it.
 """
 
 from __future__ import annotations
@@ -16,16 +19,18 @@ from botbuilder.schema import Activity, ActivityTypes, ConversationReference, Re
 
 from adapters.chat.asgi import HttpResponse
 from adapters.chat.background import TEMPORARY_ERRORS
-from adapters.teams.handlers import Handlers, find_step
-from adapters.teams.payloads import Arrival, as_text
+from adapters.teams.handlers import Handlers, find_step_id
+from adapters.teams.payloads import IncomingActivity, as_text
 from adapters.teams.reference import Reference
 from adapters.teams.replies import Replies
 from bot.ports import Undelivered
 from bot.requests import Reply
 
-ARRIVAL = "plenary.arrival"
-REPLY = "plenary.reply"
-TARGET = "plenary.target"
+# Keys in `TurnContext.turn_state`: the incoming activity, the `Reply` that is being sent, and the
+# conversation that gets it.
+ACTIVITY_KEY = "plenary.arrival"
+REPLY_KEY = "plenary.reply"
+TARGET_KEY = "plenary.target"
 
 log = logging.getLogger("plenary.teams")
 
@@ -38,35 +43,39 @@ class SdkTurns:
         self._handler = _Handler(handlers)
         self._handlers = handlers
 
-    async def process(self, arrival: Arrival) -> HttpResponse:
-        """A message can be slow, because its answer waits for its files."""
-        if arrival.type == ActivityTypes.message or arrival.is_edit:
-            await self._handlers.run_in_time(arrival, partial(self._run_turn, arrival))
+    async def process(self, activity: IncomingActivity) -> HttpResponse:
+        """Handles the activity, and returns the empty HTTP response that acknowledges it.
+
+        A message can be slow, because its reply waits for the download of its files. It then continues in the
+        background.
+        """
+        if activity.type == ActivityTypes.message or activity.is_edit:
+            await self._handlers.run_in_time(activity, partial(self._run_turn, activity))
         else:
-            await self._run_turn(arrival)
+            await self._run_turn(activity)
         return HttpResponse()
 
-    async def _run_turn(self, arrival: Arrival) -> None:
-        """An undelivered reply is only logged, because the request itself was successful."""
-        turn = TurnContext(self._adapter, _make_sdk_activity(arrival))
-        turn.turn_state[ARRIVAL] = arrival
+    async def _run_turn(self, activity: IncomingActivity) -> None:
+        """Runs one turn. An undelivered reply is only logged, because the request itself was successful."""
+        turn = TurnContext(self._adapter, _make_sdk_activity(activity))
+        turn.turn_state[ACTIVITY_KEY] = activity
         try:
             await self._adapter.run_pipeline(turn, self._handler.on_turn)
         except Undelivered as error:
             log.warning("a reply was not delivered: %s", type(error).__name__)
 
 
-def _make_sdk_activity(arrival: Arrival) -> Activity:
-    """Only passes on the fields that the SDK needs, because it fails on many others."""
-    thread = arrival.thread
+def _make_sdk_activity(activity: IncomingActivity) -> Activity:
+    """Builds the SDK's `Activity` with only the fields that it needs, because it fails on many others."""
+    thread = activity.thread
     fields = {
-        "id": as_text(arrival.raw.get("id")),
-        "type": arrival.type,
-        "name": arrival.name,
-        "action": arrival.raw.get("action") if isinstance(arrival.raw.get("action"), str) else None,
+        "id": as_text(activity.raw.get("id")),
+        "type": activity.type,
+        "name": activity.name,
+        "action": activity.raw.get("action") if isinstance(activity.raw.get("action"), str) else None,
         "channelId": "msteams",
         "serviceUrl": thread.service_url,
-        "from": {"id": arrival.identity.user},
+        "from": {"id": activity.identity.user},
         "recipient": {"id": thread.bot},
         "conversation": {"id": thread.conversation, "conversationType": thread.kind},
     }
@@ -87,20 +96,22 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
     async def send_activities(
         self, context: TurnContext, activities: list[Activity]
     ) -> list[ResourceResponse]:
-        arrival: Arrival = context.turn_state[ARRIVAL]
-        reply: Reply = context.turn_state[REPLY]
-        sent = []
-        for activity in activities:
-            target: Reference = context.turn_state.get(TARGET, arrival.thread)
+        activity: IncomingActivity = context.turn_state[ACTIVITY_KEY]
+        reply: Reply = context.turn_state[REPLY_KEY]
+        responses = []
+        for outgoing in activities:
+            target: Reference = context.turn_state.get(TARGET_KEY, activity.thread)
             message = {
-                "type": activity.type,
-                "summary": activity.summary,
-                "attachments": activity.attachments,
+                "type": outgoing.type,
+                "summary": outgoing.summary,
+                "attachments": outgoing.attachments,
             }
-            if activity.reply_to_id and target == arrival.thread:
-                message["replyToId"] = activity.reply_to_id
-            sent.append(ResourceResponse(id=await self._replies.deliver(arrival, reply, target, message)))
-        return sent
+            if outgoing.reply_to_id and target == activity.thread:
+                message["replyToId"] = outgoing.reply_to_id
+            responses.append(
+                ResourceResponse(id=await self._replies.deliver(activity, reply, target, message))
+            )
+        return responses
 
     async def update_activity(self, context: TurnContext, activity: Activity) -> None:
         raise NotImplementedError("messages are edited by the messenger")
@@ -110,61 +121,71 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
 
 
 class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
-    """Handles each kind of activity. Kinds without a method are ignored."""
+    """Has the methods that the SDK calls for each type of activity. Types without a method are ignored."""
 
     def __init__(self, handlers: Handlers) -> None:
         super().__init__()
         self._handlers = handlers
 
     async def on_message_activity(self, turn_context: TurnContext) -> None:
-        arrival: Arrival = turn_context.turn_state[ARRIVAL]
-        if arrival.by_bot:
+        activity: IncomingActivity = turn_context.turn_state[ACTIVITY_KEY]
+        if activity.is_from_bot:
             return
-        if arrival.data is not None:
-            pressed = await self._handlers.answer_press(arrival, arrival.data)
-            await self._handlers.replies.settle(arrival, find_step(arrival, arrival.data), pressed)
-            await self._say(turn_context, pressed)
-        elif (reply := await self._handlers.answer_typed(arrival)) is not None:
-            await self._say(turn_context, reply)
+        # Teams reports a press on an Action.Submit button as a message.
+        if activity.button_data is not None:
+            press_reply = await self._handlers.answer_press(activity, activity.button_data)
+            await self._handlers.replies.replace_step(
+                activity, find_step_id(activity, activity.button_data), press_reply
+            )
+            await self._send_reply(turn_context, press_reply)
+        elif (reply := await self._handlers.answer_typed(activity)) is not None:
+            await self._send_reply(turn_context, reply)
 
     async def on_message_update_activity(self, turn_context: TurnContext) -> None:
-        arrival: Arrival = turn_context.turn_state[ARRIVAL]
-        if arrival.is_edit:
+        activity: IncomingActivity = turn_context.turn_state[ACTIVITY_KEY]
+        if activity.is_edit:
             await self.on_message_activity(turn_context)
-        elif arrival.is_undeletion and not arrival.by_bot:
-            await self._handlers.note_undeletion(arrival)
+        elif activity.is_undeletion and not activity.is_from_bot:
+            await self._handlers.note_undeletion(activity)
 
     async def on_message_delete_activity(self, turn_context: TurnContext) -> None:
-        arrival: Arrival = turn_context.turn_state[ARRIVAL]
-        if not arrival.by_bot:
-            await self._handlers.note_deletion(arrival)
+        activity: IncomingActivity = turn_context.turn_state[ACTIVITY_KEY]
+        if not activity.is_from_bot:
+            await self._handlers.note_deletion(activity)
 
     async def on_installation_update(self, turn_context: TurnContext) -> None:
-        await self._welcome(turn_context)
+        await self._handle_installation(turn_context)
 
     async def on_conversation_update_activity(self, turn_context: TurnContext) -> None:
-        await self._handlers.note_update(turn_context.turn_state[ARRIVAL])
-        await self._welcome(turn_context)
+        await self._handlers.note_conversation_update(turn_context.turn_state[ACTIVITY_KEY])
+        await self._handle_installation(turn_context)
 
-    async def _welcome(self, turn: TurnContext) -> None:
-        arrival: Arrival = turn.turn_state[ARRIVAL]
-        if arrival.is_removal:
-            await self._handlers.note_removal(arrival)
-        reply = await self._handlers.answer_installation(arrival) if arrival.is_installation else None
+    async def _handle_installation(self, turn: TurnContext) -> None:
+        """Sends a welcome message if the bot was added to the conversation, or records that it was
+        removed.
+        """
+        activity: IncomingActivity = turn.turn_state[ACTIVITY_KEY]
+        if activity.is_removal:
+            await self._handlers.note_removal(activity)
+        reply = await self._handlers.answer_installation(activity) if activity.is_installation else None
         if reply is not None:
-            await self._say(turn, reply)
+            await self._send_reply(turn, reply)
 
-    async def _say(self, turn: TurnContext, reply: Reply) -> None:
-        arrival: Arrival = turn.turn_state[ARRIVAL]
+    async def _send_reply(self, turn: TurnContext, reply: Reply) -> None:
+        """Sends the messages of a reply through the SDK.
+
+        After a temporary error, it retries in the background.
+        """
+        activity: IncomingActivity = turn.turn_state[ACTIVITY_KEY]
         replies = self._handlers.replies
         try:
-            messages = await replies.address_reply(arrival, reply)
+            messages = await replies.route_reply(activity, reply)
         except TEMPORARY_ERRORS:
-            replies.run_later(replies.say(arrival, reply))
+            replies.run_later(replies.send_reply(activity, reply))
             return
-        turn.turn_state[REPLY] = reply
+        turn.turn_state[REPLY_KEY] = reply
         for target, message in messages:
-            turn.turn_state[TARGET] = target
-            activity = Activity(type=ActivityTypes.message, summary=message["summary"])
-            activity.attachments = message["attachments"]
-            await turn.send_activity(activity)
+            turn.turn_state[TARGET_KEY] = target
+            outgoing = Activity(type=ActivityTypes.message, summary=message["summary"])
+            outgoing.attachments = message["attachments"]
+            await turn.send_activity(outgoing)

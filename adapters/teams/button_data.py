@@ -1,4 +1,14 @@
-"""The data that we store in buttons and forms, and read again when Teams sends it back."""
+"""Defines the data that buttons and forms carry, and parses it when Teams sends it back.
+
+A button carries a command and its arguments. A form carries `fields` (hidden and default values), and Teams
+adds the value of each input under its id:
+
+    {"command": "vote", "args": ["7", "1"]}
+    {"command": "putvote", "fields": {"question": ""}, "input.question": "Shall we meet?"}
+
+The constants ending in `_KEY` are further keys of this data. A *refresh* is the automatic request with which
+a Teams client fetches its user's personal view of a shared message.
+"""
 
 from __future__ import annotations
 
@@ -9,67 +19,86 @@ from adapters.chat.asgi import RequestRejected
 from adapters.chat.form_values import read_submitted_values
 from adapters.chat.json_fields import is_storable_text
 from adapters.chat.ranking import is_rank_field, parse_rank_value
-from adapters.teams.payloads import LONGEST_NAME, Json, as_object, as_text
+from adapters.teams.payloads import MAX_NAME_LENGTH, Json, as_object, as_text
 from adapters.text.emoji_names import replace_emoji_names
 from bot.requests import Args
 
-VERB = "plenary"
-"""Marks our own card actions among those of other apps."""
-INPUT = "input."
-"""Prefix for the ids of inputs, so that none of them can replace `command`, `args` or `fields`."""
-MENU = "menu"
-"""The data of an action that names a menu of the card. Its choice is the last argument."""
-CHOICES = "choices"
-"""The data of each choice, if the choices of that menu differ in more."""
-ONCE = "once"
-"""A value that identifies a shown form, because Teams gives every submission a new id."""
-REFRESHED = "refreshed"
-"""The data of an action that marks the people for whom Teams refreshes the message."""
-LENGTH_OF_MARK = 4
-STEP = "step"
-"""The data of an action on a step: `THIS_MESSAGE`, or in a dialog the id of the message behind it."""
+ACTION_VERB = "plenary"
+"""The `verb` of our card actions, which distinguishes them from those of other apps."""
+INPUT_ID_PREFIX = "input."
+"""Begins the id of each form input, so that no input can overwrite `command`, `args` or `fields`."""
+MENU_KEY = "menu"
+"""Holds the id of a drop-down menu on the card. The value chosen there becomes the last argument."""
+CHOICES_KEY = "choices"
+"""Holds the command and arguments of each choice of a menu, if they differ in more than the last argument."""
+FORM_ID_KEY = "once"
+"""Holds a random id of the rendered form, because Teams gives each submission of the same form a new id."""
+REFRESHED_USERS_KEY = "refreshed"
+"""Holds the joined `hash_user_id` values of the people for whom Teams refreshes the message.
+
+It is only set if Teams may not refresh the message for every voter.
+"""
+USER_HASH_LENGTH = 4
+STEP_KEY = "step"
+"""Set in the buttons of a step, which is a private preview, question or form that its result replaces.
+
+It holds `THIS_MESSAGE`, or in a dialog the id of the message that opened the dialog.
+"""
 THIS_MESSAGE = "this"
-OWN_VIEW = "own"
-"""The data of the action with which a client asks for its reader's own view of a message."""
+OWN_VIEW_KEY = "own"
+"""Set in the action with which a client requests its user's personal view of a shared message."""
 
 
-def mark_person(user: str) -> str:
-    """A short mark for a person's id, so that sixty of them fit into each button."""
+def hash_user_id(user: str) -> str:
+    """Returns a four-character hash of a user's id, so that sixty of them fit into each button."""
     return b64encode(sha256(user.encode("utf-8", "replace")).digest()[:3]).decode()
 
 
 def parse_button(data: object) -> tuple[str, Args]:
-    """Returns the command and arguments of one of our buttons or forms."""
+    """Returns the command and arguments of a pressed button or a submitted form.
+
+    Raises `RequestRejected` if the data is malformed.
+    """
     values = as_object(data)
-    if CHOICES in values:
-        chosen = as_text(values.get(as_text(values.get(MENU))))
-        values = as_object(as_object(values[CHOICES]).get(chosen))
+    if CHOICES_KEY in values:
+        choice = as_text(values.get(as_text(values.get(MENU_KEY))))
+        values = as_object(as_object(values[CHOICES_KEY]).get(choice))
     command, args, fields = values.get("command"), values.get("args"), values.get("fields")
-    if not isinstance(command, str) or len(command) > LONGEST_NAME:
+    if not isinstance(command, str) or len(command) > MAX_NAME_LENGTH:
         raise RequestRejected(400, "the action names no command")
     if isinstance(fields, dict):
-        inputs = {key.removeprefix(INPUT): value for key, value in values.items() if key.startswith(INPUT)}
-        named = {**fields, **{name: _read_input(name, value) for name, value in inputs.items()}}
-        if all(map(is_storable_text, named.values())):
-            return command, Args.from_form(read_submitted_values(named))
+        inputs = {
+            key.removeprefix(INPUT_ID_PREFIX): value
+            for key, value in values.items()
+            if key.startswith(INPUT_ID_PREFIX)
+        }
+        form_values = {**fields, **{name: _read_input(name, value) for name, value in inputs.items()}}
+        if all(map(is_storable_text, form_values.values())):
+            return command, Args.from_form(read_submitted_values(form_values))
     elif isinstance(args, list):
-        tokens = [*args, values.get(as_text(values[MENU]))] if MENU in values else args
+        tokens = [*args, values.get(as_text(values[MENU_KEY]))] if MENU_KEY in values else args
         if all(map(is_storable_text, tokens)):
             return command, Args.from_button(*tokens)
     raise RequestRejected(400, "the action's arguments are not texts")
 
 
 def _read_input(name: str, value: object) -> object:
-    """The value of an input. Some clients send numbers instead of text."""
+    """Returns the normalised value of an input. Some clients send a rank as a number instead of a string."""
     if is_rank_field(name) and isinstance(value, int | float) and not isinstance(value, bool):
         value = f"{value:g}"
     return parse_rank_value(name, replace_emoji_names(value)) if isinstance(value, str) else value
 
 
-def loses_answer(data: Json, sender: str) -> bool:
-    """Whether the answer to this press disappears when the message changes, without a refresh."""
-    marks = data.get(REFRESHED)
-    if not isinstance(marks, str):
+def is_reply_temporary(data: Json, sender: str) -> bool:
+    """Whether the reply to this press disappears when the message is edited.
+
+    That happens if Teams does not refresh the message for the sender.
+    """
+    joined_hashes = data.get(REFRESHED_USERS_KEY)
+    if not isinstance(joined_hashes, str):
         return False
-    refreshed = (marks[at : at + LENGTH_OF_MARK] for at in range(0, len(marks), LENGTH_OF_MARK))
-    return mark_person(sender) not in refreshed
+    hashes = (
+        joined_hashes[start : start + USER_HASH_LENGTH]
+        for start in range(0, len(joined_hashes), USER_HASH_LENGTH)
+    )
+    return hash_user_id(sender) not in hashes

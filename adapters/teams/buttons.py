@@ -1,4 +1,9 @@
-"""Renders buttons, with labels and rows that fit on a phone."""
+"""Renders buttons as Adaptive Card actions, with labels and rows that fit on a phone.
+
+A `Block` is one JSON element of a card. The `data` of an action is what Teams sends back when it is pressed.
+A *dialog* is a pop-up window that shows a card. A *refresh* is the automatic request with which a Teams
+client fetches its user's personal view of a shared message, such as their ballot.
+"""
 
 from __future__ import annotations
 
@@ -8,182 +13,255 @@ from functools import lru_cache
 from os.path import commonprefix
 
 from adapters.chat.form_values import build_hidden_fields
-from adapters.teams.button_data import CHOICES, MENU, ONCE, OWN_VIEW, REFRESHED, VERB, mark_person
+from adapters.teams.button_data import (
+    ACTION_VERB,
+    CHOICES_KEY,
+    FORM_ID_KEY,
+    MENU_KEY,
+    OWN_VIEW_KEY,
+    REFRESHED_USERS_KEY,
+    hash_user_id,
+)
 from adapters.teams.inputs import list_defaults, render_choices
 from adapters.teams.lines import Block
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.text.card_text import shorten_text
 from adapters.text.directions import isolate_rtl_names
 from bot.phrases import Localizer
 from bot.views import Actions, Button, Element, Fields, Form, Own, Style, plain
 
-MOST_ACTIONS = 6  # in a row; Teams hides further ones
-WIDEST_ROW = 36  # characters; phones cut the labels in wider rows
-EDGES = 4  # of a button, in characters
-LONGEST_LABEL = WIDEST_ROW - EDGES
-SHORT_LABEL = 20  # characters of a label that is written out above its button
+MAX_BUTTONS_PER_ROW = 6  # Teams hides further ones
+MAX_ROW_WIDTH = 36  # characters; phones cut the labels in wider rows
+BUTTON_PADDING = 4  # characters that a button needs besides its label
+MAX_LABEL_LENGTH = MAX_ROW_WIDTH - BUTTON_PADDING
+SHORT_LABEL_LENGTH = 20  # of a shortened label, whose full text is shown above the buttons
 CACHE_SIZE = 32
-"""Titles and rows of buttons to keep, because all voters get the same. Nobody may change these blocks."""
+"""How many rendered titles and rows of buttons are cached, because all voters get the same ones.
+
+Callers must not modify the cached blocks.
+"""
 
 _STYLES = {Style.PRIMARY: "positive", Style.DANGER: "destructive"}
 
 
-def fit_labels(buttons: Sequence[Button], among: Sequence[Element]) -> tuple[list[str], list[str]]:
-    """Returns a label for each button, and lines with the full names of those that it has shortened.
+def fit_labels(buttons: Sequence[Button], elements: Sequence[Element]) -> tuple[list[str], list[str]]:
+    """Returns a label for each button, and a line with the full text of each shortened label.
 
     Labels are shortened if one of them is too long, or if two differ only where a narrow screen may cut them.
+    A shortened label begins with a number that refers to its line. If the card's `elements` already list the
+    full text under a letter, the label begins with that letter and needs no line.
     """
-    whole = [button.label.strip() or "…" for button in buttons]
-    are_distinct = len({label[:SHORT_LABEL] for label in whole}) == len({*whole})
-    if are_distinct and max(map(len, whole), default=0) <= LONGEST_LABEL:
-        return whole, []
-    short = []
+    full_labels = [button.label.strip() or "…" for button in buttons]
+    are_distinct = len({label[:SHORT_LABEL_LENGTH] for label in full_labels}) == len({*full_labels})
+    if are_distinct and max(map(len, full_labels), default=0) <= MAX_LABEL_LENGTH:
+        return full_labels, []
+    short_labels = []
     lines = []
-    letters = _find_letters(among)
-    for number, label in enumerate(whole, 1):
-        if len(label) <= SHORT_LABEL:
-            short.append(label)
+    letters = _find_letters(elements)
+    for number, label in enumerate(full_labels, 1):
+        if len(label) <= SHORT_LABEL_LENGTH:
+            short_labels.append(label)
             continue
         if label not in letters:
             lines.append(f"{number}. {label}")
-        short.append(shorten_text(f"{letters.get(label, number)}. {_skip_shared(label, whole)}", SHORT_LABEL))
-    return short, lines
+        short_labels.append(
+            shorten_text(
+                f"{letters.get(label, number)}. {_strip_common_prefix(label, full_labels)}",
+                SHORT_LABEL_LENGTH,
+            )
+        )
+    return short_labels, lines
 
 
-def _skip_shared(label: str, labels: Sequence[str]) -> str:
-    """The label from the word in which it differs from the most similar one."""
-    beginnings = (commonprefix([label, other]) for other in labels if other != label)  # noqa: RUF071 - no paths
-    shared = max(map(len, beginnings), default=0)
-    word = label.rfind(" ", 0, shared) + 1
-    start = word if shared - word < SHORT_LABEL // 2 else shared - 3  # some languages have no spaces
-    is_verb = start == label.find(" ") + 1
-    return label[start:] if is_verb or not start else f"…{label[start:]}"
+def _strip_common_prefix(label: str, labels: Sequence[str]) -> str:
+    """Returns the label from the first word in which it differs from the most similar other label.
+
+    An ellipsis marks the omission, unless only the first word (the verb) was left out.
+    """
+    prefixes = (commonprefix([label, other]) for other in labels if other != label)  # noqa: RUF071 - no paths
+    prefix_length = max(map(len, prefixes), default=0)
+    word_start = label.rfind(" ", 0, prefix_length) + 1
+    start = (
+        word_start if prefix_length - word_start < SHORT_LABEL_LENGTH // 2 else prefix_length - 3
+    )  # some languages have no spaces
+    skips_only_verb = start == label.find(" ") + 1
+    return label[start:] if skips_only_verb or not start else f"…{label[start:]}"
 
 
 def _find_letters(elements: Sequence[Element]) -> Mapping[str, str]:
-    """The letters under which texts are already on the card, such as the options of a vote."""
+    """Maps each text that the card lists under a letter, such as an option of a vote, to that letter."""
     pairs = (pair for element in elements if isinstance(element, Fields) for pair in element.pairs)
     return {plain(value): label for label, value in pairs if 0 < len(label) <= 2}
 
 
 @lru_cache(CACHE_SIZE)
-def render_rows(buttons: tuple[Button, ...], titles: tuple[str, ...], *, dialog: bool) -> tuple[Block, ...]:
-    """Renders the buttons in rows that fit on a phone.
+def render_rows(
+    buttons: tuple[Button, ...], titles: tuple[str, ...], *, in_dialog: bool
+) -> tuple[Block, ...]:
+    """Renders the buttons, with `titles` as their labels, in rows that fit on a phone.
 
-    Teams shows a menu in each row that has secondary buttons, so all of these are in the last row.
+    Teams puts secondary (muted) buttons into an overflow menu of their row, so all of them go into the last
+    row.
     """
     rows: list[list[Block]] = [[]]
     width = 0
-    folded = []
+    overflow = []
     for button, title in zip(buttons, titles, strict=True):
-        action = _render_button(button, title, dialog=dialog)
+        action = _render_button(button, title, in_dialog=in_dialog)
         if button.style is Style.MUTED:
-            folded.append(action)
+            overflow.append(action)
             continue
-        width += len(title) + EDGES
-        if rows[-1] and (width > WIDEST_ROW or len(rows[-1]) == MOST_ACTIONS):
+        width += len(title) + BUTTON_PADDING
+        if rows[-1] and (width > MAX_ROW_WIDTH or len(rows[-1]) == MAX_BUTTONS_PER_ROW):
             rows.append([])
-            width = len(title) + EDGES
+            width = len(title) + BUTTON_PADDING
         rows[-1].append(action)
-    rows[-1] += folded
+    rows[-1] += overflow
     return tuple(_render_row(*row) for row in rows if row)
 
 
-def render_menu(actions: Actions, number: int, l10n: Localizer, *, dialog: bool) -> Block:
-    """One menu of buttons, and a button that sends the choice."""
-    name = f"{MENU}{number}"
-    values, data = _describe_menu(actions.buttons)
+def render_menu(actions: Actions, number: int, l10n: Localizer, *, in_dialog: bool) -> Block:
+    """Renders the buttons as one drop-down menu, next to a *Send* button that submits the choice.
+
+    `number` makes the menu's id unique within its card.
+    """
+    menu_id = f"{MENU_KEY}{number}"
+    values, data = _build_menu_data(actions.buttons)
     choices = [(value, button.label) for value, button in zip(values, actions.buttons, strict=True)]
-    needed = {"isRequired": True, "errorMessage": l10n.words("This field is required.")}
-    menu = render_choices({"id": name, "label": actions.menu, **needed}, choices, "", style="compact")
-    send = _render_sending({"title": l10n.words("Send")}, {**data, MENU: name}, dialog=dialog)
+    validation = {"isRequired": True, "errorMessage": l10n.words("This field is required.")}
+    menu = render_choices({"id": menu_id, "label": actions.menu, **validation}, choices, "", style="compact")
+    send_button = _render_send_button(
+        {"title": l10n.words("Send")}, {**data, MENU_KEY: menu_id}, in_dialog=in_dialog
+    )
     columns = [
         {"type": "Column", "width": "stretch", "items": [menu]},
         {
             "type": "Column",
             "width": "auto",
             "verticalContentAlignment": "Bottom",
-            "items": [_render_row(send)],
+            "items": [_render_row(send_button)],
         },
     ]
     return {"type": "ColumnSet", "columns": columns}
 
 
-def _describe_menu(buttons: Sequence[Button]) -> tuple[list[str], Block]:
-    """The value of each choice, and the data that they share. Most differ only in their last argument."""
+def _build_menu_data(buttons: Sequence[Button]) -> tuple[list[str], Block]:
+    """Returns the value of each choice, and the data of the menu's *Send* button.
+
+    Usually the buttons differ only in their last argument, which is then the value. Otherwise the value is an
+    index, under which the data has that button's command and arguments.
+    """
     first = buttons[0]
-    if all((one.command, one.args[:-1]) == (first.command, first.args[:-1]) for one in buttons):
-        return [one.args[-1] for one in buttons], {"command": first.command, "args": list(first.args[:-1])}
-    whole = {str(at): {"command": one.command, "args": list(one.args)} for at, one in enumerate(buttons)}
-    return list(whole), {"command": first.command, CHOICES: whole}
+    if all((button.command, button.args[:-1]) == (first.command, first.args[:-1]) for button in buttons):
+        return [button.args[-1] for button in buttons], {
+            "command": first.command,
+            "args": list(first.args[:-1]),
+        }
+    choices = {
+        str(index): {"command": button.command, "args": list(button.args)}
+        for index, button in enumerate(buttons)
+    }
+    return list(choices), {"command": first.command, CHOICES_KEY: choices}
 
 
-def render_choice(button: Button, words: str, name: str, *, dialog: bool) -> Block:
-    """The button next to an option. It shows `words`, and screen readers also say `name`."""
-    action = _render_button(button, shorten_text(words, LONGEST_LABEL) or "…", dialog=dialog)
-    return _render_row(action | {"tooltip": name})
+def render_option_button(button: Button, label: str, option_name: str, *, in_dialog: bool) -> Block:
+    """Renders the button next to an option of a poll or vote. Screen readers also read out `option_name`."""
+    action = _render_button(button, shorten_text(label, MAX_LABEL_LENGTH) or "…", in_dialog=in_dialog)
+    return _render_row(action | {"tooltip": option_name})
 
 
-def render_submit(form: Form, l10n: Localizer, *, dialog: bool) -> Block:
-    """The row with the button that sends a form, and the form's other buttons."""
+def render_submit(form: Form, l10n: Localizer, *, in_dialog: bool) -> Block:
+    """Renders the row with a form's submit button and its other buttons."""
     fields = {**build_hidden_fields(form), **list_defaults(form, l10n)}
-    data = {"command": form.command, "fields": fields, ONCE: secrets.token_urlsafe(12)}
+    data = {"command": form.command, "fields": fields, FORM_ID_KEY: secrets.token_urlsafe(12)}
     action = {
-        "title": shorten_text(form.submit.strip(), LONGEST_LABEL) or "…",
+        "title": shorten_text(form.submit.strip(), MAX_LABEL_LENGTH) or "…",
         "style": _STYLES[Style.PRIMARY],
     }
-    others = (_render_button(b, shorten_text(b.label, LONGEST_LABEL), dialog=dialog) for b in form.others)
-    return _render_row(_render_sending(action, data, dialog=dialog), *others)
+    others = (
+        _render_button(button, shorten_text(button.label, MAX_LABEL_LENGTH), in_dialog=in_dialog)
+        for button in form.others
+    )
+    return _render_row(_render_send_button(action, data, in_dialog=in_dialog), *others)
 
 
 def render_link(title: str, url: str) -> Block:
-    """A row with one button that opens an address."""
+    """Renders a row with one button that opens a URL."""
     return _render_row({"type": "Action.OpenUrl", "title": title, "url": url})
 
 
-def render_refresh(own: Own, reader: Reader) -> Block:
-    """Lets voters see their own view. Others can request it in the message's menu.
+def render_refresh(own: Own, audience: Audience) -> Block:
+    """Renders a card's `refresh` property, with which Teams fetches each voter's personal view.
 
-    Without ids, Teams refreshes the card for everybody in a conversation of up to sixty people.
+    Other people can request their view in the message's menu. Without `userIds`, Teams refreshes the card for
+    everybody in a conversation of up to sixty people.
     """
-    data = {"command": own.command, "args": list(own.args), OWN_VIEW: True, **_name_refreshed(reader)}
-    action = {"type": "Action.Execute", "title": "Refresh", "verb": VERB, "data": data}
-    return {"action": action} if own.is_for_all else {"action": action, "userIds": list(reader.voters or ())}
+    data = {
+        "command": own.command,
+        "args": list(own.args),
+        OWN_VIEW_KEY: True,
+        **_build_refreshed_data(audience),
+    }
+    action = {"type": "Action.Execute", "title": "Refresh", "verb": ACTION_VERB, "data": data}
+    return (
+        {"action": action}
+        if own.is_for_all
+        else {"action": action, "userIds": list(audience.refreshed_users or ())}
+    )
 
 
-def mark_refreshed(body: Iterable[Block], reader: Reader) -> list[Block]:
-    """Notes in each button for whom the message is refreshed: the others get their answer in private too."""
-    marks = _name_refreshed(reader)
+def add_refreshed_users(body: Iterable[Block], audience: Audience) -> list[Block]:
+    """Records in each button for whom Teams refreshes the message.
 
-    def mark(action: Block) -> Block:
-        return action | {"data": action["data"] | marks} if action["type"] == "Action.Execute" else action
+    Anybody else who votes with it also gets their receipt as a private message.
+    """
+    extra_data = _build_refreshed_data(audience)
+
+    def extend_action(action: Block) -> Block:
+        return (
+            action | {"data": action["data"] | extra_data} if action["type"] == "Action.Execute" else action
+        )
 
     return [
-        block | {"actions": [*map(mark, block["actions"])]} if "actions" in block else block for block in body
+        block | {"actions": [*map(extend_action, block["actions"])]} if "actions" in block else block
+        for block in body
     ]
 
 
-def add_data(body: Iterable[Block], data: Block) -> list[Block]:
-    """Adds this data to each button that sends something."""
+def add_button_data(body: Iterable[Block], data: Block) -> list[Block]:
+    """Returns the blocks with `data` added to each button that sends something, and to its fallback."""
 
-    def mark(action: Block) -> Block:
-        marked = action | {"data": action["data"] | data} if "data" in action else action
-        return marked | {"fallback": mark(action["fallback"])} if "fallback" in action else marked
+    def extend_action(action: Block) -> Block:
+        extended_action = action | {"data": action["data"] | data} if "data" in action else action
+        return (
+            extended_action | {"fallback": extend_action(action["fallback"])}
+            if "fallback" in action
+            else extended_action
+        )
 
     return [
-        block | {"actions": [*map(mark, block["actions"])]} if "actions" in block else block for block in body
+        block | {"actions": [*map(extend_action, block["actions"])]} if "actions" in block else block
+        for block in body
     ]
 
 
-def _name_refreshed(reader: Reader) -> Block:
-    return {REFRESHED: "".join(map(mark_person, reader.voters or ()))} if reader.crowded else {}
+def _build_refreshed_data(audience: Audience) -> Block:
+    """Returns the button data that lists for whom Teams refreshes the message.
+
+    It is empty if Teams refreshes the message for every voter.
+    """
+    return (
+        {REFRESHED_USERS_KEY: "".join(map(hash_user_id, audience.refreshed_users or ()))}
+        if audience.is_crowded
+        else {}
+    )
 
 
 def _render_row(*actions: Block) -> Block:
     return {"type": "ActionSet", "actions": list(actions)}
 
 
-def _render_button(button: Button, title: str, *, dialog: bool) -> Block:
+def _render_button(button: Button, title: str, *, in_dialog: bool) -> Block:
     """Renders a button. Dialogs do not support Action.Execute, but answer a submit in the same way."""
     action = {"title": isolate_rtl_names(title)}
     if button.style in _STYLES:
@@ -194,20 +272,26 @@ def _render_button(button: Button, title: str, *, dialog: bool) -> Block:
         return {"type": "Action.OpenUrl", **action, "url": button.url}
     action["associatedInputs"] = "none"  # pressing it must not require the form's inputs
     data = {"command": button.command, "args": list(button.args)}
-    if dialog:
+    if in_dialog:
         return _render_submit_action(action, data)
-    fetch = {"msteams": {"type": "task/fetch"}, **data}
+    # With this data, an Action.Submit opens a dialog.
+    dialog_data = {"msteams": {"type": "task/fetch"}, **data}
     return (
-        _render_submit_action(action, fetch)
+        _render_submit_action(action, dialog_data)
         if button.form
-        else _render_execute_action(action, data, fallback=fetch)
+        else _render_execute_action(action, data, fallback=dialog_data)
     )
 
 
-def _render_sending(action: Block, data: Block, *, dialog: bool) -> Block:
-    """Its fallback is a plain submit, because a dialog would open without the input."""
+def _render_send_button(action: Block, data: Block, *, in_dialog: bool) -> Block:
+    """Renders a button that sends the card's inputs.
+
+    Its fallback is a plain Action.Submit, because a dialog would open without the inputs.
+    """
     return (
-        _render_submit_action(action, data) if dialog else _render_execute_action(action, data, fallback=data)
+        _render_submit_action(action, data)
+        if in_dialog
+        else _render_execute_action(action, data, fallback=data)
     )
 
 
@@ -216,10 +300,14 @@ def _render_submit_action(action: Block, data: Block) -> Block:
 
 
 def _render_execute_action(action: Block, data: Block, *, fallback: Block) -> Block:
+    """Renders an Action.Execute.
+
+    Clients that do not support it use an Action.Submit with the data `fallback`.
+    """
     return {
         "type": "Action.Execute",
         **action,
-        "verb": VERB,
+        "verb": ACTION_VERB,
         "data": data,
         "fallback": _render_submit_action(action, fallback),
     }

@@ -1,4 +1,8 @@
-"""Reads the name and the type of a channel from its team, because typed messages do not have the name."""
+"""Looks up the name and type of a Teams channel, because typed messages do not include the name.
+
+Every channel belongs to a team. In a `Reference`, `root` is the channel's id and `team` is the team's. A
+team's first channel has the same id as the team.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +18,7 @@ from adapters.teams.payloads import as_object, as_text
 from adapters.teams.reference import Reference
 from bot.ports import ContentRejected, Gone
 
-KEPT = timedelta(hours=1)
+CACHE_LIFETIME = timedelta(hours=1)
 STANDARD = "standard"
 PRIVATE = "private"
 SHARED = "shared"
@@ -22,39 +26,50 @@ SHARED = "shared"
 
 @dataclass(frozen=True, slots=True)
 class Channel:
-    """`name` is empty if Teams keeps it to itself, as it does for a team's first channel."""
+    """The name and type of a channel."""
 
     name: str = ""
+    """Empty if Teams does not reveal it, as for a team's first channel."""
     type: str = STANDARD
 
 
-async def fetch_channel(connector: Connector, place: Reference) -> Channel:
-    """Raises the exceptions of a `Messenger`. A channel that its team does not list to us is private."""
-    listed = map(as_object, list_at(await fetch_team(connector, place, "/conversations"), "conversations"))
-    for channel in listed:
-        if channel.get("id") == place.root:
+async def fetch_channel(connector: Connector, conversation: Reference) -> Channel:
+    """Fetches a channel's details from its team's list of channels. May raise `Undelivered`.
+
+    A channel that is missing from that list counts as private, unless it is the team's first channel.
+    """
+    channels = map(
+        as_object, list_at(await fetch_team(connector, conversation, "/conversations"), "conversations")
+    )
+    for channel in channels:
+        if channel.get("id") == conversation.root:
             return Channel(as_text(channel.get("name")), as_text(channel.get("type")) or STANDARD)
-    return Channel(type=STANDARD if place.root == place.team else PRIVATE)
+    return Channel(type=STANDARD if conversation.root == conversation.team else PRIVATE)
 
 
-async def fetch_team(connector: Connector, place: Reference, path: str = "") -> dict[str, Any]:
-    """An app may be in a private or shared channel without being in its team."""
+async def fetch_team(connector: Connector, conversation: Reference, path: str = "") -> dict[str, Any]:
+    """Fetches `path` below the conversation's team. Returns an empty dict if Teams refuses.
+
+    An app may be in a private or shared channel without being in its team.
+    """
     try:
-        return await connector.read_team(place, path)
+        return await connector.read_team(conversation, path)
     except (Gone, ContentRejected):
         return {}
 
 
-class Channels:
-    """The channels of one bot. Each is cached by itself, because a team's cached list would lack new ones."""
+class ChannelCache:
+    """Caches the channels of one bot, each separately, because a team's cached list would lack new
+    channels.
+    """
 
     def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:
         self._connector = connector
-        self._known = LookupCache[Channel](now, Channel(), KEPT)
+        self._cache = LookupCache[Channel](now, Channel(), CACHE_LIFETIME)
 
-    async def get(self, place: Reference) -> Channel:
-        """The channel of a conversation in a team. It has no name if Teams does not answer."""
-        return await self._known.get(place.root, lambda: fetch_channel(self._connector, place))
+    async def get(self, conversation: Reference) -> Channel:
+        """Returns the channel of a conversation in a team. Its name is empty if Teams does not answer."""
+        return await self._cache.get(conversation.root, lambda: fetch_channel(self._connector, conversation))
 
-    def forget(self) -> None:
-        self._known.clear()
+    def clear(self) -> None:
+        self._cache.clear()

@@ -1,4 +1,4 @@
-"""The addresses of Microsoft's clouds."""
+"""The URLs of Microsoft's clouds: the public one, and three for the US government (GCC, GCC High, DoD)."""
 
 from __future__ import annotations
 
@@ -9,20 +9,22 @@ from functools import partial
 
 @dataclass(frozen=True, slots=True)
 class Cloud:
-    """The addresses of a cloud."""
+    """The URLs and domains of one cloud."""
 
     login: str
+    """The base URL of the service that issues our tokens."""
     openid: str
+    """The OpenID document, which leads to the keys for verifying the tokens that we receive."""
     issuer: str
-    """issuer of the tokens that we receive, and scope of our own"""
+    """The issuer of the tokens that we receive, and the scope of our own tokens."""
     service: str
-    """the Bot Connector, until a message names another address"""
+    """The default URL of the Bot Connector (the REST API for bots), used until a message names another."""
     tenant: str = "botframework.com"
-    """the tenant in which a multi-tenant bot gets its token"""
+    """The tenant in which a multi-tenant bot gets its token."""
     client: str = "https://teams.microsoft.com"
-    """where links open Teams"""
+    """The base URL of links that open Teams."""
     sharepoint: str = "sharepoint.com"
-    """the domain of the tenants' documents"""
+    """The domain from which the tenants' documents are downloaded."""
 
     @property
     def host(self) -> str:
@@ -36,7 +38,7 @@ _COMMERCIAL = partial(
     "https://login.botframework.com/v1/.well-known/openidconfiguration",
     "https://api.botframework.com",
 )
-_US = partial(
+_US_GOVERNMENT = partial(
     Cloud,
     "https://login.microsoftonline.us",
     "https://login.botframework.azure.us/v1/.well-known/openidconfiguration",
@@ -46,15 +48,15 @@ _US = partial(
 CLOUDS: Mapping[str, Cloud] = {
     "public": _COMMERCIAL("https://smba.trafficmanager.net/teams/"),
     "gcc": _COMMERCIAL("https://smba.infra.gcc.teams.microsoft.com/teams/"),
-    "gcc-high": _US(
+    "gcc-high": _US_GOVERNMENT(
         "https://smba.infra.gov.teams.microsoft.us/teams/",
         client="https://gov.teams.microsoft.us",
         sharepoint="sharepoint.us",
     ),
-    "dod": _US(
+    "dod": _US_GOVERNMENT(
         "https://smba.infra.dod.teams.microsoft.us/teams/",
         client="https://dod.teams.microsoft.us",
         sharepoint="sharepoint-mil.us",
     ),
 }
-PUBLIC, GCC = CLOUDS["public"], CLOUDS["gcc"]
+PUBLIC_CLOUD, GCC_CLOUD = CLOUDS["public"], CLOUDS["gcc"]

@@ -1,4 +1,4 @@
-"""Writes the links that open a channel or a group chat in Teams."""
+"""Builds the links that open a channel or a group chat in Teams."""
 
 from __future__ import annotations
 
@@ -10,24 +10,30 @@ from adapters.teams.payloads import as_text
 from adapters.teams.reference import Reference
 from bot.ports.rosters import ChannelAccess
 
-_FLAGS = {PRIVATE: {"ngc": "true"}, SHARED: {"ngc": "true", "allowXTenantAccess": "true"}}
-"""What a link needs besides, by the type of its channel."""
+_PARAMETERS_BY_CHANNEL_TYPE = {
+    PRIVATE: {"ngc": "true"},
+    SHARED: {"ngc": "true", "allowXTenantAccess": "true"},
+}
+"""The additional query parameters that a link to a private or shared channel needs."""
 
 
-async def fetch_entrance(connector: Connector, place: Reference) -> ChannelAccess:
-    """The link to a conversation, and its name; raises the exceptions of a `Messenger`.
+async def fetch_entrance(connector: Connector, conversation: Reference) -> ChannelAccess:
+    """Returns a conversation's link and name, and whether it is private. May raise `Undelivered`.
 
-    A first channel without a name is called after its team, which has the same members.
+    A team's first channel has the team's id. If it has no name, it gets that of the team, which has the same
+    members.
     """
-    client = connector.connection.place.client
-    conversation = quote(place.root, safe="")
-    if not place.team:
-        return ChannelAccess(f"{client}/l/chat/{conversation}/conversations", is_private=True)
-    team = await fetch_team(connector, place)
-    channel = await fetch_channel(connector, place)
-    name = channel.name or (as_text(team.get("name")) if place.root == place.team else "")
-    group = as_text(team.get("aadGroupId"))
-    query = {"groupId": group} if group else {}
-    query |= {"tenantId": place.tenant, **_FLAGS.get(channel.type, {})}
-    link = f"{client}/l/channel/{conversation}/{quote(name or 'channel', safe='')}?{urlencode(query)}"
-    return ChannelAccess(link, parent=place.team, name=name or None, is_private=channel.type != STANDARD)
+    base_url = connector.connection.cloud_urls.client
+    conversation_id = quote(conversation.root, safe="")
+    if not conversation.team:
+        return ChannelAccess(f"{base_url}/l/chat/{conversation_id}/conversations", is_private=True)
+    team = await fetch_team(connector, conversation)
+    channel = await fetch_channel(connector, conversation)
+    name = channel.name or (as_text(team.get("name")) if conversation.root == conversation.team else "")
+    group_id = as_text(team.get("aadGroupId"))
+    query = {"groupId": group_id} if group_id else {}
+    query |= {"tenantId": conversation.tenant, **_PARAMETERS_BY_CHANNEL_TYPE.get(channel.type, {})}
+    link = f"{base_url}/l/channel/{conversation_id}/{quote(name or 'channel', safe='')}?{urlencode(query)}"
+    return ChannelAccess(
+        link, parent=conversation.team, name=name or None, is_private=channel.type != STANDARD
+    )

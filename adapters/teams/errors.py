@@ -1,6 +1,7 @@
-"""Explains errors of the Bot Connector.
+"""Converts error responses of the Bot Connector (Teams' REST API for bots) to `Undelivered` exceptions.
 
-The codes and statuses are those in Microsoft's documentation for bots.
+The codes and statuses are those in Microsoft's documentation for bots. An exception's message includes the
+codes, so callers can search it for a constant such as `CHAT_NOT_FOUND_CODE`.
 """
 
 from __future__ import annotations
@@ -23,11 +24,11 @@ from bot.ports.messenger import (
     Undelivered,
 )
 
-PAUSE = 10.0  # seconds before we replace a refused token
-USUAL_WAIT = 2.0  # seconds to wait if Teams names no duration
-LONGEST_WAIT = 3600.0
+TOKEN_RETRY_SECONDS = 10.0  # the pause after Teams has refused a new token
+DEFAULT_WAIT_SECONDS = 2.0  # if Teams does not say how long to wait
+MAX_WAIT_SECONDS = 3600.0
 
-CODES: Mapping[str, type[ConnectionBroken | Gone | Missing | ContentRejected | Uncertain]] = {
+ERRORS_BY_CODE: Mapping[str, type[ConnectionBroken | Gone | Missing | ContentRejected | Uncertain]] = {
     "ActivityNotFoundInConversation": Missing,
     "Bad Argument": ContentRejected,
     "BadArgument": ContentRejected,
@@ -40,79 +41,85 @@ CODES: Mapping[str, type[ConnectionBroken | Gone | Missing | ContentRejected | U
     "MessageSizeTooBig": ContentRejected,
     "NotEnoughPermissions": ContentRejected,
 }
-BLOCKED = frozenset({"ConversationBlockedByUser", "MessageWritesBlocked"})
-"""The person has blocked or removed the app."""
-STATUSES: Mapping[int, type[Gone | ContentRejected]] = {
+BLOCKED_CODES = frozenset({"ConversationBlockedByUser", "MessageWritesBlocked"})
+"""The codes which mean that the person has blocked or removed the app."""
+ERRORS_BY_STATUS: Mapping[int, type[Gone | ContentRejected]] = {
     400: ContentRejected,
     403: Gone,
     404: Gone,
     405: ContentRejected,
     413: ContentRejected,
 }
-"""For answers without a code that we know."""
-ELSEWHERE = "InvalidBotApiHost"
-"""The tenant is in the community cloud of the US government, which has another host."""
-LOST_CHAT = "ConversationNotFound"
-"""Teams also says this about private chats that still exist. Creating them again finds them."""
-NO_SUCH_USER = "Invalid user identity"
-"""The tenant does not have this account. No code means only this, so we read the error's message."""
+"""The exceptions for responses without a known code."""
+WRONG_HOST_CODE = "InvalidBotApiHost"
+"""Means that the tenant is in the US government's community cloud, which has another host."""
+CHAT_NOT_FOUND_CODE = "ConversationNotFound"
+"""Teams also sends this code for private chats that still exist. Creating such a chat again finds it."""
+NO_SUCH_USER_MESSAGE = "Invalid user identity"
+"""Means that the tenant has no such account. No code means only this, so we look for the error's message."""
 
 
-def explain_status(status: int, retry_after: str, body: bytes) -> Undelivered:
-    """Converts an error to an exception."""
-    known, codes = _read_codes(body)
+def classify_error(status: int, retry_after: str, body: bytes) -> Undelivered:
+    """Returns the exception for an error response. `retry_after` is its Retry-After header, or ""."""
+    known_code, codes = _read_codes(body)
     reason = f"status {status}{f' {codes}' if codes else ''}"
-    if NO_SUCH_USER.encode() in body:
-        return Gone(f"{reason}: {NO_SUCH_USER}")
+    if NO_SUCH_USER_MESSAGE.encode() in body:
+        return Gone(f"{reason}: {NO_SUCH_USER_MESSAGE}")
     if status == 429:
-        return Deferred(_read_wait(retry_after), reason)
+        return Deferred(_parse_retry_after(retry_after), reason)
     if status == 412:  # two calls at once on one conversation
-        return Deferred(USUAL_WAIT, reason)
-    if known in BLOCKED:
+        return Deferred(DEFAULT_WAIT_SECONDS, reason)
+    if known_code in BLOCKED_CODES:
         return Gone(reason, UnreachableReason.BLOCKED)
-    if known:
-        return CODES[known](reason)
+    if known_code:
+        return ERRORS_BY_CODE[known_code](reason)
     if status == 401:
-        return Throttled(PAUSE, "a fresh token was refused")
-    return STATUSES.get(status, Uncertain)(reason)
+        return Throttled(TOKEN_RETRY_SECONDS, "a fresh token was refused")
+    return ERRORS_BY_STATUS.get(status, Uncertain)(reason)
 
 
-class Pace:
-    """Decides who must wait after “too many requests”: the conversation or its whole tenant.
+class RateLimitTracker:
+    """Decides whether one conversation or its whole tenant must wait after “429 Too Many Requests”.
 
     Microsoft limits both and does not say which limit was reached. If a second conversation is refused while
-    the first is waiting, it is the tenant's.
+    the first is still waiting, we assume that it was the tenant's limit.
     """
 
     def __init__(self, now: Callable[[], datetime]) -> None:
         self._now = now
-        self._refused: dict[str, tuple[str, datetime]] = {}
-        """the last refused conversation of each tenant, and how long it waits"""
+        self._last_refusals: dict[str, tuple[str, datetime]] = {}
+        """For each tenant, the conversation that was refused last, and when its wait ends."""
 
-    def apply(self, tenant: str, conversation: str, refusal: Deferred) -> Undelivered:
-        """Returns the exception for a refused message."""
+    def classify(self, tenant: str, conversation: str, refusal: Deferred) -> Undelivered:
+        """Records a refusal.
+
+        Returns it if only the conversation must wait, or `Throttled` if the tenant must.
+        """
         now = self._now()
-        last, until = self._refused.get(tenant, (conversation, now))
-        self._refused[tenant] = conversation, now + timedelta(seconds=refusal.seconds)
-        if last == conversation or until <= now:
+        last_conversation, wait_end = self._last_refusals.get(tenant, (conversation, now))
+        self._last_refusals[tenant] = conversation, now + timedelta(seconds=refusal.seconds)
+        if last_conversation == conversation or wait_end <= now:
             return refusal
         return Throttled(refusal.seconds, str(refusal))
 
 
 def _read_codes(body: bytes) -> tuple[str, str]:
-    """Returns the most specific code that we know, and all codes in the answer."""
+    """Returns the most specific known code in a response (or ""), and all its codes as one string."""
     try:
-        answer = orjson.loads(body)
-        error = answer.get("error") or orjson.loads(answer["message"])  # a blocked app gets the second form
+        response = orjson.loads(body)
+        # If the app is blocked, the error is a JSON string in "message".
+        error = response.get("error") or orjson.loads(response["message"])
         codes = [str(error[key]) for key in ("subCode", "code") if error.get(key)]
     except (ValueError, TypeError, KeyError, AttributeError):
         return "", ""
-    return next((code for code in codes if code in CODES or code in BLOCKED), ""), " ".join(codes)[:100]
+    return next((code for code in codes if code in ERRORS_BY_CODE or code in BLOCKED_CODES), ""), " ".join(
+        codes
+    )[:100]
 
 
-def _read_wait(retry_after: str) -> float:
+def _parse_retry_after(retry_after: str) -> float:
     try:
         seconds = float(retry_after)
     except ValueError:
-        return USUAL_WAIT
-    return min(seconds, LONGEST_WAIT) if seconds > 0 else USUAL_WAIT
+        return DEFAULT_WAIT_SECONDS
+    return min(seconds, MAX_WAIT_SECONDS) if seconds > 0 else DEFAULT_WAIT_SECONDS

@@ -1,4 +1,9 @@
-"""The message extension: it puts a message to a vote or posts it as an update, and finds votes."""
+"""Handles the message extension, which adds Plenary's commands to Teams' menus for messages.
+
+It offers three commands: put a message to a vote, post a message as an update, and search for a vote to
+share. Each use arrives as an *invoke*, a request for which Teams expects the result in the HTTP response.
+Forms open in a *dialog*, a pop-up window that Teams' API calls a task.
+"""
 
 from __future__ import annotations
 
@@ -8,91 +13,107 @@ from typing import Any
 from adapters.chat.asgi import HttpResponse, RequestRejected
 from adapters.chat.json_fields import list_at
 from adapters.teams.handlers import Handlers
-from adapters.teams.invokes import answer_dialog, ask_in_time, write_dialog
+from adapters.teams.invokes import answer_dialog, build_dialog_response, get_dialog_reply
 from adapters.teams.lines import Block
-from adapters.teams.payloads import LONGEST_ID, Arrival, Json, as_object, as_text
+from adapters.teams.payloads import MAX_ID_LENGTH, IncomingActivity, Json, as_object, as_text
 from adapters.teams.reference import PERSONAL
-from adapters.teams.render import CONTENT_TYPE
-from adapters.teams.typed_text import read_chosen
+from adapters.teams.render import CARD_CONTENT_TYPE
+from adapters.teams.typed_text import read_menu_message
 from bot.domain.titled_links import spell_out_lines
 from bot.phrases import Localizer
 from bot.ports import Gone, Undelivered
 from bot.views import Card, Form
 
-PREFIX = "composeExtension/"
-QUERY = f"{PREFIX}query"
-PUT, FIND = "putvote", "findvote"
-"""The ids of the extension's commands in the app's manifest, and the core's commands."""
-POST = "postupdate"
-"""The id of the command that posts a message as an update."""
-SEARCH = "search"
-"""The parameter of the search."""
-LONGEST_LINK = 300
-THUMBNAIL = "application/vnd.microsoft.card.thumbnail"
+INVOKE_PREFIX = "composeExtension/"
+"""Begins the name of each invoke that belongs to the message extension."""
+QUERY_INVOKE = f"{INVOKE_PREFIX}query"
+PUT_VOTE_COMMAND, FIND_VOTE_COMMAND = "putvote", "findvote"
+"""Each is both a command's id in the app's manifest and the name of the Plenary command that it runs."""
+POST_UPDATE_COMMAND = "postupdate"
+"""The manifest's id of the command that posts a message as an update."""
+SEARCH_PARAMETER = "search"
+"""The name of the parameter that holds the search text."""
+MAX_LINK_LENGTH = 300
+THUMBNAIL_CONTENT_TYPE = "application/vnd.microsoft.card.thumbnail"
 
 
-async def answer_invoke(arrival: Arrival, handlers: Handlers) -> HttpResponse:
-    """The answer to one invoke of the extension. Raises `RequestRejected` for those that we do not offer."""
-    value = as_object(arrival.raw.get("value"))
+async def answer_invoke(activity: IncomingActivity, handlers: Handlers) -> HttpResponse:
+    """Returns the HTTP response to an invoke of the extension.
+
+    Raises `RequestRejected` for an unsupported one.
+    """
+    value = as_object(activity.raw.get("value"))
     message = as_object(value.get("messagePayload"))
-    match arrival.name.removeprefix(PREFIX), value.get("commandId"):
+    match activity.name.removeprefix(INVOKE_PREFIX), value.get("commandId"):
         case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
-            return HttpResponse.json(await answer_dialog(arrival, handlers))
-        case "fetchTask", command if command == PUT:
-            return HttpResponse.json(await _open_form(arrival, message, handlers))
-        case "fetchTask", command if command == POST:
-            reply = await ask_in_time(arrival, "", partial(handlers.offer_update, arrival, message), handlers)
-            return HttpResponse.json(write_dialog(arrival, reply.view, handlers))
-        case "onCardButtonClicked", _:  # Teams shows nothing of our answer to this
-            reply = await handlers.answer_press(arrival, value)
-            handlers.replies.run_later(handlers.replies.say(arrival, reply))
+            return HttpResponse.json(await answer_dialog(activity, handlers))
+        case "fetchTask", command if command == PUT_VOTE_COMMAND:
+            return HttpResponse.json(await _open_vote_form(activity, message, handlers))
+        case "fetchTask", command if command == POST_UPDATE_COMMAND:
+            reply = await get_dialog_reply(
+                activity, "", partial(handlers.offer_update, activity, message), handlers
+            )
+            return HttpResponse.json(build_dialog_response(activity, reply.view, handlers))
+        case "onCardButtonClicked", _:  # Teams does not show the response to this
+            reply = await handlers.answer_press(activity, value)
+            handlers.replies.run_later(handlers.replies.send_reply(activity, reply))
             return HttpResponse.json({})
         case "submitAction", _:
-            return HttpResponse.json(await answer_dialog(arrival, handlers))
-        case "query", command if command == FIND:
-            return HttpResponse.json(await _find_votes(arrival, value, handlers))
+            return HttpResponse.json(await answer_dialog(activity, handlers))
+        case "query", command if command == FIND_VOTE_COMMAND:
+            return HttpResponse.json(await _find_votes(activity, value, handlers))
         case _:
             raise RequestRejected(400, "an invoke we do not offer")
 
 
-async def _open_form(arrival: Arrival, message: Json, handlers: Handlers) -> dict[str, Any]:
-    """The form for a message. Where we are not in the conversation yet, Teams first adds us."""
+async def _open_vote_form(activity: IncomingActivity, message: Json, handlers: Handlers) -> dict[str, Any]:
+    """Returns the dialog that puts a message to a vote.
+
+    If the bot is not in the conversation yet, the dialog first asks to add it.
+    """
     fields = {
-        "question": " ".join(spell_out_lines(read_chosen(arrival, message).lines).split()),
+        "question": " ".join(spell_out_lines(read_menu_message(activity, message).lines).split()),
         "link": _read_link(message),
     }
-    if await _is_absent(arrival, handlers):
-        dialog = write_dialog(arrival, _ask_to_install(fields, handlers.get_l10n(arrival)), handlers)
+    if await _is_bot_absent(activity, handlers):
+        dialog = build_dialog_response(
+            activity, _build_install_form(fields, handlers.get_l10n(activity)), handlers
+        )
         card = dialog["task"]["value"]["card"]["content"]
+        # Make the form's submit button, the first in the last row, install the app.
         card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
         return dialog
-    reply = await handlers.answer_press(arrival, {"command": PUT, "fields": fields})
-    return write_dialog(arrival, reply.view, handlers)
+    reply = await handlers.answer_press(activity, {"command": PUT_VOTE_COMMAND, "fields": fields})
+    return build_dialog_response(activity, reply.view, handlers)
 
 
 def _read_link(message: Json) -> str:
-    """The address of a message; without its parameters if it would be too long."""
-    link = as_text(message.get("linkToMessage"), 4 * LONGEST_ID)
-    return link if len(link) <= LONGEST_LINK else link.partition("?")[0]
+    """Returns the URL of a message, without its query if it would be too long."""
+    link = as_text(message.get("linkToMessage"), 4 * MAX_ID_LENGTH)
+    return link if len(link) <= MAX_LINK_LENGTH else link.partition("?")[0]
 
 
-async def _is_absent(arrival: Arrival, handlers: Handlers) -> bool:
-    """Whether we are certainly not in the conversation, so that nothing could be asked there."""
-    if arrival.thread.kind == PERSONAL:
+async def _is_bot_absent(activity: IncomingActivity, handlers: Handlers) -> bool:
+    """Whether the bot is certainly not in the conversation, so that it could not post a vote there.
+
+    It finds that out by asking Teams for the sender's profile in this conversation.
+    """
+    if activity.thread.kind == PERSONAL:
         return False
     try:
-        await handlers.replies.get_messenger(arrival).people.fetch_profile(
-            arrival.thread, arrival.identity.user
+        await handlers.replies.get_messenger(activity).people.fetch_profile(
+            activity.thread, activity.identity.user
         )
     except Undelivered as error:
         return isinstance(error, Gone)
     return False
 
 
-def _ask_to_install(fields: dict[str, str], l10n: Localizer) -> Form:
+def _build_install_form(fields: dict[str, str], l10n: Localizer) -> Form:
+    """Builds a form without inputs that asks to add the bot, and passes `fields` on to the vote's form."""
     return Form(
         l10n.words("Add me to this conversation first."),
-        PUT,
+        PUT_VOTE_COMMAND,
         (),
         l10n.words("Add"),
         l10n.language,
@@ -100,25 +121,32 @@ def _ask_to_install(fields: dict[str, str], l10n: Localizer) -> Form:
     )
 
 
-async def _find_votes(arrival: Arrival, query: Json, handlers: Handlers) -> dict[str, Any]:
-    """The votes that match the typed words, each as a card to send, or a sentence if there is none."""
+async def _find_votes(activity: IncomingActivity, query: Json, handlers: Handlers) -> dict[str, Any]:
+    """Returns the search response: a card to share for each matching vote, or a sentence if there is none."""
     parameters = map(as_object, list_at(query, "parameters"))
-    words = next(
-        (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH), ""
+    search_text = next(
+        (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH_PARAMETER), ""
     ).strip()
-    reply = await handlers.answer_press(arrival, {"command": FIND, "args": [words] if words else []})
+    reply = await handlers.answer_press(
+        activity, {"command": FIND_VOTE_COMMAND, "args": [search_text] if search_text else []}
+    )
     if not reply.found:
         return {"composeExtension": {"type": "message", "text": reply.view.title}}
-    attachments = [_write_result(card, handlers.replies.render_shared(arrival, card)) for card in reply.found]
+    attachments = [
+        _build_search_result(card, handlers.replies.render_shared(activity, card)) for card in reply.found
+    ]
     return {"composeExtension": {"type": "result", "attachmentLayout": "list", "attachments": attachments}}
 
 
-def _write_result(card: Card, content: Block) -> dict[str, Any]:
-    """A result of the search: a card, and its question with the line below as a preview."""
+def _build_search_result(card: Card, content: Block) -> dict[str, Any]:
+    """Builds one search result from a card and its rendered `content`.
+
+    The preview in the result list shows the vote's question and the first line below it.
+    """
     lines = (block["inlines"] for block in content["body"][1:] if block["type"] == "RichTextBlock")
     preview = {"title": card.title, "text": "".join(run["text"] for run in next(lines, ()))}
     return {
-        "contentType": CONTENT_TYPE,
+        "contentType": CARD_CONTENT_TYPE,
         "content": content,
-        "preview": {"contentType": THUMBNAIL, "content": preview},
+        "preview": {"contentType": THUMBNAIL_CONTENT_TYPE, "content": preview},
     }

@@ -1,4 +1,9 @@
-"""The files that Teams lets a bot download: documents in a private chat, and pasted pictures."""
+"""Reads and downloads the files that Teams gives a bot: documents in a private chat, and pasted pictures.
+
+Documents are on SharePoint, and their URLs need no token. Pictures are at the Bot Connector (Teams' REST API
+for bots), and need our token. A `Download` describes a file for a later download, and a `Run` is its name and
+link.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,7 @@ from adapters.chat.downloads import RETRYABLE_STATUSES, FileHosts, is_in_domains
 from adapters.chat.json_fields import optional_text_at
 from adapters.microsoft import MicrosoftLogin
 from adapters.teams import TeamsConnection
-from adapters.teams.payloads import LONGEST_ID, Json, as_text
+from adapters.teams.payloads import MAX_ID_LENGTH, Json, as_text
 from bot.domain.prose import Run
 from bot.domain.spelling import hash_text
 from bot.ports import Deferred
@@ -20,38 +25,45 @@ from bot.ports.files import ByteStream
 from bot.requests import Download
 
 _PICTURE_PATH = re.compile(r"(?:/[\w-]+)*/v3/attachments/(?P<id>[\w:=-]+)(?:/views/\w+)?", re.ASCII)
-"""Our token would also open every other path of the Bot Connector."""
-_TEMPORARY_FOR_PICTURES = RETRYABLE_STATUSES | {401, 403}
+"""The path of a picture.
+
+Only this path gets our token, which would open all others at the Bot Connector too.
+"""
+_PICTURE_RETRY_STATUSES = RETRYABLE_STATUSES | {401, 403}
 """The Bot Connector sometimes refuses a picture that it sends a moment later."""
 
 
 def read_document(file: Run, attachment: Json, bot: TeamsConnection) -> Run | Download:
-    """Its URL works for about an hour, and cannot be renewed."""
+    """Returns the `Download` for an attached document, or only `file` if it has no download URL.
+
+    That URL works for about an hour, and cannot be renewed.
+    """
     url = optional_text_at(attachment, "content", "downloadUrl")
     if not url:
         return file
-    unique_id = optional_text_at(attachment, "content", "uniqueId")[:LONGEST_ID]
-    return Download(file, unique_id or hash_text(repr(file)), _write_source(bot, url), expires=True)
+    unique_id = optional_text_at(attachment, "content", "uniqueId")[:MAX_ID_LENGTH]
+    return Download(file, unique_id or hash_text(repr(file)), _build_source(bot, url), expires=True)
 
 
 def read_picture(attachment: Json, number: int, bot: TeamsConnection) -> Download | None:
-    """The picture with this number in its message. None for a sticker or a GIF from another host.
+    """Returns the `Download` for a pasted picture; None for a sticker or a GIF from another host.
 
-    It gets no link, because only we could open its URL.
+    `number` counts the message's pictures from 1. The picture gets no link, because only the bot could open
+    its URL.
     """
-    url = as_text(attachment.get("contentUrl"), 4 * LONGEST_ID)
+    url = as_text(attachment.get("contentUrl"), 4 * MAX_ID_LENGTH)
     picture_id = _find_picture_id(url, bot)
     name = "picture.png" if number == 1 else f"picture-{number}.png"
-    return Download(Run(name), hash_text(picture_id), _write_source(bot, url)) if picture_id else None
+    return Download(Run(name), hash_text(picture_id), _build_source(bot, url)) if picture_id else None
 
 
-def _write_source(bot: TeamsConnection, url: str) -> str:
-    """Only the bot that has received a picture can download it."""
+def _build_source(bot: TeamsConnection, url: str) -> str:
+    """Joins the app's id and the URL, because only the bot that has received a picture can download it."""
     return f"{bot.app_id} {url}"
 
 
 def split_source(source: str) -> tuple[str, str]:
-    """The id of the bot's app, and the URL."""
+    """Splits a `Download.source` into the app's id and the URL."""
     app_id, _, url = source.partition(" ")
     return app_id, url
 
@@ -59,29 +71,32 @@ def split_source(source: str) -> tuple[str, str]:
 async def download_file(
     url: str, bot: TeamsConnection, session: ClientSession, login: MicrosoftLogin
 ) -> ByteStream:
-    """Only a picture at the Bot Connector gets our token. Raises the exceptions of a `FileSource`."""
+    """Streams a file. Our token is only sent for a picture at the Bot Connector.
+
+    Raises the same exceptions as `FileSource.download`.
+    """
 
     def is_allowed(url: URL) -> bool:
-        return is_in_domains(url, (bot.place.sharepoint,)) or bot.serves(str(url.origin()))
+        return is_in_domains(url, (bot.cloud_urls.sharepoint,)) or bot.is_trusted_url(str(url.origin()))
 
     def is_picture(url: URL) -> bool:
         return bool(_find_picture_id(str(url), bot))
 
     hosts = FileHosts(is_allowed)
     if _find_picture_id(url, bot):
-        hosts = FileHosts(is_allowed, is_picture, await login.get_token(), _TEMPORARY_FOR_PICTURES)
+        hosts = FileHosts(is_allowed, is_picture, await login.get_token(), _PICTURE_RETRY_STATUSES)
     try:
         async with aclosing(stream_file(session, url, hosts)) as content:
-            async for piece in content:
-                yield piece
+            async for chunk in content:
+                yield chunk
     except Deferred:
         if hosts.token:
-            login.discard_token(hosts.token)  # it may have been withdrawn early
+            login.discard_token(hosts.token)  # it may have been revoked early
         raise
 
 
 def _find_picture_id(url: str, bot: TeamsConnection) -> str:
-    """Empty unless it is the URL of an attachment at the Bot Connector."""
+    """Returns the attachment's id if this is the URL of an attachment at the Bot Connector, otherwise ""."""
     parts = re.fullmatch(r"(?P<origin>\w+://[^/]+)(?P<path>[^?]*).*", url)
-    path = _PICTURE_PATH.fullmatch(parts["path"]) if parts and bot.serves(parts["origin"]) else None
+    path = _PICTURE_PATH.fullmatch(parts["path"]) if parts and bot.is_trusted_url(parts["origin"]) else None
     return path["id"] if path else ""

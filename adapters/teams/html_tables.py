@@ -1,4 +1,4 @@
-"""Lays out the cells of an HTML table, which may be merged and may contain any lines."""
+"""Converts an HTML table, whose cells may be merged and may have several lines, to lines of rich text."""
 
 from __future__ import annotations
 
@@ -8,67 +8,81 @@ from itertools import count
 
 from bot.domain.prose import BULLET, MAX_RICH_TEXT_LENGTH, Lines, ProseLine, Run, build_table
 
-WIDEST_MERGE = 50  # columns
-LONGEST_LABEL = 100  # characters of a merged cell that each of its rows repeats
+MAX_COLSPAN = 50  # columns
+MAX_REPEATED_LABEL_LENGTH = 100  # of a merged cell's text that is repeated in each of its rows
 
 
 @dataclass(frozen=True, slots=True)
 class Cell:
+    """The content of a cell, and how many columns and rows it spans."""
+
     lines: Lines
     columns: int = 1
     rows: int = 1
 
 
 def lay_out_table(rows: Sequence[Sequence[Cell]]) -> list[ProseLine]:
-    """The lines of a table. One with a single column only arranges its content, as tables in mails do."""
+    """Returns the lines of a table, after its title if it has one.
+
+    A table with a single column only arranges its content, as tables in emails do, so it becomes ordinary
+    lines.
+    """
     grid = [row for row in _place_cells(rows) if row]
-    above: list[ProseLine] = []
-    if len(grid) > 1 and len(grid[0]) == 1 and _spans_table(rows):
-        above += grid.pop(0).popitem()[1]
+    title_lines: list[ProseLine] = []
+    if len(grid) > 1 and len(grid[0]) == 1 and _has_title_row(rows):
+        title_lines += grid.pop(0).popitem()[1]
     columns = sorted({column for row in grid for column in row})
     if len(columns) < 2:
-        return [*above, *(line for row in grid for lines in row.values() for line in lines)]
-    if (
-        len(columns) * len(grid) > MAX_RICH_TEXT_LENGTH
-    ):  # no command takes it, and its empty cells would cost time
-        return [*above, *(ProseLine(_join_lines(lines)) for row in grid for lines in row.values())]
+        return [*title_lines, *(line for row in grid for lines in row.values() for line in lines)]
+    # No command accepts a table of this size, and filling its empty cells would cost time.
+    if len(columns) * len(grid) > MAX_RICH_TEXT_LENGTH:
+        return [*title_lines, *(ProseLine(_join_lines(lines)) for row in grid for lines in row.values())]
     first, *others = build_table([_join_lines(row.get(column, ())) for column in columns] for row in grid)
-    return [*above, replace(first, gap=True), *others]
+    return [*title_lines, replace(first, gap=True), *others]
 
 
-def _spans_table(rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether the first row is one merged cell: a title, not a header."""
+def _has_title_row(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether the first filled row is one merged cell, which makes it a title instead of a header."""
     first = next(row for row in rows if any(cell.lines for cell in row))
     return len(first) == 1 and first[0].columns > 1
 
 
 def _place_cells(rows: Sequence[Sequence[Cell]]) -> list[dict[int, Lines]]:
-    """The filled cells of each row by column."""
+    """Returns a dict for each row, which maps column indexes to the lines of its filled cells."""
     grid: list[dict[int, Lines]] = []
-    merged: dict[int, tuple[int, Lines]] = {}
-    for number, row in enumerate(rows):
-        merged = {column: (end, lines) for column, (end, lines) in merged.items() if end > number}
-        placed = {column: lines for column, (_, lines) in merged.items()}
+    # The columns that a cell of an earlier row still occupies: the index of the row after that cell, and the
+    # lines to repeat.
+    row_spans: dict[int, tuple[int, Lines]] = {}
+    for row_index, row in enumerate(rows):
+        row_spans = {column: (end, lines) for column, (end, lines) in row_spans.items() if end > row_index}
+        row_cells = {column: lines for column, (_, lines) in row_spans.items()}
         column = 0
         for cell in row:
-            start = next(free for free in count(column) if free not in placed)
-            column = start + min(cell.columns, WIDEST_MERGE)
-            placed[start] = cell.lines
-            if cell.rows > 1 and start < WIDEST_MERGE:
-                merged |= dict.fromkeys(range(start, column), (number + cell.rows, ()))
-                merged[start] = (number + cell.rows, cell.lines if _is_label(cell) else ())
-        grid.append({column: lines for column, lines in sorted(placed.items()) if lines})
+            start = next(free for free in count(column) if free not in row_cells)
+            column = start + min(cell.columns, MAX_COLSPAN)
+            row_cells[start] = cell.lines
+            if cell.rows > 1 and start < MAX_COLSPAN:
+                row_spans |= dict.fromkeys(range(start, column), (row_index + cell.rows, ()))
+                row_spans[start] = (row_index + cell.rows, cell.lines if _is_label(cell) else ())
+        grid.append({column: lines for column, lines in sorted(row_cells.items()) if lines})
     return grid
 
 
 def _is_label(cell: Cell) -> bool:
-    """A label belongs to each of its rows. A figure that is repeated would be counted twice."""
-    words = " ".join(line.plain_text for line in cell.lines).strip()
-    return len(words) <= LONGEST_LABEL and words[:1].isalpha() and not words[-1:].isdigit()
+    """Whether a cell that spans rows is a label, which is repeated in each of them.
+
+    A figure is not repeated, because it would be counted twice.
+    """
+    text = " ".join(line.plain_text for line in cell.lines).strip()
+    return len(text) <= MAX_REPEATED_LABEL_LENGTH and text[:1].isalpha() and not text[-1:].isdigit()
 
 
 def _join_lines(lines: Lines) -> tuple[Run, ...]:
-    """A line that begins in lower case goes on. A space alone would make two figures look like one."""
+    """Joins the lines of a cell into one, separated by “ · ”.
+
+    A space alone would make two figures look like one. A line that begins in lower case continues the
+    previous one, and gets only a space.
+    """
     runs: list[Run] = []
     for line in lines:
         marker = "" if line.marker in ("", BULLET) else f"{line.marker} "

@@ -1,4 +1,9 @@
-"""Reads the HTML of a Teams message into lines."""
+"""Parses the HTML of a Teams message into lines of rich text.
+
+A `ProseLine` is a line, list item, heading or table row. It consists of `Run`s, which are pieces with one
+style. Teams marks its own elements with an `itemtype` attribute, such as ".../Mention", or ".../Reply" for
+the quote of the message that is being replied to.
+"""
 
 from __future__ import annotations
 
@@ -22,169 +27,197 @@ from bot.domain.prose import (
     split_into_lines,
 )
 
-MOST_OPEN = 100
-"""Levels of elements. Deeper ones give only their words."""
+MAX_NESTING_DEPTH = 100
+"""Elements that are nested more deeply contribute only their text."""
 
-_NO_MARKUP = re.compile(r"&(?!#?\w+;)|<(?![^<>]*>)")
-"""Python's parser would read “&region=” as “®ion=”, and is slow with tags that never end."""
-_BLANKS = re.compile(r"[ \t\r\n]+")
-_BOX = re.compile(f"\\s*([{EMPTY_CHECKBOX}{TICKED_CHECKBOX}☒])\ufe0f?\\s*")
-_RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
+_STRAY_MARKUP = re.compile(r"&(?!#?\w+;)|<(?![^<>]*>)")
+"""An “&” or “<” that begins no entity or tag, and is escaped before parsing.
+
+Python's parser would read “&region=” as “®ion=”, and is slow with tags that never end.
+"""
+_WHITESPACE = re.compile(r"[ \t\r\n]+")
+_CHECKBOX = re.compile(f"\\s*([{EMPTY_CHECKBOX}{TICKED_CHECKBOX}☒])\ufe0f?\\s*")
+_SUPERSCRIPT_DIGITS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 _HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
 _CODE = frozenset({"codeblock", "pre"})
-_APART = _CODE | {"blockquote", "hr"}
-_BLOCKS = _HEADINGS | _APART | {"caption", "dd", "div", "dt", "li", "ol", "p", "ul"}
+_SPACED_BLOCKS = _CODE | {"blockquote", "hr"}
+"""The elements that get an empty line before and after them."""
+_BLOCKS = _HEADINGS | _SPACED_BLOCKS | {"caption", "dd", "div", "dt", "li", "ol", "p", "ul"}
 _CELLS = frozenset({"td", "th"})
 _BOLD = frozenset({"b", "strong"})
 _ITALIC = frozenset({"em", "i"})
-_STRUCK = frozenset({"del", "s", "strike"})
-_UNSEEN = frozenset({"script", "style", "title"})
-_KNOWN = (_BLOCKS - {"hr"}) | _BOLD | _ITALIC | _STRUCK | _UNSEEN | {"a", "at", "span", "sup"}
+_STRIKETHROUGH = frozenset({"del", "s", "strike"})
+_INVISIBLE = frozenset({"script", "style", "title"})
+_TRACKED = (_BLOCKS - {"hr"}) | _BOLD | _ITALIC | _STRIKETHROUGH | _INVISIBLE | {"a", "at", "span", "sup"}
+"""The elements that are kept on the stack of open elements."""
 _EMBEDDED = frozenset({"attachment", "audio", "iframe", "object", "video"})
-_EMBEDDED_KINDS = frozenset({"FluidEmbedCard", "InputExtension"})
+_EMBEDDED_ITEM_TYPES = frozenset({"FluidEmbedCard", "InputExtension"})
 
 
 @dataclass(slots=True)
-class Reading:
-    """What people see of a message, apart from the message to which it replies."""
+class ParsedHtml:
+    """The visible content of a message. A message that it quotes is not part of `lines`."""
 
     lines: Lines = ()
-    pictures: int = 0
-    emoji: set[str] = field(default_factory=set)
-    """the addresses of the pictures that are emoji"""
-    embedded: int = 0
-    """how many cards, Loop components and the like it has"""
-    quoted: str = ""
-    """the words of the message to which it replies"""
+    picture_count: int = 0
+    emoji_urls: set[str] = field(default_factory=set)
+    """The URLs of the images that are emoji."""
+    embedded_count: int = 0
+    """The number of embedded objects, such as cards and Microsoft Loop components."""
+    quoted_text: str = ""
+    """The text of the message to which it replies."""
     quoted_author: str = ""
-    """the id of that message's author"""
+    """The id of that message's author."""
 
 
 @dataclass(slots=True)
 class _Table:
-    """A table that is being read. `outer` are the lines before it, and `level` the elements around it."""
+    """A table that is being parsed."""
 
-    outer: list[ProseLine]
+    outer_lines: list[ProseLine]
+    """The lines that come before the table."""
     level: int
+    """The number of elements that were open when the table began."""
     rows: list[list[Cell]] = field(default_factory=lambda: [[]])
     cell: Cell | None = None
+    """The open cell, still without its lines; None between cells."""
 
 
-def read_html(html: str, tags: Mapping[str, str]) -> Reading:
-    """`tags` are what to write for the mention of each name."""
-    reader = _Reader(tags)
+def read_html(html: str, mention_tags: Mapping[str, str]) -> ParsedHtml:
+    """Parses a message. `mention_tags` maps each mentioned name to the text that replaces its mention."""
+    parser = _MessageParser(mention_tags)
     # Python's parser raises an error for some of the sections that Word begins with “<![”.
     source = html.replace("\0", "").replace("<![", "<! [")
-    reader.feed(_NO_MARKUP.sub(lambda sign: escape(sign[0]), source))
-    return reader.finish()
+    parser.feed(_STRAY_MARKUP.sub(lambda match: escape(match[0]), source))
+    return parser.finish()
 
 
 def _read_number(text: str) -> int:
+    """Parses an attribute such as `colspan` or `start`. Returns 1 unless it is a number from 1 to 999."""
     return max(int(text), 1) if text.isdecimal() and len(text) < 4 else 1
 
 
-def _get_kind(attributes: Mapping[str, str]) -> str:
+def _get_item_type(attributes: Mapping[str, str]) -> str:
+    """Returns the last segment of an element's `itemtype` URL, such as "Mention", or ""."""
     return attributes.get("itemtype", "").rpartition("/")[2]
 
 
-def _collapse(blanks: re.Match[str]) -> str:
-    """Tabs within a line separate cells. Those after a line break only indent the HTML."""
-    return " " if "\n" in blanks[0] else "\t" * blanks[0].count("\t") or " "
+def _collapse_whitespace(match: re.Match[str]) -> str:
+    """Returns one space for a stretch of whitespace, or its tabs if it has no line break.
+
+    Tabs within a line separate cells. Those after a line break only indent the HTML.
+    """
+    return " " if "\n" in match[0] else "\t" * match[0].count("\t") or " "
 
 
-class _Reader(HTMLParser):
-    def __init__(self, tags: Mapping[str, str]) -> None:
+class _MessageParser(HTMLParser):
+    """Collects text as the runs of the current line, and ends that line at each block element or `<br>`."""
+
+    def __init__(self, mention_tags: Mapping[str, str]) -> None:
         super().__init__()
-        self._tags = tags
-        self._reading = Reading()
+        self._mention_tags = mention_tags
+        self._result = ParsedHtml()
         self._lines: list[ProseLine] = []
+        """The finished lines of the message, or of the current cell inside a table."""
         self._runs: list[Run] = []
-        self._item = ProseLine(())
-        self._open: list[tuple[str, dict[str, str]]] = []
+        self._list_item = ProseLine(())
+        """The list marker and depth for the current line. It has no marker outside a list item."""
+        self._open_elements: list[tuple[str, dict[str, str]]] = []
+        """The tag and attributes of each open element, the outermost first."""
         self._tables: list[_Table] = []
 
-    def finish(self) -> Reading:
+    def finish(self) -> ParsedHtml:
         self.close()
         while self._tables:
             self._end_table()
         self._end_line()
-        return replace(self._reading, lines=normalise_lines(self._lines))
+        return replace(self._result, lines=normalise_lines(self._lines))
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         attributes = {name: value or "" for name, value in attrs}
-        if self._is_quoting():
+        if self._is_inside_quote():
+            # This element has the id of the quoted author.
             if attributes.get("itemprop") == "mri":
-                self._reading.quoted_author = attributes.get("itemid", "")
+                self._result.quoted_author = attributes.get("itemid", "")
         elif tag in ("table", "tr", *_CELLS):
             self._begin_table_part(tag, attributes)
         elif tag in _BLOCKS:
             self._begin_block(tag)
         else:
             self._read_inline(tag, attributes)
-        if tag in _KNOWN and len(self._open) < MOST_OPEN:
-            self._open.append((tag, attributes))
+        if tag in _TRACKED and len(self._open_elements) < MAX_NESTING_DEPTH:
+            self._open_elements.append((tag, attributes))
 
     def handle_endtag(self, tag: str) -> None:
-        places = [at for at, (name, _) in enumerate(self._open) if name == tag]
-        if not self._is_quoting():
-            self._end_element(tag, self._open[places[-1]][1] if places else {})
-        if places:
-            del self._open[places[-1] :]
+        indexes = [index for index, (name, _) in enumerate(self._open_elements) if name == tag]
+        if not self._is_inside_quote():
+            self._end_element(tag, self._open_elements[indexes[-1]][1] if indexes else {})
+        if indexes:
+            del self._open_elements[indexes[-1] :]
 
     def handle_data(self, data: str) -> None:
-        tags = {tag for tag, _ in self._open}
-        if tags & _UNSEEN:
+        open_tags = {tag for tag, _ in self._open_elements}
+        if open_tags & _INVISIBLE:
             return
-        if self._is_quoting():
-            if any(attributes.get("itemprop") == "preview" for _, attributes in self._open):
-                self._reading.quoted += data
+        if self._is_inside_quote():
+            if any(attributes.get("itemprop") == "preview" for _, attributes in self._open_elements):
+                self._result.quoted_text += data
             return
-        if "at" in tags or any(_get_kind(attributes) == "Mention" for _, attributes in self._open):
-            self._runs.append(Run(self._tags.get(data.strip(), data)))
+        if "at" in open_tags or any(
+            _get_item_type(attributes) == "Mention" for _, attributes in self._open_elements
+        ):
+            self._runs.append(Run(self._mention_tags.get(data.strip(), data)))
             return
-        words = data.replace("\xa0", " ") if tags & _CODE else _BLANKS.sub(_collapse, data)
-        link = next((attributes for tag, attributes in self._open if tag == "a"), {})
+        text = data.replace("\xa0", " ") if open_tags & _CODE else _WHITESPACE.sub(_collapse_whitespace, data)
+        link = next((attributes for tag, attributes in self._open_elements if tag == "a"), {})
         url = link.get("href", "").replace(" ", "%20")
-        look = Run("", bool(tags & _BOLD), bool(tags & _ITALIC), url if is_safe_url(url) else "")
-        self._runs.append(replace(look, text=words.translate(_RAISED) if "sup" in tags else words))
+        styled_run = Run(
+            "", bool(open_tags & _BOLD), bool(open_tags & _ITALIC), url if is_safe_url(url) else ""
+        )
+        self._runs.append(
+            replace(styled_run, text=text.translate(_SUPERSCRIPT_DIGITS) if "sup" in open_tags else text)
+        )
 
-    def _is_quoting(self) -> bool:
-        return any(_get_kind(attributes) == "Reply" for _, attributes in self._open)
+    def _is_inside_quote(self) -> bool:
+        return any(_get_item_type(attributes) == "Reply" for _, attributes in self._open_elements)
 
     def _read_inline(self, tag: str, attributes: Mapping[str, str]) -> None:
         if tag == "br":
             self._end_line()
-        elif tag == "emoji" or (tag == "img" and "Emoji" in _get_kind(attributes)):
-            self._reading.emoji.add(attributes.get("src", ""))
+        elif tag == "emoji" or (tag == "img" and "Emoji" in _get_item_type(attributes)):
+            self._result.emoji_urls.add(attributes.get("src", ""))
             self.handle_data(attributes.get("alt", ""))
         elif tag in ("img", "customemoji"):
-            self._reading.pictures += 1
-        elif tag in _EMBEDDED or _get_kind(attributes) in _EMBEDDED_KINDS:
-            self._reading.embedded += 1
+            self._result.picture_count += 1
+        elif tag in _EMBEDDED or _get_item_type(attributes) in _EMBEDDED_ITEM_TYPES:
+            self._result.embedded_count += 1
         elif tag == "input" and attributes.get("type") == "checkbox":
             self._runs.append(Run(f"{TICKED_CHECKBOX if 'checked' in attributes else EMPTY_CHECKBOX} "))
-        elif tag in _STRUCK:
-            self.handle_data("~")  # unmarked, struck words would look valid
+        elif tag in _STRIKETHROUGH:
+            self.handle_data("~")  # without a mark, struck-through text would look valid
 
     def _begin_block(self, tag: str) -> None:
-        self._end_words()
-        if tag in _APART:
+        self._end_line_if_filled()
+        if tag in _SPACED_BLOCKS:
             self._lines.append(ProseLine(()))
         if tag != "li":
             return
-        lists = [(tag, attributes) for tag, attributes in self._open if tag in ("ol", "ul")] or [("ul", {})]
+        lists = [(tag, attributes) for tag, attributes in self._open_elements if tag in ("ol", "ul")] or [
+            ("ul", {})
+        ]
         kind, attributes = lists[-1]
         number = _read_number(attributes.get("start", ""))
+        # The list's `start` attribute serves as the counter for its items.
         attributes["start"] = str(number + 1)
-        self._item = ProseLine(
+        self._list_item = ProseLine(
             (), f"{number}." if kind == "ol" else BULLET, min(len(lists), MAX_LIST_DEPTH) - 1
         )
 
     def _end_element(self, tag: str, attributes: Mapping[str, str]) -> None:
-        if tag in _STRUCK:
+        if tag in _STRIKETHROUGH:
             self.handle_data("~")
         elif tag == "a":
-            self._name_address(attributes.get("href", ""))
+            self._append_unlinkable_url(attributes.get("href", ""))
         elif tag == "table" and self._tables:
             self._end_table()
         elif tag in ("tr", *_CELLS) and self._tables:
@@ -192,24 +225,24 @@ class _Reader(HTMLParser):
         elif tag in _BLOCKS:
             if any(run.text.strip() or "\xa0" in run.text for run in self._runs):
                 self._end_line()
-            if tag in _APART:
+            if tag in _SPACED_BLOCKS:
                 self._lines.append(ProseLine(()))
             if tag == "li":
-                self._item = ProseLine(())
+                self._list_item = ProseLine(())
 
-    def _name_address(self, url: str) -> None:
-        """An address that cannot be a link, such as that of a shared folder, is kept as words."""
+    def _append_unlinkable_url(self, url: str) -> None:
+        """Adds a link's URL in brackets if it cannot become a link, such as the path of a shared folder."""
         title = self._runs[-1].text.strip() if self._runs else ""
         is_shown = title in (url, url.partition(":")[2])
         if ":" in url and not is_shown and not is_safe_url(url.replace(" ", "%20")):
             self._runs.append(Run(f" ({url})"))
 
     def _begin_table_part(self, tag: str, attributes: Mapping[str, str]) -> None:
-        self._end_words()
-        if tag == "table" and len(self._tables) < MOST_OPEN:
-            self._tables.append(_Table(self._lines, len(self._open)))
+        self._end_line_if_filled()
+        if tag == "table" and len(self._tables) < MAX_NESTING_DEPTH:
+            self._tables.append(_Table(self._lines, len(self._open_elements)))
             self._lines = []
-            self._item = ProseLine(())
+            self._list_item = ProseLine(())
         elif self._tables:
             self._end_cell()
             if tag in _CELLS:
@@ -219,47 +252,51 @@ class _Reader(HTMLParser):
                 self._tables[-1].rows.append([])
 
     def _end_cell(self) -> None:
-        """Words outside the cells, such as a caption, go above the table."""
-        self._end_words()
-        self._item = ProseLine(())
+        """Adds the collected lines to the open cell.
+
+        Text outside any cell, such as a caption, goes above the table.
+        """
+        self._end_line_if_filled()
+        self._list_item = ProseLine(())
         table = self._tables[-1]
         lines = normalise_lines(self._lines)
         if table.cell:
             table.rows[-1].append(replace(table.cell, lines=lines))
-            del self._open[table.level :]
+            del self._open_elements[table.level :]
         else:
-            table.outer += lines
+            table.outer_lines += lines
         table.cell = None
         self._lines = []
 
     def _end_table(self) -> None:
         self._end_cell()
         table = self._tables.pop()
-        self._lines = table.outer
+        self._lines = table.outer_lines
         self._lines += (*lay_out_table(table.rows), ProseLine(()))
 
-    def _end_words(self) -> None:
+    def _end_line_if_filled(self) -> None:
         if any(run.text.strip() for run in self._runs):
             self._end_line()
         self._runs = []
 
     def _end_line(self) -> None:
         first, *others = split_into_lines(self._runs)
-        is_heading = any(tag in _HEADINGS for tag, _ in self._open) and not self._item.marker
-        line = replace(self._item, runs=_trim(first.runs), is_heading=is_heading)
-        self._lines += [_read_box(line), *others]
+        is_heading = any(tag in _HEADINGS for tag, _ in self._open_elements) and not self._list_item.marker
+        line = replace(self._list_item, runs=_strip_leading_spaces(first.runs), is_heading=is_heading)
+        self._lines += [_read_checkbox(line), *others]
         self._runs = []
-        self._item = ProseLine(())
+        self._list_item = ProseLine(())
 
 
-def _trim(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    """Drops the blanks that the HTML has between its elements."""
-    words = "".join(run.text for run in runs)
-    return _drop_start(runs, len(words) - len(words.lstrip(" ")))
+def _strip_leading_spaces(runs: tuple[Run, ...]) -> tuple[Run, ...]:
+    """Removes the spaces at the start of a line, which come from whitespace between HTML elements."""
+    text = "".join(run.text for run in runs)
+    return _drop_start(runs, len(text) - len(text.lstrip(" ")))
 
 
-def _read_box(line: ProseLine) -> ProseLine:
-    box = _BOX.match(line.plain_text)
+def _read_checkbox(line: ProseLine) -> ProseLine:
+    """Turns a line that begins with a checkbox character into a checklist item. Other lines are unchanged."""
+    box = _CHECKBOX.match(line.plain_text)
     if not box or line.number or line.is_heading or box.end() == len(line.plain_text):
         return line
     return replace(
@@ -270,8 +307,9 @@ def _read_box(line: ProseLine) -> ProseLine:
 
 
 def _drop_start(runs: tuple[Run, ...], length: int) -> tuple[Run, ...]:
-    kept = []
+    """Removes the first `length` characters from the runs."""
+    shortened_runs = []
     for run in runs:
-        kept.append(replace(run, text=run.text[length:]))
+        shortened_runs.append(replace(run, text=run.text[length:]))
         length = max(length - len(run.text), 0)
-    return tuple(kept)
+    return tuple(shortened_runs)

@@ -1,4 +1,4 @@
-"""Renders the inputs of a form."""
+"""Renders the inputs of a form as Adaptive Card elements (`Block`s)."""
 
 from __future__ import annotations
 
@@ -9,42 +9,46 @@ from typing import assert_never
 from adapters.chat import ranking
 from adapters.chat.form_values import is_folded
 from adapters.chat.pickers import PERSON_PICKER_SUFFIX, build_text_box, describe_requirement, list_pickers
-from adapters.teams.button_data import INPUT
+from adapters.teams.button_data import INPUT_ID_PREFIX
 from adapters.teams.lines import Block, render_heading
-from adapters.teams.markdown import can_escape, write_line
+from adapters.teams.markdown import can_escape, format_markdown_line
 from adapters.teams.spans import SpanWriter
 from bot.domain.prose import Run
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
-FEW_CHOICES = 3
-MANY_CHOICES = 12  # with more choices, people can search by typing
-MOST_PLACES = 200  # in all ranking lists of a form; each takes 30 bytes of the card
-FOLDED = "folded"
+MAX_RADIO_BUTTONS = 3
+MAX_UNFILTERED_CHOICES = 12  # with more choices, people can search by typing
+MAX_RANK_CHOICES = 200  # in all rank menus of a form together; each takes 30 bytes of the card
+FOLDED_CONTAINER_ID = "folded"
 """The id of the container with the inputs that few people need."""
-_DIRECTORY = {"type": "Data.Query", "dataset": "graph.microsoft.com/users"}
+_PEOPLE_PICKER_SOURCE = {"type": "Data.Query", "dataset": "graph.microsoft.com/users"}
 
 
 def render_inputs(form: Form, writer: SpanWriter, l10n: Localizer) -> list[Block]:
-    ranked = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
-    lists = sum(len(field.options) ** 2 for field in ranked) <= MOST_PLACES
-    inputs = _Inputs(writer, l10n, lists=lists)
-    rare = [field for field in form.inputs if is_folded(form, field)]
-    blocks = [block for field in form.inputs if field not in rare for block in inputs.render(field)]
-    if not rare:
+    """Renders a form's inputs. Those that few people need are hidden behind a *More* button."""
+    rankings = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
+    # A ranking of n options needs n menus with about n ranks each.
+    has_room_for_menus = sum(len(field.options) ** 2 for field in rankings) <= MAX_RANK_CHOICES
+    renderer = _InputRenderer(writer, l10n, has_room_for_menus=has_room_for_menus)
+    folded_fields = [field for field in form.inputs if is_folded(form, field)]
+    blocks = [
+        block for field in form.inputs if field not in folded_fields for block in renderer.render(field)
+    ]
+    if not folded_fields:
         return blocks
     toggle = {
         "type": "Action.ToggleVisibility",
         "title": l10n.words("More"),
-        "targetElements": [FOLDED],
+        "targetElements": [FOLDED_CONTAINER_ID],
     }
-    items = [block for field in rare for block in inputs.render(field)]
-    folded = {"type": "Container", "id": FOLDED, "isVisible": False, "items": items}
-    return [*blocks, {"type": "ActionSet", "actions": [toggle]}, folded]
+    items = [block for field in folded_fields for block in renderer.render(field)]
+    container = {"type": "Container", "id": FOLDED_CONTAINER_ID, "isVisible": False, "items": items}
+    return [*blocks, {"type": "ActionSet", "actions": [toggle]}, container]
 
 
 def list_defaults(form: Form, l10n: Localizer) -> dict[str, str]:
-    """Default values for a submitted form, because some clients leave out empty inputs."""
+    """Returns an empty value for each input's name, because some clients do not submit empty inputs."""
     fields: dict[str, str] = {}
     for field in form.inputs:
         if isinstance(field, Ranking):
@@ -56,54 +60,68 @@ def list_defaults(form: Form, l10n: Localizer) -> dict[str, str]:
     return fields
 
 
-class _Inputs:
-    """Renders the inputs of a form. `lists` says whether there is space for lists of places."""
+class _InputRenderer:
+    """Renders the inputs of one form.
 
-    def __init__(self, writer: SpanWriter, l10n: Localizer, *, lists: bool) -> None:
+    `has_room_for_menus` says whether the card has enough space to show rankings as drop-down menus.
+    """
+
+    def __init__(self, writer: SpanWriter, l10n: Localizer, *, has_room_for_menus: bool) -> None:
         self._writer = writer
         self._l10n = l10n
-        self._lists = lists
+        self._has_room_for_menus = has_room_for_menus
 
     def render(self, field: Input) -> list[Block]:
         match field:
+            # A date, a time or a person: pickers, and below them a text box as an alternative.
             case Line() if field.holds:
-                words = self.render(build_text_box(field, self._l10n))
+                text_box = self.render(build_text_box(field, self._l10n))
                 hint = self._render_hint(describe_requirement(field, self._l10n))
-                return [self._render_pickers(field), *words, *hint]
+                return [self._render_pickers(field), *text_box, *hint]
             case Line():
-                # An input of one line would lose the line breaks of a stored text.
-                shape = {"isMultiline": True} if "\n" in field.value else {}
-                return [{"type": "Input.Text", **self._describe(field), **shape, "value": field.value}]
+                # A single-line input would lose the line breaks of a stored text.
+                multiline = {"isMultiline": True} if "\n" in field.value else {}
+                return [
+                    {"type": "Input.Text", **self._build_properties(field), **multiline, "value": field.value}
+                ]
             case Paragraph():
-                shape = {"isMultiline": True}  # with `maxLength`, Teams would silently cut a pasted text
-                return [{"type": "Input.Text", **self._describe(field), **shape, "value": field.value}]
+                multiline = {"isMultiline": True}  # with `maxLength`, Teams would silently cut a pasted text
+                return [
+                    {"type": "Input.Text", **self._build_properties(field), **multiline, "value": field.value}
+                ]
             case Choice(options=options):
-                chosen = field.value if any(field.value == value for value, _ in options) else ""
-                style = "filtered" if len(options) > MANY_CHOICES else "compact"
-                if len(options) <= FEW_CHOICES and not (chosen or field.optional or field.hint):
-                    style = "expanded"  # one press instead of two
-                return [render_choices(self._describe(field), options, chosen, style=style)]
+                selection = field.value if any(field.value == value for value, _ in options) else ""
+                style = "filtered" if len(options) > MAX_UNFILTERED_CHOICES else "compact"
+                if len(options) <= MAX_RADIO_BUTTONS and not (selection or field.optional or field.hint):
+                    style = "expanded"  # radio buttons need one press instead of two
+                return [render_choices(self._build_properties(field), options, selection, style=style)]
             case Several(options=options):
-                chosen = ",".join(value for value, _ in options if value in field.values)
-                boxes = {
+                selection = ",".join(value for value, _ in options if value in field.values)
+                checkbox_properties = {
                     "style": "compact" if field.menu else "expanded",
                     "isMultiSelect": True,
                     "wrap": True,
                 }
-                described = self._describe(replace(field, label=field.heading, hint=field.menu))
-                return [render_choices(described, options, chosen, **boxes), *self._render_hint(field.hint)]
+                properties = self._build_properties(replace(field, label=field.heading, hint=field.menu))
+                return [
+                    render_choices(properties, options, selection, **checkbox_properties),
+                    *self._render_hint(field.hint),
+                ]
             case Ranking():
                 return self._render_ranking(field)
             case _:
                 assert_never(field)
 
     def _render_pickers(self, field: Line) -> Block:
-        """The pickers of a value, next to each other. They may stay empty, because people can use words."""
+        """Renders the date and time pickers side by side, or a people picker if the field has none of those.
+
+        They are never required, because people can type the value instead.
+        """
         columns = []
         for picker in list_pickers(field, self._l10n):
             item = {
                 "type": f"Input.{picker.kind.title()}",
-                "id": f"{INPUT}{picker.name}",
+                "id": f"{INPUT_ID_PREFIX}{picker.name}",
                 "label": picker.label,
             }
             if picker.value:
@@ -112,68 +130,83 @@ class _Inputs:
         if columns:
             return {"type": "ColumnSet", "columns": columns}
         people = {
-            "id": f"{INPUT}{field.name}{PERSON_PICKER_SUFFIX}",
+            "id": f"{INPUT_ID_PREFIX}{field.name}{PERSON_PICKER_SUFFIX}",
             "label": field.label,
-            "choices.data": _DIRECTORY,
+            "choices.data": _PEOPLE_PICKER_SOURCE,
         }
         return {"type": "Input.ChoiceSet", **people, "choices": []}
 
-    def _describe(self, field: Input) -> Block:
-        block: Block = {"id": f"{INPUT}{field.name}", "label": field.label or " "}
+    def _build_properties(self, field: Input) -> Block:
+        """Returns the properties that all inputs share: id, label, placeholder, and whether it is
+        required.
+        """
+        block: Block = {"id": f"{INPUT_ID_PREFIX}{field.name}", "label": field.label or " "}
         if field.hint:
             block["placeholder"] = field.hint
         if not field.optional:
             block |= {"isRequired": True, "errorMessage": self._l10n.words("This field is required.")}
         return block
 
-    def _render_hint(self, words: str) -> list[Block]:
+    def _render_hint(self, hint: str) -> list[Block]:
         return (
-            self._writer.render_paragraphs((words,), self._l10n.language, {"isSubtle": True}) if words else []
+            self._writer.render_paragraphs((hint,), self._l10n.language, {"isSubtle": True}) if hint else []
         )
 
     def _render_ranking(self, field: Ranking) -> list[Block]:
-        """Renders a heading and an optional input for each option.
+        """Renders a heading, and an optional input for the rank of each option.
 
-        Number fields are small and easy to use on phones. Lists can name “no opinion” in words, but need more
-        space.
+        Number fields are small and easy to use on phones. Drop-down menus can offer “no opinion” by name, but
+        need more space.
         """
-        lists, places = self._lists and field.no_opinion, ranking.get_initial_ranks(field)
+        uses_menus, ranks = self._has_room_for_menus and field.no_opinion, ranking.get_initial_ranks(field)
         blocks = [
             *render_heading(self._writer.list_runs((field.label,), self._l10n.language), "Medium"),
-            *self._render_hint(field.hint if lists else ranking.format_number_fields_hint(field, self._l10n)),
+            *self._render_hint(
+                field.hint if uses_menus else ranking.format_number_fields_hint(field, self._l10n)
+            ),
         ]
-        offered = ranking.list_rank_choices(field, self._l10n) if lists else ()
+        rank_choices = ranking.list_rank_choices(field, self._l10n) if uses_menus else ()
         for value, label in field.options:
-            block = {"id": f"{INPUT}{ranking_field(field.name, value)}", "label": label or value or " "}
-            place = places.get(value, ranking.UNRANKED_VALUE)
+            block = {
+                "id": f"{INPUT_ID_PREFIX}{ranking_field(field.name, value)}",
+                "label": label or value or " ",
+            }
+            rank = ranks.get(value, ranking.UNRANKED_VALUE)
             blocks.append(
-                render_choices(block, offered, place, style="compact")
-                if lists
-                else _render_number(field, block, place)
+                render_choices(block, rank_choices, rank, style="compact")
+                if uses_menus
+                else _render_number(field, block, rank)
             )
         return blocks
 
 
-def _render_number(field: Ranking, block: Block, place: str) -> Block:
-    """Zero means “no opinion”, if that is allowed."""
-    least = int(ranking.NO_OPINION_NUMBER) if field.no_opinion else 1
-    number: Block = {"type": "Input.Number", **block, "min": least, "max": len(field.options)}
-    if place != ranking.UNRANKED_VALUE:
-        number["value"] = least if place == NO_OPINION else int(place)
+def _render_number(field: Ranking, block: Block, rank: str) -> Block:
+    """Renders the number field for one option's rank. Zero means “no opinion”, if that is allowed."""
+    minimum = int(ranking.NO_OPINION_NUMBER) if field.no_opinion else 1
+    number: Block = {"type": "Input.Number", **block, "min": minimum, "max": len(field.options)}
+    if rank != ranking.UNRANKED_VALUE:
+        number["value"] = minimum if rank == NO_OPINION else int(rank)
     return number
 
 
-def render_choices(block: Block, options: Iterable[tuple[str, str]], chosen: str, **more: object) -> Block:
-    """Radio buttons and checkboxes read Markdown on some clients. Titles with markup get a menu instead."""
+def render_choices(
+    block: Block, options: Iterable[tuple[str, str]], selection: str, **properties: object
+) -> Block:
+    """Renders an Input.ChoiceSet with (value, label) `options`. `properties` must include its `style`.
+
+    The style "expanded" means radio buttons or checkboxes, whose labels some clients read as Markdown. If a
+    label contains markup, the input becomes a drop-down menu ("compact") instead.
+    """
     titles = [(value, label or value) for value, label in options]
-    if more["style"] == "expanded":
+    if properties["style"] == "expanded":
         if all(_is_plain(title) for _, title in titles):
-            titles = [(value, write_line([Run(title)]) or " ") for value, title in titles]
+            titles = [(value, format_markdown_line([Run(title)]) or " ") for value, title in titles]
         else:
-            more["style"] = "compact"
+            properties["style"] = "compact"
     choices = [{"title": title, "value": value} for value, title in titles]
-    return {"type": "Input.ChoiceSet", **block, **more, "choices": choices, "value": chosen}
+    return {"type": "Input.ChoiceSet", **block, **properties, "choices": choices, "value": selection}
 
 
 def _is_plain(title: str) -> bool:
-    return can_escape([Run(title)]) and "\\" not in write_line([Run(title)])
+    """Whether the title can be shown as Markdown without any backslash escapes."""
+    return can_escape([Run(title)]) and "\\" not in format_markdown_line([Run(title)])

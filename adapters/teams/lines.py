@@ -1,7 +1,10 @@
-"""Renders one line of a card, as text runs or as a TextBlock.
+"""Renders one line of an Adaptive Card, as a RichTextBlock or as a TextBlock.
 
-Teams reads Markdown in a TextBlock, but not in a TextRun, so most lines are text runs. Mentions, headings for
-screen readers, and links that every client can open only work in a TextBlock.
+Teams reads Markdown in a TextBlock, but not in the TextRuns of a RichTextBlock, so most lines use TextRuns.
+Mentions, headings for screen readers, and links that every client can open only work in a TextBlock.
+
+The input is a sequence of `Run`s, which are pieces of text with one style. `text_style` has Adaptive Card
+properties for the whole line, such as `{"isSubtle": True}`.
 """
 
 from __future__ import annotations
@@ -12,87 +15,102 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 from typing import Any
 
-from adapters.teams.markdown import DATE_FUNCTION, Mention, can_escape, encode_address, write_line
+from adapters.teams.markdown import DATE_FUNCTION, Mention, can_escape, encode_url, format_markdown_line
 from bot.domain.prose import Run
 
 Block = dict[str, Any]
+"""A JSON object in an Adaptive Card, or a set of properties for one."""
 
-ENDLESS = 30  # characters of a word that phones have to break
-_WITHOUT_END = re.compile(rf"\S{{{ENDLESS}}}")
+LONG_WORD_LENGTH = 30  # phones have to break a word with this many characters
+_LONG_WORD = re.compile(rf"\S{{{LONG_WORD_LENGTH}}}")
 
 
 @dataclass(frozen=True, slots=True)
 class Monospace(Run):
-    """Words to type or to copy."""
+    """Text that the reader is meant to type or to copy."""
 
 
-def render_line(runs: Sequence[Run], look: Block) -> list[Block]:
-    """One block. In a line with links, words that Markdown would change get a block of their own."""
-    if not any(_is_active(run) or _WITHOUT_END.search(run.text) for run in runs):
-        return [_render_text_runs(runs, look)]
-    return _render_parts(runs, look, {})
+def render_line(runs: Sequence[Run], text_style: Block) -> list[Block]:
+    """Renders a line, usually as one block.
+
+    In a line with links or mentions, text that Markdown would change gets a block of its own.
+    """
+    if not any(_is_link_or_mention(run) or _LONG_WORD.search(run.text) for run in runs):
+        return [_render_text_runs(runs, text_style)]
+    return _render_parts(runs, text_style, {})
 
 
 def render_heading(runs: Sequence[Run], size: str) -> list[Block]:
-    """A heading, which screen readers recognise unless Markdown would change its words."""
+    """Renders a heading. Screen readers recognise it as one, unless Markdown would change its text."""
     return _render_parts(runs, {"size": size, "weight": "Bolder"}, {"style": "heading"})
 
 
-def _is_active(run: Run) -> bool:
+def _is_link_or_mention(run: Run) -> bool:
     return bool(run.url) or isinstance(run, Mention)
 
 
-def _render_parts(runs: Sequence[Run], look: Block, style: Block) -> list[Block]:
+def _render_parts(runs: Sequence[Run], text_style: Block, block_style: Block) -> list[Block]:
+    """Renders the runs as a TextBlock where they can be escaped, and as TextRuns elsewhere.
+
+    `block_style` has additional properties that only a TextBlock gets.
+    """
     if can_escape(runs):
-        return [_render_text_block(runs, look | style)]
-    if not any(map(_is_active, runs)):
-        return [_render_text_runs(runs, look)]
+        return [_render_text_block(runs, text_style | block_style)]
+    if not any(map(_is_link_or_mention, runs)):
+        return [_render_text_runs(runs, text_style)]
     first, *others = (
-        _render_text_block(part, look | style)
-        if any(map(_is_active, part))
-        else _render_text_runs(part, look)
+        _render_text_block(part, text_style | block_style)
+        if any(map(_is_link_or_mention, part))
+        else _render_text_runs(part, text_style)
         for part in _split_line(runs)
     )
     return [first, *(block | {"spacing": "None"} for block in others)]
 
 
 def _split_line(runs: Sequence[Run]) -> Iterator[Sequence[Run]]:
-    """Parts that can be escaped, or that have no link and no mention."""
-    separated = (piece for run in runs for piece in _separate_title(run))
-    for is_escapable, same in groupby(separated, lambda run: _is_active(run) or can_escape([run])):
-        part = list(same)
+    """Splits a line into parts, each of which either can be escaped or has no link and no mention."""
+    pieces = (piece for run in runs for piece in _separate_title(run))
+    for is_escapable, group in groupby(pieces, lambda run: _is_link_or_mention(run) or can_escape([run])):
+        part = list(group)
+        # Runs that can be escaped separately may still form markup together.
         yield from ([run] for run in part) if is_escapable and not can_escape(part) else [part]
 
 
 def _separate_title(run: Run) -> Iterator[Run]:
-    """A link whose title cannot be escaped shows its address after the title."""
+    """Splits a link whose title cannot be escaped into that title and a link that shows the URL.
+
+    Any other run is yielded unchanged.
+    """
     if not run.url or can_escape([run]):
         yield run
         return
     if run.text != run.url:
         yield replace(run, url="")
-    yield Run(encode_address(run.url), url=run.url)
+    yield Run(encode_url(run.url), url=run.url)
 
 
-def _render_text_block(runs: Sequence[Run], look: Block) -> Block:
-    return {"type": "TextBlock", "text": write_line(runs) or " ", "wrap": True, **look}
+def _render_text_block(runs: Sequence[Run], text_style: Block) -> Block:
+    return {"type": "TextBlock", "text": format_markdown_line(runs) or " ", "wrap": True, **text_style}
 
 
-def _render_text_runs(runs: Sequence[Run], look: Block) -> Block:
-    """Some clients fill in a date function even here, but not one that is in two runs."""
+def _render_text_runs(runs: Sequence[Run], text_style: Block) -> Block:
+    """Renders the runs as a RichTextBlock.
+
+    Some clients evaluate `{{DATE(…)}}` even here, so it is split across two TextRuns, where they do not.
+    """
     inlines = [
-        {"type": "TextRun", "text": words, **_describe_look(run), **look}
+        {"type": "TextRun", "text": text, **_build_run_style(run), **text_style}
         for run in runs
-        for words in DATE_FUNCTION.split(run.text)
-        if words
+        for text in DATE_FUNCTION.split(run.text)
+        if text
     ]
     return {"type": "RichTextBlock", "inlines": inlines or [{"type": "TextRun", "text": " "}]}
 
 
-def _describe_look(run: Run) -> Block:
-    look: Block = {"fontType": "Monospace"} if isinstance(run, Monospace) else {}
+def _build_run_style(run: Run) -> Block:
+    properties: Block = {"fontType": "Monospace"} if isinstance(run, Monospace) else {}
     if run.bold:
-        look["weight"] = "Bolder"
+        properties["weight"] = "Bolder"
     if run.italic:
-        look["italic"] = True
-    return look
+        properties["italic"] = True
+    return properties

@@ -1,4 +1,11 @@
-"""Sends cards to Teams through the Bot Connector."""
+"""Posts and edits cards in Teams, through the Bot Connector (Teams' REST API for bots).
+
+The outbox calls the methods of `Messenger` with an `Address`. Replies to a sender use the other methods, with
+a `Reference`, which has Teams' own ids for a conversation. An *activity* is the JSON of a message, and a
+*targeted* message is one in a channel or group chat that only one person sees.
+
+A person has two ids: their Entra id, which identifies their account, and an id that is specific to this bot.
+"""
 
 from __future__ import annotations
 
@@ -13,16 +20,16 @@ from urllib.parse import quote
 from adapters.microsoft import LOGIN_RETRY_SECONDS
 from adapters.teams import TeamsConnection
 from adapters.teams.api import Connector
-from adapters.teams.channels import Channels
+from adapters.teams.channels import ChannelCache
 from adapters.teams.deep_links import fetch_entrance
-from adapters.teams.errors import LOST_CHAT, NO_SUCH_USER
+from adapters.teams.errors import CHAT_NOT_FOUND_CODE, NO_SUCH_USER_MESSAGE
 from adapters.teams.files import split_source
-from adapters.teams.payloads import BOT
-from adapters.teams.people import People
+from adapters.teams.payloads import BOT_ID_PREFIX
+from adapters.teams.people import MemberDirectory
 from adapters.teams.pictures import drop_picture
-from adapters.teams.reference import CHANNEL, PERSONAL, THREAD, Posted, Reference
-from adapters.teams.render import CONTENT_TYPE, render_view, summarise_view
-from adapters.teams.spans import Reader
+from adapters.teams.reference import CHANNEL, PERSONAL, THREAD_SEPARATOR, MessageReference, Reference
+from adapters.teams.render import CARD_CONTENT_TYPE, render_view, summarise_view
+from adapters.teams.spans import Audience
 from adapters.text.card_text import mark_as_resent
 from bot.domain.expecting import expect
 from bot.domain.people.people import IdentityKey, Platform
@@ -36,71 +43,85 @@ from bot.views import Card, View
 
 log = logging.getLogger("plenary.teams")
 
-MOST_VOTERS = 60  # Teams automatically refreshes a card for at most 60 people
-MOST_CHATS = 10_000  # private chats that we remember, so that we create each only once
+MAX_REFRESHED_USERS = 60  # Teams automatically refreshes a card for at most 60 people
+MAX_CACHED_CHATS = 10_000  # private chats that we remember, so that we create each only once
 
 
 class TeamsMessenger:
     """Posts and edits the messages of one bot."""
 
     def __init__(self, connector: Connector, localizers: Localizers, now: Callable[[], datetime]) -> None:
-        self.people = People(connector, now)
-        self.channels = Channels(connector, now)
+        self.people = MemberDirectory(connector, now)
+        self.channels = ChannelCache(connector, now)
         self._connector = connector
         self._connection = connector.connection
         self._localizers = localizers
         self._now = now
-        self._chats = BoundedDict[IdentityKey, str](MOST_CHATS)
-        self._without_targeted: set[str] = set()
+        self._private_chat_ids = BoundedDict[IdentityKey, str](MAX_CACHED_CHATS)
+        self._tenants_without_targeting: set[str] = set()
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        """Posts a card and returns its reference. A repeated card says so, because we cannot find `mark`."""
+        """Posts a card and returns its reference.
+
+        Bots cannot search for `mark` in Teams, so with `repeat` the card says that it may be a duplicate.
+        """
         target = await self._find_target(address)
         if repeat:
             card = mark_as_resent(card, self._localizers(card.language))
-        activity = self.write_activity(card, await self._find_reader(address, target, card))
+        activity = self.build_activity(card, await self._fetch_audience(address, target, card))
         try:
-            message = await self.send(target, activity)
-        except Gone as gone:
-            if address.person is None or LOST_CHAT not in str(gone):
+            message_id = await self.send(target, activity)
+        except Gone as error:
+            # Teams may report a private chat as not found although it exists. Opening it again finds it.
+            if address.person is None or CHAT_NOT_FOUND_CODE not in str(error):
                 raise
             target = await self._open_chat_or_defer(address.person, address)
-            message = await self.send(target, activity)
-        return Posted(target.conversation, message).dump()
+            message_id = await self.send(target, activity)
+        return MessageReference(target.conversation, message_id).dump()
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         """Replaces a posted card."""
-        posted = Posted.load(reference)
+        message = MessageReference.load(reference)
         target = _load_reference(address, self._connection)
         if address.person is not None:  # it was posted in their private chat with us
             target = replace(target, kind=PERSONAL, tenant=address.person.tenant)
-        activity = self.write_activity(card, await self._find_reader(address, target, card))
-        await self._send_activity("PUT", target, _write_path(posted.conversation, posted.message), activity)
+        activity = self.build_activity(card, await self._fetch_audience(address, target, card))
+        await self._send_activity(
+            "PUT", target, _build_activity_path(message.conversation, message.message), activity
+        )
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
         return None
 
     async def find_entrance(self, address: Address) -> ChannelAccess:
-        """No channel counts as open, because bots cannot tell whether a team is public."""
-        place = _load_reference(address, self._connection)
-        return await fetch_entrance(self._connector, place)
+        """Returns a conversation's link and name.
+
+        No channel counts as open to everybody, because bots cannot tell whether a team is public.
+        """
+        conversation = _load_reference(address, self._connection)
+        return await fetch_entrance(self._connector, conversation)
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:
         return await self.people.list_members(_load_reference(address, self._connection), cursor)
 
     async def is_closed(self, address: Address) -> bool:
-        """Opens the private chat again, which nobody sees.
+        """Whether the person's account is closed.
 
-        Teams also calls an id invalid if it is of another bot or tenant, so only our own id proves anything.
+        It finds out by opening their private chat, which nobody sees. Teams also rejects a user id that
+        belongs to another bot or tenant, so only an id for this bot proves anything. Without one, the method
+        raises.
         """
-        person, place = expect(address.person), _load_reference(address, self._connection)
-        if not place.user or (place.tenant, place.bot) != (person.tenant, f"{BOT}{self._connection.app_id}"):
+        person, conversation = expect(address.person), _load_reference(address, self._connection)
+        if not conversation.user or (conversation.tenant, conversation.bot) != (
+            person.tenant,
+            f"{BOT_ID_PREFIX}{self._connection.app_id}",
+        ):
             raise Gone("no id of this bot is known")
         try:
-            await self._create_chat(place, person.tenant, place.user)
-        except Gone as gone:
-            if NO_SUCH_USER not in str(gone):
+            await self._create_chat(conversation, person.tenant, conversation.user)
+        except Gone as error:
+            if NO_SUCH_USER_MESSAGE not in str(error):
                 raise
             return True
         return False
@@ -109,45 +130,66 @@ class TeamsMessenger:
         _, url = split_source(source)
         return self._connector.download(url)
 
-    def make_reader(self, zone: str, place: Reference, voters: tuple[str, ...] | None = None) -> Reader:
-        """The readers of a card in `place`. Outside private chats, people must mention us."""
-        calls = "" if place.kind == PERSONAL else self._connection.name
-        return Reader(zone, place.tenant, calls, voters, year=self._now().year)
+    def build_audience(
+        self, zone: str, conversation: Reference, refreshed_users: tuple[str, ...] | None = None
+    ) -> Audience:
+        """Describes who reads a card in this conversation.
 
-    def write_activity(self, view: View, reader: Reader) -> dict[str, Any]:
-        """The activity that shows a view. It only has a card, because Teams would split text and card."""
-        attachment = {"contentType": CONTENT_TYPE, "content": render_view(view, reader, self._localizers)}
+        Outside private chats, they must mention the bot.
+        """
+        bot_name = "" if conversation.kind == PERSONAL else self._connection.name
+        return Audience(zone, conversation.tenant, bot_name, refreshed_users, year=self._now().year)
+
+    def build_activity(self, view: View, audience: Audience) -> dict[str, Any]:
+        """Builds the activity that shows a view.
+
+        It has no text besides the card, because Teams would split the two.
+        """
+        attachment = {
+            "contentType": CARD_CONTENT_TYPE,
+            "content": render_view(view, audience, self._localizers),
+        }
         return {"type": "message", "summary": summarise_view(view), "attachments": [attachment]}
 
     async def send(self, target: Reference, activity: dict[str, Any]) -> str:
         """Posts an activity and returns its id."""
         try:
             return _read_id(
-                await self._send_activity("POST", target, _write_path(target.conversation), activity)
+                await self._send_activity("POST", target, _build_activity_path(target.conversation), activity)
             )
-        except Gone as gone:
-            if LOST_CHAT in str(gone):
-                self._chats.clear()  # it may be one of these, and creating a chat again finds it
+        except Gone as error:
+            if CHAT_NOT_FOUND_CODE in str(error):
+                self._private_chat_ids.clear()  # the chat may be a cached one, and creating it again finds it
             raise
 
-    async def replace_answer(self, target: Reference, message: str, activity: dict[str, Any]) -> None:
-        """Replaces a message that only one person sees. Among others, that is a targeted message."""
-        query = "" if target.kind == PERSONAL else "?isTargetedActivity=true"
-        await self._send_activity("PUT", target, _write_path(target.conversation, message) + query, activity)
+    async def edit_private_message(
+        self, target: Reference, message_id: str, activity: dict[str, Any]
+    ) -> None:
+        """Replaces a message that only one person sees.
 
-    async def whisper(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
-        """Posts a message in a conversation of many that only `user` sees; returns whether Teams took it.
-
-        `user` is a person's id for this bot. Some tenants do not have such messages yet.
+        Outside a private chat, that is a targeted message.
         """
-        if not user or target.tenant in self._without_targeted:
+        query = "" if target.kind == PERSONAL else "?isTargetedActivity=true"
+        await self._send_activity(
+            "PUT", target, _build_activity_path(target.conversation, message_id) + query, activity
+        )
+
+    async def send_targeted(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
+        """Posts a message that only `user` sees in a channel or group chat.
+
+        Returns whether Teams accepted it. `user` is the person's id for this bot. Some tenants do not support
+        targeted messages yet.
+        """
+        if not user or target.tenant in self._tenants_without_targeting:
             return False
-        path = f"{_write_path(target.conversation)}?isTargetedActivity=true"
+        path = f"{_build_activity_path(target.conversation)}?isTargetedActivity=true"
         try:
             await self._send_activity("POST", target, path, {**activity, "recipient": {"id": user}})
-        except ContentRejected as refused:
-            if "Argument" in str(refused):  # not known there; anything else is wrong with this message only
-                self._without_targeted.add(target.tenant)
+        except ContentRejected as error:
+            # A “bad argument” means that the tenant lacks the feature. Other errors only concern this
+            # message.
+            if "Argument" in str(error):
+                self._tenants_without_targeting.add(target.tenant)
             return False
         except Undelivered:
             return False
@@ -159,82 +201,106 @@ class TeamsMessenger:
         """Sends a card, and again without its picture if Teams refuses it."""
         try:
             return await self._connector.call(method, target, path, activity)
-        except ContentRejected as refused:
-            plainer = drop_picture(activity)
-            if plainer is None:
+        except ContentRejected as error:
+            without_picture = drop_picture(activity)
+            if without_picture is None:
                 raise
-            log.warning("a message is sent without its picture", extra={"reason": str(refused)})
-        return await self._connector.call(method, target, path, plainer)
+            log.warning("a message is sent without its picture", extra={"reason": str(error)})
+        return await self._connector.call(method, target, path, without_picture)
 
-    async def open_chat(self, person: IdentityKey, near: Reference, *others: Reference) -> Reference:
-        """Returns the private chat with a person. Teams has only one, however often we ask for it.
+    async def open_chat(self, person: IdentityKey, conversation: Reference, *others: Reference) -> Reference:
+        """Returns the private chat with a person. Teams has only one, however often we create it.
 
-        Their Entra id would only work if they had the app themselves. If `near` lacks their id for this bot,
-        we look for it there and in the `others`.
+        Creating it needs their id for this bot, because their Entra id would only work if they had installed
+        the app themselves. If `conversation` does not have that id, we search its members and those of the
+        `others`.
         """
-        if person not in self._chats:
-            user = near.user or await self.people.fetch_bot_id((near, *others), person.user)
-            self._chats[person] = await self._create_chat(near, person.tenant, user)
-        return Reference(near.service_url, self._chats[person], PERSONAL, near.bot, person.tenant)
+        if person not in self._private_chat_ids:
+            user = conversation.user or await self.people.fetch_bot_user_id(
+                (conversation, *others), person.user
+            )
+            self._private_chat_ids[person] = await self._create_chat(conversation, person.tenant, user)
+        return Reference(
+            conversation.service_url,
+            self._private_chat_ids[person],
+            PERSONAL,
+            conversation.bot,
+            person.tenant,
+        )
 
-    async def _create_chat(self, near: Reference, tenant: str, user: str) -> str:
+    async def _create_chat(self, conversation: Reference, tenant: str, user: str) -> str:
+        """Creates or finds the private chat with `user`, and returns its id.
+
+        `conversation` only provides the service URL and the bot's id.
+        """
         parameters = {
-            "bot": {"id": near.bot},
+            "bot": {"id": conversation.bot},
             "members": [{"id": user}],
             "isGroup": False,
             "tenantId": tenant,
             "channelData": {"tenant": {"id": tenant}},
         }
-        return _read_id(await self._connector.call("POST", near, "", parameters))
+        return _read_id(await self._connector.call("POST", conversation, "", parameters))
 
-    async def _find_reader(self, address: Address, target: Reference, card: Card) -> Reader:
-        """Includes the voters in a conversation, if they have their own view of the card."""
+    async def _fetch_audience(self, address: Address, target: Reference, card: Card) -> Audience:
+        """Describes who reads a card, including the conversation's members who have a personal view of it."""
         if card.own is None or target.kind == PERSONAL:
-            return self.make_reader(address.zone, target)
+            return self.build_audience(address.zone, target)
         if card.own.is_for_all:
-            return self.make_reader(address.zone, target, ())
+            return self.build_audience(address.zone, target, ())
         roster = await self.people.get_roster(target)
         users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)
-        there = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
-        reader = self.make_reader(address.zone, target, there[:MOST_VOTERS])
-        return replace(reader, crowded=len(there) > MOST_VOTERS or not roster)
+        member_ids = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
+        audience = self.build_audience(address.zone, target, member_ids[:MAX_REFRESHED_USERS])
+        return replace(audience, is_crowded=len(member_ids) > MAX_REFRESHED_USERS or not roster)
 
     async def _find_target(self, address: Address) -> Reference:
+        """Returns where to post for an address: a channel's thread, a conversation, or the person's private
+        chat.
+        """
         reference = _load_reference(address, self._connection)
         if address.thread and reference.kind == CHANNEL:  # other conversations have no threads
-            first = Posted.load(address.thread).message
-            return replace(reference, conversation=f"{reference.conversation}{THREAD}{first}")
+            first_message_id = MessageReference.load(address.thread).message
+            return replace(
+                reference, conversation=f"{reference.conversation}{THREAD_SEPARATOR}{first_message_id}"
+            )
         if address.person is None or reference.kind == PERSONAL:
             return reference
         return await self._open_chat_or_defer(address.person, address)
 
     async def _open_chat_or_defer(self, person: IdentityKey, address: Address) -> Reference:
-        """Like `open_chat`, for a message that can also be sent later."""
-        places = _list_references(address) or [_load_reference(address, self._connection)]
+        """Like `open_chat`, but raises `Deferred` if the outcome is uncertain, so that the message is sent
+        later.
+        """
+        conversations = _list_references(address) or [_load_reference(address, self._connection)]
         try:
-            return await self.open_chat(person, *places)
+            return await self.open_chat(person, *conversations)
         except Uncertain as error:  # the chat may exist now, but nothing was sent
             raise Deferred(LOGIN_RETRY_SECONDS, str(error)) from error
 
 
-def _write_path(conversation: str, message: str = "") -> str:
-    path = f"/{quote(conversation, safe='')}/activities"
-    return f"{path}/{quote(message, safe='')}" if message else path
+def _build_activity_path(conversation_id: str, message_id: str = "") -> str:
+    path = f"/{quote(conversation_id, safe='')}/activities"
+    return f"{path}/{quote(message_id, safe='')}" if message_id else path
 
 
 def _load_reference(address: Address, connection: TeamsConnection) -> Reference:
-    """The reference in an address. Without one, builds what we know about every conversation."""
+    """Returns the first reference in an address. If it has none, builds one with the default service URL."""
     if references := _list_references(address):
         return references[0]
     key = address.conversation
     if not key.id:
         raise Gone("no conversation of this tenant is known")
     kind = PERSONAL if key.personal else ""
-    return Reference(connection.place.service, key.id, kind, f"{BOT}{connection.app_id}", key.tenant)
+    return Reference(
+        connection.cloud_urls.service, key.id, kind, f"{BOT_ID_PREFIX}{connection.app_id}", key.tenant
+    )
 
 
 def _list_references(address: Address) -> list[Reference]:
-    """The references in an address that we can read."""
+    """Returns the address's own reference and those of related conversations, skipping any that cannot be
+    parsed.
+    """
     references = []
     for text in (address.reference, *address.nearby_references):
         with suppress(ValueError):
@@ -242,19 +308,23 @@ def _list_references(address: Address) -> list[Reference]:
     return references
 
 
-def _read_id(answer: Mapping[str, Any]) -> str:
-    """The id of a new message or chat. Without it we do not know whether it exists."""
-    new_id = answer.get("id")
+def _read_id(response: Mapping[str, Any]) -> str:
+    """Returns the id of a new message or chat. Raises if it is missing, because then it may not exist."""
+    new_id = response.get("id")
     if not isinstance(new_id, str) or not new_id:
         raise Uncertain("an answer without an id")
     return new_id
 
 
 @dataclass(frozen=True, slots=True)
-class Bots:
-    """Implements `Messenger`, `RosterReader`, `AccountReader` and `FileSource` for all bots, by app id."""
+class MultiBotMessenger:
+    """Passes each call on to the right bot.
+
+    It implements `Messenger`, `RosterReader`, `AccountReader` and `FileSource`.
+    """
 
     messengers: Mapping[str, TeamsMessenger]
+    """The messenger of each bot, by app id."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         return await self._find_bot(address).post(address, card, mark, repeat=repeat)
@@ -279,11 +349,13 @@ class Bots:
         return self._get_bot(app_id).download(connection, source)
 
     def _find_bot(self, address: Address) -> TeamsMessenger:
-        """The bot that is in the conversation."""
+        """Returns the messenger of the bot that is in the conversation."""
         bot = next((reference.bot for reference in _list_references(address)), "")
-        return self._get_bot(bot.removeprefix(BOT))
+        return self._get_bot(bot.removeprefix(BOT_ID_PREFIX))
 
     def _get_bot(self, app_id: str) -> TeamsMessenger:
-        """The first bot if this one is unknown or no longer exists."""
+        """Returns the messenger for this app id, or the first one if that bot is unknown or has
+        been removed.
+        """
         first, *_ = self.messengers.values()
         return self.messengers.get(app_id, first)

@@ -2,29 +2,29 @@
 
 from __future__ import annotations
 
-from adapters.teams.buttons import render_choice
+from adapters.teams.buttons import render_option_button
 from adapters.teams.lines import Block
 from adapters.teams.spans import SpanWriter
 from adapters.text.bars import format_bar
 from bot.views import OptionRow, OptionRows
 
-_SMALL = {"isSubtle": True, "size": "Small"}
+_SMALL_TEXT = {"isSubtle": True, "size": "Small"}
 
 
-def render_option_rows(options: OptionRows, writer: SpanWriter, *, dialog: bool) -> list[Block]:
-    return [_render_row(row, options, writer, dialog=dialog) for row in options.rows]
+def render_option_rows(options: OptionRows, writer: SpanWriter, *, in_dialog: bool) -> list[Block]:
+    return [_render_row(row, options, writer, in_dialog=in_dialog) for row in options.rows]
 
 
-def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, dialog: bool) -> Block:
+def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, in_dialog: bool) -> Block:
     lines = writer.render_paragraphs((row.label,), options.language, {})
     if row.count is not None:
         spans = (f"{format_bar(row.count, options.total)} ", *row.figures)
-        figures = writer.render_paragraphs(spans, options.language, _SMALL)
+        figures = writer.render_paragraphs(spans, options.language, _SMALL_TEXT)
         lines += [block | {"spacing": "None"} for block in figures]
     columns = [_render_column("stretch", lines)]
     if row.button:
-        name = "".join(run.text for run in writer.list_runs((row.label,), options.language))
-        button = render_choice(row.button, options.choose, name, dialog=dialog)
+        option_name = "".join(run.text for run in writer.list_runs((row.label,), options.language))
+        button = render_option_button(row.button, options.choose, option_name, in_dialog=in_dialog)
         columns.append(_render_column("auto", [button]))
     return {"type": "ColumnSet", "columns": columns}
 

@@ -1,6 +1,11 @@
-"""Reads activities. Every field is checked for its type and length.
+"""Parses and validates activities, the JSON objects in which Teams reports messages, presses and events.
 
-Everybody with a valid token can send any body, so this module only raises `RequestRejected`.
+Anybody with a valid token can send any body, so each field is checked for its type and length, and the only
+exception that this module raises is `RequestRejected`.
+
+A *tenant* is an organisation in Microsoft 365. A person has two ids: their Entra id (`aadObjectId`), under
+which Plenary stores their account, and an id that is specific to this bot (`id`), which is needed to message
+them.
 """
 
 from __future__ import annotations
@@ -13,92 +18,108 @@ from typing import Any
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.json_fields import list_at, value_at
 from adapters.teams import TeamsConnection
-from adapters.teams.reference import PERSONAL, Posted, Reference
+from adapters.teams.reference import PERSONAL, MessageReference, Reference
 from bot.domain.people.people import IdentityKey, Platform
 from bot.requests import Args, ConversationKey, Hints, Request
 
 Json = Mapping[str, Any]
 
 
-EDIT, UNDELETE = "editMessage", "undeleteMessage"
-LONGEST_ID = 512
-LONGEST_NAME = 200
-MOST_ENTITIES = 64
-BOT = "28:"
-TWO_PEOPLE = "@unq.gbl.spaces"
-"""The end of the id of a chat between two people. Their chats with us have other ids."""
+EDIT_EVENT, UNDELETE_EVENT = "editMessage", "undeleteMessage"
+MAX_ID_LENGTH = 512
+MAX_NAME_LENGTH = 200
+MAX_ENTITIES = 64
+"""How many of a message's entities, such as mentions, are searched for mentions."""
+BOT_ID_PREFIX = "28:"
+"""Begins the id of every bot. The app's id follows it."""
+ONE_TO_ONE_CHAT_SUFFIX = "@unq.gbl.spaces"
+"""Ends the id of a chat between two people. A person's chat with the bot has another kind of id."""
 
 
 def as_object(value: object) -> dict[str, Any]:
-    """Returns the value if it is an object, otherwise an empty one."""
+    """Returns the value if it is a JSON object, otherwise an empty dict."""
     return value if isinstance(value, dict) else {}
 
 
-def as_text(value: object, limit: int = LONGEST_NAME) -> str:
-    """Returns the value if it is a text, cut to `limit` and without NUL, which PostgreSQL cannot store."""
+def as_text(value: object, limit: int = MAX_NAME_LENGTH) -> str:
+    """Returns a string cut to `limit` and without NUL, which PostgreSQL cannot store; "" for other types."""
     return value[:limit].replace("\0", "") if isinstance(value, str) else ""
 
 
 def list_mentions(raw: Json) -> Iterator[tuple[dict[str, Any], str]]:
     """Yields everybody who is mentioned, with the tag that represents them in the text."""
-    for entity in map(as_object, list_at(raw, "entities")[:MOST_ENTITIES]):
+    for entity in map(as_object, list_at(raw, "entities")[:MAX_ENTITIES]):
         if entity.get("type") == "mention":
             mentioned = as_object(entity.get("mentioned"))
-            yield mentioned, as_text(entity.get("text")) or write_tag(as_text(mentioned.get("name")))
+            yield mentioned, as_text(entity.get("text")) or format_mention_tag(as_text(mentioned.get("name")))
 
 
-def write_tag(name: str) -> str:
-    """A mention as the text of an activity has it."""
+def format_mention_tag(name: str) -> str:
+    """Returns the tag that represents a mention in an activity's text."""
     return f"<at>{name}</at>"
 
 
-def _require_id(value: object, what: str) -> str:
-    if not isinstance(value, str) or not 0 < len(value) <= LONGEST_ID or not value.isprintable():
-        raise RequestRejected(400, f"{what} is missing or is no id")
+def _require_id(value: object, description: str) -> str:
+    if not isinstance(value, str) or not 0 < len(value) <= MAX_ID_LENGTH or not value.isprintable():
+        raise RequestRejected(400, f"{description} is missing or is no id")
     return value
 
 
 @dataclass(frozen=True, slots=True)
-class Arrival:
-    """A checked activity. People get the answer in `thread`, which belongs to `conversation`."""
+class IncomingActivity:
+    """A validated activity from Teams."""
 
     raw: Json
+    """The JSON body. Its fields have not been checked."""
     type: str
+    """The activity's type, such as "message", "invoke" or "conversationUpdate"."""
     name: str
+    """The kind of an invoke, such as "adaptiveCard/action"; empty if the activity has no name."""
     connection: TeamsConnection
+    """The bot that has received the activity."""
     identity: IdentityKey
+    """The sender's account."""
     conversation: ConversationKey
+    """The channel or chat, without any thread."""
     thread: Reference
+    """Where the reply goes: the conversation, including the thread if the activity is in one."""
     hints: Hints
+    """What the activity says about the sender, such as their name and time zone."""
 
     @property
     def id(self) -> str:
-        """The activity's id together with its conversation."""
+        """The activity's id, prefixed with its conversation.
+
+        Raises `RequestRejected` if it has no valid id.
+        """
         return f"{self.thread.conversation}/{_require_id(self.raw.get('id'), 'the activity id')}"
 
     @property
-    def reference(self) -> str:
-        """The reference of the message, as the core stores it."""
-        message = as_text(self.raw.get("id"))
-        return Posted(self.conversation.id, message).dump() if message else ""
+    def message_reference(self) -> str:
+        """The serialised `MessageReference` of this message, as it is stored; empty if it has no id."""
+        message_id = as_text(self.raw.get("id"))
+        return MessageReference(self.conversation.id, message_id).dump() if message_id else ""
 
     @property
-    def sender(self) -> str:
+    def sender_id(self) -> str:
         """The sender's id for this bot."""
-        return as_text(value_at(self.raw, "from", "id"), LONGEST_ID)
+        return as_text(value_at(self.raw, "from", "id"), MAX_ID_LENGTH)
 
     @property
     def contact(self) -> Reference:
         """What we need to open a private chat with the sender."""
-        return make_contact(self.thread, self.sender)
+        return build_contact(self.thread, self.sender_id)
 
     @property
-    def by_bot(self) -> bool:
+    def is_from_bot(self) -> bool:
         """Whether a bot wrote it. We never answer bots, because that could continue forever."""
-        return value_at(self.raw, "from", "role") == "bot" or self.sender.startswith(BOT)
+        return value_at(self.raw, "from", "role") == "bot" or self.sender_id.startswith(BOT_ID_PREFIX)
 
     @property
     def is_for_us(self) -> bool:
+        """Whether the message is addressed to the bot: in a private chat, as a slash command, or by a
+        mention.
+        """
         mentions_us = any(mentioned.get("id") == self.thread.bot for mentioned, _ in list_mentions(self.raw))
         return self.conversation.personal or self.is_slash_command or mentions_us
 
@@ -108,47 +129,51 @@ class Arrival:
 
     @property
     def is_refresh(self) -> bool:
-        """Whether a client only updates a card, without any action by a person."""
+        """Whether a client is fetching its user's view of a card automatically, without any press."""
         automatic = value_at(self.raw, "value", "trigger") == "automatic"
         return automatic and self.name == "adaptiveCard/action"
 
     @property
     def is_edit(self) -> bool:
         """Whether it is a new version of an earlier message."""
-        return self.type == "messageUpdate" and value_at(self.raw, "channelData", "eventType") == EDIT
+        return self.type == "messageUpdate" and value_at(self.raw, "channelData", "eventType") == EDIT_EVENT
 
     @property
     def is_undeletion(self) -> bool:
         """Whether somebody has pressed *Undo* on a deleted message."""
-        return self.type == "messageUpdate" and value_at(self.raw, "channelData", "eventType") == UNDELETE
+        return (
+            self.type == "messageUpdate" and value_at(self.raw, "channelData", "eventType") == UNDELETE_EVENT
+        )
 
     @property
     def is_installation(self) -> bool:
         """Whether somebody has added us to the conversation."""
         if self.type == "installationUpdate":
             return self.raw.get("action") == "add"  # upgrades have the value "add-upgrade"
-        return self._concerns_us("membersAdded")
+        return self._lists_bot_in("membersAdded")
 
     @property
     def is_removal(self) -> bool:
         """Whether somebody has removed us from the conversation."""
         if self.type == "installationUpdate":
             return self.raw.get("action") in ("remove", "remove-upgrade")
-        return self._concerns_us("membersRemoved")
+        return self._lists_bot_in("membersRemoved")
 
     @property
     def changes_members(self) -> bool:
         """Whether people have joined or left the conversation. A team reports that in its first channel."""
-        return self.type == "conversationUpdate" and bool(list_at(self.raw, "membersAdded") or self.leavers)
+        return self.type == "conversationUpdate" and bool(
+            list_at(self.raw, "membersAdded") or self.removed_user_ids
+        )
 
     @property
-    def leavers(self) -> list[str]:
-        """The people who have left the conversation."""
+    def removed_user_ids(self) -> list[str]:
+        """The ids of the people who have left the conversation."""
         removed = map(as_object, list_at(self.raw, "membersRemoved"))
-        return [as_text(member.get("aadObjectId") or member.get("id"), LONGEST_ID) for member in removed]
+        return [as_text(member.get("aadObjectId") or member.get("id"), MAX_ID_LENGTH) for member in removed]
 
     @property
-    def deleted_channel(self) -> str:
+    def deleted_channel_id(self) -> str:
         """The id of the channel that somebody has deleted, or ""."""
         is_deletion = value_at(self.raw, "channelData", "eventType") == "channelDeleted"
         return self.thread.channel if is_deletion else ""
@@ -157,24 +182,26 @@ class Arrival:
     def renames_channel(self) -> bool:
         return value_at(self.raw, "channelData", "eventType") == "channelRenamed"
 
-    def _concerns_us(self, members: str) -> bool:
-        changed = (value_at(member, "id") for member in list_at(self.raw, members))
-        return self.type == "conversationUpdate" and self.thread.bot in changed
+    def _lists_bot_in(self, key: str) -> bool:
+        """Whether this is a conversation update whose list of members under `key` includes the bot."""
+        member_ids = (value_at(member, "id") for member in list_at(self.raw, key))
+        return self.type == "conversationUpdate" and self.thread.bot in member_ids
 
     @property
-    def data(self) -> Json | None:
-        """The data of one of our buttons, or None."""
+    def button_data(self) -> Json | None:
+        """The data that one of our buttons has sent in the activity's `value`; None if there is none."""
         value = as_object(self.raw.get("value"))
         return value if "command" in value else None
 
     @property
-    def pressed(self) -> str:
+    def pressed_message_id(self) -> str:
         """The id of the message whose button was pressed."""
         return as_text(self.raw.get("replyToId"))
 
-    def request(
+    def build_request(
         self, command: str, args: Args, *, clicked_at: datetime | None = None, form: str = ""
     ) -> Request:
+        """Builds a request from this sender and conversation. `form` is the id of a submitted form."""
         return Request(
             f"teams:{self.id}", self.identity, self.conversation, command, args, clicked_at, self.hints,
             form=form, unasked=self.is_refresh, channel_name=self.channel_name,
@@ -182,17 +209,20 @@ class Arrival:
 
     @property
     def channel_name(self) -> str:
-        """Only presses and installations have it. Empty for a chat."""
+        """The channel's name, which only presses and installations include. Empty for a chat."""
         return as_text(value_at(self.raw, "conversation", "name")) if self.thread.channel else ""
 
     @property
     def installed_in(self) -> str:
-        """The chat or channel to which we were added. All events of one installation name the same."""
+        """The id of the chat or channel to which the bot was added.
+
+        It is the same in all events of one installation.
+        """
         channel = value_at(self.raw, "channelData", "settings", "selectedChannel", "id")
         return as_text(channel) or self.conversation.id
 
-    def clicked_at(self, now: datetime) -> datetime:
-        """The time of a button press according to Teams, in aware UTC; `now` if it is invalid."""
+    def read_click_time(self, now: datetime) -> datetime:
+        """Returns the time of a press according to Teams, in aware UTC; `now` if the timestamp is invalid."""
         try:
             at = datetime.fromisoformat(as_text(self.raw.get("timestamp")))
             return at.astimezone(UTC) if at.tzinfo else at.replace(tzinfo=UTC)
@@ -200,21 +230,22 @@ class Arrival:
             return now
 
 
-def read_activity(raw: Json, connection: TeamsConnection) -> Arrival:
-    """Reads a parsed body that has a type; raises `RequestRejected`."""
-    place, sender = as_object(raw.get("conversation")), as_object(raw.get("from"))
-    home = _read_tenant(raw)
-    tenant = _require_id(place.get("tenantId") or home, "the tenant")
-    thread = _read_thread(raw, place, sender, tenant, connection)
-    if thread.kind == PERSONAL and tenant != home:
+def read_activity(raw: Json, connection: TeamsConnection) -> IncomingActivity:
+    """Validates a parsed body, which must have a `type`. Raises `RequestRejected` if it is malformed."""
+    raw_conversation, sender = as_object(raw.get("conversation")), as_object(raw.get("from"))
+    sender_tenant = _read_tenant(raw)
+    tenant = _require_id(raw_conversation.get("tenantId") or sender_tenant, "the tenant")
+    thread = _read_thread(raw, raw_conversation, sender, tenant, connection)
+    if thread.kind == PERSONAL and tenant != sender_tenant:
         raise RequestRejected(403, "a private chat names two tenants")
     root = thread.root
-    stored = thread if root == thread.conversation else replace(thread, conversation=root)
+    reference_without_thread = thread if root == thread.conversation else replace(thread, conversation=root)
     user = sender.get("aadObjectId") or sender.get("id")
-    # In a shared channel both ids may be the host's; `Handlers.recognise` asks the roster.
-    identity = IdentityKey(Platform.TEAMS, home, _require_id(user, "the sender"))
+    # In a shared channel, both tenant ids may be the host's. `Handlers.resolve_sender_tenant` corrects that
+    # later.
+    identity = IdentityKey(Platform.TEAMS, sender_tenant, _require_id(user, "the sender"))
     conversation = ConversationKey(Platform.TEAMS, tenant, root, thread.kind == PERSONAL)
-    return Arrival(
+    return IncomingActivity(
         raw,
         raw["type"],
         as_text(raw.get("name")),
@@ -222,7 +253,7 @@ def read_activity(raw: Json, connection: TeamsConnection) -> Arrival:
         identity,
         conversation,
         thread,
-        _read_hints(raw, sender, stored),
+        _read_hints(raw, sender, reference_without_thread),
     )
 
 
@@ -233,40 +264,46 @@ def _read_tenant(raw: Json) -> str:
     return _require_id(tenant, "the tenant")
 
 
-def _read_thread(raw: Json, place: Json, sender: Json, tenant: str, connection: TeamsConnection) -> Reference:
-    kind = as_text(place.get("conversationType")) or (
-        "groupChat" if place.get("isGroup") is True else PERSONAL
+def _read_thread(
+    raw: Json, raw_conversation: Json, sender: Json, tenant: str, connection: TeamsConnection
+) -> Reference:
+    kind = as_text(raw_conversation.get("conversationType")) or (
+        "groupChat" if raw_conversation.get("isGroup") is True else PERSONAL
     )
-    if as_text(place.get("id"), LONGEST_ID).endswith(TWO_PEOPLE):
-        kind = "groupChat"  # another person reads it too
+    if as_text(raw_conversation.get("id"), MAX_ID_LENGTH).endswith(ONE_TO_ONE_CHAT_SUFFIX):
+        kind = "groupChat"  # not private, because another person reads it too
     return Reference(
-        service_url=as_text(raw.get("serviceUrl"), LONGEST_ID),
-        conversation=_require_id(place.get("id"), "the conversation"),
+        service_url=as_text(raw.get("serviceUrl"), MAX_ID_LENGTH),
+        conversation=_require_id(raw_conversation.get("id"), "the conversation"),
         kind=kind,
-        bot=as_text(value_at(raw, "recipient", "id")) or f"{BOT}{connection.app_id}",
+        bot=as_text(value_at(raw, "recipient", "id")) or f"{BOT_ID_PREFIX}{connection.app_id}",
         tenant=tenant,
-        user=as_text(sender.get("id"), LONGEST_ID) if kind == PERSONAL else "",
+        user=as_text(sender.get("id"), MAX_ID_LENGTH) if kind == PERSONAL else "",
         team=as_text(value_at(raw, "channelData", "team", "id")),
         channel=as_text(value_at(raw, "channelData", "channel", "id")),
     )
 
 
-def make_contact(place: Reference, user: str) -> Reference:
-    """It is the same in all conversations of a tenant, so that it is stored only once."""
-    return Reference(place.service_url, "", "", place.bot, place.tenant, user)
+def build_contact(conversation: Reference, user: str) -> Reference:
+    """Builds a reference without a conversation, with which a private chat with `user` can be opened.
+
+    `user` is their id for this bot. The result is the same in all conversations of a tenant, so it is stored
+    only once.
+    """
+    return Reference(conversation.service_url, "", "", conversation.bot, conversation.tenant, user)
 
 
-def _read_hints(raw: Json, sender: Json, stored: Reference) -> Hints:
+def _read_hints(raw: Json, sender: Json, reference: Reference) -> Hints:
     clients = (
         entity for entity in map(as_object, list_at(raw, "entities")) if entity.get("type") == "clientInfo"
     )
     client: Json = next(clients, {})
-    contact = make_contact(stored, as_text(sender.get("id"), LONGEST_ID))
+    contact = build_contact(reference, as_text(sender.get("id"), MAX_ID_LENGTH))
     return Hints(
         name=as_text(sender.get("name")),
         locale=as_text(raw.get("locale")) or as_text(client.get("locale")),
         zone=as_text(client.get("timezone")) or as_text(raw.get("localTimezone")),
-        reference=stored.dump(),
-        may_be_guest=True,  # only the list of members tells
-        contact="" if stored.kind == PERSONAL else contact.dump(),
+        reference=reference.dump(),
+        may_be_guest=True,  # only the list of members says whether they are one
+        contact="" if reference.kind == PERSONAL else contact.dump(),
     )

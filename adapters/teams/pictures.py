@@ -1,4 +1,8 @@
-"""Pictures in cards. Each has its file's line as a fallback, which takes its place if Teams refuses it."""
+"""Renders pictures in Adaptive Cards.
+
+Each picture carries a fallback: the line of text that names its file. If Teams refuses a message with a
+picture, the messenger sends it again with that line instead.
+"""
 
 from __future__ import annotations
 
@@ -7,26 +11,31 @@ from adapters.teams.spans import is_valid_link
 from adapters.text.card_text import shorten_title
 from bot.views import Link, Picture
 
-LONGEST_NAME = 200
+MAX_ALT_TEXT_LENGTH = 200
 
 
-def render_picture(picture: Picture, line: list[Block]) -> list[Block]:
-    """A press on the picture opens the members' link."""
-    name = shorten_title(picture.link.text, LONGEST_NAME)
-    if not (name and line and is_valid_link(picture.link) and is_valid_link(Link(name, picture.url))):
-        return line
+def render_picture(picture: Picture, fallback_line: list[Block]) -> list[Block]:
+    """Renders an image that opens the file's link when it is pressed.
+
+    Returns only `fallback_line` if the picture has no name or an invalid URL.
+    """
+    name = shorten_title(picture.link.text, MAX_ALT_TEXT_LENGTH)
+    if not (
+        name and fallback_line and is_valid_link(picture.link) and is_valid_link(Link(name, picture.url))
+    ):
+        return fallback_line
     image = {
         "type": "Image",
         "url": picture.url,
         "altText": name,
         "selectAction": {"type": "Action.OpenUrl", "title": name, "url": picture.link.url},
-        "fallback": {"type": "Container", "items": line},
+        "fallback": {"type": "Container", "items": fallback_line},
     }
     return [image]
 
 
 def drop_picture(activity: Block) -> Block | None:
-    """The activity with the file's line instead of its picture; None if it has no picture."""
+    """Returns the message with its picture replaced by the fallback; None if it has no picture."""
     attachment, *_ = activity["attachments"]
     card = attachment["content"]
     body = [block["fallback"] if block["type"] == "Image" else block for block in card["body"]]

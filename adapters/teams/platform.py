@@ -1,4 +1,4 @@
-"""Defines Teams as a chat platform."""
+"""Describes Teams to the rest of the program: its settings, its route, and how to serve and check it."""
 
 from __future__ import annotations
 
@@ -26,43 +26,45 @@ from bot.service.dispatch import Dispatch
 async def _serve(
     bots: Sequence[TeamsConnection],
     dispatch: Dispatch,
-    words: Localizers,
+    localizers: Localizers,
     limits: RateLimits,
     clock: Callable[[], datetime],
     changes: PlatformChanges,
 ) -> AsyncIterator[TeamsApp]:
     async with create_http_session() as session:
-        app = TeamsApp(bots, dispatch, real_now, words, session, limits, clock, changes)
+        app = TeamsApp(bots, dispatch, real_now, localizers, session, limits, clock, changes)
         try:
             yield app
         finally:
             await app.close()
 
 
-async def _check(bot: TeamsConnection, session: ClientSession, _url: str) -> list[Finding]:
+async def _check_credentials(bot: TeamsConnection, session: ClientSession, _url: str) -> list[Finding]:
+    """Checks the bot's id and secret by requesting a token from Microsoft."""
     try:
         await MicrosoftLogin(bot.registration, real_now, session).get_token()
     except Undelivered as error:
-        what = f"Could not get a token from Microsoft: {error}."
+        description = f"Could not get a token from Microsoft: {error}."
         remedy = "Check MICROSOFT_APP_ID and MICROSOFT_APP_PASSWORD."
-        return [Problem("connection", f"teams:{bot.app_id}", what, remedy)]
+        return [Problem("connection", f"teams:{bot.app_id}", description, remedy)]
     return [Success("Microsoft accepts the bot's ID and secret.")]
 
 
-_CAUSES = {
-    tokens.OTHER_BOT: RejectionCause(
+_REFUSAL_CAUSES = {
+    tokens.OTHER_BOT_REASON: RejectionCause(
         "meant for another app id", "Compare MICROSOFT_APP_ID with the ID of your Azure Bot."
     ),
-    tokens.UNKNOWN_KEY: RejectionCause(
+    tokens.UNKNOWN_KEY_REASON: RejectionCause(
         "signed with an unknown key",
         "Check MICROSOFT_CLOUD, and look for “keys not fetched” in the log.",
     ),
-    tokens.UNKNOWN_HOST: RejectionCause(
+    tokens.UNKNOWN_HOST_REASON: RejectionCause(
         "sent with an unknown service URL", "Check MICROSOFT_CLOUD and MICROSOFT_SERVICE_HOSTS."
     ),
-    tokens.EXPIRED: WRONG_CLOCK_CAUSE,
-    tokens.EARLY: WRONG_CLOCK_CAUSE,
+    tokens.EXPIRED_REASON: WRONG_CLOCK_CAUSE,
+    tokens.NOT_YET_VALID_REASON: WRONG_CLOCK_CAUSE,
 }
+"""Explains to the operator each reason for refusing a token that points to a wrong setting."""
 
 TEAMS = ChatPlatform(
     Platform.TEAMS,
@@ -81,6 +83,6 @@ TEAMS = ChatPlatform(
     },
     "/api/messages",
     _serve,
-    _check,
-    _CAUSES,
+    _check_credentials,
+    _REFUSAL_CAUSES,
 )

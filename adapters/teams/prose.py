@@ -1,4 +1,4 @@
-"""Renders members' text: its lines, headings and tables."""
+"""Renders the rich text that members write, with its lists, headings and tables, as Adaptive Card blocks."""
 
 from __future__ import annotations
 
@@ -12,28 +12,34 @@ from bot.domain.prose import Lines, ProseLine, Run, split_tables
 EMPTY_CELL = (Run("–"),)
 
 
-def write_prose(lines: Lines, *, is_compact: bool) -> list[Block]:
-    """A block for each line or table. In a compact card, each row of a table is a line."""
+def render_prose(lines: Lines, *, is_compact: bool) -> list[Block]:
+    """Renders each line or table.
+
+    With `is_compact`, each row of a table becomes a line, which takes fewer bytes.
+    """
     blocks: list[Block] = []
-    before: ProseLine | None = None
+    previous_line: ProseLine | None = None
     for part in _split_parts(lines):
         line = part[0]
         first, *others = _render_part(part, is_compact=is_compact)
-        if before and not (line.gap or line.is_heading):
-            first["spacing"] = "Small" if line.is_row or before.is_row else "None"
+        if previous_line and not (line.gap or line.is_heading):
+            first["spacing"] = "Small" if line.is_row or previous_line.is_row else "None"
         blocks += (first, *others)
-        before = line
+        previous_line = line
     return blocks
 
 
 def _split_parts(lines: Lines) -> Iterator[Lines]:
-    """The rows of each table together, and every other line alone."""
+    """Yields the rows of each table together, and every other line alone."""
     for passage in split_tables(lines):
         yield from [passage] if passage[0].is_row else ((line,) for line in passage)
 
 
 def _render_part(part: Lines, *, is_compact: bool) -> list[Block]:
-    """Markers are text, because Teams would number the items of a list again."""
+    """Renders one table or one line.
+
+    List markers are written as plain text, because Teams would renumber the items of a Markdown list.
+    """
     if part[0].is_heading:
         return render_heading(add_link_hosts(part[0].runs), "Default")
     if len(part) > 1 and not is_compact:
@@ -45,9 +51,13 @@ def _render_part(part: Lines, *, is_compact: bool) -> list[Block]:
 
 
 def _render_table(lines: Lines) -> list[Block]:
+    """Renders a table as a grid, or each row as a list of label–value pairs if a grid is too wide for a
+    phone.
+    """
     header, *rows = (tuple(map(add_link_hosts, line.cells)) for line in lines)
     if fits_phone([header, *rows]):
         return [render_grid(header, rows)]
-    # Facts leave out an empty cell with its label, and a member's first row need not be a header.
-    filled = (tuple(cell or EMPTY_CELL for cell in row) for row in rows)
-    return [block for row in filled for block in render_facts(header, row)]
+    # `render_facts` would drop an empty cell together with its label. That label may be content, because the
+    # first row of a member's table need not be a header.
+    filled_rows = (tuple(cell or EMPTY_CELL for cell in row) for row in rows)
+    return [block for row in filled_rows for block in render_facts(header, row)]

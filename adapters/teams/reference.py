@@ -1,4 +1,4 @@
-"""References to Teams conversations and messages, which are stored as JSON."""
+"""References to Teams conversations and messages, which the rest of Plenary stores as opaque JSON strings."""
 
 from __future__ import annotations
 
@@ -9,64 +9,75 @@ import orjson
 from bot.ports import Missing
 
 PERSONAL, CHANNEL = "personal", "channel"
-THREAD = ";messageid="
+"""Values of `Reference.kind`: a person's private chat with the bot, and a channel of a team."""
+THREAD_SEPARATOR = ";messageid="
+"""The id of a thread is the channel's id, this separator, and the id of the thread's first message."""
 
 
 @dataclass(frozen=True, slots=True)
 class Reference:
-    """A conversation on a service URL. `conversation` may include a thread, but never in stored references.
+    """Everything that is needed to send a message to a conversation.
 
-    `user` is the person's id for this bot. It is only set for private chats, because a channel's reference
-    must not depend on who wrote last. A contact has a `user` and no conversation yet.
+    A *contact* is a reference that has a `user` and no conversation yet. It serves to open a private chat.
     """
 
     service_url: str
+    """The base URL of the Bot Connector (Teams' REST API for bots) for this conversation."""
     conversation: str
+    """The conversation's id. It may include a thread, but never in a stored reference."""
     kind: str
+    """`PERSONAL`, `CHANNEL` or "groupChat"; empty if it is unknown."""
     bot: str
+    """The bot's own id in Teams."""
     tenant: str
     user: str = ""
+    """The person's id for this bot.
+
+    It is only set for private chats and contacts, because a channel's reference must not depend on who wrote
+    last.
+    """
     team: str = ""
+    """The id of the team that the channel belongs to; empty for a chat."""
     channel: str = ""
 
     @property
     def root(self) -> str:
-        """The conversation without its thread."""
-        return self.conversation.partition(THREAD)[0]
+        """The conversation's id without the thread."""
+        return self.conversation.partition(THREAD_SEPARATOR)[0]
 
     def dump(self) -> str:
-        """Returns a text that is always the same for the same conversation."""
+        """Returns the reference as JSON, which is always the same for the same conversation."""
         return orjson.dumps(self).decode()
 
     @classmethod
     def load(cls, text: str) -> Reference:
-        """Reads what `dump` has written; raises ValueError for other texts."""
-        stored = orjson.loads(text)
+        """Parses the result of `dump`. Raises ValueError for any other text."""
+        values = orjson.loads(text)
         names = {field.name for field in fields(cls)}
-        if not isinstance(stored, dict) or not stored.keys() <= names:
+        if not isinstance(values, dict) or not values.keys() <= names:
             raise ValueError("this is no reference to a Teams conversation")
-        if not all(isinstance(value, str) for value in stored.values()):
+        if not all(isinstance(value, str) for value in values.values()):
             raise ValueError("a reference to a Teams conversation holds texts only")
         try:
-            return cls(**stored)
+            return cls(**values)
         except TypeError as error:
             raise ValueError("a reference to a Teams conversation is incomplete") from error
 
 
 @dataclass(frozen=True, slots=True)
-class Posted:
-    """A posted message. Its id is only unique within its conversation."""
+class MessageReference:
+    """Identifies a posted message. A message's id is only unique within its conversation."""
 
     conversation: str
     message: str
 
     def dump(self) -> str:
-        """Returns a text that is always the same for the same message."""
+        """Returns the reference as JSON, which is always the same for the same message."""
         return orjson.dumps([self.conversation, self.message]).decode()
 
     @classmethod
-    def load(cls, text: str) -> Posted:
-        """Reads what `dump` has written."""
+    def load(cls, text: str) -> MessageReference:
+        """Parses the result of `dump`. Any other text is reported as a missing message."""
         try:
             conversation, message = orjson.loads(text)
             return cls(str(conversation), str(message))

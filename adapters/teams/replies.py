@@ -1,4 +1,12 @@
-"""Decides where a reply appears, and sends it."""
+"""Decides where the reply to a message or a press appears in Teams, and sends it.
+
+A public reply goes to the conversation. Any other reply is for the sender alone. In a channel or group chat,
+it is a *targeted* message, which only they see. If Teams refuses that, it goes to their private chat with the
+bot.
+
+A *step* is a private preview, question or form that its result replaces (`Reply.settles`). A *proposal* is a
+question that Plenary asks before it acts, and that a typed “yes” can answer.
+"""
 
 from __future__ import annotations
 
@@ -17,37 +25,43 @@ from adapters.chat.open_proposals import OpenProposals, build_closed_card
 from adapters.teams.button_data import THIS_MESSAGE
 from adapters.teams.lines import Block
 from adapters.teams.messenger import TeamsMessenger
-from adapters.teams.payloads import Arrival
-from adapters.teams.reference import PERSONAL, Posted, Reference
+from adapters.teams.payloads import IncomingActivity
+from adapters.teams.reference import PERSONAL, MessageReference, Reference
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from bot.phrases import Localizers, gettext_noop
 from bot.ports import Gone, Undelivered
 from bot.requests import Reply
 from bot.sending.bounded_dict import BoundedDict
 from bot.views import Card, Form, View
 
-MOST = 10_000  # answers that wait to be sent, and answers whose id we remember
-RECEIPTS_AT_ONCE = 3
-"""Teams allows a tenant 30 calls per second. If a hall's receipts all went at once, most would be refused."""
+MAX_TRACKED_REPLIES = 10_000  # limits both the pending replies and the remembered message ids
+MAX_CONCURRENT_RECEIPTS = 3
+"""Teams allows a tenant 30 calls per second.
 
-ANSWERED = gettext_noop("I have replied to you privately.")
-CANNOT_WRITE = gettext_noop("I cannot message you privately yet. Add me to your chats, then ask again.")
-CANNOT_SHOW = gettext_noop("I have received your request. To see my replies, add me to your chats.")
+If a whole hall's ballot receipts were sent at once, it would refuse most.
+"""
+
+REPLIED_PRIVATELY_NOTE = gettext_noop("I have replied to you privately.")
+CANNOT_MESSAGE_NOTE = gettext_noop(
+    "I cannot message you privately yet. Add me to your chats, then ask again."
+)
+REQUEST_RECEIVED_NOTE = gettext_noop("I have received your request. To see my replies, add me to your chats.")
 
 log = logging.getLogger("plenary.teams")
 
 
-class Place(Enum):
-    """Where the answer to a press has gone."""
+class ReplyLocation(Enum):
+    """Where the reply to a press was sent as a separate message."""
 
-    HERE = auto()
+    SAME_CONVERSATION = auto()
     ELSEWHERE = auto()
-    NOWHERE = auto()
+    """It went to the sender's private chat, or the outbox posts the result."""
+    NOT_SENT = auto()
 
 
 class Replies:
-    """Shows replies to the senders of activities. `messengers` are by app id."""
+    """Shows replies to the senders of activities. `messengers` maps each app id to its bot."""
 
     def __init__(
         self,
@@ -58,184 +72,254 @@ class Replies:
         self._messengers = messengers
         self._localizers = localizers
         self._changes = changes
-        self._answer_ids = BoundedDict[str, str](MOST)
+        self._reply_ids = BoundedDict[str, str](MAX_TRACKED_REPLIES)
+        """The id of our reply to each message in a private chat, for editing it if that message is edited."""
         self.proposals = OpenProposals()
-        self._late = BackgroundTasks(concurrency=MOST, max_queued=MOST)
-        self._receipts = BackgroundTasks(RECEIPTS_AT_ONCE, max_queued=MOST)
+        self._background_tasks = BackgroundTasks(
+            concurrency=MAX_TRACKED_REPLIES, max_queued=MAX_TRACKED_REPLIES
+        )
+        self._receipts = BackgroundTasks(MAX_CONCURRENT_RECEIPTS, max_queued=MAX_TRACKED_REPLIES)
 
-    def get_messenger(self, arrival: Arrival) -> TeamsMessenger:
-        """The messenger of the bot that received the activity."""
-        return self._messengers[arrival.connection.app_id]
+    def get_messenger(self, activity: IncomingActivity) -> TeamsMessenger:
+        """Returns the messenger of the bot that has received the activity."""
+        return self._messengers[activity.connection.app_id]
 
     def render(
-        self, arrival: Arrival, view: View, *, dialog: bool = False, crowded: bool = False, step: str = ""
+        self,
+        activity: IncomingActivity,
+        view: View,
+        *,
+        in_dialog: bool = False,
+        is_crowded: bool = False,
+        step: str = "",
     ) -> Block:
-        """A view as a card that only the sender sees."""
-        reader = replace(self._make_reader(arrival), crowded=crowded, step=step)
-        return render_view(view, reader, self._localizers, dialog=dialog)
+        """Renders a view as a card that only the sender sees.
 
-    def render_shared(self, arrival: Arrival, card: Card) -> Block:
-        """A card that its sender shows to others. Each reader's client asks for the current one."""
-        content = render_view(card, replace(self._make_reader(arrival), voters=()), self._localizers)
+        `is_crowded` means that Teams does not refresh the message for the sender. `step` tells the card's
+        buttons which message their reply may replace.
+        """
+        audience = replace(self._build_audience(activity), is_crowded=is_crowded, step=step)
+        return render_view(view, audience, self._localizers, in_dialog=in_dialog)
+
+    def render_shared(self, activity: IncomingActivity, card: Card) -> Block:
+        """Renders a card that the sender shares with others.
+
+        Each reader's client fetches its current version.
+        """
+        content = render_view(
+            card, replace(self._build_audience(activity), refreshed_users=()), self._localizers
+        )
         content.get("refresh", {}).pop("userIds", None)  # Teams then refreshes it for up to sixty people
         return content
 
-    async def address_reply(self, arrival: Arrival, reply: Reply) -> list[tuple[Reference, Block]]:
-        """The activities that are still needed to show a reply, and where to send them.
+    async def route_reply(self, activity: IncomingActivity, reply: Reply) -> list[tuple[Reference, Block]]:
+        """Returns the messages that must still be sent for a reply, as (conversation, message) pairs.
 
-        What is not public is for the sender alone: in the conversation if Teams can do that, otherwise in
-        their chat with us.
+        It edits an earlier reply or sends a targeted message itself, and then returns an empty list. If the
+        reply goes to the sender's private chat instead, the conversation usually gets a note that says so.
         """
         if reply.posted:
             return []
-        message = self._write(arrival, reply.view)
-        if reply.replaces and await self._replace_answer(arrival, reply, message):
+        message = self._build_message(activity, reply.view)
+        if reply.replaces and await self._edit_earlier_reply(activity, reply, message):
             return []
-        if (reply.public and not reply.replaces) or arrival.conversation.personal:
-            return [(arrival.thread, message)]
-        if await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
+        if (reply.public and not reply.replaces) or activity.conversation.personal:
+            return [(activity.thread, message)]
+        if await self.get_messenger(activity).send_targeted(activity.thread, activity.sender_id, message):
             return []
         try:
-            private = await self._write_privately(arrival, reply.view)
+            private_message = await self._prepare_private_message(activity, reply.view)
         except Gone:
             # People must not think that we lost a ballot or counted a refused one.
-            return [self._write_note(arrival, reply, CANNOT_WRITE if reply.refused else CANNOT_SHOW)]
-        return [private] if reply.replaces else [private, self._write_note(arrival, reply, ANSWERED)]
+            return [
+                self._build_note(
+                    activity, reply, CANNOT_MESSAGE_NOTE if reply.refused else REQUEST_RECEIVED_NOTE
+                )
+            ]
+        return (
+            [private_message]
+            if reply.replaces
+            else [private_message, self._build_note(activity, reply, REPLIED_PRIVATELY_NOTE)]
+        )
 
-    async def deliver(self, arrival: Arrival, reply: Reply, target: Reference, message: Block) -> str:
-        """Sends a message of a reply and returns its id; "" if it failed for now and is sent again soon."""
+    async def deliver(
+        self, activity: IncomingActivity, reply: Reply, target: Reference, message: Block
+    ) -> str:
+        """Sends one message of a reply, and returns its id.
+
+        After a temporary error, it returns "" and retries in the background.
+        """
 
         async def attempt() -> str:
-            sent = await self.get_messenger(arrival).send(target, message)
-            self._note_answer(arrival, reply, target, sent, is_new=True)
-            return sent
+            sent_id = await self.get_messenger(activity).send(target, message)
+            self._record_private_reply(activity, reply, target, sent_id, is_new=True)
+            return sent_id
 
         try:
             message_id = await attempt()
         except TEMPORARY_ERRORS as error:
             self.run_later(send_with_retries(attempt, error))
             return ""
-        self._note_proposal(arrival, reply, message_id)
-        if arrival.conversation.personal and arrival.type.startswith("message"):
-            self._answer_ids[arrival.id] = message_id
+        self._remember_proposal(activity, reply, message_id)
+        if activity.conversation.personal and activity.type.startswith("message"):
+            self._reply_ids[activity.id] = message_id
         return message_id
 
-    async def say(self, arrival: Arrival, reply: Reply) -> None:
-        """Sends a reply, however long the platform takes to accept it."""
-        for target, message in await send_with_retries(partial(self.address_reply, arrival, reply)):
-            await self.deliver(arrival, reply, target, message)
+    async def send_reply(self, activity: IncomingActivity, reply: Reply) -> None:
+        """Sends a reply to where it belongs, and retries after temporary errors."""
+        for target, message in await send_with_retries(partial(self.route_reply, activity, reply)):
+            await self.deliver(activity, reply, target, message)
 
-    def _note_answer(
-        self, arrival: Arrival, reply: Reply, place: Reference, message_id: str, *, is_new: bool = False
+    def _record_private_reply(
+        self,
+        activity: IncomingActivity,
+        reply: Reply,
+        conversation: Reference,
+        message_id: str,
+        *,
+        is_new: bool = False,
     ) -> None:
-        if self._changes and place.kind == PERSONAL:
-            reference = Posted(place.conversation, message_id).dump()
-            self.run_later(self._changes.record_reply(arrival.identity, reference, reply, is_new=is_new))
+        """Records which reply a message in a private chat shows, so that it is edited if a text that it
+        quotes changes.
+        """
+        if self._changes and conversation.kind == PERSONAL:
+            reference = MessageReference(conversation.conversation, message_id).dump()
+            self.run_later(self._changes.record_reply(activity.identity, reference, reply, is_new=is_new))
 
-    def _note_proposal(self, arrival: Arrival, reply: Reply, message_id: str) -> None:
-        """Remembers the message of a reply that typed words may answer."""
-        if arrival.conversation.personal:
-            self.proposals.remember(arrival.identity, reply, message_id)
+    def _remember_proposal(self, activity: IncomingActivity, reply: Reply, message_id: str) -> None:
+        """Remembers a proposal's message in a private chat, so that a typed answer can close it."""
+        if activity.conversation.personal:
+            self.proposals.remember(activity.identity, reply, message_id)
 
-    def close_proposal(self, arrival: Arrival, reply: Reply) -> None:
-        """Edits the message with a proposal, if typed words have answered it."""
-        if message_id := self.proposals.pop_answered(arrival.identity, reply):
-            self.run_later(self.settle(arrival, message_id, Reply(build_closed_card(reply), settles=True)))
+    def close_proposal(self, activity: IncomingActivity, reply: Reply) -> None:
+        """Replaces a proposal's message with the reply's title, if the sender has answered it by typing."""
+        if message_id := self.proposals.pop_answered(activity.identity, reply):
+            self.run_later(
+                self.replace_step(activity, message_id, Reply(build_closed_card(reply), settles=True))
+            )
 
-    async def show_apart(self, arrival: Arrival, reply: Reply) -> Place:
-        """Sends the answer to a press as a message of its own, if Teams allows that."""
+    async def send_separately(self, activity: IncomingActivity, reply: Reply) -> ReplyLocation:
+        """Sends the reply to a press as a message of its own, if Teams allows that. Returns where it went."""
         if reply.posted:
-            return Place.ELSEWHERE
-        message = {**self._write(arrival, reply.view), "replyToId": arrival.pressed}
+            return ReplyLocation.ELSEWHERE
+        message = {**self._build_message(activity, reply.view), "replyToId": activity.pressed_message_id}
         try:
-            if reply.public or arrival.conversation.personal:
-                await self.deliver(arrival, reply, arrival.thread, message)
-            elif not await self.get_messenger(arrival).whisper(arrival.thread, arrival.sender, message):
-                await self.deliver(arrival, reply, *await self._write_privately(arrival, reply.view))
-                return Place.ELSEWHERE
+            if reply.public or activity.conversation.personal:
+                await self.deliver(activity, reply, activity.thread, message)
+            elif not await self.get_messenger(activity).send_targeted(
+                activity.thread, activity.sender_id, message
+            ):
+                await self.deliver(
+                    activity, reply, *await self._prepare_private_message(activity, reply.view)
+                )
+                return ReplyLocation.ELSEWHERE
         except Undelivered as error:
             log.info("an answer is shown in the pressed message: %s", type(error).__name__)
-            return Place.NOWHERE
-        return Place.HERE
+            return ReplyLocation.NOT_SENT
+        return ReplyLocation.SAME_CONVERSATION
 
-    def point_to_answer(self, reply: Reply) -> Card:
-        """What to say next to a pressed button, if the answer is in the same conversation."""
+    def render_replied_notice(self, reply: Reply) -> Card:
+        """Renders the notice for a pressed card whose reply is a new message in the same conversation."""
         l10n = self._localizers(reply.view.language)
         return l10n.card(l10n.words("I have replied in a new message."))
 
-    async def settle(self, arrival: Arrival, step: str, reply: Reply) -> bool:
-        """Edits the message of a step; returns whether it now shows the reply.
+    async def replace_step(self, activity: IncomingActivity, step_id: str, reply: Reply) -> bool:
+        """Edits the message `step_id` to show the reply, if the reply replaces it.
 
-        Teams forgets the card in the answer to a press at the next reload.
+        Returns whether that is done. The edit is needed because Teams discards the card in the HTTP response
+        to a press at the next reload.
         """
-        if not (step and reply.settles):
+        if not (step_id and reply.settles):
             return False
-        self._note_answer(arrival, reply, arrival.thread, step)
-        messenger = self.get_messenger(arrival)
-        attempt = partial(messenger.replace_answer, arrival.thread, step, self._write(arrival, reply.view))
+        self._record_private_reply(activity, reply, activity.thread, step_id)
+        messenger = self.get_messenger(activity)
+        attempt = partial(
+            messenger.edit_private_message,
+            activity.thread,
+            step_id,
+            self._build_message(activity, reply.view),
+        )
         try:
             await attempt()
         except TEMPORARY_ERRORS as error:
             self.run_later(send_with_retries(attempt, error))
-        except Undelivered as error:  # a targeted message lasts for a day
+        except Undelivered as error:  # a targeted message expires after a day
             log.info("a pressed message was not edited: %s", type(error).__name__)
         else:
             return True
         return False
 
-    async def publish(self, arrival: Arrival, reply: Reply) -> None:
-        """Posts a public reply to a press for the others. The person who pressed sees it anyway."""
-        if reply.public and not reply.replaces and not arrival.conversation.personal:
+    async def post_if_public(self, activity: IncomingActivity, reply: Reply) -> None:
+        """Posts a public reply to a press, so that the others see it.
+
+        The person who pressed sees it anyway.
+        """
+        if reply.public and not reply.replaces and not activity.conversation.personal:
             try:
-                await self.deliver(arrival, reply, arrival.thread, self._write(arrival, reply.view))
+                await self.deliver(
+                    activity, reply, activity.thread, self._build_message(activity, reply.view)
+                )
             except Undelivered as error:
                 log.warning("a public reply was not posted: %s", type(error).__name__)
 
-    def send_receipt(self, arrival: Arrival, view: View) -> None:
-        """Sends the answer to the sender's chat with us as well, while they already see it in the message."""
+    def send_receipt(self, activity: IncomingActivity, view: View) -> None:
+        """Sends a view to the sender's private chat, in the background.
+
+        They already see it in the pressed message.
+        """
 
         async def attempt() -> None:
             with suppress(Gone):  # they have blocked us, or their tenant does not have the app
-                await self.get_messenger(arrival).send(*await self._write_privately(arrival, view))
+                await self.get_messenger(activity).send(*await self._prepare_private_message(activity, view))
 
         self._receipts.run(send_with_retries(attempt))
 
     def run_later(self, work: Coroutine[Any, Any, Any]) -> None:
-        """Continues after Teams has got its answer."""
-        self._late.run(work)
+        """Runs `work` in the background, so that Teams does not wait for it."""
+        self._background_tasks.run(work)
 
     async def close(self, seconds: float) -> None:
-        """Waits at most `seconds` for answers that are still to be sent."""
-        await asyncio.gather(self._late.drain(seconds), self._receipts.drain(seconds))
+        """Waits at most `seconds` for pending replies and receipts, and cancels the rest."""
+        await asyncio.gather(self._background_tasks.drain(seconds), self._receipts.drain(seconds))
 
-    async def _replace_answer(self, arrival: Arrival, reply: Reply, message: Block) -> bool:
-        """Changes our answer to an edited message, if this process has sent it."""
-        if arrival.is_edit and (message_id := self._answer_ids.get(arrival.id)):
+    async def _edit_earlier_reply(self, activity: IncomingActivity, reply: Reply, message: Block) -> bool:
+        """Edits our reply to a message that has been edited. Returns whether it could.
+
+        That only works if this process has sent the earlier reply.
+        """
+        if activity.is_edit and (message_id := self._reply_ids.get(activity.id)):
             with suppress(Undelivered):
-                await self.get_messenger(arrival).replace_answer(arrival.thread, message_id, message)
-                self._note_proposal(arrival, reply, message_id)
-                self._note_answer(arrival, reply, arrival.thread, message_id)
+                await self.get_messenger(activity).edit_private_message(activity.thread, message_id, message)
+                self._remember_proposal(activity, reply, message_id)
+                self._record_private_reply(activity, reply, activity.thread, message_id)
                 return True
         return False
 
-    def _write(self, arrival: Arrival, view: View) -> Block:
-        reader = replace(self._make_reader(arrival), step=name_step(view))
-        return self.get_messenger(arrival).write_activity(view, reader)
+    def _build_message(self, activity: IncomingActivity, view: View) -> Block:
+        audience = replace(self._build_audience(activity), step=get_step_marker(view))
+        return self.get_messenger(activity).build_activity(view, audience)
 
-    def _write_note(self, arrival: Arrival, reply: Reply, sentence: str) -> tuple[Reference, Block]:
+    def _build_note(self, activity: IncomingActivity, reply: Reply, sentence: str) -> tuple[Reference, Block]:
+        """Returns the activity's conversation, and a message with `sentence` in the reply's language."""
         l10n = self._localizers(reply.view.language)
-        return arrival.thread, self._write(arrival, l10n.card(l10n.words(sentence)))
+        return activity.thread, self._build_message(activity, l10n.card(l10n.words(sentence)))
 
-    async def _write_privately(self, arrival: Arrival, view: View) -> tuple[Reference, Block]:
-        messenger = self.get_messenger(arrival)
-        chat = await messenger.open_chat(arrival.identity, arrival.contact)
-        reader = replace(messenger.make_reader(arrival.hints.zone, chat), step=name_step(view))
-        return chat, messenger.write_activity(view, reader)
+    async def _prepare_private_message(
+        self, activity: IncomingActivity, view: View
+    ) -> tuple[Reference, Block]:
+        """Opens the sender's private chat. Returns that chat and the message to send there."""
+        messenger = self.get_messenger(activity)
+        chat = await messenger.open_chat(activity.identity, activity.contact)
+        audience = replace(messenger.build_audience(activity.hints.zone, chat), step=get_step_marker(view))
+        return chat, messenger.build_activity(view, audience)
 
-    def _make_reader(self, arrival: Arrival) -> Reader:
-        return self.get_messenger(arrival).make_reader(arrival.hints.zone, arrival.thread)
+    def _build_audience(self, activity: IncomingActivity) -> Audience:
+        return self.get_messenger(activity).build_audience(activity.hints.zone, activity.thread)
 
 
-def name_step(view: View) -> str:
-    """What the buttons of a private message say about it."""
+def get_step_marker(view: View) -> str:
+    """Returns `THIS_MESSAGE` if the view is a step, otherwise "".
+
+    The view's buttons carry this value, so that their reply replaces the message.
+    """
     return THIS_MESSAGE if isinstance(view, Form) or view.is_step else ""

@@ -1,4 +1,11 @@
-"""Reads the shape of a Teams message and what is attached to it. Only its HTML has tables and links."""
+"""Reads the formatting and the attachments of a Teams message.
+
+Teams sends a message as plain text, and often also as an HTML attachment. Only the HTML has tables and links.
+
+An attachment becomes a `Download` if Plenary can fetch it, and otherwise a `Run` with its name and perhaps a
+link. `Run("")` represents something without a name, so that the sender can still be told that it was left
+out.
+"""
 
 from __future__ import annotations
 
@@ -13,89 +20,106 @@ from adapters.chat.downloads import add_attachments
 from adapters.chat.json_fields import list_at, value_at
 from adapters.teams import TeamsConnection
 from adapters.teams.files import read_document, read_picture
-from adapters.teams.html_text import Reading, read_html
-from adapters.teams.payloads import BOT, Json, as_object, as_text, list_mentions, write_tag
+from adapters.teams.html_text import ParsedHtml, read_html
+from adapters.teams.payloads import BOT_ID_PREFIX, Json, as_object, as_text, format_mention_tag, list_mentions
 from adapters.text.prose import MAX_URL_LENGTH, build_file_link
 from bot.domain.prose import Lines, ProseLine, Run, parse_plain_text
 from bot.requests import MAX_LINE_LENGTH, Download, Written
 from bot.views import Prose
 
-LONGEST_HTML = 2 * MAX_LINE_LENGTH  # Teams sends messages of up to 100 KB
-MOST_TAGS = 10_000  # more would keep others waiting for seconds
-LONGEST_QUOTE = 40  # characters by which we name a quoted message
+MAX_HTML_LENGTH = 2 * MAX_LINE_LENGTH  # Teams sends messages of up to 100 KB
+MAX_HTML_TAGS = 10_000  # parsing more would keep other requests waiting for seconds
+QUOTE_EXCERPT_LENGTH = 40
 
 _FORMATTING = re.compile(r"<(?!/?(?:p|br|div|span|at)\b)|schema\.skype\.com/(?!Mention)")
 """Any element except those for lines and mentions."""
-_BEYOND_TEXT = re.compile(r"<(?:table|blockquote|codeblock)\b", re.IGNORECASE)
-_HTML = "text/html"
-_FILES = ("reference", "application/vnd.microsoft.teams.file.download.info")
-_LOOP = "application/vnd.microsoft.card.fluidEmbedCard"
-_FORWARDED = "forwardedMessageReference"
-_QUOTED = "messageReference"
+_COMPLEX_ELEMENTS = re.compile(r"<(?:table|blockquote|codeblock)\b", re.IGNORECASE)
+"""The elements whose content the plain text may not represent correctly."""
+# The content types of attachments.
+_HTML_TYPE = "text/html"
+_FILE_TYPES = ("reference", "application/vnd.microsoft.teams.file.download.info")
+_LOOP_COMPONENT_TYPE = "application/vnd.microsoft.card.fluidEmbedCard"
+_FORWARDED_TYPE = "forwardedMessageReference"
+_QUOTED_TYPE = "messageReference"
 
 
 @dataclass(frozen=True, slots=True)
-class Shape:
-    """The lines have the same tags for mentions as the text."""
+class RichContent:
+    """The formatted lines and the attachments of a message."""
 
     lines: Lines
+    """Empty if there is no usable HTML. Mentions have the same `<at>` tags as in the plain text."""
     files: tuple[Run | Download, ...]
     replaces_text: bool = False
-    """whether the text may run cells together, lack a forwarded message or include a quoted one"""
+    """Whether to use `lines` instead of the plain text.
+
+    That text may run table cells together, lack a forwarded message or include a quoted one.
+    """
     is_formatted: bool = False
-    """whether the HTML has more than lines and mentions"""
+    """Whether the HTML has more than lines and mentions."""
 
 
-def read_activity_shape(raw: Json, bot: TeamsConnection) -> Shape:
-    """The shape of a message to us."""
+def read_rich_content(raw: Json, bot: TeamsConnection) -> RichContent:
+    """Returns the formatted lines and the attachments of a message that the bot has received."""
     attachments = [as_object(attachment) for attachment in list_at(raw, "attachments")]
-    twins = (twin.get("content") for twin in attachments if twin.get("contentType") == _HTML)
-    html = next(twins, raw.get("text") if raw.get("textFormat") == "xml" else None)
+    html_versions = (
+        html_attachment.get("content")
+        for html_attachment in attachments
+        if html_attachment.get("contentType") == _HTML_TYPE
+    )
+    html = next(html_versions, raw.get("text") if raw.get("textFormat") == "xml" else None)
     if not isinstance(html, str):
-        return Shape((), tuple(_list_files(attachments, Reading(), bot)))
-    tags = {re.sub("</?at>", "", tag): tag for _, tag in list_mentions(raw)}
-    return _read_shape(html, attachments, tags, bot)
+        return RichContent((), tuple(_list_files(attachments, ParsedHtml(), bot)))
+    mention_tags = {re.sub("</?at>", "", tag): tag for _, tag in list_mentions(raw)}
+    return _parse_html_message(html, attachments, mention_tags, bot)
 
 
-def read_chosen_message(message: Json, bot: TeamsConnection, mentioned: Iterable[str] = ()) -> Written:
-    """The message whose menu somebody has used. The subject of a post becomes its heading.
+def read_message_payload(message: Json, bot: TeamsConnection, mentioned_names: Iterable[str] = ()) -> Written:
+    """Parses the message in whose menu somebody has chosen a command. A post's subject becomes its heading.
 
-    The `mentioned` names get the same tags as in a typed text.
+    Mentions of the `mentioned_names` get the same `<at>` tags as in a typed message.
     """
     body = as_object(message.get("body"))
-    content = as_text(body.get("content"), LONGEST_HTML + 1)
+    content = as_text(body.get("content"), MAX_HTML_LENGTH + 1)
     attachments = [as_object(attachment) for attachment in list_at(message, "attachments")]
     if body.get("contentType") == "html":
-        shape = _read_shape(content, attachments, {name: write_tag(name) for name in mentioned}, bot)
+        rich_content = _parse_html_message(
+            content, attachments, {name: format_mention_tag(name) for name in mentioned_names}, bot
+        )
     else:
-        shape = Shape(parse_plain_text(content), tuple(_list_files(attachments, Reading(), bot)))
+        rich_content = RichContent(
+            parse_plain_text(content), tuple(_list_files(attachments, ParsedHtml(), bot))
+        )
     subject = " ".join(as_text(message.get("subject"), MAX_LINE_LENGTH).split())
-    lines = (ProseLine((Run(subject),), is_heading=True), *shape.lines) if subject else shape.lines
-    return add_attachments(Written("\n".join(line.plain_text for line in lines), lines), shape.files)
+    lines = (
+        (ProseLine((Run(subject),), is_heading=True), *rich_content.lines) if subject else rich_content.lines
+    )
+    return add_attachments(Written("\n".join(line.plain_text for line in lines), lines), rich_content.files)
 
 
-def _read_shape(
-    html: str, attachments: Sequence[Json], tags: Mapping[str, str], bot: TeamsConnection
-) -> Shape:
-    others = []
+def _parse_html_message(
+    html: str, attachments: Sequence[Json], mention_tags: Mapping[str, str], bot: TeamsConnection
+) -> RichContent:
+    """Parses a message's HTML together with any forwarded messages. HTML that is too large is left out."""
+    other_attachments = []
     for attachment in attachments:
-        if forwarded := _write_forwarded(attachment):
-            html = _insert_forwarded(html, forwarded, as_text(attachment.get("id")))
+        if forwarded_html := _build_forwarded_html(attachment):
+            html = _insert_forwarded(html, forwarded_html, as_text(attachment.get("id")))
         else:
-            others.append(attachment)
-    if len(html) > LONGEST_HTML or html.count("<") > MOST_TAGS:
-        return Shape((), (*_list_files(others, Reading(), bot), Run("")))
-    reading = read_html(html, tags)
-    return Shape(
-        reading.lines,
-        tuple(_list_files(others, reading, bot)),
-        replaces_text=_BEYOND_TEXT.search(html) is not None,
+            other_attachments.append(attachment)
+    if len(html) > MAX_HTML_LENGTH or html.count("<") > MAX_HTML_TAGS:
+        return RichContent((), (*_list_files(other_attachments, ParsedHtml(), bot), Run("")))
+    parsed_html = read_html(html, mention_tags)
+    return RichContent(
+        parsed_html.lines,
+        tuple(_list_files(other_attachments, parsed_html, bot)),
+        replaces_text=_COMPLEX_ELEMENTS.search(html) is not None,
         is_formatted=_FORMATTING.search(html) is not None,
     )
 
 
 def _read_content(attachment: Json) -> Json:
-    """Teams sends the content of some attachments as a text of JSON."""
+    """Returns an attachment's content as an object. Teams sends some of them as a JSON string."""
     content = attachment.get("content")
     try:
         return as_object(orjson.loads(content) if isinstance(content, str) else content)
@@ -103,60 +127,69 @@ def _read_content(attachment: Json) -> Json:
         return {}
 
 
-def _write_forwarded(attachment: Json) -> str:
-    """The HTML of a forwarded message below its author's name; empty for any other attachment."""
-    content = _read_content(attachment) if attachment.get("contentType") == _FORWARDED else {}
-    html = as_text(content.get("originalMessageContent"), LONGEST_HTML + 1)
+def _build_forwarded_html(attachment: Json) -> str:
+    """Returns a forwarded message as an HTML quote below its author's name; "" for any other attachment."""
+    content = _read_content(attachment) if attachment.get("contentType") == _FORWARDED_TYPE else {}
+    html = as_text(content.get("originalMessageContent"), MAX_HTML_LENGTH + 1)
     author = as_text(value_at(content, "originalMessageSender", "user", "displayName"))
-    above = f"<p>{escape(author)}:</p>" if author else ""
-    return f"<blockquote>{above}{html}</blockquote>" if html else ""
+    author_line = f"<p>{escape(author)}:</p>" if author else ""
+    return f"<blockquote>{author_line}{html}</blockquote>" if html else ""
 
 
-def _insert_forwarded(html: str, forwarded: str, attachment_id: str) -> str:
-    place = f'<attachment id="{attachment_id}"></attachment>'
-    if place in html:
-        return html.replace(place, forwarded, 1)
-    return html if "schema.skype.com/Forward" in html else html + forwarded
+def _insert_forwarded(html: str, forwarded_html: str, attachment_id: str) -> str:
+    """Puts a forwarded message in place of its placeholder.
+
+    Without a placeholder, it is appended, unless the HTML already contains a forwarded message.
+    """
+    placeholder = f'<attachment id="{attachment_id}"></attachment>'
+    if placeholder in html:
+        return html.replace(placeholder, forwarded_html, 1)
+    return html if "schema.skype.com/Forward" in html else html + forwarded_html
 
 
 def _list_files(
-    attachments: Sequence[Json], reading: Reading, bot: TeamsConnection
+    attachments: Sequence[Json], parsed_html: ParsedHtml, bot: TeamsConnection
 ) -> Iterator[Run | Download]:
-    """Everything that is not in the lines. The HTML and the attachments may both have the same thing."""
-    pictures = 0
-    others = 0
+    """Yields everything that is not in the lines: files, pictures, embedded objects and a quoted message."""
+    picture_count = 0
+    other_count = 0
     for attachment in attachments:
-        kind = as_text(attachment.get("contentType"))
-        is_emoji = as_text(attachment.get("contentUrl"), MAX_URL_LENGTH) in reading.emoji - {""}
-        if kind == _HTML or is_emoji:
+        content_type = as_text(attachment.get("contentType"))
+        is_emoji = as_text(attachment.get("contentUrl"), MAX_URL_LENGTH) in parsed_html.emoji_urls - {""}
+        if content_type == _HTML_TYPE or is_emoji:
             continue
-        pictures += kind.startswith("image/")
-        others += not kind.startswith("image/")
-        picture = read_picture(attachment, pictures, bot) if kind.startswith("image/") else None
-        yield from [picture] if picture else _name_attachment(kind, attachment, bot)
-    yield from [Run("")] * (max(reading.pictures - pictures, 0) + max(reading.embedded - others, 0))
-    if reading.quoted_author and not reading.quoted_author.startswith(BOT):
-        yield _name_quote(reading.quoted)
+        picture_count += content_type.startswith("image/")
+        other_count += not content_type.startswith("image/")
+        picture = read_picture(attachment, picture_count, bot) if content_type.startswith("image/") else None
+        yield from [picture] if picture else _read_attachment(content_type, attachment, bot)
+    # The HTML and the attachments may describe the same things, so only add those that the HTML has in
+    # excess.
+    yield from [Run("")] * (
+        max(parsed_html.picture_count - picture_count, 0) + max(parsed_html.embedded_count - other_count, 0)
+    )
+    if parsed_html.quoted_author and not parsed_html.quoted_author.startswith(BOT_ID_PREFIX):
+        yield _describe_quote(parsed_html.quoted_text)
 
 
-def _name_attachment(kind: str, attachment: Json, bot: TeamsConnection) -> Iterator[Run | Download]:
+def _read_attachment(content_type: str, attachment: Json, bot: TeamsConnection) -> Iterator[Run | Download]:
+    """Yields the entry for one attachment, or nothing if it is not worth reporting."""
     name = as_text(attachment.get("name"))
-    if kind in _FILES:
+    if content_type in _FILE_TYPES:
         file = build_file_link(name, as_text(attachment.get("contentUrl"), MAX_URL_LENGTH + 1))
         yield read_document(file, attachment, bot)
-    elif kind == _LOOP:
+    elif content_type == _LOOP_COMPONENT_TYPE:
         yield build_file_link(
             name or "Loop", as_text(_read_content(attachment).get("componentUrl"), MAX_URL_LENGTH + 1)
         )
-    elif kind == _QUOTED:
+    elif content_type == _QUOTED_TYPE:
         content = _read_content(attachment)
         if value_at(content, "messageSender", "user"):
-            yield _name_quote(as_text(content.get("messagePreview")))
+            yield _describe_quote(as_text(content.get("messagePreview")))
     elif attachment.get("id") != "placeholderCard":  # it comes with every Loop component
         yield Run(name)
 
 
-def _name_quote(words: str) -> Run:
-    """Names a quoted message by its first words, because Teams does not send all of it."""
-    excerpt = Prose(parse_plain_text(words), "").excerpt(LONGEST_QUOTE)
+def _describe_quote(text: str) -> Run:
+    """Returns the first words of a quoted message as its name, because Teams does not send all of it."""
+    excerpt = Prose(parse_plain_text(text), "").excerpt(QUOTE_EXCERPT_LENGTH)
     return Run(f"“{excerpt}”" if excerpt else "")

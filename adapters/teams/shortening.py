@@ -1,4 +1,7 @@
-"""Shortens a view by halving its longest part. Buttons are the last to go."""
+"""Shortens a view that exceeds Teams' size limit, by halving its longest part.
+
+The renderer repeats this until the card fits. Buttons are removed last.
+"""
 
 from __future__ import annotations
 
@@ -28,8 +31,8 @@ from bot.views import (
     View,
 )
 
-A_CELL = 100
-"""Additional bytes for each cell of a table."""
+BYTES_PER_CELL = 100
+"""The estimated overhead of each cell of a table."""
 
 T = TypeVar("T")
 
@@ -51,31 +54,37 @@ def shorten_view(view: View) -> View | None:
 
 
 def _halve_longest(elements: tuple[Element, ...]) -> tuple[Element, ...] | None:
+    """Returns the elements with the longest one halved or removed; None if there are no elements."""
     if not elements:
         return None
     sizes = list(map(_estimate_size, elements))
-    longest = max(range(len(elements)), key=sizes.__getitem__)
-    if sizes[longest] * 4 < sum(sizes):
+    longest_index = max(range(len(elements)), key=sizes.__getitem__)
+    # No element makes up a quarter of the total, so halving one would save little.
+    if sizes[longest_index] * 4 < sum(sizes):
         return _drop_end(elements)
-    shorter = _halve(elements[longest])
-    return (*elements[:longest], *([] if shorter is None else [shorter]), *elements[longest + 1 :])
+    shorter = _halve(elements[longest_index])
+    return (
+        *elements[:longest_index],
+        *([] if shorter is None else [shorter]),
+        *elements[longest_index + 1 :],
+    )
 
 
 def _estimate_size(element: Element) -> int:
-    """The approximate size of an element in bytes. Buttons do not count, because they should stay."""
+    """Returns the approximate size of an element in bytes. Buttons count as 0, because they should stay."""
     match element:
         case Actions():
             return 0
         case Table(header=header, rows=rows):
-            return len(repr(element)) + A_CELL * len(header) * len(rows)
+            return len(repr(element)) + BYTES_PER_CELL * len(header) * len(rows)
         case _:
             return len(repr(element))
 
 
 def _drop_end(elements: tuple[Element, ...]) -> tuple[Element, ...]:
-    """Keeps three quarters of the elements, and buttons at the end."""
-    kept, last = elements[: len(elements) * 3 // 4], elements[-1]
-    return (*kept, last) if isinstance(last, Actions) else kept
+    """Keeps the first three quarters of the elements, and the last one if it is a row of buttons."""
+    beginning, last = elements[: len(elements) * 3 // 4], elements[-1]
+    return (*beginning, last) if isinstance(last, Actions) else beginning
 
 
 def _halve(element: Element) -> Element | None:
@@ -84,9 +93,9 @@ def _halve(element: Element) -> Element | None:
         case Text(spans=spans):
             half = _halve_spans(spans)
             return replace(element, spans=half) if half else None
-        case Prose(words=words):
-            excerpt = element.cut(characters=len(words) // 2, lines=max(len(element.lines) // 2, 1))
-            return excerpt if len(excerpt.words) < len(words) else None
+        case Prose(words=text):
+            excerpt = element.cut(characters=len(text) // 2, lines=max(len(element.lines) // 2, 1))
+            return excerpt if len(excerpt.words) < len(text) else None
         case Fields(pairs=pairs):
             return replace(element, pairs=_first_half(pairs)) if len(pairs) > 1 else None
         case Table(rows=rows):
@@ -109,20 +118,23 @@ def _first_half(items: tuple[T, ...]) -> tuple[T, ...]:
 
 def _halve_spans(spans: Spans) -> Spans:
     match spans:
-        case (str() as only,):
-            return (f"{only[: len(only) // 2]}…",) if len(only) > 4 else ()
+        case (str() as text,):
+            return (f"{text[: len(text) // 2]}…",) if len(text) > 4 else ()
         case _:
             return _first_half(spans)
 
 
 def _halve_input(field: Input) -> Input:
+    """Shortens an input: a text box loses its hint, and a choice loses half of its options, but not the
+    chosen one.
+    """
     match field:
         case Line() | Paragraph():
-            return replace(field, hint="")  # without its value, saving would erase the text
+            return replace(field, hint="")  # keep the value, or saving would erase the text
         case Choice(options=options):
             half = _first_half(options) if len(options) > 1 else options
-            chosen = (option for option in options if option[0] == field.value and option not in half)
-            return replace(field, options=(*half, *chosen))
+            chosen_options = (option for option in options if option[0] == field.value and option not in half)
+            return replace(field, options=(*half, *chosen_options))
         case Several() | Ranking():
             return field  # a ballot must have all its options
         case _:

@@ -1,4 +1,8 @@
-"""Turns spans into the runs of a line for Teams, with the times and mentions of a card's readers."""
+"""Converts the spans of a view to runs for Teams, with times and mentions that suit the card's readers.
+
+A span is a piece of a sentence with a meaning, such as a person, an instant or a link. A `Run` is a piece of
+final text with one style. A `Block` is a JSON element of an Adaptive Card.
+"""
 
 from __future__ import annotations
 
@@ -16,63 +20,75 @@ from bot.domain.prose import Run
 from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong, Typed
 
 _LINE_FEED = re.compile(r"\r\n|[\n\r]")
-_NOT_IN_A_MENTION = re.compile(r"[\\`*_\[\]<>~|&{\s]+|(?<=\))(?=[-+\d])")
-_ADDRESS = re.compile(r"(?:https?://|mailto:)[^\s<>\"\\]+")
+_UNSAFE_IN_MENTION = re.compile(r"[\\`*_\[\]<>~|&{\s]+|(?<=\))(?=[-+\d])")
+"""Whitespace and possible Markdown in a mentioned name. Each match is replaced with a space."""
+_LINK_URL = re.compile(r"(?:https?://|mailto:)[^\s<>\"\\]+")
 
 
 @dataclass(frozen=True, slots=True)
-class Reader:
-    """The readers of a card: their time zone, and the tenant whose people can be mentioned.
-
-    `calls` is the name by which people must mention us; empty in a private chat. `voters` are the ids of at
-    most 60 people who have their own view of a shared message.
-    """
+class Audience:
+    """Who reads a card, and where."""
 
     zone: str
+    """The time zone in which times are shown."""
     tenant: str
-    calls: str = ""
-    voters: tuple[str, ...] | None = None
-    crowded: bool = False
-    """whether more people vote there than Teams refreshes a message for"""
-    year: int = 0
-    """the current year, which dates leave out"""
-    step: str = ""
-    """what buttons say about the message that their answer may replace; see `button_data.STEP`"""
+    """The organisation in Microsoft 365 whose people can be mentioned."""
+    bot_name: str = ""
+    """The name by which people must mention the bot; empty in a private chat."""
+    refreshed_users: tuple[str, ...] | None = None
+    """The ids of at most 60 people for whom Teams fetches a personal view of a shared message.
 
-    def typed(self, words: str) -> str:
-        """What people type for the command `words`."""
-        return f"@{self.calls} {words}" if self.calls else words
+    None if the card offers no personal views.
+    """
+    is_crowded: bool = False
+    """Whether the conversation may have voters for whom Teams does not refresh the message."""
+    year: int = 0
+    """The current year, which is left out of dates."""
+    step: str = ""
+    """Tells the card's buttons which message their reply may replace; empty for none.
+
+    See `button_data.STEP_KEY`.
+    """
+
+    def format_command(self, command: str) -> str:
+        """Returns what people must type to run `command`, such as “@Plenary help” in a channel."""
+        return f"@{self.bot_name} {command}" if self.bot_name else command
 
 
 def is_valid_link(span: Span) -> bool:
-    """Whether the span is a link with a valid address."""
-    return isinstance(span, Link) and _ADDRESS.fullmatch(span.url) is not None
+    """Whether the span is a link with a valid http, https or mailto URL."""
+    return isinstance(span, Link) and _LINK_URL.fullmatch(span.url) is not None
 
 
 class SpanWriter:
     """Renders the spans of one card and collects its mentions."""
 
-    def __init__(self, reader: Reader) -> None:
-        self._reader = reader
-        self._mentioned: dict[str, str] = {}
+    def __init__(self, audience: Audience) -> None:
+        self._audience = audience
+        self._user_ids_by_name: dict[str, str] = {}
 
     @property
     def entities(self) -> list[Block]:
         """The mentions that the card must declare."""
         return [
             {"type": "mention", "text": f"<at>{name}</at>", "mentioned": {"id": user, "name": name}}
-            for name, user in self._mentioned.items()
+            for name, user in self._user_ids_by_name.items()
         ]
 
-    def render_paragraphs(self, spans: Spans, language: Language, look: Block) -> list[Block]:
-        """Renders each line as a block, because not all clients show line breaks within a block."""
+    def render_paragraphs(self, spans: Spans, language: Language, text_style: Block) -> list[Block]:
+        """Renders each line as a block, because not all clients show line breaks within a block.
+
+        `text_style` has Adaptive Card properties for the text, such as `{"isSubtle": True}`.
+        """
         lines = _split_lines(prepare_paragraph(spans))
-        return [block for line in lines for block in render_line(self._convert_spans(line, language), look)]
+        return [
+            block for line in lines for block in render_line(self._convert_spans(line, language), text_style)
+        ]
 
     def list_runs(self, spans: Spans, language: Language) -> tuple[Run, ...]:
-        """The spans as a single line."""
-        words = tuple([_LINE_FEED.sub(" ", span) if isinstance(span, str) else span for span in spans])
-        return self._convert_spans(prepare_paragraph(words), language)
+        """Returns the spans as the runs of a single line. Line breaks become spaces."""
+        single_line = tuple([_LINE_FEED.sub(" ", span) if isinstance(span, str) else span for span in spans])
+        return self._convert_spans(prepare_paragraph(single_line), language)
 
     def _convert_spans(self, spans: Spans, language: Language) -> tuple[Run, ...]:
         runs = [self._convert_span(span, language) for span in spans]
@@ -85,26 +101,30 @@ class SpanWriter:
             case Strong():
                 return Run(span.text, bold=True)
             case Moment():
-                reader = self._reader
-                return Run(format_moment(span.at, reader.zone, language, year=reader.year))
+                audience = self._audience
+                return Run(format_moment(span.at, audience.zone, language, year=audience.year))
             case Code():
                 return Monospace(span.text)
             case Typed():
-                return Monospace(self._reader.typed(span.text))
+                return Monospace(self._audience.format_command(span.text))
             case Person():
-                mentioned = self._name_mention(span)
-                return Mention(mentioned) if mentioned else Run(span.name)
+                mention_name = self._register_mention(span)
+                return Mention(mention_name) if mention_name else Run(span.name)
             case Link():
                 return Run(span.text or span.url, url=span.url) if is_valid_link(span) else Run(span.text)
             case _:
                 assert_never(span)
 
-    def _name_mention(self, person: Person) -> str:
-        """The name to mention a person; empty for other tenants, or if somebody else has the same name."""
-        name = _NOT_IN_A_MENTION.sub(" ", person.name).strip()
+    def _register_mention(self, person: Person) -> str:
+        """Records a mention of the person for the card's `entities`, and returns the name to show.
+
+        Returns "" if they have no Teams account in the readers' tenant, or if the card mentions somebody else
+        by that name.
+        """
+        name = _UNSAFE_IN_MENTION.sub(" ", person.name).strip()
         for platform, tenant, user in person.references:
-            if platform == Platform.TEAMS and tenant == self._reader.tenant and name and user:
-                return name if self._mentioned.setdefault(name, user) == user else ""
+            if platform == Platform.TEAMS and tenant == self._audience.tenant and name and user:
+                return name if self._user_ids_by_name.setdefault(name, user) == user else ""
         return ""
 
 

@@ -1,4 +1,8 @@
-"""Renders a table, or a list of facts for each row if the table is too wide for a phone."""
+"""Renders a table as a grid, or as a list of facts for each row if it is too wide for a phone.
+
+A *fact* is a label–value pair in an Adaptive Card's FactSet. A cell consists of `Run`s, which are pieces of
+text with one style, and `Cells` is one row.
+"""
 
 from __future__ import annotations
 
@@ -6,19 +10,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from adapters.teams.lines import Block, render_line
-from adapters.teams.markdown import can_escape, write_line
+from adapters.teams.markdown import can_escape, format_markdown_line
 from adapters.teams.spans import SpanWriter
 from bot.domain.prose import Cells, Run, detect_numeric_columns, join_run_texts
 from bot.views import Table
 
-LINE = 34  # characters in the width of a phone
-GAP = 2  # between two columns, in characters
+PHONE_WIDTH = 34  # in characters
+COLUMN_GAP = 2  # in characters
 
 Cell = tuple[Run, ...]
 
 
-def write_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
-    """Renders one of our tables; nothing without a header."""
+def render_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
+    """Renders a view's `Table`. It yields nothing if the table has no header."""
     if not table.header:
         return
     header = tuple(writer.list_runs((label,), table.language) for label in table.header)
@@ -31,26 +35,36 @@ def write_table(table: Table, writer: SpanWriter) -> Iterator[Block]:
 
 
 def fits_phone(rows: Sequence[Cells]) -> bool:
-    return sum(_measure_widths(rows)) <= LINE
+    return sum(_measure_widths(rows)) <= PHONE_WIDTH
 
 
 def render_grid(header: Cells, rows: Sequence[Cells]) -> Block:
-    cells = [tuple(map(_make_bold, header)), *rows]
-    sides = (
-        {"horizontalCellContentAlignment": "Right"} if right else {}
-        for right in detect_numeric_columns(cells)
+    """Renders a Table element with a bold header. Columns of numbers are right-aligned."""
+    all_rows = [tuple(map(_make_bold, header)), *rows]
+    alignments = (
+        {"horizontalCellContentAlignment": "Right"} if is_numeric else {}
+        for is_numeric in detect_numeric_columns(all_rows)
     )
-    columns = [{"width": width, **side} for width, side in zip(_measure_widths(cells), sides, strict=True)]
-    return {"type": "Table", "columns": columns, "rows": [*map(_render_row, cells)]}
+    columns = [
+        {"width": width, **alignment}
+        for width, alignment in zip(_measure_widths(all_rows), alignments, strict=True)
+    ]
+    return {"type": "Table", "columns": columns, "rows": [*map(_render_row, all_rows)]}
 
 
 def render_facts(header: Cells, row: Cells) -> list[Block]:
-    """Each filled cell after its label. Facts are Markdown, so some rows must be lines instead."""
+    """Renders one row as facts: each filled cell after its column's label.
+
+    Teams reads facts as Markdown, so a row whose text cannot be escaped becomes ordinary lines instead.
+    """
     pairs = [(label, cell) for label, cell in zip(header, row, strict=True) if join_run_texts(cell).strip()]
     if not pairs:
         return []
     if all(can_escape(label) and can_escape(cell) for label, cell in pairs):
-        facts = [{"title": write_line(label) or " ", "value": write_line(cell)} for label, cell in pairs]
+        facts = [
+            {"title": format_markdown_line(label) or " ", "value": format_markdown_line(cell)}
+            for label, cell in pairs
+        ]
         return [{"type": "FactSet", "separator": True, "facts": facts}]
     lines = ((*_make_bold(label), Run(": "), *cell) if label else cell for label, cell in pairs)
     first, *others = (block for runs in lines for block in render_line(runs, {}))
@@ -58,14 +72,18 @@ def render_facts(header: Cells, row: Cells) -> list[Block]:
 
 
 def _measure_widths(rows: Sequence[Cells]) -> list[int]:
-    """Gives each column space for its longest word, and the rest of the line to columns that would wrap."""
+    """Returns the width of each column in characters.
+
+    Each column gets space for its longest word. The rest of the line goes to columns that would wrap, from
+    left to right.
+    """
     columns = [[*map(join_run_texts, cells)] for cells in zip(*rows, strict=True)]
-    widths = [max(map(len, " ".join(texts).split()), default=1) + GAP for texts in columns]
-    left = LINE - sum(widths)
-    for at, texts in enumerate(columns):
-        more = max(min(max(map(len, texts)) + GAP - widths[at], left), 0)
-        widths[at] += more
-        left -= more
+    widths = [max(map(len, " ".join(texts).split()), default=1) + COLUMN_GAP for texts in columns]
+    spare_width = PHONE_WIDTH - sum(widths)
+    for index, texts in enumerate(columns):
+        extra_width = max(min(max(map(len, texts)) + COLUMN_GAP - widths[index], spare_width), 0)
+        widths[index] += extra_width
+        spare_width -= extra_width
     return widths
 
 

@@ -1,4 +1,9 @@
-"""Checks the bearer tokens with which the Bot Framework signs in, without blocking other requests."""
+"""Verifies the bearer tokens (JWTs) that prove that a request comes from Microsoft's Bot Framework.
+
+Microsoft publishes the signing keys through an OpenID document. They are fetched without blocking other
+requests. Each key is *endorsed* for certain channels. Here a channel is a platform, such as "msteams", not a
+channel of a team. Each token names the *service URL* to which replies may be sent.
+"""
 
 from __future__ import annotations
 
@@ -23,24 +28,25 @@ from bot.sending.bounded_dict import BoundedDict
 
 ISSUERS = frozenset(cloud.issuer for cloud in CLOUDS.values())
 ALGORITHM = "RS256"
-CHANNEL = "msteams"
-LEEWAY = 300  # seconds by which the sender's clock may differ
-MOST_TOKENS = 4096  # verified tokens that we remember; each is valid for about an hour
-LONGEST_HEADER = 16_384
-END_OF_TIME = 1e11  # seconds since 1970; larger values are not times
-OTHER_BOT = "the token is for another bot"
-EXPIRED = "the token has expired"
-EARLY = "the token is not valid yet"
-UNKNOWN_KEY = "the key is not published"
-UNKNOWN_HOST = "the service URL is on no known host"
+TEAMS_CHANNEL_ID = "msteams"
+CLOCK_SKEW_SECONDS = 300  # how far the sender's clock may differ from ours
+MAX_CACHED_TOKENS = 4096  # verified tokens that we remember; each is valid for about an hour
+MAX_HEADER_LENGTH = 16_384
+MAX_TIMESTAMP = 1e11  # seconds since 1970; larger values are not times
+# Reasons for a refusal that point to a wrong setting. `platform.py` explains them to the operator.
+OTHER_BOT_REASON = "the token is for another bot"
+EXPIRED_REASON = "the token has expired"
+NOT_YET_VALID_REASON = "the token is not valid yet"
+UNKNOWN_KEY_REASON = "the key is not published"
+UNKNOWN_HOST_REASON = "the service URL is on no known host"
 
 FETCH_TIMEOUT = aiohttp.ClientTimeout(total=2)
-REFRESH_GAP = timedelta(minutes=1)
-FIRST_GAP = timedelta(seconds=2)  # between attempts as long as there are no keys
-KEYS_AGE = timedelta(days=1)
+MIN_FETCH_INTERVAL = timedelta(minutes=1)
+INITIAL_FETCH_INTERVAL = timedelta(seconds=2)  # between attempts as long as there are no keys
+MAX_KEY_AGE = timedelta(days=1)
 
 # We check times ourselves, with the clock that was passed in.
-_OPTIONS: Options = {
+_DECODE_OPTIONS: Options = {
     "verify_exp": False,
     "verify_nbf": False,
     "verify_iat": False,
@@ -61,34 +67,41 @@ class Unauthorised(RequestRejected):
 class SigningKey:
     """A published key and the channels for which it is valid."""
 
-    public: jwt.PyJWK
+    public_key: jwt.PyJWK
     endorsements: frozenset[str]
 
 
 @dataclass(frozen=True, slots=True)
-class Verified:
-    """The claims of a checked token. The token itself is not stored."""
+class VerifiedToken:
+    """The claims of a verified token. The token itself is not stored."""
 
     connection: TeamsConnection
+    """The bot that the token is addressed to."""
     service_url: str
     endorsements: frozenset[str]
+    """The channels for which the token's signing key is valid."""
     expires: float
+    """The expiry, in seconds since 1970."""
 
-    def require(self, channel: object, service_url: object) -> None:
-        """Refuses an activity from another channel or service, because the token does not cover the body."""
-        if channel != CHANNEL or channel not in self.endorsements:
+    def check_activity(self, channel: object, service_url: object) -> None:
+        """Raises `Unauthorised` unless an activity's channel and service URL match the token and are trusted.
+
+        This check is needed because the token's signature does not cover the request's body.
+        """
+        if channel != TEAMS_CHANNEL_ID or channel not in self.endorsements:
             raise Unauthorised("the key is not endorsed for this channel")
-        claimed = self.service_url.removesuffix("/")
-        if not isinstance(service_url, str) or service_url.removesuffix("/") != claimed:
+        token_service_url = self.service_url.removesuffix("/")
+        if not isinstance(service_url, str) or service_url.removesuffix("/") != token_service_url:
             raise Unauthorised("the service URL is not the token's")
-        if not self.connection.serves(service_url):
-            raise Unauthorised(UNKNOWN_HOST)
+        if not self.connection.is_trusted_url(service_url):
+            raise Unauthorised(UNKNOWN_HOST_REASON)
 
 
 class PublishedKeys:
-    """The keys in an OpenID document. If a fetch fails, the old keys stay.
+    """Caches the signing keys of one OpenID document. If a fetch fails, the old keys stay.
 
-    Unknown key ids cause at most one fetch per minute.
+    Once there are keys, unknown key ids cause at most one fetch per minute. `on_replaced` is called after
+    each successful fetch.
     """
 
     def __init__(
@@ -96,85 +109,91 @@ class PublishedKeys:
         url: str,
         session: aiohttp.ClientSession,
         now: Callable[[], datetime],
-        replaced: Callable[[], None],
+        on_replaced: Callable[[], None],
     ) -> None:
-        self._replaced = replaced
+        self._on_replaced = on_replaced
         self._url = url
         self._session = session
         self._now = now
         self._keys: dict[str, SigningKey] = {}
-        self._tried: datetime | None = None
-        self._fetch: asyncio.Task[None] | None = None
+        self._last_attempt_at: datetime | None = None
+        self._fetch_task: asyncio.Task[None] | None = None
 
-    async def find(self, kid: str) -> SigningKey | None:
-        """Returns the key with this id. Waits for at most one fetch, which takes up to two seconds."""
-        key = self._keys.get(kid)
+    async def find(self, key_id: str) -> SigningKey | None:
+        """Returns the key with this id, or None.
+
+        Waits for at most one fetch, which takes up to two seconds.
+        """
+        key = self._keys.get(key_id)
         if key is None:
             await self.refresh()
-            return self._keys.get(kid)
-        if self._has_elapsed(KEYS_AGE):
-            self._start()  # in the background, because the old keys are still valid
+            return self._keys.get(key_id)
+        if self._has_elapsed(MAX_KEY_AGE):
+            self._start_fetch()  # in the background, because the old keys are still valid
         return key
 
     async def refresh(self) -> None:
         """Waits for the current fetch, or starts one unless the last was too recent."""
-        if self._fetch is None and self._has_elapsed(REFRESH_GAP if self._keys else FIRST_GAP):
-            self._start()
-        if self._fetch is not None:
+        if self._fetch_task is None and self._has_elapsed(
+            MIN_FETCH_INTERVAL if self._keys else INITIAL_FETCH_INTERVAL
+        ):
+            self._start_fetch()
+        if self._fetch_task is not None:
             # Shielded, because a caller who disconnects must not cancel it for others.
-            await asyncio.shield(self._fetch)
+            await asyncio.shield(self._fetch_task)
 
     async def close(self) -> None:
         """Cancels the current fetch."""
-        if self._fetch is not None:
-            self._fetch.cancel()
-            await asyncio.gather(self._fetch, return_exceptions=True)
+        if self._fetch_task is not None:
+            self._fetch_task.cancel()
+            await asyncio.gather(self._fetch_task, return_exceptions=True)
 
-    def _has_elapsed(self, gap: timedelta) -> bool:
-        return self._tried is None or abs(self._now() - self._tried) >= gap
+    def _has_elapsed(self, interval: timedelta) -> bool:
+        """Whether the last fetch began at least `interval` ago, or there has been none."""
+        return self._last_attempt_at is None or abs(self._now() - self._last_attempt_at) >= interval
 
-    def _start(self) -> None:
-        if self._fetch is None:
-            self._tried = self._now()
-            self._fetch = asyncio.create_task(self._replace())
-            self._fetch.add_done_callback(self._finish)
+    def _start_fetch(self) -> None:
+        if self._fetch_task is None:
+            self._last_attempt_at = self._now()
+            self._fetch_task = asyncio.create_task(self._fetch_keys())
+            self._fetch_task.add_done_callback(self._clear_fetch_task)
 
-    def _finish(self, _: asyncio.Task[None]) -> None:
-        self._fetch = None
+    def _clear_fetch_task(self, _: asyncio.Task[None]) -> None:
+        self._fetch_task = None
 
-    async def _replace(self) -> None:
+    async def _fetch_keys(self) -> None:
         try:
             async with asyncio.timeout(FETCH_TIMEOUT.total):
-                document = await self._get(self._url)
-                published = await self._get(document["jwks_uri"])
-            keys = _read_signing_keys(published)
+                document = await self._fetch_json(self._url)
+                key_set = await self._fetch_json(document["jwks_uri"])
+            keys = _read_signing_keys(key_set)
         except (aiohttp.ClientError, TimeoutError, ValueError, KeyError, TypeError) as error:
             log.warning("Bot Framework keys not fetched: %s", type(error).__name__)
             return
         if keys:
             self._keys = keys
-            self._replaced()
+            self._on_replaced()
 
-    async def _get(self, url: str) -> Any:  # noqa: ANN401 - JSON from outside, checked key by key
+    async def _fetch_json(self, url: str) -> Any:  # noqa: ANN401 - JSON from outside, checked key by key
         async with self._session.get(url, timeout=FETCH_TIMEOUT) as response:
             response.raise_for_status()
             return orjson.loads(await response.read())
 
 
-def _read_signing_keys(published: Mapping[str, Any]) -> dict[str, SigningKey]:
+def _read_signing_keys(key_set: Mapping[str, Any]) -> dict[str, SigningKey]:
     keys: dict[str, SigningKey] = {}
-    for jwk in published["keys"]:
+    for jwk in key_set["keys"]:
         try:
-            public = jwt.PyJWK(jwk, ALGORITHM)
+            public_key = jwt.PyJWK(jwk, ALGORITHM)
         except (jwt.PyJWTError, ValueError, KeyError, TypeError, AttributeError):
             continue  # not the kind of key that we use
-        if isinstance(public.key, RSAPublicKey) and isinstance(jwk.get("kid"), str):
-            keys[jwk["kid"]] = SigningKey(public, frozenset(jwk.get("endorsements") or ()))
+        if isinstance(public_key.key, RSAPublicKey) and isinstance(jwk.get("kid"), str):
+            keys[jwk["kid"]] = SigningKey(public_key, frozenset(jwk.get("endorsements") or ()))
     return keys
 
 
-class Tokens:
-    """Checks Authorization headers for our connections, and remembers valid ones."""
+class TokenVerifier:
+    """Verifies the Authorization headers of requests to our bots, and caches the valid ones."""
 
     def __init__(
         self,
@@ -184,7 +203,8 @@ class Tokens:
     ) -> None:
         self._now = now
         self._connections = {connection.app_id: connection for connection in connections}
-        self._verified = BoundedDict[bytes, Verified](MOST_TOKENS)
+        self._verified = BoundedDict[bytes, VerifiedToken](MAX_CACHED_TOKENS)
+        """The valid tokens, by the hash of their header."""
         # When the keys change, tokens signed with old keys must be checked again.
         self._keys = {
             connection.openid_url: PublishedKeys(connection.openid_url, session, now, self._verified.clear)
@@ -199,9 +219,9 @@ class Tokens:
         """Cancels all fetches."""
         await asyncio.gather(*(keys.close() for keys in self._keys.values()))
 
-    async def check(self, header: str) -> Verified:
+    async def check(self, header: str) -> VerifiedToken:
         """Returns the claims of the token in an Authorization header; raises `Unauthorised`."""
-        if len(header) > LONGEST_HEADER:
+        if len(header) > MAX_HEADER_LENGTH:
             raise Unauthorised("the Authorization header is too long")
         digest = hashlib.blake2b(header.encode("utf-8", "replace")).digest()
         verified = self._verified.get(digest)
@@ -210,57 +230,57 @@ class Tokens:
             self._verified[digest] = verified
         return verified
 
-    async def _verify(self, token: str) -> Verified:
-        kid, connection = self._find_addressee(token)
-        key = await self._keys[connection.openid_url].find(kid)
+    async def _verify(self, token: str) -> VerifiedToken:
+        key_id, connection = self._find_key_id_and_bot(token)
+        key = await self._keys[connection.openid_url].find(key_id)
         if key is None:
-            raise Unauthorised(UNKNOWN_KEY)
+            raise Unauthorised(UNKNOWN_KEY_REASON)
         try:
             claims = jwt.decode(
                 token,
-                key.public,
+                key.public_key,
                 algorithms=[ALGORITHM],
                 audience=connection.app_id,
-                issuer=connection.place.issuer,
-                options=_OPTIONS,
+                issuer=connection.cloud_urls.issuer,
+                options=_DECODE_OPTIONS,
             )
         except (jwt.PyJWTError, ValueError, TypeError) as error:
             raise Unauthorised(f"the token is not valid: {type(error).__name__}") from error
-        expires = self._require_in_time(claims)
+        expires = self._check_validity_period(claims)
         service_url = claims.get("serviceurl")
         if not isinstance(service_url, str) or not service_url:
             raise Unauthorised("the token names no service URL")
-        return Verified(connection, service_url, key.endorsements, expires)
+        return VerifiedToken(connection, service_url, key.endorsements, expires)
 
-    def _find_addressee(self, token: str) -> tuple[str, TeamsConnection]:
-        """Finds the key and the connection for a token. Nothing is verified at this point."""
+    def _find_key_id_and_bot(self, token: str) -> tuple[str, TeamsConnection]:
+        """Returns the id of the key and the bot that a token names. Nothing is verified at this point."""
         try:
             header = jwt.get_unverified_header(token)
             claims = jwt.decode(token, options={"verify_signature": False})
         except (jwt.PyJWTError, ValueError, TypeError) as error:
             raise Unauthorised("the token is garbage") from error
-        kid, audience = header.get("kid"), claims.get("aud")
-        if header.get("alg") != ALGORITHM or not isinstance(kid, str) or claims.get("iss") not in ISSUERS:
+        key_id, audience = header.get("kid"), claims.get("aud")
+        if header.get("alg") != ALGORITHM or not isinstance(key_id, str) or claims.get("iss") not in ISSUERS:
             raise Unauthorised("the token is not the Bot Framework's")
         audiences = audience if isinstance(audience, list) else [audience]
         for app_id, connection in self._connections.items():
             if app_id in audiences:
-                return kid, connection
-        raise Unauthorised(OTHER_BOT)
+                return key_id, connection
+        raise Unauthorised(OTHER_BOT_REASON)
 
-    def _require_in_time(self, claims: Mapping[str, Any]) -> float:
+    def _check_validity_period(self, claims: Mapping[str, Any]) -> float:
         """Returns the token's expiry in seconds since 1970; refuses tokens that are not valid now."""
         now = self._now().timestamp()
-        expires, since = claims.get("exp"), claims.get("nbf", 0)
-        if not _is_instant(expires) or not expires > now - LEEWAY:
-            raise Unauthorised(EXPIRED)
-        if not _is_instant(since) or not since <= now + LEEWAY:
-            raise Unauthorised(EARLY)
+        expires, not_before = claims.get("exp"), claims.get("nbf", 0)
+        if not _is_timestamp(expires) or not expires > now - CLOCK_SKEW_SECONDS:
+            raise Unauthorised(EXPIRED_REASON)
+        if not _is_timestamp(not_before) or not not_before <= now + CLOCK_SKEW_SECONDS:
+            raise Unauthorised(NOT_YET_VALID_REASON)
         return float(expires)
 
 
-def _is_instant(value: object) -> TypeGuard[int | float]:
-    return isinstance(value, int | float) and not isinstance(value, bool) and 0 <= value < END_OF_TIME
+def _is_timestamp(value: object) -> TypeGuard[int | float]:
+    return isinstance(value, int | float) and not isinstance(value, bool) and 0 <= value < MAX_TIMESTAMP
 
 
 def _read_bearer(header: str) -> str:

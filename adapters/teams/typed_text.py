@@ -1,4 +1,10 @@
-"""Reads the text of an activity, and finds the message to which it replies."""
+"""Reads the text of a Teams message with its mentions, and finds the message to which it replies.
+
+Teams sends a message as plain text and often also as HTML; this module combines the two. In both, a mention
+is a tag such as `<at>Ann</at>`, and a separate list says who is meant. A mention of a person becomes
+`<@id|name>`, with their Entra id (the id of their Microsoft account) if it is known. A mention of the bot
+becomes a placeholder character.
+"""
 
 from __future__ import annotations
 
@@ -13,17 +19,17 @@ from adapters.chat.addressing import MENTION_PLACEHOLDER, replace_mentions
 from adapters.chat.downloads import add_attachments
 from adapters.chat.json_fields import list_at, to_single_word, value_at
 from adapters.teams.payloads import (
-    BOT,
-    MOST_ENTITIES,
-    Arrival,
+    BOT_ID_PREFIX,
+    MAX_ENTITIES,
+    IncomingActivity,
     Json,
     as_object,
     as_text,
+    format_mention_tag,
     list_mentions,
-    write_tag,
 )
-from adapters.teams.reference import THREAD, Posted
-from adapters.teams.rich_text import read_activity_shape, read_chosen_message
+from adapters.teams.reference import THREAD_SEPARATOR, MessageReference
+from adapters.teams.rich_text import read_message_payload, read_rich_content
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
 from bot.domain.prose import (
@@ -37,101 +43,127 @@ from bot.requests import MAX_LINE_LENGTH, Written
 
 log = logging.getLogger("plenary.teams")
 
-LONGEST_TEXT = 2 * MAX_LINE_LENGTH  # a text that is cut here is still refused
-_OURSELVES: Json = {"id": MENTION_PLACEHOLDER}
+MAX_TEXT_LENGTH = 2 * MAX_LINE_LENGTH  # a text cut to this length is still refused as too long
+_BOT_MENTION: Json = {"id": MENTION_PLACEHOLDER}
+"""Takes the place of the mentioned person where the bot itself is mentioned."""
 _ENTITY = re.compile(r"&#?\w+;")
-"""An entity needs its semicolon: “&region=” in an address must not become “®ion=”."""
+"""An HTML entity. It needs its semicolon, because “&region=” in a URL must not become “®ion=”."""
 _PADDING = re.compile(r"\s{2,}|^\s|\s$")
-"""Here Teams' editor turns blanks into no-break spaces. One between two words is the writer's own."""
-LONGEST_QUOTE = 2_000  # characters; the quote comes first
-_QUOTED = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
-"""The way newer clients write a quote in the text. Older ones only have it in the HTML."""
-_QUOTED_BEFORE = re.compile(
+"""Repeated, leading or trailing whitespace, where Teams' editor turns spaces into no-break spaces.
+
+A single no-break space between two words was typed by the writer.
+"""
+QUOTE_SEARCH_LENGTH = 2_000  # characters of HTML to search for a quote, which comes first
+_QUOTE_IN_TEXT = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
+"""A quote as newer clients write it in the text. It captures the quoted message's id."""
+_QUOTE_IN_HTML = re.compile(
     r"""<blockquote\b[^>]*schema\.skype\.com/Reply["'][^>]*\bitemid=["'](\d{1,20})["']"""
 )
+"""A quote as older clients write it, only in the HTML. It captures the quoted message's id."""
 
 
-def hash_text(arrival: Arrival) -> str:
-    """Identifies a text with its shape and files, because Teams also reports edits that change neither."""
-    written = read_written(arrival, {})
-    words = (*written.line.split(), *write_markdown(written.lines).split())
-    pictures = (download.id for download in written.downloads if not download.file.url)
-    content = " ".join((*words, repr(written.files), *pictures))
+def hash_message(activity: IncomingActivity) -> str:
+    """Returns a hash of a message's text, formatting and files.
+
+    It reveals whether an edit has changed anything, because Teams also reports edits that have not.
+    """
+    message = read_message(activity, {})
+    words = (*message.line.split(), *write_markdown(message.lines).split())
+    picture_ids = (download.id for download in message.downloads if not download.file.url)
+    content = " ".join((*words, repr(message.files), *picture_ids))
     return hashlib.sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
 
-def find_answered(arrival: Arrival) -> str:
-    """The reference of the quoted message, or of the first in the thread; empty if there is none."""
-    root, _, first = arrival.thread.conversation.partition(THREAD)
-    quote = _QUOTED.search(as_text(arrival.raw.get("text"), LONGEST_TEXT))
-    for attachment in list_at(arrival.raw, "attachments"):
-        quote = quote or _QUOTED_BEFORE.search(as_text(value_at(attachment, "content"), LONGEST_QUOTE))
-    message = quote[1] if quote else first
-    return Posted(root, message).dump() if message and message != arrival.raw.get("id") else ""
-
-
-def list_unnamed(arrival: Arrival) -> list[str]:
-    """The ids of mentioned people whose Entra ids are missing in the activity."""
-    people = (person for person, _ in list_mentions(arrival.raw) if _is_person(person))
-    return [as_text(person.get("id")) for person in people if "aadObjectId" not in person]
-
-
-def read_written(arrival: Arrival, known: Mapping[str, str]) -> Written:
-    """The message with `MENTION_PLACEHOLDER` for each mention of us, and with `<@id|name>` for each mentioned
-    person.
-
-    `known` contains Entra ids that are missing in the activity.
+def find_replied_message(activity: IncomingActivity) -> str:
+    """Returns the reference of the quoted message, or else of the thread's first message; "" if there is
+    none.
     """
-    shape = read_activity_shape(arrival.raw, arrival.connection)
-    lines = _name_people(shape.lines, _list_people(arrival), known)
-    if shape.replaces_text:
+    conversation_id, _, first_message_id = activity.thread.conversation.partition(THREAD_SEPARATOR)
+    quote = _QUOTE_IN_TEXT.search(as_text(activity.raw.get("text"), MAX_TEXT_LENGTH))
+    for attachment in list_at(activity.raw, "attachments"):
+        quote = quote or _QUOTE_IN_HTML.search(as_text(value_at(attachment, "content"), QUOTE_SEARCH_LENGTH))
+    message_id = quote[1] if quote else first_message_id
+    return (
+        MessageReference(conversation_id, message_id).dump()
+        if message_id and message_id != activity.raw.get("id")
+        else ""
+    )
+
+
+def list_unresolved_mentions(activity: IncomingActivity) -> list[str]:
+    """Returns the ids of the mentioned people whose Entra ids are missing from the activity."""
+    mentioned_people = (person for person, _ in list_mentions(activity.raw) if _is_person(person))
+    return [as_text(person.get("id")) for person in mentioned_people if "aadObjectId" not in person]
+
+
+def read_message(activity: IncomingActivity, entra_ids: Mapping[str, str]) -> Written:
+    """Returns the message with a placeholder for each mention of the bot, and `<@id|name>` for each person.
+
+    `entra_ids` maps the ids in the activity to the Entra ids that it lacks.
+    """
+    rich_content = read_rich_content(activity.raw, activity.connection)
+    lines = _resolve_mentions_in_lines(rich_content.lines, _group_mentions_by_tag(activity), entra_ids)
+    if rich_content.replaces_text:
         line = "\n".join(row.plain_text for row in lines).strip()
     else:
-        text = _QUOTED.sub(" ", as_text(arrival.raw.get("text"), LONGEST_TEXT))
-        line = _insert_names(text, _list_people(arrival), known, is_escaped=True).strip()
+        text = _QUOTE_IN_TEXT.sub(" ", as_text(activity.raw.get("text"), MAX_TEXT_LENGTH))
+        line = _resolve_mentions(text, _group_mentions_by_tag(activity), entra_ids, is_escaped=True).strip()
         if _has_same_words(line, lines):
             line = _restore_line_breaks(line, lines)
-            lines = lines if shape.is_formatted else ()  # the words may be Markdown
+            lines = lines if rich_content.is_formatted else ()  # unformatted text may be Markdown
     if len(line) > MAX_RICH_TEXT_LENGTH:
-        return add_attachments(Written(line, ()), shape.files)
-    return add_attachments(Written(line, lines or _read_formatting(line)), shape.files)
+        return add_attachments(Written(line, ()), rich_content.files)
+    return add_attachments(Written(line, lines or _read_formatting(line)), rich_content.files)
 
 
 def _has_same_words(text: str, lines: Lines) -> bool:
-    """Whether the text and the lines of the HTML differ only in blanks and line breaks."""
+    """Whether the plain text and the lines of the HTML differ only in whitespace."""
     return "".join(text.split()) == "".join(word for line in lines for word in line.plain_text.split())
 
 
 def _restore_line_breaks(text: str, lines: Lines) -> str:
-    """The text of an activity may have a blank between paragraphs, or nothing."""
-    shown = "\n".join(f"\n{line.plain_text}" if line.gap else line.plain_text for line in lines).strip()
-    return shown if len(shown.splitlines()) > len(text.splitlines()) else text
+    """Returns the text of the HTML's `lines` if it has more line breaks than `text`, otherwise `text`.
+
+    An activity's plain text may have only a space between paragraphs, or nothing.
+    """
+    html_text = "\n".join(f"\n{line.plain_text}" if line.gap else line.plain_text for line in lines).strip()
+    return html_text if len(html_text.splitlines()) > len(text.splitlines()) else text
 
 
-def read_chosen(arrival: Arrival, message: Json) -> Written:
-    """The message whose menu somebody has used, with its mentions as if it had been typed to us."""
-    mentioned = list(_list_chosen_mentions(message, arrival.thread.bot))
-    people: dict[str, list[Json]] = {}
-    for name, person in mentioned:
-        people.setdefault(write_tag(name), []).append(person)
-    chosen = read_chosen_message(message, arrival.connection, (name for name, _ in mentioned))
-    lines = _name_people(chosen.lines, people, {})
-    return replace_mentions(replace(chosen, line="\n".join(line.plain_text for line in lines), lines=lines))
+def read_menu_message(activity: IncomingActivity, message: Json) -> Written:
+    """Returns the message in whose menu somebody has chosen a command, with its mentions as in a typed
+    message.
+    """
+    mentions = list(_list_menu_mentions(message, activity.thread.bot))
+    people_by_tag: dict[str, list[Json]] = {}
+    for name, person in mentions:
+        people_by_tag.setdefault(format_mention_tag(name), []).append(person)
+    chat_message = read_message_payload(message, activity.connection, (name for name, _ in mentions))
+    lines = _resolve_mentions_in_lines(chat_message.lines, people_by_tag, {})
+    return replace_mentions(
+        replace(chat_message, line="\n".join(line.plain_text for line in lines), lines=lines)
+    )
 
 
-def _list_chosen_mentions(message: Json, bot: str) -> Iterator[tuple[str, Json]]:
-    """Mentions of people and of us, each with its words. Anything else stays in the text as its name."""
-    for mention in list_at(message, "mentions")[:MOST_ENTITIES]:
+def _list_menu_mentions(message: Json, bot_id: str) -> Iterator[tuple[str, Json]]:
+    """Yields (name, person) for each mention of a person or of the bot in a message whose menu was used.
+
+    Any other mention stays in the text as its name.
+    """
+    for mention in list_at(message, "mentions")[:MAX_ENTITIES]:
         name = as_text(value_at(mention, "mentionText")).strip()
-        app = as_text(value_at(mention, "mentioned", "application", "id"))
+        app_id = as_text(value_at(mention, "mentioned", "application", "id"))
         if user := as_text(value_at(mention, "mentioned", "user", "id")):
             yield name, {"id": user, "name": name}
-        elif bot in (app, f"{BOT}{app}"):
-            yield name, _OURSELVES
+        elif bot_id in (app_id, f"{BOT_ID_PREFIX}{app_id}"):
+            yield name, _BOT_MENTION
 
 
 def _read_formatting(line: str) -> Lines:
-    """If the parser fails, the plain line still reaches the command handler, so its writer gets an answer."""
+    """Parses the text as Markdown. Returns no lines if the parser fails.
+
+    The plain text then still reaches the command handler, so that its writer gets an answer.
+    """
     try:
         return read_markdown(normalise_pasted_text(line))
     except Exception:
@@ -139,72 +171,91 @@ def _read_formatting(line: str) -> Lines:
         return ()
 
 
-def _list_people(arrival: Arrival) -> dict[str, list[Json]]:
-    """Those who are mentioned, by their tag."""
-    people: dict[str, list[Json]] = {}
-    for person, tag in list_mentions(arrival.raw):
-        people.setdefault(tag, []).append(_OURSELVES if person.get("id") == arrival.thread.bot else person)
-    return people
+def _group_mentions_by_tag(activity: IncomingActivity) -> dict[str, list[Json]]:
+    """Maps each mention's tag to the people that it means, in order. Two people may have the same name."""
+    people_by_tag: dict[str, list[Json]] = {}
+    for person, tag in list_mentions(activity.raw):
+        people_by_tag.setdefault(tag, []).append(
+            _BOT_MENTION if person.get("id") == activity.thread.bot else person
+        )
+    return people_by_tag
 
 
-def _name_people(lines: Lines, people: dict[str, list[Json]], known: Mapping[str, str]) -> Lines:
-    named = []
+def _resolve_mentions_in_lines(
+    lines: Lines, people_by_tag: dict[str, list[Json]], entra_ids: Mapping[str, str]
+) -> Lines:
+    resolved_lines = []
     for line in lines:
-        runs = (replace(run, text=_insert_names(run.text, people, known)) for run in line.runs)
-        named.append(replace(line, runs=tuple(runs)))
-    return normalise_lines(named)
+        runs = (replace(run, text=_resolve_mentions(run.text, people_by_tag, entra_ids)) for run in line.runs)
+        resolved_lines.append(replace(line, runs=tuple(runs)))
+    return normalise_lines(resolved_lines)
 
 
-def _insert_names(
-    text: str, people: dict[str, list[Json]], known: Mapping[str, str], *, is_escaped: bool = False
+def _resolve_mentions(
+    text: str, people_by_tag: dict[str, list[Json]], entra_ids: Mapping[str, str], *, is_escaped: bool = False
 ) -> str:
-    """Writes out the mentions and emoji in a text. The words of an escaped one have HTML's entities."""
-    pieces = re.split(f"({'|'.join(map(re.escape, people))})", text) if people else [text]
+    """Replaces the mention tags and emoji names in a text.
+
+    With `is_escaped`, it also decodes HTML entities.
+    """
+    # The tags end up at the odd indexes, and the text between them at the even ones.
+    pieces = re.split(f"({'|'.join(map(re.escape, people_by_tag))})", text) if people_by_tag else [text]
     if is_escaped:
         pieces[::2] = (_ENTITY.sub(lambda entity: html.unescape(entity[0]), words) for words in pieces[::2])
-    pieces[::2] = (
-        _PADDING.sub(lambda blanks: blanks[0].replace("\xa0", " "), words) for words in pieces[::2]
-    )
-    parts = _join_names(_find_mentioned(pieces, people))
-    words = (part if isinstance(part, str) else _write_mention(part, known) for part in parts)
+    pieces[::2] = (_PADDING.sub(lambda match: match[0].replace("\xa0", " "), words) for words in pieces[::2])
+    parts = _merge_split_names(_replace_tags_with_people(pieces, people_by_tag))
+    words = (part if isinstance(part, str) else _format_mention(part, entra_ids) for part in parts)
     return replace_emoji_names("".join(words))
 
 
 def _is_person(mentioned: Json) -> bool:
-    """Whether somebody mentioned is a person. Mentions of other bots are left out."""
-    return not as_text(mentioned.get("id")).startswith(BOT)
+    """Whether a mention refers to a person, and not to a bot."""
+    return not as_text(mentioned.get("id")).startswith(BOT_ID_PREFIX)
 
 
-def _write_mention(person: Json, known: Mapping[str, str]) -> str:
+def _format_mention(person: Json, entra_ids: Mapping[str, str]) -> str:
+    """Returns `<@id|name>` for a person, the placeholder for our bot, and a space for any other bot."""
     if person.get("id") == MENTION_PLACEHOLDER:
         return MENTION_PLACEHOLDER
     if not _is_person(person):
         return " "
-    ours = as_text(person.get("id"))
-    user = as_text(person.get("aadObjectId")) or known.get(ours, ours)
+    bot_user_id = as_text(person.get("id"))
+    user = as_text(person.get("aadObjectId")) or entra_ids.get(bot_user_id, bot_user_id)
     return f"<@{to_single_word(user, '')}|{to_single_word(as_text(person.get('name')))}>"
 
 
-def _find_mentioned(pieces: list[str], people: dict[str, list[Json]]) -> Iterator[str | Json]:
-    """Yields words and mentioned people. If two have the same name, their order in the text decides."""
+def _replace_tags_with_people(
+    pieces: list[str], people_by_tag: dict[str, list[Json]]
+) -> Iterator[str | Json]:
+    """Yields the pieces, with each tag replaced by the person that it means.
+
+    If several people share a tag, their order in the text decides. They are removed from `people_by_tag` as
+    they are used.
+    """
     for piece in pieces:
-        named = people.get(piece)
-        if named is None:
+        candidates = people_by_tag.get(piece)
+        if candidates is None:
             yield piece
         else:
-            yield named.pop(0) if len(named) > 1 else named[0]
+            yield candidates.pop(0) if len(candidates) > 1 else candidates[0]
 
 
-def _join_names(parts: Iterable[str | Json]) -> list[str | Json]:
-    """Teams sends a name of several words as one mention per word, all with the same id."""
-    joined: list[str | Json] = []
+def _merge_split_names(parts: Iterable[str | Json]) -> list[str | Json]:
+    """Merges consecutive mentions of one person.
+
+    Teams sends a name of several words as one mention per word, all with the same id.
+    """
+    merged_parts: list[str | Json] = []
     for part in parts:
-        first = as_object(joined[-2]) if len(joined) > 1 else {}
-        gap = joined[-1] if first else None
-        is_next = isinstance(gap, str) and gap.strip() in ("", ",")  # as in “Otieno, Ann”
-        if is_next and not isinstance(part, str) and part.get("id") == first.get("id"):
-            name = f"{as_text(first.get('name'))}{str(gap).strip()} {as_text(part.get('name'))}"
-            joined[-2:] = [{**first, "name": name}]
+        # Text and mentions alternate, so the previous mention is two places back.
+        previous_mention = as_object(merged_parts[-2]) if len(merged_parts) > 1 else {}
+        separator = merged_parts[-1] if previous_mention else None
+        is_adjacent = isinstance(separator, str) and separator.strip() in ("", ",")  # as in “Otieno, Ann”
+        if is_adjacent and not isinstance(part, str) and part.get("id") == previous_mention.get("id"):
+            name = (
+                f"{as_text(previous_mention.get('name'))}{str(separator).strip()} {as_text(part.get('name'))}"
+            )
+            merged_parts[-2:] = [{**previous_mention, "name": name}]
         else:
-            joined.append(part)
-    return joined
+            merged_parts.append(part)
+    return merged_parts

@@ -35,10 +35,10 @@ _WITHOUT_HURRY = {
     "adapters.slack.handlers.ACK_TIMEOUT_SECONDS": PATIENCE,
     "adapters.slack.replies.CHANNEL_LOOKUP_TIMEOUT_SECONDS": PATIENCE,
     "adapters.teams.api.TIMEOUT": ClientTimeout(PATIENCE),
-    "adapters.teams.handlers.LONGEST_SENDING": PATIENCE,
-    "adapters.teams.handlers.WAITS": PATIENCE,
+    "adapters.teams.handlers.SEND_WAIT_SECONDS": PATIENCE,
+    "adapters.teams.handlers.RESPONSE_DEADLINE_SECONDS": PATIENCE,
     "adapters.teams.tokens.FETCH_TIMEOUT": ClientTimeout(PATIENCE),
-    "adapters.teams.tokens.KEYS_AGE": timedelta.max,
+    "adapters.teams.tokens.MAX_KEY_AGE": timedelta.max,
     "bot.sending.rosters.find_roster_rate": lambda _: Rate(1000, 1000),
 }
 """Everything that would otherwise depend on the machine's speed."""

@@ -10,7 +10,7 @@ from adapters.slack.modals import render_home
 from adapters.slack.render import render_message
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view, summarise_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from bot.domain.groups.groups import Role
 from bot.groups.cards.update_lists import UPDATES_PER_PAGE
 from bot.requests import IN_PLACE_FIELD, Args
@@ -44,7 +44,7 @@ def test_the_author_and_the_first_words_are_the_notification_and_no_heading(room
     notice = room.shown("update:1")
 
     in_slack = render_message(notice, RenderTarget("T1", WORDS))
-    in_teams = render_view(notice, Reader("UTC", ""), WORDS)
+    in_teams = render_view(notice, Audience("UTC", ""), WORDS)
 
     for notification in (in_slack["text"], summarise_view(notice)):
         assert notification.startswith("ana in Training: The pilot is finished.")
@@ -125,7 +125,7 @@ def test_no_platform_has_to_cut_a_list_of_long_updates(room: Room, text: str) ->
         drawn = (
             render_message(card, place),
             render_home(card, place),
-            render_view(card, Reader("UTC", ""), WORDS),
+            render_view(card, Audience("UTC", ""), WORDS),
         )
         assert "the end was cut off" not in repr(drawn), command
         assert {"Older updates", "Read more"} & set(list_labels(card)), command

@@ -10,7 +10,7 @@ import pytest
 from adapters.slack.modals import render_modal
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_all_sheets
 from bot.domain.people.list_choices import COLUMN_CHOICE, build_choice_name
@@ -172,7 +172,7 @@ def test_a_wide_list_has_all_its_menus_in_slack_and_teams(staffed: Office) -> No
     menus = sum(isinstance(field, Choice) for field in form.inputs)
 
     modal = render_modal(form, RenderTarget("T1", load_localizers()), "")
-    card = render_view(form, Reader("UTC", "T1"), load_localizers())
+    card = render_view(form, Audience("UTC", "T1"), load_localizers())
 
     for shown in (repr(modal), repr(card)):
         assert shown.count("'Categories'") == menus

@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from bot.views import Card, Form, Text
 from tests.adapters.random_views import NAMES, RandomViews
 from tests.adapters.slack.rig import localizers
@@ -18,7 +18,7 @@ from tests.crowd.life import Plan, live
 from tests.standins.teams.people import Json
 from tests.vendors.rig import Vendors, record_cards
 
-READER = Reader("Africa/Nairobi", "tenant-1")
+READER = Audience("Africa/Nairobi", "tenant-1")
 ANY = RandomViews(st.text(st.characters(exclude_categories=["Cs"]), max_size=40), NAMES)
 
 
@@ -38,7 +38,7 @@ def test_random_cards_and_forms_are_valid(vendors: Vendors) -> None:
     @given(ANY.cards | ANY.forms, st.booleans())
     def render(view: Card | Form, dialog: bool) -> None:
         # A real view has the language of a catalogue, but a random one may have none.
-        cards.append(render_view(replace(view, language="en"), READER, localizers, dialog=dialog))
+        cards.append(render_view(replace(view, language="en"), READER, localizers, in_dialog=dialog))
 
     render()
 

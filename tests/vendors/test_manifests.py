@@ -12,7 +12,7 @@ from zipfile import ZipFile
 import yaml
 
 from adapters.slack.manifest import build_manifest
-from adapters.teams.manifest import LONGEST_NAME, write_package
+from adapters.teams.manifest import MAX_APP_NAME_LENGTH, build_package
 from adapters.text.catalogues import list_shipped_languages
 from tests.standins.teams.people import Json
 from tests.vendors.rig import Vendors
@@ -24,12 +24,12 @@ BOTH = (False, True)
 
 def read_teams_files(**options: Any) -> dict[str, Json]:
     """The manifest and its translations, by their names in the package."""
-    with ZipFile(BytesIO(write_package(URL, APP, **options))) as package:
+    with ZipFile(BytesIO(build_package(URL, APP, **options))) as package:
         return {name: json.loads(package.read(name)) for name in package.namelist() if name.endswith(".json")}
 
 
 def test_every_teams_manifest_and_translation_matches_its_schema(vendors: Vendors) -> None:
-    identities = ({}, {"name": "x" * LONGEST_NAME, "at": datetime(2027, 5, 14, 23, 59, tzinfo=UTC)})
+    identities = ({}, {"name": "x" * MAX_APP_NAME_LENGTH, "at": datetime(2027, 5, 14, 23, 59, tzinfo=UTC)})
     variants = [
         {**identity, "mentions_only": mentions_only, "slash_commands": slash_commands}
         for identity, mentions_only, slash_commands in product(identities, BOTH, BOTH)

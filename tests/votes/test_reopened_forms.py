@@ -16,7 +16,7 @@ from adapters.slack.modals import render_modal
 from adapters.slack.spans import RenderTarget
 from adapters.teams.button_data import parse_button
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.web import forms as intake
 from adapters.web.render import Keys, Renderer
 from adapters.web.render import Reader as WebReader
@@ -54,7 +54,7 @@ def on_slack(form: Form) -> Sent:
 
 def on_teams(form: Form) -> Sent:
     """The data from Teams if somebody presses the card's last button."""
-    return parse_button(filled(pressable(render_view(form, Reader("UTC", "T1"), WORDS))[-1], None))
+    return parse_button(filled(pressable(render_view(form, Audience("UTC", "T1"), WORDS))[-1], None))
 
 
 def on_web(form: Form) -> Sent:

@@ -15,7 +15,7 @@ from adapters.slack.render import render_message
 from adapters.slack.shortening import MAX_TABLE_COLUMNS
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from bot.domain.counting.choices import build_option_key
 from bot.domain.counting.figures import Circumstances, Contest, count_figures
 from bot.domain.profiles import Kind
@@ -43,7 +43,7 @@ def on_slack(card: Card) -> str:
 
 def on_teams(card: Card) -> str:
     """The text of a Teams card."""
-    shown = render_view(card, Reader("UTC", "tenant-1"), WORDS)
+    shown = render_view(card, Audience("UTC", "tenant-1"), WORDS)
     assert teams.card_violations(shown) == []
     return teams.text_of(shown)
 

@@ -43,7 +43,7 @@ def add_commands(app: typer.Typer) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.chat.platform import real_now
         from adapters.program.settings import SettingsErrors, read_settings
-        from adapters.teams.manifest import describe_permissions, write_package
+        from adapters.teams.manifest import build_package, describe_permissions
         from adapters.teams.platform import TEAMS
 
         settings = read_settings()
@@ -53,7 +53,7 @@ def add_commands(app: typer.Typer) -> None:
         for bot in bots:
             target = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
             try:
-                package = write_package(
+                package = build_package(
                     settings.address(),
                     bot.app_id,
                     bot.name,

@@ -102,24 +102,24 @@ def test_an_answer_of_the_connector_says_how_far_it_reaches(
 ) -> None:
     body = f'{{"error": {{"code": "{code}"}}}}'.encode()
 
-    assert type(teams.explain_status(status, "", body)) is kind
+    assert type(teams.classify_error(status, "", body)) is kind
 
 
 def test_no_code_of_the_connector_is_left_out() -> None:
-    assert teams.CODES.keys() | teams.BLOCKED <= {code for _, code, _ in TEAMS}
+    assert teams.ERRORS_BY_CODE.keys() | teams.BLOCKED_CODES <= {code for _, code, _ in TEAMS}
 
 
 @pytest.mark.parametrize(
     "body", [b"", b"[]", b"null", b'{"error": "no"}', b'{"error": {"code": {}}}', b"\xff"]
 )
 def test_an_answer_that_says_nothing_is_judged_by_its_status(body: bytes) -> None:
-    assert isinstance(teams.explain_status(404, "", body), Gone)
+    assert isinstance(teams.classify_error(404, "", body), Gone)
 
 
 def test_the_exact_code_of_teams_tells_that_somebody_has_blocked_us() -> None:
     body = b'{"error": {"code": "Forbidden", "subCode": "MessageWritesBlocked"}}'
 
-    refused = teams.explain_status(403, "", body)
+    refused = teams.classify_error(403, "", body)
 
     assert isinstance(refused, Gone)
     assert refused.why is UnreachableReason.BLOCKED

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from adapters.teams.gate import MOST_BYTES
+from adapters.teams.gate import MAX_BODY_BYTES
 from bot.ports import Overloaded
 from bot.requests import Reply, Request
 from tests.adapters.teams.rig import Bot, said, teams_bot
@@ -205,7 +205,7 @@ def test_a_body_that_is_no_activity_is_refused(idle_bot: Bot, body: bytes) -> No
 
 
 def test_a_large_body_is_refused_whatever_its_length_claims(idle_bot: Bot) -> None:
-    message = idle_bot.fake.sample_message() | {"text": "x" * MOST_BYTES}
+    message = idle_bot.fake.sample_message() | {"text": "x" * MAX_BODY_BYTES}
     assert _post(idle_bot, message)[0] == 413
 
     def chunks() -> Iterator[bytes]:
@@ -217,7 +217,7 @@ def test_a_large_body_is_refused_whatever_its_length_claims(idle_bot: Bot) -> No
 
 
 def test_no_token_is_refused_before_the_body_is_read(idle_bot: Bot) -> None:
-    status, headers, answer = _post(idle_bot, b"x" * MOST_BYTES * 2, {"Authorization": "Bearer"})
+    status, headers, answer = _post(idle_bot, b"x" * MAX_BODY_BYTES * 2, {"Authorization": "Bearer"})
 
     assert (status, headers["www-authenticate"]) == (401, "Bearer")
     assert answer["error"] == "there is no bearer token"

@@ -17,8 +17,13 @@ import pytest
 from typer.testing import CliRunner
 
 from adapters.program import cli
-from adapters.teams.extension import FIND, POST, PUT, SEARCH
-from adapters.teams.manifest import FILES, TEXTS, write_package
+from adapters.teams.extension import (
+    FIND_VOTE_COMMAND,
+    POST_UPDATE_COMMAND,
+    PUT_VOTE_COMMAND,
+    SEARCH_PARAMETER,
+)
+from adapters.teams.manifest import MANIFEST_TEXTS, PACKAGE_FILES, build_package
 from adapters.text.catalogues import list_shipped_languages, load_localizers
 from bot.service.all_commands import all_commands
 from tests.rigs.server import ROOT
@@ -40,7 +45,7 @@ def _open(content: bytes) -> dict[str, bytes]:
 
 def read_package() -> tuple[dict[str, bytes], dict[str, Any]]:
     """The files of the usual package, and its manifest."""
-    parts = _open(write_package(URL, APP))
+    parts = _open(build_package(URL, APP))
     return parts, json.loads(parts["manifest.json"])
 
 
@@ -61,15 +66,15 @@ def _pixels(png: bytes) -> tuple[int, int, list[bytes]]:
 
 
 def test_the_same_answers_make_the_same_bytes() -> None:
-    assert write_package(URL, APP) == write_package(URL, APP)
-    assert write_package(URL, APP) != write_package("https://other.example", APP)
+    assert build_package(URL, APP) == build_package(URL, APP)
+    assert build_package(URL, APP) != build_package("https://other.example", APP)
 
 
 def test_the_package_holds_what_the_manifest_names_and_nothing_else() -> None:
     parts, manifest = read_package()
     named = {"manifest.json", *manifest["icons"].values()}
     named |= {language["file"] for language in manifest["localizationInfo"]["additionalLanguages"]}
-    assert set(parts) == named == {*FILES, *(f"{language}.json" for language in OTHERS)}
+    assert set(parts) == named == {*PACKAGE_FILES, *(f"{language}.json" for language in OTHERS)}
 
 
 def test_the_manifest_is_about_this_bot() -> None:
@@ -88,7 +93,7 @@ def test_names_and_texts_are_as_short_as_teams_wants() -> None:
     for key, limit in LIMITS.items():
         subject, length = key.split(".")
         said = manifest[subject][length]
-        assert TEXTS.get(key, said) == said
+        assert MANIFEST_TEXTS.get(key, said) == said
         for text in (said, *(json.loads(parts[f"{language}.json"])[key] for language in OTHERS)):
             assert 0 < len(text) <= limit
     assert len(manifest["developer"]["name"]) <= 32
@@ -143,9 +148,9 @@ def test_scopes_are_those_of_the_bot() -> None:
 def test_the_extension_has_our_commands_in_every_language() -> None:
     parts, manifest = read_package()
     put, find, post = manifest["composeExtensions"][0]["commands"]
-    assert (put["id"], put["context"], put["fetchTask"]) == (PUT, ["message"], True)
-    assert (post["id"], post["context"], post["fetchTask"]) == (POST, ["message"], True)
-    assert (find["id"], find["parameters"][0]["name"]) == (FIND, SEARCH)
+    assert (put["id"], put["context"], put["fetchTask"]) == (PUT_VOTE_COMMAND, ["message"], True)
+    assert (post["id"], post["context"], post["fetchTask"]) == (POST_UPDATE_COMMAND, ["message"], True)
+    assert (find["id"], find["parameters"][0]["name"]) == (FIND_VOTE_COMMAND, SEARCH_PARAMETER)
     for language in OTHERS:
         said = json.loads(parts[f"{language}.json"])
         for i, command in enumerate((put, find, post)):
@@ -193,14 +198,14 @@ def test_slash_commands_are_an_option_that_needs_a_newer_manifest(tmp_path: Path
 
 
 def test_the_configured_name_is_the_apps_name_in_every_language() -> None:
-    parts = _open(write_package(URL, APP, "Cluster"))
+    parts = _open(build_package(URL, APP, "Cluster"))
 
     names = [*json.loads(parts["manifest.json"])["name"].values()]
     for language in OTHERS:
         names += [json.loads(parts[f"{language}.json"])[key] for key in ("name.short", "name.full")]
     assert all(name.startswith("Cluster") for name in names)
     with pytest.raises(ValueError, match="MICROSOFT_APP_NAME"):
-        write_package(URL, APP, "x" * 31)
+        build_package(URL, APP, "x" * 31)
 
 
 def test_the_colour_icon_is_opaque_and_192_square() -> None:
@@ -222,13 +227,13 @@ def test_the_outline_icon_is_white_on_nothing_and_32_square() -> None:
 @pytest.mark.parametrize("url", ["http://plenary.example", "plenary.example", "https://", ""])
 def test_an_address_teams_would_refuse_is_refused_here(url: str) -> None:
     with pytest.raises(ValueError, match="https"):
-        write_package(url, APP)
+        build_package(url, APP)
 
 
 @pytest.mark.parametrize("app_id", ["", "not an id", "00000000"])
 def test_an_id_that_is_none_is_refused(app_id: str) -> None:
     with pytest.raises(ValueError, match="MICROSOFT_APP_ID"):
-        write_package(URL, app_id)
+        build_package(URL, app_id)
 
 
 def read_version(package: bytes) -> tuple[int, ...]:
@@ -263,14 +268,14 @@ def test_the_version_rises_over_midnight_and_new_year_and_in_any_time_zone() -> 
         "2027-10-01T00:00Z",
     )
 
-    versions = [read_version(write_package(URL, APP, at=datetime.fromisoformat(at))) for at in times]
+    versions = [read_version(build_package(URL, APP, at=datetime.fromisoformat(at))) for at in times]
 
     assert versions == [(20818, 1439, 59999), (20819, 0, 0), (20819, 0, 1000), (21092, 0, 0)]
     assert versions[0] > (2027, 1231, 235959999), "packages whose version begins with the year"
 
 
 def test_the_manual_names_every_permission() -> None:
-    manifest = json.loads(_open(write_package(URL, APP))["manifest.json"])
+    manifest = json.loads(_open(build_package(URL, APP))["manifest.json"])
     specific = [one["name"] for one in manifest["authorization"]["permissions"]["resourceSpecific"]]
     manual = ROOT.joinpath("docs/teams.md").read_text(encoding="utf-8")
 
@@ -278,4 +283,4 @@ def test_the_manual_names_every_permission() -> None:
 
 
 def test_the_files_are_package_data() -> None:
-    assert {path.name for path in ROOT.joinpath("manifest/teams").iterdir()} == set(FILES)
+    assert {path.name for path in ROOT.joinpath("manifest/teams").iterdir()} == set(PACKAGE_FILES)

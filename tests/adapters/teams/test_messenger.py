@@ -10,7 +10,7 @@ from datetime import UTC, datetime, timedelta
 import aiohttp
 import pytest
 
-from adapters.teams.clouds import CLOUDS, GCC, PUBLIC
+from adapters.teams.clouds import CLOUDS, GCC_CLOUD, PUBLIC_CLOUD
 from adapters.teams.reference import Reference
 from bot.domain.people.people import IdentityKey, Platform, UnreachableReason
 from bot.ports import (
@@ -140,8 +140,8 @@ def test_somebody_who_has_left_the_team_is_not_said_to_have_blocked_us(
 def test_a_tenant_in_the_governments_community_cloud_is_written_to_there(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    there = replace(GCC, service=world.fake.service_url.rstrip("/"))
-    monkeypatch.setattr("adapters.teams.api.GCC", there)
+    there = replace(GCC_CLOUD, service=world.fake.service_url.rstrip("/"))
+    monkeypatch.setattr("adapters.teams.api.GCC_CLOUD", there)
     world.fake.fail(403, "send", code="InvalidBotApiHost")
     world.messenger.post(world.channel())
     assert len(world.fake.channel(world.customs)) == 1
@@ -265,7 +265,7 @@ def test_a_stored_reference_to_another_host_gets_nothing(world: World) -> None:
 def test_without_a_readable_reference_the_public_service_is_asked(
     world: World, reference: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    near = replace(PUBLIC, service=world.fake.service_url)
+    near = replace(PUBLIC_CLOUD, service=world.fake.service_url)
     monkeypatch.setitem(CLOUDS, "public", near)  # type: ignore[arg-type]
     world.messenger.post(world.person(reference))
     assert len(world.fake.personal(world.ann)) == 1

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from bot.requests import Reply
 from bot.views import Text
 from tests.adapters.file_cards import URL, WITH_PICTURE, WITHOUT_PICTURE, make_card
@@ -15,7 +15,7 @@ from tests.adapters.teams.rig import Bot
 from tests.rigs.waiting import until
 from tests.standins.teams import Channel, Client, FakeTeams, User, text_of
 
-READER = Reader("UTC", "")
+READER = Audience("UTC", "")
 BOTH = pytest.mark.parametrize(("is_taken", "lines"), [(True, WITH_PICTURE), (False, WITHOUT_PICTURE)])
 
 

@@ -14,10 +14,10 @@ from hypothesis import strategies as st
 
 from adapters.chat.asgi import RequestRejected
 from adapters.teams.button_data import parse_button
-from adapters.teams.buttons import LONGEST_LABEL
-from adapters.teams.render import LARGEST_CARD, LONGEST_SUMMARY, render_view, summarise_view
-from adapters.teams.spans import Reader
-from adapters.teams.tables import LINE
+from adapters.teams.buttons import MAX_LABEL_LENGTH
+from adapters.teams.render import MAX_CARD_BYTES, MAX_SUMMARY_LENGTH, render_view, summarise_view
+from adapters.teams.spans import Audience
+from adapters.teams.tables import PHONE_WIDTH
 from adapters.text.times import format_moment
 from bot.requests import Args
 from bot.views import (
@@ -50,7 +50,7 @@ from tests.adapters.random_views import RandomViews
 from tests.adapters.slack.rig import localizers
 from tests.standins.teams import buttons, card_violations, text_of
 
-NAIROBI = Reader("Africa/Nairobi", "tenant-1")
+NAIROBI = Audience("Africa/Nairobi", "tenant-1")
 CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
 words = st.text(st.characters(exclude_categories=["Cs"]), max_size=40)
@@ -83,7 +83,7 @@ ANY = RandomViews(text, st.sampled_from("abc1") | st.text("abc1", min_size=1, ma
 @settings(suppress_health_check=[HealthCheck.too_slow])
 @given(ANY.cards | ANY.forms, st.booleans())
 def test_any_view_is_a_valid_card(view: Card | Form, dialog: bool) -> None:
-    card = render_view(view, NAIROBI, localizers, dialog=dialog)
+    card = render_view(view, NAIROBI, localizers, in_dialog=dialog)
 
     assert card_violations(card, in_dialog=dialog) == []
     assert all(entity["mentioned"]["id"] == "id-1" for entity in card["msteams"]["entities"])
@@ -111,7 +111,7 @@ def test_a_view_of_any_length_fits_and_says_that_it_was_cut(
     card = render_view(grown, NAIROBI, localizers)
 
     assert card_violations(card) == []
-    assert len(orjson.dumps(card)) <= LARGEST_CARD
+    assert len(orjson.dumps(card)) <= MAX_CARD_BYTES
     assert "This message is too long for Teams" in text_of(card)
 
 
@@ -137,7 +137,7 @@ def test_a_button_carries_its_command_three_ways() -> None:
     view = Card("Vote 12", (Actions((Button("Yes", "vote", ("12", "yes"), Style.PRIMARY),)),), "en")
 
     action = render_view(view, NAIROBI, localizers)["body"][1]["actions"][0]
-    inside = render_view(view, NAIROBI, localizers, dialog=True)["body"][1]["actions"][0]
+    inside = render_view(view, NAIROBI, localizers, in_dialog=True)["body"][1]["actions"][0]
 
     data = {"command": "vote", "args": ["12", "yes"]}
     assert (action["type"], action["verb"], action["data"]) == ("Action.Execute", "plenary", data)
@@ -276,16 +276,16 @@ def test_a_checkbox_that_begins_with_a_number_is_no_list() -> None:
 def test_no_label_is_longer_than_a_phone_shows(labels: list[str]) -> None:
     shown, above = labelled(*labels)
 
-    assert max(map(len, shown)) <= LONGEST_LABEL
+    assert max(map(len, shown)) <= MAX_LABEL_LENGTH
     for label in labels:
-        assert len(label.strip()) <= LONGEST_LABEL or " ".join(label.split()) in " ".join(above.split())
+        assert len(label.strip()) <= MAX_LABEL_LENGTH or " ".join(label.split()) in " ".join(above.split())
 
 
 @given(text)
 def test_a_notification_is_short_and_begins_as_the_title_does(title: str) -> None:
     said = summarise_view(Card(title, (), "en"))
 
-    assert len(said) <= LONGEST_SUMMARY
+    assert len(said) <= MAX_SUMMARY_LENGTH
     whole, begun = (re.sub("[\u200e\u2068\u2069]", "", one) for one in (" ".join(title.split()), said))
     assert whole.startswith(begun.removesuffix("…"))
 
@@ -371,8 +371,8 @@ def test_a_ballot_is_shown_with_every_option_or_not_at_all(count: int, no_opinio
     assert {block["type"] for name, block in shown.items() if "#" in name} == {kind}
 
 
-@pytest.mark.parametrize("reader", [NAIROBI, replace(NAIROBI, calls="Plenary")])
-def test_an_instant_is_shown_in_the_readers_zone_and_language_with_its_place(reader: Reader) -> None:
+@pytest.mark.parametrize("reader", [NAIROBI, replace(NAIROBI, bot_name="Plenary")])
+def test_an_instant_is_shown_in_the_readers_zone_and_language_with_its_place(reader: Audience) -> None:
     instants = (Text(("Closes ", Moment(CLOSES), "."), "en"), Text((Moment(CLOSES), "."), "fr"))
     card = render_view(Card("Vote", instants, "en"), reader, localizers)
 
@@ -449,7 +449,7 @@ def test_no_column_is_narrower_than_its_longest_word(table: Table) -> None:
     for block in render_view(Card("T", (table,), "en"), NAIROBI, localizers)["body"][1:]:
         if block["type"] == "Table":
             widths = [column["width"] for column in block["columns"]]
-            assert sum(widths) <= LINE
+            assert sum(widths) <= PHONE_WIDTH
             for at, width in enumerate(widths):
                 spans = ([one if isinstance(one, str) else " " for one in row[at]] for row in table.rows)
                 cells = [table.header[at], *(plain(tuple(cell)) for cell in spans)]

@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.text.catalogues import load_localizers
 from bot.views import Card, Code, Element, Form, Line, Link, Paragraph, Person, Several, Table, Text
 from tests.standins.teams import buttons, card_violations, text_of
@@ -51,7 +51,7 @@ words = st.lists(st.sampled_from(SIGNS + USUAL + AWKWARD), max_size=6).map("".jo
 
 
 def render(view: Card | Form) -> dict[str, Any]:
-    card = render_view(view, Reader("UTC", "T1"), localizers)
+    card = render_view(view, Audience("UTC", "T1"), localizers)
     assert card_violations(card) == []
     return card
 

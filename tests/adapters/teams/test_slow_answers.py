@@ -15,7 +15,7 @@ from tests.standins.teams import Channel, Client, FakeTeams, User, text_of
 
 
 def slow_down(bot: Bot, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("adapters.teams.handlers.WAITS", 0.05)
+    monkeypatch.setattr("adapters.teams.handlers.RESPONSE_DEADLINE_SECONDS", 0.05)
     bot.core.waits = True
 
 

@@ -14,7 +14,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.teams import TeamsConnection
-from adapters.teams.tokens import FETCH_TIMEOUT, Tokens, Unauthorised
+from adapters.teams.tokens import FETCH_TIMEOUT, TokenVerifier, Unauthorised
 from tests.adapters.teams.rig import Bot, connection
 from tests.rigs.hand import Hand
 from tests.rigs.waiting import comes
@@ -44,11 +44,11 @@ def _mint_header(fake: FakeTeams, **changes: Any) -> str:
     return f"Bearer {fake.keys.mint(fake.app, fake.service_url, **changes)}"
 
 
-def _check(fake: FakeTeams, work: Callable[[Tokens, Hand], Awaitable[None]]) -> None:
+def _check(fake: FakeTeams, work: Callable[[TokenVerifier, Hand], Awaitable[None]]) -> None:
     async def run() -> None:
         clock = Hand(datetime.now(UTC))
         async with aiohttp.ClientSession() as session:
-            tokens = Tokens([connection(fake)], session, clock)
+            tokens = TokenVerifier([connection(fake)], session, clock)
             await work(tokens, clock)
             await tokens.close()
 
@@ -56,7 +56,7 @@ def _check(fake: FakeTeams, work: Callable[[Tokens, Hand], Awaitable[None]]) -> 
 
 
 def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute(fake: FakeTeams) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         await tokens.check(_mint_header(fake))
         clock.now += timedelta(seconds=61)
         fake.rotate_key()
@@ -79,7 +79,7 @@ def test_a_rotated_key_is_found_at_once_and_asked_for_at_most_once_a_minute(fake
 
 @pytest.mark.parametrize("kept", [True, False])
 def test_a_remembered_token_goes_with_the_key_that_signed_it(fake: FakeTeams, kept: bool) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         old = _mint_header(fake)
         await tokens.check(old)
         clock.now += timedelta(seconds=61)
@@ -93,7 +93,7 @@ def test_a_remembered_token_goes_with_the_key_that_signed_it(fake: FakeTeams, ke
 
 
 def test_many_requests_wait_for_one_fetch(fake: FakeTeams) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         headers = [_mint_header(fake, jti=str(n)) for n in range(20)]
         await asyncio.gather(*map(tokens.check, headers))
         assert fake.hits["openid"] == fake.hits["keys"] == 1
@@ -102,7 +102,7 @@ def test_many_requests_wait_for_one_fetch(fake: FakeTeams) -> None:
 
 
 def test_old_keys_stay_when_the_key_server_fails(fake: FakeTeams) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         first = _mint_header(fake)
         await tokens.check(first)
         fake.fail(500, "openid", "keys", times=ALWAYS)
@@ -115,7 +115,7 @@ def test_old_keys_stay_when_the_key_server_fails(fake: FakeTeams) -> None:
 
 
 def test_a_slow_key_server_delays_nobody_else(fake: FakeTeams) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         good = _mint_header(fake)
         await tokens.check(good)
         clock.now += timedelta(seconds=61)
@@ -135,7 +135,7 @@ def test_a_slow_key_server_delays_nobody_else(fake: FakeTeams) -> None:
 def test_a_slow_key_server_is_given_up_after_two_seconds(
     fake: FakeTeams, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         await tokens.check(_mint_header(fake))
         clock.now += timedelta(seconds=61)
         fake.fail(None, "openid", hang=3600)
@@ -149,7 +149,7 @@ def test_a_slow_key_server_is_given_up_after_two_seconds(
 
 
 def test_a_remembered_token_is_not_taken_after_its_end(fake: FakeTeams) -> None:
-    async def work(tokens: Tokens, clock: Hand) -> None:
+    async def work(tokens: TokenVerifier, clock: Hand) -> None:
         header = _mint_header(fake)
         await tokens.check(header)
         assert fake.app.password not in repr(tokens._verified)
@@ -166,7 +166,7 @@ def test_two_bots_are_told_apart_by_their_tokens(fake: FakeTeams) -> None:
         other = fake.add_app("11111111-2222-4333-8444-555555555555", "another secret")
         async with aiohttp.ClientSession() as session:
             ours = [connection(fake), connection(fake, other)]
-            tokens = Tokens(ours, session, lambda: datetime.now(UTC))
+            tokens = TokenVerifier(ours, session, lambda: datetime.now(UTC))
             for bot, app in zip(ours, (fake.app, other), strict=True):
                 verified = await tokens.check(f"Bearer {fake.keys.mint(app, fake.service_url)}")
                 assert verified.connection == bot
@@ -235,7 +235,7 @@ def test_a_connection_does_not_print_its_secret() -> None:
 )
 def test_our_token_goes_to_known_hosts_only(url: str, served: bool) -> None:
     ours = TeamsConnection("an id", "a secret", "a tenant", service_hosts=("gov.example", "127.0.0.1:3999"))
-    assert ours.serves(url) is served
+    assert ours.is_trusted_url(url) is served
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.teams import TeamsConnection
-from adapters.teams.rich_text import read_chosen_message
+from adapters.teams.rich_text import read_message_payload
 from adapters.text.prose import read_markdown
 from bot.domain.prose import Run, write_markdown
 from bot.requests import Written
@@ -75,7 +75,7 @@ SHAPES = {
 
 def choose(html: str, *attachments: dict[str, Any], **more: str) -> Written:
     body = {"contentType": "html", "content": html}
-    return read_chosen_message(
+    return read_message_payload(
         {"body": body, "attachments": list(attachments), **more}, TeamsConnection("app", "secret", "tenant")
     )
 

@@ -10,7 +10,7 @@ from adapters.mail.render import Writer
 from adapters.slack.render import render_message
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.text.catalogues import load_localizers
 from adapters.text.directions import isolate_rtl_names, isolate_rtl_spans
 from bot.views import Card, Chart, Element, Fields, OptionRow, OptionRows, Person, Strong, Table, Text
@@ -65,7 +65,7 @@ def test_every_platform_shows_a_result_so() -> None:
     texts = {
         "slack": json.dumps(slack["blocks"], ensure_ascii=False),
         "notification": slack["text"],
-        "teams": json.dumps(render_view(card, Reader("UTC", "T1"), WORDS)["body"], ensure_ascii=False),
+        "teams": json.dumps(render_view(card, Audience("UTC", "T1"), WORDS)["body"], ensure_ascii=False),
         "mail": letter.text,
         "web": "".join(of(*RESULT).words),
     }

@@ -10,7 +10,7 @@ from adapters.mail.render import Writer
 from adapters.slack.render import render_message
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
-from adapters.teams.spans import Reader
+from adapters.teams.spans import Audience
 from adapters.text.card_text import link_urls
 from adapters.text.catalogues import load_localizers
 from bot.views import Card, Link, Spans, Strong, Style, Text
@@ -39,7 +39,9 @@ def test_slack_and_teams_show_it_as_a_link(style: Style) -> None:
     slack = json.dumps(render_message(card, RenderTarget("T1", load_localizers()))["blocks"])
     assert json.dumps({"type": "link", "url": PAPER, "text": PAPER}) in slack
     if style is not Style.HEADING:
-        assert f"]({PAPER})" in json.dumps(render_view(card, Reader("UTC", "T1"), load_localizers())["body"])
+        assert f"]({PAPER})" in json.dumps(
+            render_view(card, Audience("UTC", "T1"), load_localizers())["body"]
+        )
 
 
 def test_pages_and_letters_show_it_as_a_link_too() -> None:

@@ -10,7 +10,7 @@ import yaml
 
 from adapters.mail.render import Writer
 from adapters.slack import DEFAULT_SLASH_COMMAND
-from adapters.teams import NAME
+from adapters.teams import DEFAULT_APP_NAME
 from adapters.text.catalogues import load_localizers
 from bot.domain.refusal import command_hint, phrase
 from bot.requests import Reply
@@ -76,7 +76,7 @@ def test_names_are_those_of_the_manifests() -> None:
     teams = json.loads((files("manifest") / "teams" / "manifest.json").read_text("utf-8"))
 
     assert [each["command"] for each in slack["features"]["slash_commands"]] == [DEFAULT_SLASH_COMMAND]
-    assert teams["name"]["short"] == NAME
+    assert teams["name"]["short"] == DEFAULT_APP_NAME
 
 
 def test_a_command_has_the_name_it_has_in_the_readers_language() -> None:
