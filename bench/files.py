@@ -187,7 +187,7 @@ class Hall:
         return time.monotonic() - began
 
     async def upload(self, author: Author, content: bytes) -> None:
-        form = aiohttp.FormData({"token": session.form_token(author.token)})
+        form = aiohttp.FormData({"token": session.make_csrf_token(author.token)})
         form.add_field("file", BytesIO(content), filename="Survey")
         path = f"/files/add/update-{author.update_id}"
         async with self._open_browser(author) as browser, browser.post(path, data=form) as answer:

@@ -76,7 +76,7 @@ async def prepare_meeting(folder: Path, people: int, size: Size) -> tuple[OpenVo
         )
         await store.run(lambda tx: _send_round(tx, vote.id))
         readers = await store.run(lambda tx: [_sign_in(tx, number) for number in range(people)])
-        chair = await store.run(lambda tx: session.begin(tx, session.Session.web(SECRETARY)))
+        chair = await store.run(lambda tx: session.begin(tx, session.Session.for_web_account(SECRETARY)))
         return vote, People(readers, chair)
     finally:
         await store.close()

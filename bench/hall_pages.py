@@ -46,7 +46,7 @@ class Tab:
 
     async def send(self, address: str = "/chat", **fields: str) -> Page:
         """Sends a form, and returns the page to which it leads."""
-        keys = {"token": session.form_token(self.token), "once": secrets.token_hex(8)}
+        keys = {"token": session.make_csrf_token(self.token), "once": secrets.token_hex(8)}
         return await self.browser.sends(Form(address, Part(None), keys | fields))
 
     async def press(self, *words: object, back: str = "") -> Page:

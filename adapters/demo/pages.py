@@ -23,11 +23,11 @@ from adapters.demo.stage import YEAR, find_close
 from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
 from adapters.demo.web_stage import WebStage
 from adapters.web import session
-from adapters.web.language import A_YEAR
+from adapters.web.language import COOKIE_LIFETIME_SECONDS
 from adapters.web.pages.board import build_board
 from adapters.web.render import Reader
 from adapters.web.site import Site
-from adapters.web.visits import LANGUAGE_COOKIE, Visit, own_path, preferred_language
+from adapters.web.visits import LANGUAGE_COOKIE, Visit, choose_visitor_language, sanitise_path
 from bot.domain.people.people import Platform
 from bot.facts.meetings import list_coming_meetings, read_meeting
 from bot.phrases import Localizer
@@ -47,7 +47,7 @@ class Demo:
 
     def bar(self, visit: Visit) -> Mapping[str, object]:
         """Returns what the bar at the top of every page shows."""
-        now = visit.reader.time(self.stage.now)
+        now = visit.reader.format_time(self.stage.now)
         return {"cast": CAST, "you": _find_persona(visit), "now": now, "moves": self.stage.is_moving}
 
     def routes(self, site: Site) -> Sequence[Route]:
@@ -64,12 +64,12 @@ class Demo:
 
     async def _show_tour(self, site: Site, request: HttpRequest) -> Response:
         """The script of an open page names the version that it has `seen`, and gets only a newer one."""
-        visit, seen = await site.visit(request), request.query_params.get("seen")
+        visit, seen = await site.start_visit(request), request.query_params.get("seen")
         if (language := request.query_params.get("language")) in visit.languages:
             response = site.redirect("/")
-            site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
+            site.set_cookie(response, LANGUAGE_COOKIE, language, COOKIE_LIFETIME_SECONDS)
             return response
-        visit = replace(visit, l10n=site.localizers(preferred_language(request, visit.languages)))
+        visit = replace(visit, l10n=site.localizers(choose_visitor_language(request, visit.languages)))
         has_arrived = await self.stage.has_arrived()
         if has_arrived and seen is None:
             await self._tour.greet(visit.l10n)
@@ -94,16 +94,16 @@ class Demo:
         }
 
     async def _go(self, site: Site, request: HttpRequest) -> Response:
-        visit, place = await site.visit(request), request.path_params["number"] - 1
+        visit, place = await site.start_visit(request), request.path_params["number"] - 1
         await site.read_form(request, visit)
         if not 0 <= place < len(STEPS):
             raise RequestRejected(404, "the tour has no such step")
-        l10n = site.localizers(preferred_language(request, visit.languages))
+        l10n = site.localizers(choose_visitor_language(request, visit.languages))
         self.stage.begin(partial(self._tour.go, place, l10n))
         return site.redirect("/")
 
     async def _show_chat(self, site: Site, request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+        visit = await site.start_visit(request)
         if (persona := _find_persona(visit)) is None:
             return site.redirect("/")
         pane = await build_pane(self.stage.chats, [_find_chat(persona, request.query_params)])
@@ -112,16 +112,16 @@ class Demo:
     async def _draw(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
         def write_time(at: str | int, persona: Persona) -> str:
             instant = datetime.fromisoformat(at) if isinstance(at, str) else datetime.fromtimestamp(at, UTC)
-            return Reader(visit.l10n, persona.zone, self.stage.now).time(instant)
+            return Reader(visit.l10n, persona.zone, self.stage.now).format_time(instant)
 
-        return await site.page(
+        return await site.render_response(
             visit, template, people=PEOPLE, time=write_time, number_chat=number_chat,
             markdown=teams.read_markdown, editable=slack.write_editable, split_url=urlsplit, **content,
         )  # fmt: skip
 
     async def _press(self, site: Site, request: HttpRequest) -> Response:
         """Carries out a form of a chat. The tour's forms say who presses; otherwise the session does."""
-        visit = await site.visit(request)
+        visit = await site.start_visit(request)
         fields, chats = await site.read_form(request, visit), self.stage.chats
         if (persona := _get_persona(fields["as"]) if "as" in fields else _find_persona(visit)) is None:
             raise RequestRejected(403, "nobody was chosen")
@@ -149,11 +149,11 @@ class Demo:
         return site.redirect(f"/demo?chat={number_chat(chat)['chat']}&program={chat.program}")
 
     async def _become(self, site: Site, request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+        visit = await site.start_visit(request)
         fields = await site.read_form(request, visit)
         persona = _get_persona(str(request.path_params["number"]))
         usual = "/chat" if persona.platform is Platform.WEB else "/demo"
-        return await self._enter(site, visit, persona, own_path(fields.get("to", "")) or usual)
+        return await self._enter(site, visit, persona, sanitise_path(fields.get("to", "")) or usual)
 
     async def _enter(self, site: Site, visit: Visit, persona: Persona, path: str) -> Response:
         """Signs in as a persona. The browser keeps its token, so that its open pages go on working."""
@@ -161,7 +161,7 @@ class Demo:
         def begin(tx: Transaction) -> None:
             if tx.accounts.get(persona.session.identity) is None:
                 raise RequestRejected(410, "forgotten")
-            session.store(tx, visit.token, persona.session)
+            session.store_under_token(tx, visit.token, persona.session)
 
         await site.store.run(begin)
         return site.redirect(path)
@@ -169,7 +169,7 @@ class Demo:
     async def _step(self, site: Site, request: HttpRequest) -> Response:
         """Moves the clock to the next message, the next close or the next meeting."""
         stage, name = self.stage, request.path_params["to"]
-        form = await site.read_form(request, await site.visit(request))
+        form = await site.read_form(request, await site.start_visit(request))
         finders = {"prompt": lambda tx: tx.now + YEAR, "close": find_close, "meeting": _find_meeting}
         if name not in finders:
             raise RequestRejected(404, "the clock does not step there")
@@ -180,7 +180,7 @@ class Demo:
 
     async def _wait(self, site: Site, request: HttpRequest) -> Response:
         if await self.stage.has_arrived():
-            visit, to = await site.visit(request), own_path(request.query_params.get("to", ""))
+            visit, to = await site.start_visit(request), sanitise_path(request.query_params.get("to", ""))
             return site.redirect(to if to.startswith("/demo") else "/chat" if visit.session else "/")
         response = await self._show_chat(site, request)
         response.headers["refresh"] = "0"
@@ -188,8 +188,8 @@ class Demo:
 
 
 async def _show_board(site: Site, request: HttpRequest) -> Response:
-    visit = await site.visit(request)
-    return await site.show(visit, "board.html", lambda tx: build_board(tx, visit))
+    visit = await site.start_visit(request)
+    return await site.read_and_render(visit, "board.html", lambda tx: build_board(tx, visit))
 
 
 def _find_persona(visit: Visit) -> Persona | None:

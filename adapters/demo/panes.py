@@ -9,7 +9,7 @@ from adapters.demo.cast import CAST, CHANNELS
 from adapters.demo.chats import FORM, MOST_MESSAGES, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
 from adapters.slack.button_data import parse_button_value
-from adapters.web.visits import own_path
+from adapters.web.visits import sanitise_path
 from bot.views import Button
 
 
@@ -77,7 +77,7 @@ def _is_wanted(part: Payload, task: Task) -> bool:
 def find_page(action: Payload) -> str:
     """The page to which a button leads. The demonstration opens it without the private link."""
     button = _read_button(action)
-    return own_path(f"/{button.page}") if button and button.page else ""
+    return sanitise_path(f"/{button.page}") if button and button.page else ""
 
 
 def number_chat(chat: Chat) -> dict[str, int | str]:

@@ -79,7 +79,9 @@ class WebStage(Stage):
 
     async def move(self, to: datetime, is_enough: Callable[[], bool] = lambda: False) -> None:
         """Visitors stay signed in, however far the clock moves."""
-        await self.store.run(lambda tx: tx.codes.extend_all(session.KEPT, max(to - tx.now, MOMENT)))
+        await self.store.run(
+            lambda tx: tx.codes.extend_all(session.BROWSER_CODE_KINDS, max(to - tx.now, MOMENT))
+        )
         await super().move(to, is_enough)
         await self.keep()
 

@@ -17,7 +17,7 @@ from adapters.formats.documents import Document, write_document
 from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.text.prose import parse_runs, split_at_urls
 from adapters.uploads.file_types import PNG
-from adapters.web.pages.screen import draw_qr_code
+from adapters.web.pages.screen import render_qr_code
 from bot.domain.calendar_events import Event
 from bot.service.diagnosis.problems import Problem
 from bot.views import Card, Text
@@ -91,7 +91,7 @@ LAZY_LIBRARIES = (
     Library("python-docx", "Word files", partial(_write_document, "docx")),
     Library("xlsxwriter", "Excel files", partial(write_xlsx, ("name",), ())),
     Library("icalendar", "calendar files", _write_calendar),
-    Library("segno", "the QR code on the room display", partial(draw_qr_code, _URL)),
+    Library("segno", "the QR code on the room display", partial(render_qr_code, _URL)),
     Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
     Library("prompt_toolkit", "plenary chat", _complete_line),

@@ -1,4 +1,9 @@
-"""The answer to a submitted form, with what its page needs to show it."""
+"""The answer to a submitted form: the command's reply, and what a page needs to show it.
+
+`submissions.py` builds an `Answer`, and `stored_answers.py` keeps it during the redirect. It then appears as
+a notice on the page from which the form was sent, as a toast (a one-line confirmation that goes away by
+itself), or on a page of its own.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from bot.requests import Reply
 from bot.views import Actions, Card, Element, Form
 
-LONGEST_TOAST = 36
+MAX_TOAST_LENGTH = 36
 """Characters that fit into one line on a phone."""
 
 
@@ -16,25 +21,29 @@ LONGEST_TOAST = 36
 class Answer:
     reply: Reply
     form: Form | None = None
-    """the refused form, or the one with a ballot to confirm, as it was filled in"""
-    vote: int = 0
-    """the vote in which a ballot was cast"""
-    typed: str = ""
-    """a line that was not sent yet"""
-    back: str = ""
-    """the page where the reader was before"""
-    unsent: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
-    """the command and the fields of a refused form that is part of that page"""
-    update: int = 0
-    """the update on that page below which the form was"""
+    """The form to show again, as it was filled in: a refused one, or one with a ballot to confirm."""
+    vote_id: int = 0
+    """The vote in which the form has cast a ballot, or 0."""
+    typed_line: str = ""
+    """A typed command that was not carried out. The page puts it back into the input."""
+    return_path: str = ""
+    """The path and query of the page from which the form was sent."""
+    refused_inline_form: tuple[str, Mapping[str, str]] = field(default_factory=lambda: ("", {}))
+    """The command and fields of a refused form that is part of the page at `return_path`."""
+    update_id: int = 0
+    """If the form was below an update on that page, the id of the update; otherwise 0."""
 
     @property
-    def asks(self) -> bool:
+    def asks_for_input(self) -> bool:
+        """Whether the reader gets a form or a question."""
         return self.form is not None or self.reply.is_question or isinstance(self.reply.view, Form)
 
     @property
-    def news(self) -> Card | None:
-        """What to say above the page that the reader is back on; None if it needs a page of its own."""
+    def notice(self) -> Card | None:
+        """The card to show on the page to which the reader returns, without its *Home* button.
+
+        None if the answer needs a page of its own.
+        """
         card = self.reply.view
         if self.form or not isinstance(card, Card) or self.reply.is_question:
             return None
@@ -48,15 +57,15 @@ class Answer:
 
     @property
     def is_toast(self) -> bool:
-        """Whether it is a confirmation of one line. Anything else belongs in the page."""
-        card = self.news
+        """Whether the answer is a one-line confirmation. Anything else is shown within the page."""
+        card = self.notice
         if card is None or self.reply.refused or card.buttons:
             return False
-        return len(card.title) <= LONGEST_TOAST and all(isinstance(part, Actions) for part in card.body)
+        return len(card.title) <= MAX_TOAST_LENGTH and all(isinstance(part, Actions) for part in card.body)
 
-    def list_parts(self, own_commands: Collection[str]) -> tuple[Element, ...]:
-        """The body of `news`, without buttons for the commands that the page offers itself."""
-        card = self.news
+    def list_notice_elements(self, own_commands: Collection[str]) -> tuple[Element, ...]:
+        """Returns the body of `notice`, without buttons for commands that the page offers itself."""
+        card = self.notice
         if card is None:
             return ()
         return card.drop_buttons({button for button in card.buttons if button.command in own_commands}).body

@@ -1,4 +1,4 @@
-"""The web as one ASGI application."""
+"""Assembles the pages, the API and the static files into one ASGI application."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from adapters.encryption.signer import Signer
 from adapters.uploads.storage import DatabaseFiles
 from adapters.web import calendars, language, live_updates, submissions
 from adapters.web.api.routes import Api, mount_api
-from adapters.web.live_updates import Hub
-from adapters.web.middleware import Compressed, Guard
+from adapters.web.live_updates import PageHub
+from adapters.web.middleware import CompressionMiddleware, SecurityMiddleware
 from adapters.web.pages import (
     add_file,
     agenda_editor,
@@ -56,31 +56,34 @@ from adapters.web.pages import (
     vote,
     welcome,
 )
-from adapters.web.pages.error import make_handlers
+from adapters.web.pages.error import make_exception_handlers
 from adapters.web.retrying import RetryingPageStore, retry_requests
-from adapters.web.site import VISITOR, BoardFor, Demo, NoSuchPage, Site
+from adapters.web.site import PAGE_RATE_LIMIT, BoardVisibility, Demo, NoSuchPage, Site
 from adapters.web.slow_lane import SlowLane
 from bot.phrases import Localizers
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
 from bot.service.messages.button_check import FindRefusedButtons
 
-PAGES = (
+PAGE_MODULES = (
     home, submissions, answer, board, briefing, calendars, decisions, desk, draft, group, group_list,
     language, meeting, messages, minutes, new_vote, organisation, own_data, participation, people, privacy,
     poll, profile, record, report, screen, sign_in, update, vote, welcome, fewer_mails, chair_desk,
     agenda_editor, group_about, group_people, add_file, spreadsheets,
 )  # fmt: skip
-"""The modules with `routes(site)`. The first route that matches a request gets it."""
-FOR_EVER = "public, max-age=31536000, immutable"
+"""The modules that have a function `routes(site)`. The first route that matches a request gets it."""
+CACHE_FOR_EVER = "public, max-age=31536000, immutable"
 
 
 class WebApp:
-    """The web application.
+    """The web application. The server runs its attribute `asgi`.
 
-    `url` is the address that members use; if it starts with https, cookies only work there. `board_for` says
-    who can see the board, and `mails` whether we can send links to sign in.
-    Without `stores_files`, pages offer no uploads, but earlier files can still be downloaded.
+    - `url` is the base URL that members use. If it starts with https, cookies only work over https.
+    - `board_visibility` says who can see the board, the overview of decisions, groups and the next meeting.
+    - `can_send_email` says whether sign-in links can be sent.
+    - `installs` adds the pages that install Plenary in a Slack workspace.
+    - `find_refused` returns the buttons that a member would be refused, so that pages can leave them out.
+    - Without `stores_files`, pages offer no uploads, but earlier files can still be downloaded.
     """
 
     def __init__(
@@ -89,63 +92,65 @@ class WebApp:
         dispatch: Dispatch,
         localizers: Localizers,
         url: str,
-        board_for: BoardFor,
+        board_visibility: BoardVisibility,
         demo: Demo | None = None,
         limits: RateLimits | None = None,
         *,
-        mails: bool = False,
+        can_send_email: bool = False,
         installs: InstallationManager | None = None,
         signer: Signer | None = None,
         find_refused: FindRefusedButtons,
         storage: DatabaseFiles | None = None,
         stores_files: bool = False,
     ) -> None:
-        self._hub = Hub()
+        self._hub = PageHub()
         retrying_store = RetryingPageStore(store)
         site = Site(
             store=retrying_store,
-            lane=SlowLane(retrying_store),
+            slow_lane=SlowLane(retrying_store),
             dispatch=retry_requests(dispatch),
             localizers=localizers,
             url=url,
-            board=board_for,
+            board_visibility=board_visibility,
             demo=demo,
-            limits=limits or RateLimits(VISITOR),
-            mails=mails,
+            limits=limits or RateLimits(PAGE_RATE_LIMIT),
+            can_send_email=can_send_email,
             signer=signer or Signer.temporary(),
             find_refused=find_refused,
-            files=storage or DatabaseFiles(store, quota=0),
+            file_storage=storage or DatabaseFiles(store, quota=0),
             stores_files=stores_files,
         )
         api = Api(site)
         routes = [
             *(demo.routes(site) if demo else ()),
             mount_api(api),
-            *(route for page in PAGES for route in page.routes(site)),
+            *(route for page in PAGE_MODULES for route in page.routes(site)),
             *files.routes(site, api),
             *live_updates.routes(site, self._hub),
-            _route_assets(site),
+            _build_assets_route(site),
             *(slack_install.routes(site, installs) if installs else ()),
         ]
-        self.asgi: AsgiApp = Guard(
-            Compressed(Starlette(routes=routes, exception_handlers=make_handlers(site)))
+        self.asgi: AsgiApp = SecurityMiddleware(
+            CompressionMiddleware(Starlette(routes=routes, exception_handlers=make_exception_handlers(site)))
         )
 
-    def changed(self) -> None:
-        self._hub.changed()
+    def notify_change(self) -> None:
+        """Signals that data has changed, so that open pages get a live update."""
+        self._hub.notify_change()
 
     def close(self) -> None:
         """Closes the connections to open pages, so that the server can stop."""
         self._hub.close()
 
 
-def _route_assets(site: Site) -> Route:
+def _build_assets_route(site: Site) -> Route:
     async def static(request: HttpRequest) -> Response:
         asset = site.assets.get(request.path_params["name"])
         if asset is None:
             raise NoSuchPage
-        headers = {"content-type": asset.type, "cache-control": FOR_EVER}
+        headers = {"content-type": asset.type, "cache-control": CACHE_FOR_EVER}
         return Response(asset.content, 200, headers)
 
-    # Unlike pages, these files are also compressed with a query in the address. They repeat no input.
+    # Pages whose URL has a query are not compressed, because of the BREACH attack. These files are, because
+    # they repeat no input.
     return Route("/static/{name}", static, middleware=[Middleware(GZipMiddleware)])

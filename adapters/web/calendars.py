@@ -1,4 +1,8 @@
-"""Calendar feeds, and the calendar files of meetings and sessions."""
+"""Serves calendar feeds, and the calendar files of single calls, meetings and sessions.
+
+There are two feeds: the public one with the meetings, and each member's personal one. The personal feed needs
+no sign-in, because its URL contains a secret token.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web.session import TOKEN
+from adapters.web.session import TOKEN_PATTERN
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.commands.access import find_actor
@@ -22,49 +26,55 @@ from bot.groups.cards import calls
 from bot.meetings.cards import calendar_feeds
 from bot.ports import Transaction
 
-_FRESH = 900
-"""Seconds for which calendar programs may reuse a feed."""
+_MAX_AGE_SECONDS = 900
+"""How long calendar programs may reuse a feed."""
 
 
 Feed = tuple[str, list[Event]]
-"""A calendar's name and events. The download of a call, a meeting or a session has no name."""
+"""A calendar's name and events. The name is empty for a single call, meeting or session."""
 
 
 def routes(site: Site) -> list[Route]:
-    async def public(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        feed = await site.find(lambda tx: _build_public(tx, site, visit) if site.board != "off" else None)
+    async def serve_public_feed(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
+        feed = await site.read_or_404(
+            lambda tx: _build_public_feed(tx, site, visit) if site.board_visibility != "off" else None
+        )
         return _send_feed(request, feed, "public")
 
-    async def own(request: HttpRequest) -> Response:
-        await site.visit(request)
+    async def serve_personal_feed(request: HttpRequest) -> Response:
+        await site.start_visit(request)
         token = request.path_params["token"]
-        return _send_feed(request, await site.find(lambda tx: _build_own(tx, site, token)), "private")
+        return _send_feed(
+            request, await site.read_or_404(lambda tx: _build_personal_feed(tx, site, token)), "private"
+        )
 
-    async def by_number(
+    async def serve_meeting_or_session(
         build: Callable[[Transaction, int, Visit], Feed | None], request: HttpRequest
     ) -> Response:
-        visit, number = await site.visit(request), request.path_params["number"]
-        sees = visit.session is not None or site.board != "off"
-        feed = await site.find(lambda tx: build(tx, number, visit) if sees else None)
+        visit, number = await site.start_visit(request), request.path_params["number"]
+        is_visible = visit.session is not None or site.board_visibility != "off"
+        feed = await site.read_or_404(lambda tx: build(tx, number, visit) if is_visible else None)
         return _send_feed(request, feed, "private")
 
-    async def call(request: HttpRequest) -> Response:
-        visit, number = await site.visit(request), request.path_params["number"]
-        if not visit.sees:
-            return site.refuse(request, visit)
-        return _send_feed(request, await site.find(lambda tx: _build_call(tx, number, visit)), "private")
+    async def serve_call(request: HttpRequest) -> Response:
+        visit, number = await site.start_visit(request), request.path_params["number"]
+        if not visit.is_confirmed:
+            return site.deny_access(request, visit)
+        return _send_feed(
+            request, await site.read_or_404(lambda tx: _build_call(tx, number, visit)), "private"
+        )
 
     return [
-        Route("/calendar/calls/{number:int}.ics", call),
-        Route("/calendar/meetings.ics", public),
-        Route("/calendar/meetings/{number:int}.ics", partial(by_number, _build_meeting)),
-        Route("/calendar/own/{token}.ics", own),
-        Route("/calendar/sessions/{number:int}.ics", partial(by_number, _build_session)),
+        Route("/calendar/calls/{number:int}.ics", serve_call),
+        Route("/calendar/meetings.ics", serve_public_feed),
+        Route("/calendar/meetings/{number:int}.ics", partial(serve_meeting_or_session, _build_meeting)),
+        Route("/calendar/own/{token}.ics", serve_personal_feed),
+        Route("/calendar/sessions/{number:int}.ics", partial(serve_meeting_or_session, _build_session)),
     ]
 
 
-def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
+def _build_public_feed(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
     l10n = site.localizers(tx.community.languages[0]).fit(tx.community)
     return choose_name(tx.community.names, l10n.language), calendar_feeds.list_public_events(
@@ -72,21 +82,23 @@ def _build_public(tx: Transaction, site: Site, visit: Visit) -> Feed:
     )
 
 
-def _build_own(tx: Transaction, site: Site, token: str) -> Feed | None:
-    """A member's calendar, as far as they may see it today; None if the token is unknown."""
-    member_id = tx.feeds.find_owner(token) if TOKEN.fullmatch(token) else None
+def _build_personal_feed(tx: Transaction, site: Site, token: str) -> Feed | None:
+    """Returns a member's feed with what they may see today, or None if the token is unknown."""
+    member_id = tx.feeds.find_owner(token) if TOKEN_PATTERN.fullmatch(token) else None
     if member_id is None:
         return None
     member = tx.people.member(member_id)
-    sees = any(_sees(tx, member, identity.key) for identity in tx.accounts.of_member(member.id))
+    is_confirmed = any(
+        _is_confirmed(tx, member, identity.key) for identity in tx.accounts.of_member(member.id)
+    )
     l10n = site.localizers(member.language).fit(tx.community)
     name = choose_name(tx.community.names, l10n.language)
     return f"{name}, {member.name}", calendar_feeds.list_member_events(
-        tx, member, l10n, site.url, has_member_access=sees
+        tx, member, l10n, site.url, has_member_access=is_confirmed
     )
 
 
-def _sees(tx: Transaction, member: Member, key: IdentityKey) -> bool:
+def _is_confirmed(tx: Transaction, member: Member, key: IdentityKey) -> bool:
     """Whether this account may see what confirmed members see."""
     return is_allowed(find_actor(tx, key, member), Action.SEE)
 
@@ -95,7 +107,9 @@ def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
-    events = calendar_feeds.list_session_events(tx, meeting, visit.l10n, visit.url, with_link=visit.sees)
+    events = calendar_feeds.list_session_events(
+        tx, meeting, visit.l10n, visit.url, with_link=visit.is_confirmed
+    )
     return "", events
 
 
@@ -111,22 +125,27 @@ def _build_session(tx: Transaction, number: int, visit: Visit) -> Feed | None:
     meeting = tx.meetings.get(session.meeting_id) if session else None
     if session is None or meeting is None:
         return None
-    events = calendar_feeds.list_session_events(tx, meeting, visit.l10n, visit.url, with_link=visit.sees)
+    events = calendar_feeds.list_session_events(
+        tx, meeting, visit.l10n, visit.url, with_link=visit.is_confirmed
+    )
     return "", [event for event in events if event.uid == session.uid]
 
 
-def _send_feed(request: HttpRequest, feed: Feed, scope: str) -> Response:
-    """Returns the file, or status 304 if the client already has it."""
+def _send_feed(request: HttpRequest, feed: Feed, cache_scope: str) -> Response:
+    """Returns the file, or status 304 if the client already has it.
+
+    `cache_scope` is "public" or "private", as in the Cache-Control header.
+    """
     # Importing this library takes long, and most processes never need it.
     from adapters.calendar_files import CALENDAR_CONTENT_TYPE, write_calendar  # noqa: PLC0415
 
     content = write_calendar(*feed)
-    tag = f'"{hashlib.sha256(content).hexdigest()[:32]}"'
+    etag = f'"{hashlib.sha256(content).hexdigest()[:32]}"'
     headers = {
-        "etag": tag,
-        "cache-control": f"{scope}, max-age={_FRESH}",
+        "etag": etag,
+        "cache-control": f"{cache_scope}, max-age={_MAX_AGE_SECONDS}",
         "content-type": CALENDAR_CONTENT_TYPE,
     }
-    if tag in request.headers.get("if-none-match", ""):
+    if etag in request.headers.get("if-none-match", ""):
         return Response(status_code=304, headers=headers)
     return Response(content, headers=headers)

@@ -1,4 +1,4 @@
-"""Names files, and sends them as downloads."""
+"""Builds file names and download responses for generated files, such as PDFs and spreadsheets."""
 
 from __future__ import annotations
 
@@ -10,36 +10,43 @@ from starlette.responses import Response
 
 from bot.phrases import Localizer
 
-LONGEST_NAME = 150
-"""Bytes of a title in the name of a file. File systems allow 255 in all."""
+MAX_TITLE_BYTES = 150
+"""How much of a title goes into a file name. File systems allow 255 bytes for the whole name."""
 
 
-def say_missing_font(l10n: Localizer) -> str:
+def describe_missing_font(l10n: Localizer) -> str:
     return l10n.words(
         "Some characters appear as boxes in this PDF because the server has no font for them. "
         "You can read them on the web page or in the Word file."
     )
 
 
-def name_file(title: str, ending: str) -> str:
-    """A title in any script as the name of a file. It has only letters and digits, joined by hyphens."""
+def build_file_name(title: str, suffix: str) -> str:
+    """Turns a title in any script into a file name, with its letters and digits joined by hyphens.
+
+    The title "Minutes: May" and the suffix "v1-en.pdf" give "Minutes-May-v1-en.pdf".
+    """
+    # L, M and N are the Unicode categories of letters, marks (such as accents) and numbers.
     words = "".join(char if unicodedata.category(char)[0] in "LMN" else " " for char in title).split()
-    beginning = "-".join(words).encode()[:LONGEST_NAME].decode(errors="ignore")
-    return f"{beginning.rstrip('-')}-{ending}"
+    stem = "-".join(words).encode()[:MAX_TITLE_BYTES].decode(errors="ignore")
+    return f"{stem.rstrip('-')}-{suffix}"
 
 
-def write_disposition(name: str, kind: str = "attachment") -> str:
-    """Programs that only read ASCII names get one without accents and other scripts (RFC 6266)."""
+def format_content_disposition(name: str, kind: str = "attachment") -> str:
+    """Returns the value of a Content-Disposition header. `kind` is "attachment" or "inline".
+
+    It includes a name without accents and other scripts, for programs that only read ASCII (RFC 6266).
+    """
     unaccented = unicodedata.normalize("NFKD", name).encode("ascii", "ignore").decode()
-    simple = "-".join(re.findall(r"[\w.]+", unaccented)).lstrip(".")
-    whole = "" if name == simple else f"; filename*=UTF-8''{quote(name)}"
-    return f'{kind}; filename="{simple}"{whole}'
+    ascii_name = "-".join(re.findall(r"[\w.]+", unaccented)).lstrip(".")
+    utf8_parameter = "" if name == ascii_name else f"; filename*=UTF-8''{quote(name)}"
+    return f'{kind}; filename="{ascii_name}"{utf8_parameter}'
 
 
-def attach_file(content: bytes | memoryview, media: str, name: str) -> Response:
+def build_download_response(content: bytes | memoryview, media_type: str, name: str) -> Response:
     headers = {
-        "content-type": media,
-        "content-disposition": write_disposition(name),
+        "content-type": media_type,
+        "content-disposition": format_content_disposition(name),
         "cache-control": "no-store",
     }
     return Response(content, 200, headers)

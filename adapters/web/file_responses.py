@@ -1,4 +1,4 @@
-"""Sends a member's file in pieces. A client can continue a download that was interrupted."""
+"""Streams a file that a member has uploaded, with ETags and byte ranges so that downloads can resume."""
 
 from __future__ import annotations
 
@@ -10,14 +10,19 @@ from starlette.responses import Response, StreamingResponse
 from starlette.types import Send
 
 from adapters.uploads.storage import DatabaseFiles, FileGone
-from adapters.web.downloads import write_disposition
+from adapters.web.downloads import format_content_disposition
 from bot.domain.files import FileState, StoredFile
 from bot.ports import Overloaded
 
 log = logging.getLogger("plenary.web")
 
-STATUSES = {FileState.KEPT: 200, FileState.WAITING: 409, FileState.NOT_KEPT: 404, FileState.REMOVED: 410}
-"""Only a kept file has a status of success, so that no program saves an explanation as the file."""
+HTTP_STATUS_BY_FILE_STATE = {
+    FileState.KEPT: 200,
+    FileState.WAITING: 409,
+    FileState.NOT_KEPT: 404,
+    FileState.REMOVED: 410,
+}
+"""Only a stored file gets a success status, so that no program saves an explanation as the file."""
 _HEADERS = {
     "accept-ranges": "bytes",
     # Browsers may keep a copy, but must ask before each use, because the right to read it can end.
@@ -26,15 +31,19 @@ _HEADERS = {
     "content-security-policy": (
         "sandbox; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"
     ),
-    # Browsers may refuse to open a sandboxed answer that has any other policy.
+    # Browsers may refuse to open a sandboxed response that has any other policy.
     "cross-origin-opener-policy": "unsafe-none",
     "x-robots-tag": "noindex",
 }
 _RANGE = re.compile(r"bytes=(?:([0-9]{1,18})-([0-9]{0,18})|-([0-9]{1,18}))")
+"""Matches one byte range: "bytes=0-99", "bytes=100-" (to the end) or "bytes=-50" (the last 50)."""
 
 
 class _Download(StreamingResponse):
-    """If the content ends early, the connection closes. The client notices that by the length."""
+    """A response that closes the connection if the content cannot be read to its end.
+
+    The client notices that, because it gets fewer bytes than Content-Length announced.
+    """
 
     async def stream_response(self, send: Send) -> None:
         try:
@@ -44,51 +53,58 @@ class _Download(StreamingResponse):
 
 
 def send_file(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) -> Response:
-    """A kept file with its name. Browsers only show pictures, because Plenary has rewritten those."""
-    disposition = write_disposition(file.name, "inline" if file.is_picture else "attachment")
+    """Sends a stored file with its name.
+
+    Only pictures are displayed in the browser, because Plenary has rewritten those. Other files are
+    downloaded.
+    """
+    disposition = format_content_disposition(file.name, "inline" if file.is_picture else "attachment")
     return _send_content(request, storage, file, {"content-disposition": disposition})
 
 
 def send_picture(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) -> Response:
-    """A picture without its name, which the pages of a chat platform may embed."""
+    """Sends a picture without its name, and allows the pages of a chat platform to embed it."""
     return _send_content(request, storage, file, {"cross-origin-resource-policy": "cross-origin"})
 
 
 def _send_content(
-    request: HttpRequest, storage: DatabaseFiles, file: StoredFile, more_headers: dict[str, str]
+    request: HttpRequest, storage: DatabaseFiles, file: StoredFile, extra_headers: dict[str, str]
 ) -> Response:
-    tag = f'"{file.sha256}"'
-    headers = {**_HEADERS, "etag": tag}
-    known = {sent.strip().removeprefix("W/") for sent in request.headers.get("if-none-match", "").split(",")}
-    if known & {tag, "*"}:
-        return Response(status_code=304, headers=headers | more_headers)
+    etag = f'"{file.sha256}"'
+    headers = {**_HEADERS, "etag": etag}
+    client_etags = {
+        value.strip().removeprefix("W/") for value in request.headers.get("if-none-match", "").split(",")
+    }
+    if client_etags & {etag, "*"}:
+        return Response(status_code=304, headers=headers | extra_headers)
 
-    is_same_file = request.headers.get("if-range", tag) == tag
-    asked = _parse_range(request.headers.get("range", ""), file.size) if is_same_file else None
-    if asked is not None and not asked:
+    is_same_file = request.headers.get("if-range", etag) == etag
+    requested_range = _parse_range(request.headers.get("range", ""), file.size) if is_same_file else None
+    # An empty range means that the file has none of the requested bytes.
+    if requested_range is not None and not requested_range:
         return Response(status_code=416, headers={**headers, "content-range": f"bytes */{file.size}"})
 
-    part = asked or range(file.size)
-    status = 206 if asked else 200
-    headers |= {**more_headers, "content-type": file.media_type, "content-length": str(len(part))}
-    if asked:
-        headers["content-range"] = f"bytes {part.start}-{part.stop - 1}/{file.size}"
+    byte_range = requested_range or range(file.size)
+    status = 206 if requested_range else 200
+    headers |= {**extra_headers, "content-type": file.media_type, "content-length": str(len(byte_range))}
+    if requested_range:
+        headers["content-range"] = f"bytes {byte_range.start}-{byte_range.stop - 1}/{file.size}"
     if request.method == "HEAD":
         return Response(status_code=status, headers=headers)
-    return _Download(storage.read(file, part), status, headers)
+    return _Download(storage.read(file, byte_range), status, headers)
 
 
 def _parse_range(header: str, size: int) -> range | None:
-    """The bytes that a client asks for; empty if the file has none of them.
+    """Returns the bytes that a Range header requests. The range is empty if the file has none of them.
 
-    Several ranges and malformed ones give None. The client then gets the whole file (RFC 9110, 14.2).
+    Returns None for several ranges or a malformed one. The client then gets the whole file (RFC 9110, 14.2).
     """
-    found = _RANGE.fullmatch(header)
-    if found is None:
+    match = _RANGE.fullmatch(header)
+    if match is None:
         return None
-    first, last, from_end = found.groups()
-    if from_end:
-        return range(max(size - int(from_end), 0), size)
+    first, last, suffix_length = match.groups()
+    if suffix_length:
+        return range(max(size - int(suffix_length), 0), size)
     if last and int(last) < int(first):
         return None
     return range(int(first), min(int(last) + 1, size) if last else size)

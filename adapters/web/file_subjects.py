@@ -1,4 +1,8 @@
-"""The things that have files, with their titles and pages."""
+"""Looks up the subjects to which files can be attached, with their titles and pages.
+
+A subject is an update, a version of an output, an agenda item, a vote or a meeting. It is identified by a key
+such as "update:12", or "output:3:2" for version 2 of output 3.
+"""
 
 from __future__ import annotations
 
@@ -23,22 +27,26 @@ _KEY = re.compile(r"([a-z]+):([0-9]{1,9})(?::([0-9]{1,9}))?")
 @dataclass(frozen=True, slots=True)
 class FileSubject:
     key: str
-    """such as "update:12". An item for a vote has the key of that vote"""
+    """For example "update:12". An agenda item for a vote has the key of that vote."""
     title: str
-    page: str
-    most: int = MAX_ATTACHED_FILES
+    page_path: str
+    max_files: int = MAX_ATTACHED_FILES
 
     @property
     def kind(self) -> str:
+        """The first part of the key, such as "update"."""
         return split_key(self.key)[0]
 
 
 def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:
-    """What a key names; None if it does not exist, or this confirmed member may not see it."""
-    found = _KEY.fullmatch(key)
-    if found is None:
+    """Returns the subject with this key, or None if it does not exist or the reader may not see it.
+
+    The caller must have checked that the reader is a confirmed member.
+    """
+    match = _KEY.fullmatch(key)
+    if match is None:
         return None
-    kind, number, version = found.groups()
+    kind, number, version = match.groups()
     if kind == Key.OUTPUT:
         return _find_version(tx, int(number), int(version or 0), visit)
     finders = {
@@ -59,19 +67,20 @@ def _find_update(tx: Transaction, number: int, visit: Visit) -> FileSubject | No
 
 def _find_version(tx: Transaction, number: int, version: int, visit: Visit) -> FileSubject | None:
     output = tx.outputs.get(number)
-    if output is None or all(known.number != version for known in output.versions):
+    if output is None or all(output_version.number != version for output_version in output.versions):
         return None
     title = visit.l10n.words("{title}, version {version}", title=output.title, version=version)
-    return FileSubject(Key.OUTPUT.of(number, version), title, f"/outputs/{number}", most=1)
+    return FileSubject(Key.OUTPUT.of(number, version), title, f"/outputs/{number}", max_files=1)
 
 
 def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
     item = tx.agenda.get(number)
     if item is None:
         return None
-    about, background = locate_background(item)
+    # The files are part of the item's background. An item for a vote uses the background of the vote.
+    owner_kind, owner_id = locate_background(item)
     page = f"/meetings/{item.meeting_id}"
-    return FileSubject(Key(about).of(background), name_item(tx, item, visit.l10n), page)
+    return FileSubject(Key(owner_kind).of(owner_id), name_item(tx, item, visit.l10n), page)
 
 
 def _find_vote(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:

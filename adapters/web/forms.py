@@ -1,4 +1,14 @@
-"""Reads submitted forms: pressed buttons, filled-in fields and typed commands."""
+"""Parses a submitted HTML form into a command and its arguments.
+
+A form has exactly one of these fields:
+
+- `press`: a pressed button, as a JSON list of its command and arguments. `because` may add a reason.
+- `form`: the command of a form with inputs. Inputs are called `field-NAME`, hidden values `arg-NAME`.
+- `text`: a typed command.
+
+Forms also carry the hidden fields of their page: `token` (against forgery), `once` (a nonce), `at` (the page
+that can show the form again) and `back` (the page to return to).
+"""
 
 from __future__ import annotations
 
@@ -15,38 +25,39 @@ from bot.domain.spelling import hash_text
 from bot.domain.text_limits import truncate_refused_text
 from bot.requests import Args, split_command
 
-LARGEST = 512 * 1024
-"""Bytes that a form may have. The longest list fits, even if each character is encoded as nine."""
-LARGEST_RETURNED = 4 * LARGEST
-"""Bytes of a refused form whose texts a member gets back."""
-MOST_FIELDS = 1000
-_ONCE = re.compile(r"[0-9a-f]{16}")
-_OF_PAGE = ("token", "once", "at", "back")
-_WRITTEN = ("field-", "text", "because")
-_TICK = re.compile(r"(tick|except)-[0-9]+-(.*)", re.DOTALL)
+MAX_FORM_BYTES = 512 * 1024
+"""The longest list that a form accepts fits, even if each character is encoded as nine bytes."""
+MAX_OVERSIZED_FORM_BYTES = 4 * MAX_FORM_BYTES
+"""A form that is too large is still read up to this size, to give the member their texts back."""
+MAX_FORM_FIELDS = 1000
+_NONCE = re.compile(r"[0-9a-f]{16}")
+_PAGE_FIELDS = ("token", "once", "at", "back")
+_TEXT_FIELD_PREFIXES = ("field-", "text", "because")
+_CHECKBOX_NAME = re.compile(r"(tick|except)-[0-9]+-(.*)", re.DOTALL)
+"""The groups are the kind of checkbox and the name of its field; see `_merge_fields`."""
 
 
-def is_too_long(request: HttpRequest) -> bool:
+def is_form_too_large(request: HttpRequest) -> bool:
     length = request.headers.get("content-length", "")
-    return length.isdecimal() and int(length[:16]) > LARGEST
+    return length.isdecimal() and int(length[:16]) > MAX_FORM_BYTES
 
 
 def list_texts(form: Mapping[str, str]) -> list[str]:
-    """What somebody has written into a form. Long texts are cut."""
+    """Returns the texts that the sender has written into a form. Long ones are truncated."""
     return [
         truncate_refused_text(value)
         for name, value in form.items()
-        if name.startswith(_WRITTEN) and value.strip()
+        if name.startswith(_TEXT_FIELD_PREFIXES) and value.strip()
     ]
 
 
-async def read_fields(request: HttpRequest, most: int = LARGEST) -> dict[str, str]:
-    """Returns the fields of a form; refuses everything that our own forms never send."""
-    kind = request.headers.get("content-type", "").partition(";")[0].strip().casefold()
-    if kind != "application/x-www-form-urlencoded":
+async def read_fields(request: HttpRequest, max_bytes: int = MAX_FORM_BYTES) -> dict[str, str]:
+    """Returns the fields of a form, and refuses everything that our own forms never send."""
+    media_type = request.headers.get("content-type", "").partition(";")[0].strip().casefold()
+    if media_type != "application/x-www-form-urlencoded":
         raise RequestRejected(415, "not a form")
-    body = await read_body(request.scope, request.receive, most)
-    pairs = decode_form(body, MOST_FIELDS)
+    body = await read_body(request.scope, request.receive, max_bytes)
+    pairs = decode_form(body, MAX_FORM_FIELDS)
     fields = {name: clean_text(value) for name, value in pairs}
     if len(fields) != len(pairs):
         raise RequestRejected(400, "a field came twice")
@@ -59,14 +70,17 @@ def clean_text(value: str) -> str:
 
 
 def drop_unused_inputs(form: Mapping[str, str]) -> Mapping[str, str]:
-    """Turns a press on one of a form's other buttons into a plain press, without the form's inputs."""
+    """Turns a press on a form's secondary button into a plain press, without the form's inputs.
+
+    Secondary buttons have the name `other`. Any other form is returned unchanged.
+    """
     if "other" not in form:
         return form
-    return {"press": form["other"], **{name: form[name] for name in _OF_PAGE if name in form}}
+    return {"press": form["other"], **{name: form[name] for name in _PAGE_FIELDS if name in form}}
 
 
 def parse_form(form: Mapping[str, str]) -> tuple[str, Args]:
-    """Returns the command and its arguments; refuses forms without button, fields or typed text."""
+    """Returns the command and its arguments. Requires exactly one of `press`, `form` and `text`."""
     match [name for name in ("press", "form", "text") if name in form]:
         case ["press"]:
             command, args = parse_button(form["press"])
@@ -81,39 +95,46 @@ def parse_form(form: Mapping[str, str]) -> tuple[str, Args]:
 
 
 def parse_button(value: str) -> tuple[str, Args]:
+    """Returns the command and arguments in a button's value, such as `["join", "training"]`."""
     try:
-        words = json.loads(value)
+        tokens = json.loads(value)
     except (ValueError, RecursionError):
-        words = None
-    if not isinstance(words, list) or not words or not all(isinstance(word, str) for word in words):
+        tokens = None
+    if not isinstance(tokens, list) or not tokens or not all(isinstance(token, str) for token in tokens):
         raise RequestRejected(400, "unknown button")
-    cleaned = [word.replace("\0", "").encode("utf-8", "ignore").decode() for word in words]
+    # JSON escapes can contain NUL characters and lone surrogates. Both are removed.
+    cleaned = [token.replace("\0", "").encode("utf-8", "ignore").decode() for token in tokens]
     return cleaned[0], Args.from_button(*cleaned[1:])
 
 
 def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
-    """Merges hidden values, inputs and ticked boxes, in this order.
+    """Merges hidden values, inputs and ticked checkboxes, in this order.
 
-    Boxes are called tick-NUMBER-FIELD, so that their names are unique. Each adds its value to the field.
-    A box called except-NUMBER-FIELD takes its value out of the field instead.
+    Checkboxes are called `tick-NUMBER-FIELD`, so that their names are unique. Each adds its value to the
+    comma-separated list in FIELD. One called `except-NUMBER-FIELD` removes its value instead.
     """
-    carried = {name.removeprefix("arg-"): value for name, value in form.items() if name.startswith("arg-")}
-    filled = {
+    hidden_values = {
+        name.removeprefix("arg-"): value for name, value in form.items() if name.startswith("arg-")
+    }
+    inputs = {
         name.removeprefix("field-"): replace_emoji_names(value)
         for name, value in form.items()
         if name.startswith("field-")
     }
     for name, value in form.items():
-        if tick := _TICK.fullmatch(name):
-            others = [other for other in filled.get(tick[2], "").split(",") if other != value]
-            filled[tick[2]] = ",".join(filter(None, (*others, value if tick[1] == "tick" else "")))
-    return read_submitted_values(carried | filled)
+        if checkbox := _CHECKBOX_NAME.fullmatch(name):
+            others = [other for other in inputs.get(checkbox[2], "").split(",") if other != value]
+            inputs[checkbox[2]] = ",".join(filter(None, (*others, value if checkbox[1] == "tick" else "")))
+    return read_submitted_values(hidden_values | inputs)
 
 
-def request_id(form: Mapping[str, str]) -> str:
-    """Identifies a form, so that it only counts once if it is sent twice. Any change gives another id."""
-    once = form.get("once", "")
-    if not _ONCE.fullmatch(once):
+def build_idempotency_key(form: Mapping[str, str]) -> str:
+    """Returns a key with which a form that is sent twice counts only once.
+
+    The key consists of the page's nonce and a hash of all fields, so any change gives another key.
+    """
+    nonce = form.get("once", "")
+    if not _NONCE.fullmatch(nonce):
         raise RequestRejected(400, "unknown form")
     content = json.dumps(sorted(form.items()), ensure_ascii=True)
-    return f"{once}{hash_text(content)[:24]}"
+    return f"{nonce}{hash_text(content)[:24]}"

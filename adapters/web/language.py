@@ -1,4 +1,4 @@
-"""The buttons on every page that change its language."""
+"""Handles the buttons on every page that change its language."""
 
 from __future__ import annotations
 
@@ -9,24 +9,29 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from adapters.web.site import Site
-from adapters.web.visits import LANGUAGE_COOKIE, own_path
+from adapters.web.visits import LANGUAGE_COOKIE, sanitise_path
 from bot.requests import Args
 
-A_YEAR = 365 * 24 * 3600
+COOKIE_LIFETIME_SECONDS = 365 * 24 * 3600
 
 
 def routes(site: Site) -> list[Route]:
-    async def change(request: HttpRequest) -> Response:
-        """Leads back to the page. The choice is stored for a member, or in a visitor's browser."""
-        visit = await site.visit(request)
+    async def change_language(request: HttpRequest) -> Response:
+        """Stores the choice for a member, or in a visitor's cookie, and redirects back to the page."""
+        visit = await site.start_visit(request)
         form = await (site.read_form(request, visit) if visit.session else site.read_unchecked_form(request))
-        language, response = form.get("language", ""), site.redirect(own_path(form.get("page", "")) or "/")
+        language, response = (
+            form.get("language", ""),
+            site.redirect(sanitise_path(form.get("page", "")) or "/"),
+        )
         if language not in visit.languages:
             return response
         if visit.session:
-            await site.dispatch(visit.request(secrets.token_hex(16), "language", Args.from_button(language)))
+            await site.dispatch(
+                visit.build_request(secrets.token_hex(16), "language", Args.from_button(language))
+            )
         else:
-            site.remember(response, LANGUAGE_COOKIE, language, A_YEAR)
+            site.set_cookie(response, LANGUAGE_COOKIE, language, COOKIE_LIFETIME_SECONDS)
         return response
 
-    return [site.route_form("/language", change, "/")]
+    return [site.route_form("/language", change_language, "/")]

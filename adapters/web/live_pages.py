@@ -1,4 +1,13 @@
-"""Draws what each kind of open page would show now, and reads the counts on it."""
+"""Computes the current state of each kind of page that gets live updates.
+
+While a page is open, `live_rounds.py` calls its `Refresh` function and compares the result with the previous
+state. A page can have two kinds of live content:
+
+- Live parts are sections whose HTML is replaced when it changes.
+- Counts are small values that change often, such as a vote's turnout. They are sent separately.
+
+The desk is the secretariat's page, and the screen is the view of a meeting that is projected in the hall.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +21,8 @@ from adapters.web.pages.home import fingerprint_home
 from adapters.web.parts import hall
 from adapters.web.parts.chair_desk import build_chair_desk
 from adapters.web.parts.vote_panel import describe_turnout
-from adapters.web.sharing import share
 from adapters.web.site import Site
+from adapters.web.snapshot_cache import build_once
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.profiles import Kind
@@ -26,111 +35,136 @@ from bot.prompts.arrivals import count_recent_deliveries
 from bot.prompts.cards.desk import describe_progress
 
 Count = Mapping[str, int | str]
+"""The values of one count by name, which the page's script puts into the HTML."""
 
 
 @dataclass(frozen=True, slots=True)
 class PageState:
-    """What a page shows. It gets news when `shown` changes."""
+    """What a page shows at one moment."""
 
-    shown: str
-    counts: Collection[str] = ()
-    """the keys of its counts"""
+    fingerprint: str
+    """Identifies the content, usually by the hashes of its live parts. A change is sent to the browser."""
+    count_keys: Collection[str] = ()
+    """The keys of the counts on the page; see `read_count`."""
     parts: Mapping[str, str] = field(default_factory=dict)
-    """the HTML of its live parts, by id"""
-    is_eager: bool = False
-    """whether somebody else's check-in or ballot can change more than its counts"""
+    """The HTML of the live parts, by id."""
+    refreshes_every_round: bool = False
+    """Whether somebody else's check-in or ballot can change more than the page's counts."""
     is_sending: bool = False
-    """whether its counts change without an event"""
+    """Whether it shows messages that are being sent. Their counts change without an event in the log."""
     source: object = None
-    """everything from which the parts were rendered"""
+    """The data from which the parts were rendered. While it is the same, they need no rendering."""
 
 
-Draw = Callable[[Transaction, Visit, PageState], PageState | None]
-"""Draws a page again after its last state; None if the reader cannot have it."""
+Refresh = Callable[[Transaction, Visit, PageState], PageState | None]
+"""Returns a page's new state, given its previous one. Returns None if the reader cannot have the page."""
 
 
-def choose_page(site: Site, visit: Visit) -> Draw:
-    """The kind of page that the query of a stream names."""
+def choose_refresh(site: Site, visit: Visit) -> Refresh:
+    """Returns the function for the page that the event stream's query names, such as `?meeting=3`."""
     query = visit.query
-    if "desk" in query and visit.runs:
-        return _draw_desk
+    if "desk" in query and visit.can_administer:
+        return _refresh_desk
     if "meeting" in query:
-        return partial(_draw_meeting, site, read_number(query["meeting"]))
+        return partial(_refresh_meeting, site, read_number(query["meeting"]))
     if "screen" in query:
-        return partial(_draw_screen, site, read_number(query["screen"]))
+        return partial(_refresh_screen, site, read_number(query["screen"]))
     if "vote" in query:
-        return partial(_draw_vote, read_number(query["vote"]))
-    return _draw_home
+        return partial(_refresh_vote, read_number(query["vote"]))
+    return _refresh_home
 
 
-def _draw_desk(tx: Transaction, visit: Visit, last: PageState) -> PageState | None:
-    if not visit.runs:
+def _refresh_desk(tx: Transaction, visit: Visit, previous: PageState) -> PageState | None:
+    if not visit.can_administer:
         return None
-    sendings = share(tx, count_recent_deliveries)
+    sendings = build_once(tx, count_recent_deliveries)
     keys = [key for key, _ in describe_progress(sendings, visit.l10n)]
-    return PageState(last.shown, keys, is_eager=True, is_sending=any(one.is_under_way for one in sendings))
+    return PageState(
+        previous.fingerprint,
+        keys,
+        refreshes_every_round=True,
+        is_sending=any(sending.is_under_way for sending in sendings),
+    )
 
 
-def _draw_home(tx: Transaction, visit: Visit, _: PageState) -> PageState:
-    numbers = [vote.id for vote in share(tx, list_open_votes)]
-    return PageState(fingerprint_home(tx, expect(visit.member), numbers), [str(number) for number in numbers])
+def _refresh_home(tx: Transaction, visit: Visit, _: PageState) -> PageState:
+    vote_ids = [vote.id for vote in build_once(tx, list_open_votes)]
+    return PageState(
+        fingerprint_home(tx, expect(visit.member), vote_ids), [str(vote_id) for vote_id in vote_ids]
+    )
 
 
-def _draw_vote(number: int, _tx: Transaction, _visit: Visit, last: PageState) -> PageState:
-    return PageState(last.shown, (str(number),))
+def _refresh_vote(number: int, _tx: Transaction, _visit: Visit, previous: PageState) -> PageState:
+    return PageState(previous.fingerprint, (str(number),))
 
 
-def _draw_meeting(
-    site: Site, number: int, tx: Transaction, visit: Visit, last: PageState
+def _refresh_meeting(
+    site: Site, number: int, tx: Transaction, visit: Visit, previous: PageState
 ) -> PageState | None:
+    """Refreshes the chair's desk if the reader gets one, and otherwise the meeting's ordinary page."""
     path = f"/meetings/{number}"
     back = f"{path}?view=agenda" if visit.query.get("view") == "agenda" else path
-    visit = replace(visit, path=path, back=back)
+    visit = replace(visit, path=path, return_path=back)
     if desk := build_chair_desk(tx, number, visit):
-        return replace(_render(tx, site, "chair_desk.html", desk, visit), is_eager=True)
-    page = meeting.build_live_parts(tx, number, visit, mails=site.mails)
+        return replace(_render_state(tx, site, "chair_desk.html", desk, visit), refreshes_every_round=True)
+    page = meeting.build_live_parts(tx, number, visit, mails=site.can_send_email)
     if page is None:
         return None
+    # The time is rounded down, so that time alone causes only one rendering an hour.
     source = (page, replace(visit, now=tx.now.replace(minute=0, second=0, microsecond=0)))
-    if source == last.source:
-        return last
-    return replace(_render(tx, site, "meeting.html", page, visit), source=source)
+    if source == previous.source:
+        return previous
+    return replace(_render_state(tx, site, "meeting.html", page, visit), source=source)
 
 
-def _draw_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: PageState) -> PageState | None:
-    return share(tx, _render_screen, site, number, visit.anonymous)
+def _refresh_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: PageState) -> PageState | None:
+    """Renders the screen once for all readers with the same language and time zone."""
+    return build_once(tx, _render_screen, site, number, visit.anonymous)
 
 
 def _render_screen(tx: Transaction, site: Site, number: int, visit: Visit) -> PageState | None:
     page = screen.build_page(tx, number, visit)
-    return replace(_render(tx, site, "screen.html", page, visit), is_eager=True) if page else None
+    return (
+        replace(_render_state(tx, site, "screen.html", page, visit), refreshes_every_round=True)
+        if page
+        else None
+    )
 
 
-def _render(tx: Transaction, site: Site, template: str, page: Content, visit: Visit) -> PageState:
-    html = site.make_renderer(visit)
-    text = site.render(visit, template, html, {"page": page})
-    if visit.member and (refused := site.find_refused(tx, visit.member, html.offered)):
-        html = site.make_renderer(visit)
-        html.refused = refused
-        text = site.render(visit, template, html, {"page": page})
-    return PageState(html.shown, live_parts.list_counts(text), html.parts)
+def _render_state(tx: Transaction, site: Site, template: str, page: Content, visit: Visit) -> PageState:
+    """Renders a page, and returns its state. A second pass omits buttons that the reader would be refused."""
+    renderer = site.make_renderer(visit)
+    text = site.render_html(visit, template, renderer, {"page": page})
+    if visit.member and (refused_buttons := site.find_refused(tx, visit.member, renderer.offered_buttons)):
+        renderer = site.make_renderer(visit)
+        renderer.refused_buttons = refused_buttons
+        text = site.render_html(visit, template, renderer, {"page": page})
+    return PageState(renderer.part_hashes, live_parts.list_count_keys(text), renderer.parts)
 
 
-def read_count(tx: Transaction, site: Site, key: str, visit: Visit, *, is_whole: bool) -> Count | None:
-    """The count with this key, if it still exists. A long list of names is only read if it `is_whole`."""
+def read_count(
+    tx: Transaction, site: Site, key: str, visit: Visit, *, reads_long_lists: bool
+) -> Count | None:
+    """Returns the count with this key, or None if there is nothing to send.
+
+    - "room-3": who is present at meeting 3, and whether that is a quorum.
+    - "names-3": its list of participants. In a large community this is only read with `reads_long_lists`.
+    - "12": the turnout of vote 12, while it is open.
+    - "reminders" or "invitations": how far the sending of these has come.
+    """
     l10n = visit.l10n
     match key.split("-"):
         case ["room", number]:
-            return hall.describe_gathering(tx, read_meeting(tx, int(number)), l10n)
+            return hall.describe_attendance(tx, read_meeting(tx, int(number)), l10n)
         case ["names", number]:
-            held = read_meeting(tx, int(number))
-            if not is_whole and not hall.has_few_members(tx):
+            current_meeting = read_meeting(tx, int(number))
+            if not reads_long_lists and not hall.has_few_members(tx):
                 return None
-            names = share(tx, render_participant_list, held, l10n)
+            names = build_once(tx, render_participant_list, current_meeting, l10n)
             return {"html": site.make_renderer(visit).elements(tuple(names), 3)}
         case [number] if number.isdigit():
             vote = find_open_vote(tx, int(number))
             return describe_turnout(tx, vote, l10n) if vote and vote.rule.kind is not Kind.CONSENSUS else None
         case _:
-            words = dict(describe_progress(share(tx, count_recent_deliveries), l10n))
-            return {"said": words[key]} if key in words else None
+            progress_texts = dict(describe_progress(build_once(tx, count_recent_deliveries), l10n))
+            return {"said": progress_texts[key]} if key in progress_texts else None

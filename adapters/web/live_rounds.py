@@ -1,4 +1,12 @@
-"""Finds out from one snapshot what is new for each open page."""
+"""Computes one round of live updates: what to send to each open page, from one database snapshot.
+
+`live_updates.py` calls `read_updates` after data has changed, and at regular intervals (the heartbeat). A
+page gets two kinds of server-sent events: `turnout` with the counts that have changed, such as the number of
+ballots, and `news` with the HTML of the sections that have changed.
+
+Rendering is expensive. If the community's event log shows only check-ins, sign-ups and ballots since the last
+round, most pages are only rendered for members of the organisations that caused them.
+"""
 
 from __future__ import annotations
 
@@ -10,82 +18,114 @@ from functools import partial
 from starlette.requests import Request as HttpRequest
 
 from adapters.web import live_parts, session
-from adapters.web.live_pages import Count, Draw, PageState, read_count
-from adapters.web.sharing import share
+from adapters.web.live_pages import Count, PageState, Refresh, read_count
 from adapters.web.site import Site
+from adapters.web.snapshot_cache import build_once
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.facts.page_parts import render_or_default
 from bot.ports import Transaction
 
-FREQUENT = frozenset({"checked-in", "registered", "ballot-cast"})
-"""Events that a whole hall causes. Other organisations see them only in counts, and they end no right."""
-MOST_EVENTS = 2000
-"""After more events it is cheaper to draw every page than to read them."""
-STILL_CONNECTED = "data:\n\n"
+FREQUENT_EVENT_KINDS = frozenset({"checked-in", "registered", "ballot-cast"})
+"""Events that everybody in a hall causes.
+
+Other organisations only see them in counts, and they take no permission away from anybody.
+"""
+MAX_EVENTS_PER_ROUND = 2000
+"""With more new events, it is cheaper to refresh every page than to read the events."""
+KEEP_ALIVE_EVENT = "data:\n\n"
+"""An empty event. It ends each update, and shows the page's script that it is still connected."""
 
 
 @dataclass(frozen=True, slots=True)
 class OpenPage:
-    """A page in a browser, with everything that it has got so far."""
+    """A page that is open in a browser, with everything that has been sent to it so far."""
 
     request: HttpRequest
+    """The request that opened the event stream."""
     visit: Visit
-    draw: Draw
+    refresh: Refresh
     state: PageState
     counts: Mapping[str, Count] = field(default_factory=dict)
+    """The latest value that was sent of each count, by key."""
     is_new: bool = True
+    """Whether the page has not been in a round yet."""
 
 
-Update = tuple[OpenPage, str]
-"""A page as it is after a round, and the events to send to it. These are empty if nothing is new."""
+PageUpdate = tuple[OpenPage, str]
+"""A page as it is after a round, and the events to send to it. The text is empty if nothing is new."""
 
 
 def read_updates(
-    tx: Transaction, site: Site, pages: Sequence[OpenPage], seen: int, *, is_heartbeat: bool
-) -> tuple[int, list[Update | None]]:
-    """Returns the size of the log, which was `seen` before, and each page's update. None ends a stream."""
+    tx: Transaction, site: Site, pages: Sequence[OpenPage], previous_size: int, *, is_heartbeat: bool
+) -> tuple[int, list[PageUpdate | None]]:
+    """Returns the size of the event log, and an update for each page.
+
+    `previous_size` is the size that the last round returned. An update is None if the page's stream must end:
+    the reader has lost access, or rendering has failed.
+    """
     size = tx.record.size()
-    acting = None if is_heartbeat else _find_acting_organisations(tx, seen, size)
-    steps = (partial(_update, tx, site, page, acting, is_heartbeat=is_heartbeat) for page in pages)
+    organisation_ids = None if is_heartbeat else _find_acting_organisations(tx, previous_size, size)
+    steps = (
+        partial(_build_page_update, tx, site, page, organisation_ids, is_heartbeat=is_heartbeat)
+        for page in pages
+    )
     return size, [render_or_default(step, None) for step in steps]
 
 
-def _find_acting_organisations(tx: Transaction, seen: int, size: int) -> set[int | None] | None:
-    """The organisations that have caused the new events; None if these may concern everybody."""
-    if not 0 <= size - seen <= MOST_EVENTS:
+def _find_acting_organisations(tx: Transaction, previous_size: int, size: int) -> set[int | None] | None:
+    """Returns the ids of the organisations that caused the new events.
+
+    Returns None if the events may concern everybody.
+    """
+    if not 0 <= size - previous_size <= MAX_EVENTS_PER_ROUND:
         return None
-    events = tx.log.list_numbered(seen)
-    if any(event.kind not in FREQUENT for event in events):
+    events = tx.log.list_numbered(previous_size)
+    if any(event.kind not in FREQUENT_EVENT_KINDS for event in events):
         return None
     return {tx.people.member(event.actor_id).organisation_id for event in events if event.actor_id}
 
 
-def _update(
-    tx: Transaction, site: Site, page: OpenPage, acting: set[int | None] | None, *, is_heartbeat: bool
-) -> Update | None:
-    """A stream can outlast its session and its reader's rights, so both are read again."""
-    is_concerned = acting is None or expect(page.visit.member).organisation_id in acting
-    is_drawn = is_concerned or page.is_new or page.state.is_eager
-    visit = site.build_visit(tx, page.request) if is_drawn else page.visit
-    if not visit.sees or session.find(tx, visit.token) is None:
+def _build_page_update(
+    tx: Transaction,
+    site: Site,
+    page: OpenPage,
+    organisation_ids: set[int | None] | None,
+    *,
+    is_heartbeat: bool,
+) -> PageUpdate | None:
+    """Returns the update for one page, or None if its stream must end.
+
+    `organisation_ids` says whose members are affected by the new events; None means everybody. A stream can
+    outlast its session and its reader's permissions, so both are checked again.
+    """
+    is_affected = organisation_ids is None or expect(page.visit.member).organisation_id in organisation_ids
+    needs_refresh = is_affected or page.is_new or page.state.refreshes_every_round
+    visit = site.build_visit(tx, page.request) if needs_refresh else page.visit
+    if not visit.is_confirmed or session.find(tx, visit.token) is None:
         return None
-    state = page.draw(tx, visit, page.state) if is_drawn else page.state
+    state = page.refresh(tx, visit, page.state) if needs_refresh else page.state
     if state is None:
         return None
-    fresh = _read_fresh_counts(tx, site, page, visit, state, is_whole=is_heartbeat)
-    events = f"event: turnout\ndata: {json.dumps(fresh)}\n\n" if fresh else ""
-    if state.shown != page.state.shown:
-        parts = live_parts.select_changed(state.parts, page.state.shown)
-        events += f"id: {state.shown}\nevent: news\ndata: {json.dumps(parts)}\n\n"
+    changed_counts = _read_changed_counts(tx, site, page, visit, state, reads_long_lists=is_heartbeat)
+    events = f"event: turnout\ndata: {json.dumps(changed_counts)}\n\n" if changed_counts else ""
+    if state.fingerprint != page.state.fingerprint:
+        parts = live_parts.select_changed_parts(state.parts, page.state.fingerprint)
+        events += f"id: {state.fingerprint}\nevent: news\ndata: {json.dumps(parts)}\n\n"
     if events or is_heartbeat or page.is_new:
-        events += STILL_CONNECTED
-    return replace(page, visit=visit, state=state, counts={**page.counts, **fresh}, is_new=False), events
+        events += KEEP_ALIVE_EVENT
+    return replace(
+        page, visit=visit, state=state, counts={**page.counts, **changed_counts}, is_new=False
+    ), events
 
 
-def _read_fresh_counts(
-    tx: Transaction, site: Site, page: OpenPage, visit: Visit, state: PageState, *, is_whole: bool
+def _read_changed_counts(
+    tx: Transaction, site: Site, page: OpenPage, visit: Visit, state: PageState, *, reads_long_lists: bool
 ) -> dict[str, Count]:
-    anybody = replace(visit.anonymous, now=tx.now)
-    counts = {key: share(tx, read_count, site, key, anybody, is_whole=is_whole) for key in state.counts}
+    """Returns the counts that differ from those last sent. Similar readers share each read."""
+    anonymous_visit = replace(visit.anonymous, now=tx.now)
+    counts = {
+        key: build_once(tx, read_count, site, key, anonymous_visit, reads_long_lists=reads_long_lists)
+        for key in state.count_keys
+    }
     return {key: count for key, count in counts.items() if count and count != page.counts.get(key)}

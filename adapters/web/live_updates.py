@@ -1,4 +1,9 @@
-"""Sends live updates to open pages as server-sent events. Without JavaScript, people reload the page."""
+"""Sends live updates to open pages as server-sent events. Without JavaScript, people reload the page.
+
+Each open page holds a connection to `/chat/events`. `PageHub` limits these connections, and is notified when
+data changes. `PageUpdater` then runs a round: it computes the events for all pages in one read of the store
+(see `live_rounds.py`), and puts them into each page's queue.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +20,7 @@ from starlette.responses import Response, StreamingResponse
 from starlette.routing import Route
 
 from adapters.chat.asgi import RequestRejected
-from adapters.web.live_pages import PageState, choose_page
+from adapters.web.live_pages import PageState, choose_refresh
 from adapters.web.live_rounds import OpenPage, read_updates
 from adapters.web.site import Site
 from bot.domain.expecting import expect
@@ -23,130 +28,148 @@ from bot.sending import log_failure
 
 log = logging.getLogger("plenary.web")
 
-MOST = 500
-"""Open pages per process. Further pages work, but get no updates."""
-MOST_EACH = 5
-"""Open pages per person."""
-PAUSE = 1.0
-"""Shortest pause in seconds between two rounds."""
-HEARTBEAT = 15.0
-"""Seconds after which every page is drawn again, because time passes and some changes have no event."""
-SENDING = 2.0
-"""Seconds between two rounds while messages are being sent, because their progress has no event."""
+MAX_OPEN_PAGES = 500
+"""The limit per process. Further pages work, but get no updates."""
+MAX_OPEN_PAGES_PER_PERSON = 5
+MIN_PAUSE_SECONDS = 1.0
+"""The shortest pause between two rounds."""
+HEARTBEAT_SECONDS = 15.0
+"""How often every page is refreshed in any case, because time passes and some changes log no event."""
+SENDING_POLL_SECONDS = 2.0
+"""The wait for the next round while a page shows messages being sent. Their progress logs no event."""
 _HEADERS = {"cache-control": "no-store", "x-accel-buffering": "no"}
-_SHOWN = re.compile(r"[\w-]*", re.ASCII)
+_FINGERPRINT = re.compile(r"[\w-]*", re.ASCII)
 
-Outbox = asyncio.Queue[str | None]
+EventQueue = asyncio.Queue[str | None]
 """The events on their way to one page. None ends its stream."""
 
 
-class Hub:
-    """The open pages of this process. Use it on one event loop only."""
+class PageHub:
+    """Keeps track of the open pages of this process. Use it on one event loop only."""
 
-    def __init__(self, most: int = MOST) -> None:
-        self._most = most
-        self._pages: set[Outbox] = set()
-        self._persons: Counter[Hashable] = Counter()
-        self.woken = asyncio.Event()
-        self.closed = False
+    def __init__(self, max_pages: int = MAX_OPEN_PAGES) -> None:
+        self._max_pages = max_pages
+        self._pages: set[EventQueue] = set()
+        self._pages_per_person: Counter[Hashable] = Counter()
+        self.change_signal = asyncio.Event()
+        self.is_closed = False
 
-    def changed(self) -> None:
-        self.woken.set()
+    def notify_change(self) -> None:
+        """Signals that data has changed, which starts a round."""
+        self.change_signal.set()
 
     def close(self) -> None:
         """Ends the updates of all pages, so that the server can stop."""
-        self.closed = True
-        for outbox in self._pages:
-            outbox.put_nowait(None)
+        self.is_closed = True
+        for queue in self._pages:
+            queue.put_nowait(None)
 
-    def admit(self, person: Hashable) -> None:
-        """Refuses another page if too many are open."""
-        if self.closed or len(self._pages) >= self._most or self._persons[person] >= MOST_EACH:
+    def check_capacity(self, person: Hashable) -> None:
+        """Raises `RequestRejected` if too many pages are open, in total or for this person, or if the hub
+        is closed.
+        """
+        if (
+            self.is_closed
+            or len(self._pages) >= self._max_pages
+            or self._pages_per_person[person] >= MAX_OPEN_PAGES_PER_PERSON
+        ):
             raise RequestRejected(503, "too many open pages", 60)
 
     @contextmanager
-    def register(self, person: Hashable) -> Iterator[Outbox]:
-        """Registers a page of `person` while the block runs."""
-        outbox = Outbox()
-        self._pages.add(outbox)
-        self._persons[person] += 1
+    def register(self, person: Hashable) -> Iterator[EventQueue]:
+        """Registers a page of `person` while the block runs, and yields its queue."""
+        queue = EventQueue()
+        self._pages.add(queue)
+        self._pages_per_person[person] += 1
         try:
-            yield outbox
+            yield queue
         finally:
-            self._pages.discard(outbox)
-            self._persons -= Counter({person: 1})  # the subtraction also removes people without pages
+            self._pages.discard(queue)
+            self._pages_per_person -= Counter(
+                {person: 1}
+            )  # the subtraction also removes people without pages
 
 
-class Follower:
-    """Updates all open pages in rounds, with one read of the store for each. It rests while none is open."""
+class PageUpdater:
+    """Updates all open pages in rounds, with one read of the store per round.
 
-    def __init__(self, site: Site, hub: Hub) -> None:
+    Its background task only runs while a page is open.
+    """
+
+    def __init__(self, site: Site, hub: PageHub) -> None:
         self._site = site
         self._hub = hub
-        self._pages: dict[Outbox, OpenPage] = {}
-        self._seen = 0
-        self._rounds: asyncio.Task[None] | None = None
+        self._pages: dict[EventQueue, OpenPage] = {}
+        self._log_size = 0
+        self._task: asyncio.Task[None] | None = None
 
     async def stream(self, page: OpenPage) -> AsyncIterator[str]:
-        with self._hub.register(expect(page.visit.session).identity) as outbox:
+        """Yields the server-sent events for one page until its stream ends."""
+        with self._hub.register(expect(page.visit.session).identity) as queue:
             if not self._pages:
-                self._rounds = asyncio.create_task(self._repeat())
-            self._pages[outbox] = page
-            self._hub.changed()
+                self._task = asyncio.create_task(self._run_rounds())
+            self._pages[queue] = page
+            self._hub.notify_change()
             try:
                 yield "retry: 5000\n\n"
-                while not self._hub.closed and (events := await outbox.get()):
+                while not self._hub.is_closed and (events := await queue.get()):
                     yield events
             finally:
-                del self._pages[outbox]
+                del self._pages[queue]
                 if not self._pages:
-                    expect(self._rounds).cancel()
+                    expect(self._task).cancel()
 
-    async def _repeat(self) -> None:
+    async def _run_rounds(self) -> None:
         heartbeat_at = time.monotonic()
         while True:
-            self._hub.woken.clear()
-            began = time.monotonic()
-            is_heartbeat = began >= heartbeat_at
+            self._hub.change_signal.clear()
+            started_at = time.monotonic()
+            is_heartbeat = started_at >= heartbeat_at
             if is_heartbeat:
-                heartbeat_at = began + HEARTBEAT
+                heartbeat_at = started_at + HEARTBEAT_SECONDS
             try:
                 await self._update_pages(is_heartbeat=is_heartbeat)
-            except Exception as error:  # noqa: BLE001 - pages say that they are cut off, until a round succeeds
+            except Exception as error:  # noqa: BLE001 - pages show a warning until a round succeeds
                 log_failure(log, "open pages were not updated", error)
-            await asyncio.sleep(max(PAUSE, time.monotonic() - began))  # ballots get at least half of the time
+            # Pause at least as long as the round took, so that ballots get at least half of the time.
+            await asyncio.sleep(max(MIN_PAUSE_SECONDS, time.monotonic() - started_at))
             is_sending = any(page.state.is_sending for page in self._pages.values())
             with suppress(TimeoutError):
-                async with asyncio.timeout(SENDING if is_sending else heartbeat_at - time.monotonic()):
-                    await self._hub.woken.wait()
+                async with asyncio.timeout(
+                    SENDING_POLL_SECONDS if is_sending else heartbeat_at - time.monotonic()
+                ):
+                    await self._hub.change_signal.wait()
 
     async def _update_pages(self, *, is_heartbeat: bool) -> None:
-        """A page that has not taken its last events is left out. A heartbeat brings it up to date."""
-        ready = {outbox: page for outbox, page in self._pages.items() if outbox.empty()}
-        self._seen, updates = await self._site.store.read(
-            lambda tx: read_updates(tx, self._site, [*ready.values()], self._seen, is_heartbeat=is_heartbeat)
+        """Runs one round. It skips pages that still have events queued; a heartbeat updates them later."""
+        ready_pages = {queue: page for queue, page in self._pages.items() if queue.empty()}
+        self._log_size, updates = await self._site.store.read(
+            lambda tx: read_updates(
+                tx, self._site, [*ready_pages.values()], self._log_size, is_heartbeat=is_heartbeat
+            )
         )
-        for outbox, update in zip(ready, updates, strict=True):
+        for queue, update in zip(ready_pages, updates, strict=True):
             if update is None:
-                outbox.put_nowait(None)
-            elif outbox in self._pages:
-                self._pages[outbox], events = update
+                queue.put_nowait(None)
+            elif queue in self._pages:
+                self._pages[queue], events = update
                 if events:
-                    outbox.put_nowait(events)
+                    queue.put_nowait(events)
 
 
-def routes(site: Site, hub: Hub) -> list[Route]:
-    follower = Follower(site, hub)
+def routes(site: Site, hub: PageHub) -> list[Route]:
+    updater = PageUpdater(site, hub)
 
-    async def events(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        if visit.session is None or not visit.sees:
+    async def stream_events(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
+        if visit.session is None or not visit.is_confirmed:
             raise RequestRejected(403, "no events without a sign-in")
-        shown = request.headers.get("last-event-id") or request.query_params.get("shown", "")
-        if not _SHOWN.fullmatch(shown):
+        # The browser says what it already shows. Each `news` event has the page's new fingerprint as its id.
+        fingerprint = request.headers.get("last-event-id") or request.query_params.get("shown", "")
+        if not _FINGERPRINT.fullmatch(fingerprint):
             raise RequestRejected(400, "this page is too old; load it again")
-        hub.admit(visit.session.identity)
-        page = OpenPage(request, visit, choose_page(site, visit), PageState(shown))
-        return StreamingResponse(follower.stream(page), 200, _HEADERS, "text/event-stream")
+        hub.check_capacity(visit.session.identity)
+        page = OpenPage(request, visit, choose_refresh(site, visit), PageState(fingerprint))
+        return StreamingResponse(updater.stream(page), 200, _HEADERS, "text/event-stream")
 
-    return [Route("/chat/events", events)]
+    return [Route("/chat/events", stream_events)]

@@ -16,5 +16,5 @@ class WebMessenger:
         """Does nothing, because pages always show the current state."""
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        """Finds nothing: without the mark “delivered”, a message was never shown."""
+        """Returns "" (not found), because a message is never shown before it is marked as delivered."""
         return ""

@@ -1,4 +1,4 @@
-"""What every response gets: security headers, and compression where it is safe."""
+"""ASGI middleware for every response: security headers, and compression where it is safe."""
 
 from __future__ import annotations
 
@@ -11,67 +11,68 @@ from typing import Any
 from starlette.middleware.gzip import GZipMiddleware
 
 from adapters.chat.asgi import AsgiApp, HttpResponse, Receive, Scope, Send
-from adapters.web.stored_answers import DONE
+from adapters.web.stored_answers import ANSWER_PARAMETER
 
 log = logging.getLogger("plenary.web")
-_POLICY = (
+_CONTENT_SECURITY_POLICY = (
     "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; connect-src 'self'; "
     "form-action 'self'; frame-ancestors 'none'; base-uri 'none'"
 )
-HEADERS = (
-    (b"content-security-policy", _POLICY.encode()),
+SECURITY_HEADERS = (
+    (b"content-security-policy", _CONTENT_SECURITY_POLICY.encode()),
     (b"referrer-policy", b"no-referrer"),
     (b"x-content-type-options", b"nosniff"),
     (b"cross-origin-opener-policy", b"same-origin"),
     (b"cross-origin-resource-policy", b"same-origin"),
 )
-_ONLY_DONE = re.compile(rf"({DONE}=[\w-]+)?".encode())
-_FILE = re.compile(r"(/api/v1)?/files/[0-9]+")
+_SAFE_QUERY = re.compile(rf"({ANSWER_PARAMETER}=[\w-]+)?".encode())
+"""Matches a query that is empty, or only has the token of a form's stored answer."""
+_FILE_PATH = re.compile(r"(/api/v1)?/files/[0-9]+")
 
 
-class Compressed:
-    """Compresses answers, because many connections are slow.
+class CompressionMiddleware:
+    """Compresses responses, because many connections are slow.
 
-    Answers to addresses with a query stay uncompressed. Such a page can repeat words chosen by an attacker,
-    and its compressed size would reveal whether they also occur elsewhere on the page (BREACH). The name of
-    an answer is never repeated.
+    If the URL has a query, the response stays uncompressed. Such a page can repeat text chosen by an
+    attacker, and its compressed size would reveal whether that text also occurs elsewhere on the page
+    (BREACH). The token of a form's stored answer is the exception, because pages never repeat it.
 
-    Members' files stay uncompressed too, so that browsers know their length and can continue a download.
+    Members' files stay uncompressed too, so that browsers know their length and can resume a download.
     """
 
     def __init__(self, app: AsgiApp) -> None:
         self._app = app
-        self._compressing = GZipMiddleware(app, compresslevel=6)  # 9 takes much longer and saves little
+        self._gzip_app = GZipMiddleware(app, compresslevel=6)  # 9 takes much longer and saves little
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        is_safe = _ONLY_DONE.fullmatch(scope.get("query_string", b""))
-        app = self._compressing if is_safe and not _FILE.fullmatch(scope.get("path", "")) else self._app
+        is_safe = _SAFE_QUERY.fullmatch(scope.get("query_string", b""))
+        app = self._gzip_app if is_safe and not _FILE_PATH.fullmatch(scope.get("path", "")) else self._app
         await app(scope, receive, send)
 
 
-class Guard:
-    """Adds the security headers that an answer lacks, and answers if `app` fails before it sends anything."""
+class SecurityMiddleware:
+    """Adds missing security headers, and responds with status 500 if `app` fails before it sends anything."""
 
     def __init__(self, app: AsgiApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        begun = False
+        has_started = False
 
-        async def guard(message: MutableMapping[str, Any]) -> None:
-            nonlocal begun
+        async def send_with_headers(message: MutableMapping[str, Any]) -> None:
+            nonlocal has_started
             if message["type"] == "http.response.start":
-                begun = True
-                given = dict(message.get("headers", ()))
-                missing = (header for header in HEADERS if header[0] not in given)
-                message["headers"] = [*message.get("headers", ()), *missing]
+                has_started = True
+                present_headers = dict(message.get("headers", ()))
+                missing_headers = (header for header in SECURITY_HEADERS if header[0] not in present_headers)
+                message["headers"] = [*message.get("headers", ()), *missing_headers]
             await send(message)
 
         try:
-            await self._app(scope, receive, guard)
+            await self._app(scope, receive, send_with_headers)
         except Exception:
-            if not begun:  # otherwise the error is already logged and answered
+            if not has_started:  # otherwise the error is already logged and answered
                 reference = secrets.token_hex(4)
                 log.exception("page failed", extra={"reference": reference})
                 content = {"error": "something went wrong here", "reference": reference}
-                await HttpResponse.json(content, 500).send(guard)
+                await HttpResponse.json(content, 500).send(send_with_headers)

@@ -1,4 +1,4 @@
-"""Reads a form with files while it arrives. Starlette would first copy every file to the disk."""
+"""Parses a multipart form while it arrives. Starlette's parser would first copy every file to the disk."""
 
 from __future__ import annotations
 
@@ -14,32 +14,37 @@ from adapters.chat.asgi import Disconnected, RequestRejected
 from bot.ports.files import ByteStream
 
 STALL_SECONDS = 120.0
-"""An upload ends if nothing arrives for so long. It may take any time in all."""
-MOST_PARTS = 100
-LONGEST_FIELD = 2000
-"""Bytes of a part that is not a file."""
+"""An upload is aborted if nothing arrives for this long. Its total time is not limited."""
+MAX_PARTS = 100
+MAX_FIELD_BYTES = 2000
+"""The limit for a part that is not a file."""
 _MALFORMED = "not a form with files"
 
 
 @dataclass(frozen=True, slots=True)
 class Part:
+    """The header of one field or file in the form."""
+
     name: str
     filename: str | None
-    """None if the part is not a file, and empty if no file was chosen"""
+    """None if the part is not a file, and empty if no file was chosen."""
 
 
 class MultipartBody:
-    """The parts of a request in their order. It refuses more than `most` bytes."""
+    """Reads the parts of a request in order, and refuses a body of more than `max_bytes`.
 
-    def __init__(self, request: HttpRequest, most: int) -> None:
+    Call `read_part`, then `read_content` or `read_text` for that part, and repeat.
+    """
+
+    def __init__(self, request: HttpRequest, max_bytes: int) -> None:
         self._receive = request.receive
-        self._room = most
+        self._bytes_left = max_bytes
         self._parser = self._make_parser(request.headers.get("content-type", ""))
         self._events: deque[Part | bytes | None] = deque()
-        """each part, then the pieces of its content, then None"""
+        """The parser's unread output. For each part: a `Part`, the chunks of its content, and None."""
         self._header_name = b""
         self._disposition = b""
-        self._parts = 0
+        self._part_count = 0
         self._is_in_part = False
         self._is_complete = False
 
@@ -54,7 +59,7 @@ class MultipartBody:
         return event
 
     async def read_content(self) -> ByteStream:
-        """What is left of the current part."""
+        """Yields the rest of the current part in chunks."""
         while self._is_in_part:
             event = await self._read_event()
             if isinstance(event, bytes):
@@ -63,20 +68,20 @@ class MultipartBody:
                 self._is_in_part = False
 
     async def read_text(self) -> str:
-        """The value of the current part, which is a field."""
+        """Returns the value of the current part, which is a field and not a file."""
         value = b""
-        async for piece in self.read_content():
-            value += piece
-            if len(value) > LONGEST_FIELD:
+        async for chunk in self.read_content():
+            value += chunk
+            if len(value) > MAX_FIELD_BYTES:
                 raise RequestRejected(400, "a field is too long")
         return value.decode(errors="replace")
 
     async def _read_event(self) -> Part | bytes | None:
         while not self._events and not self._is_complete:
-            await self._parse_next_piece()
+            await self._parse_next_chunk()
         return self._events.popleft() if self._events else None
 
-    async def _parse_next_piece(self) -> None:
+    async def _parse_next_chunk(self) -> None:
         try:
             async with asyncio.timeout(STALL_SECONDS):
                 message = await self._receive()
@@ -84,20 +89,20 @@ class MultipartBody:
             raise RequestRejected(408, "the upload has stalled") from None
         if message["type"] == "http.disconnect":
             raise Disconnected
-        piece = message.get("body", b"")
-        self._room -= len(piece)
-        if self._room < 0:
+        chunk = message.get("body", b"")
+        self._bytes_left -= len(chunk)
+        if self._bytes_left < 0:
             raise RequestRejected(413, "too large")
         try:
-            self._parser.write(piece)
+            self._parser.write(chunk)
         except FormParserError:
             raise RequestRejected(400, _MALFORMED) from None
         if not (message.get("more_body") or self._is_complete):
             raise RequestRejected(400, "the end of the form is missing")
 
     def _make_parser(self, content_type: str) -> MultipartParser:
-        kind, options = parse_options_header(content_type)
-        if kind != b"multipart/form-data" or not options.get(b"boundary"):
+        media_type, options = parse_options_header(content_type)
+        if media_type != b"multipart/form-data" or not options.get(b"boundary"):
             raise RequestRejected(415, _MALFORMED)
         try:
             return MultipartParser(
@@ -126,8 +131,8 @@ class MultipartBody:
         self._header_name = b""
 
     def _begin_part(self) -> None:
-        self._parts += 1
-        if self._parts > MOST_PARTS:
+        self._part_count += 1
+        if self._part_count > MAX_PARTS:
             raise RequestRejected(400, "too many parts")
         _, options = parse_options_header(self._disposition)
         self._disposition = b""
@@ -139,5 +144,5 @@ class MultipartBody:
 
 
 def _decode_name(name: bytes) -> str:
-    """Browsers send UTF-8, and escape only quotation marks and line breaks."""
+    """Decodes the name of a field or file. Browsers send UTF-8, and escape only quotes and line breaks."""
     return name.decode(errors="replace").replace("%22", '"').replace("%0D", " ").replace("%0A", " ")

@@ -1,4 +1,8 @@
-"""Renders views as HTML. Each element has a macro in `elements.html`, which escapes all values."""
+"""Renders cards, forms and their elements as HTML.
+
+Each page gets its own `Renderer`, which templates know as `html`: `{{ html.view(card) }}`. The markup itself
+is in the macros of `templates/parts/elements.html`, which escape all values.
+"""
 
 from __future__ import annotations
 
@@ -22,58 +26,65 @@ from adapters.text.directions import isolate_rtl_spans
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from adapters.text.times import format_local_time
-from adapters.web.live_parts import name_parts
+from adapters.web.live_parts import hash_parts
 from bot import views
 from bot.files.cards import upload_button
 from bot.home.commands.files import ADD_FILE_COMMAND
 from bot.phrases import Localizer
 from bot.votes.cards.ballot_forms import name_preview_button
 
-MOST_RANKS = 7
-"""Number of ranks that fit next to each other. With more options, each gets a list."""
-BESIDE = 20
-"""Characters of a label that fit next to a bar. Longer labels are placed above it."""
-DEEPEST = 6
-"""The deepest heading in HTML."""
+MAX_RANKS_IN_ROW = 7
+"""How many ranks fit side by side. In a ranking with more options, each option gets a drop-down list."""
+MAX_BAR_LABEL_LENGTH = 20
+"""How many characters fit next to a bar of a chart. Longer labels are placed above it."""
+MAX_HEADING_LEVEL = 6
 
 # http or https with a host, or a path on our site. “//host” would lead to another site.
-ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
+LINKABLE_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
 
-_VOTING = ("vote", "answer")
+_BALLOT_COMMANDS = ("vote", "answer")
 """Commands whose buttons are the answers of a ballot, which all look alike."""
 
-_PROSE = HtmlAttributes(
+_PROSE_CLASSES = HtmlAttributes(
     heading=' class="title"', box=' class="box"', frame=' class="wide"', table=' class="figures"',
     figure=' class="end"',
 )  # fmt: skip
+"""The CSS classes for the HTML of a member's text."""
 
-_DAY = r"\d{4}-\d\d-\d\d"
+_DATE_PATTERN = r"\d{4}-\d\d-\d\d"
 _PICKERS = {
-    "moment": ("datetime-local", re.compile(rf"{_DAY}T\d\d:\d\d")),
-    "day": ("date", re.compile(_DAY)),
+    "moment": ("datetime-local", re.compile(rf"{_DATE_PATTERN}T\d\d:\d\d")),
+    "day": ("date", re.compile(_DATE_PATTERN)),
 }
-"""The browser's inputs for a whole time or day, and the values they accept. Other values stay plain text."""
+"""For each kind of value, the type of the browser's input and the format that it accepts.
+
+A value in another format gets a plain text input.
+"""
 
 
 @dataclass(frozen=True, slots=True)
-class Keys:
-    """Hidden values of every form: the session's form token and a number that is used once."""
+class HiddenFields:
+    """The hidden fields of every form on a page. The attributes have the names of these fields."""
 
     token: str
+    """The CSRF token of the session."""
     once: str
+    """A nonce, with which a form that is sent twice counts only once."""
     at: str = ""
-    """the page's path, if it can show the form again"""
+    """Identifies the page, such as "votes/12", if it can show a refused form again."""
     back: str = ""
-    """the page to which a button leads back"""
+    """The path to return to after the form is sent."""
 
 
 @dataclass(frozen=True, slots=True)
 class Reader:
+    """The language, time zone and current time for which a page is rendered."""
+
     l10n: Localizer
     zone: str
     now: datetime | None = None
 
-    def time(self, at: datetime) -> str:
+    def format_time(self, at: datetime) -> str:
         """Formats a time in the reader's zone, which the page names at the bottom."""
         return format_local_time(at, self.zone, self.language, self.now)
 
@@ -83,63 +94,75 @@ class Reader:
 
 
 class Renderer:
-    """Renders the views of one page. All results are safe HTML."""
+    """Renders the views of one page. All results are safe HTML.
 
-    def __init__(self, environment: Environment, reader: Reader, keys: Keys | None, root: str) -> None:
+    `keys` is None for a page without forms and buttons. `root` is the path prefix of the site, usually empty.
+    """
+
+    def __init__(
+        self, environment: Environment, reader: Reader, keys: HiddenFields | None, root: str
+    ) -> None:
         self._environment = environment
         self._macros = environment.get_template("parts/elements.html").module
         self._reader = reader
         self.keys = keys
         self._root = root
-        self._numbers = count(1)
-        self.unsent: tuple[str, Mapping[str, str]] = ("", {})
-        """the command and the fields of a form on this page that was refused"""
+        self._input_numbers = count(1)
+        self.refused_inline_form: tuple[str, Mapping[str, str]] = ("", {})
+        """The command and fields of a form on this page that was refused. `command_form` refills it."""
         self.people: tuple[tuple[str, str], ...] = ()
-        """the people whom the forms of this page offer, as (value, label) pairs"""
-        self.unused: frozenset[str] = frozenset()
-        """the commands that get no button"""
+        """The options for inputs that take a person, as (value, label) pairs."""
+        self.hidden_commands: frozenset[str] = frozenset()
+        """The commands that get no button, because the community does not use them."""
         self.parts: dict[str, str] = {}
-        """the live parts that are rendered so far, by id"""
-        self.offered: set[views.Button] = set()
-        """the buttons that are rendered so far, except the answers of ballots"""
-        self.refused: set[views.Button] = set()
-        """the buttons to leave out, because the reader would be refused"""
-        self._is_filled = False
-        self._moments = 0
+        """The HTML of the live parts that have been rendered so far, by id."""
+        self.offered_buttons: set[views.Button] = set()
+        """The buttons that have been rendered so far, except the answers of ballots."""
+        self.refused_buttons: set[views.Button] = set()
+        """The buttons to leave out, because the reader would be refused."""
+        self._has_primary_button = False
+        self._moment_count = 0
+        """How many `Moment` spans have been rendered. It tells `render_once` whether a part has any."""
         self._form_id = ""
 
     def clone(self) -> Renderer:
         """Returns a second renderer for the same page. Call it before this one has rendered anything."""
         other = Renderer(self._environment, self._reader, self.keys, self._root)
-        other.unsent = self.unsent
+        other.refused_inline_form = self.refused_inline_form
         other.people = self.people
-        other.unused = self.unused
+        other.hidden_commands = self.hidden_commands
         return other
 
-    def live(self, part_id: str, caller: Callable[[], str]) -> str:
-        """Notes the content of an element that follows changes: `{% call html.live("now") %}`."""
+    def live_part(self, part_id: str, caller: Callable[[], str]) -> str:
+        """Renders and records a live part, a section that is replaced while the page is open.
+
+        Templates use it as `{% call html.live_part("now") %}`.
+        """
         self.parts[part_id] = caller()
         return self.parts[part_id]
 
     @property
-    def shown(self) -> str:
-        return name_parts(self.parts)
+    def part_hashes(self) -> str:
+        """The hashes of the live parts. The browser sends them back, and gets the parts that have changed."""
+        return hash_parts(self.parts)
 
     def attach_buttons(self, form_id: str) -> None:
         """Makes all later buttons send the form `form_id`, so that none loses what was typed in it."""
         self._form_id = form_id
 
     def render_default_button(self) -> str:
-        """An unseen button for the top of the page, because Enter presses a form's first button."""
-        return self._call("default_button", form_id=self._form_id) if self._form_id else ""
+        """Renders an invisible button for the top of the page, because Enter presses a form's first
+        button.
+        """
+        return self._call_macro("default_button", form_id=self._form_id) if self._form_id else ""
 
     def view(self, view: views.View, level: int = 2) -> str:
         """Renders a card or form as an article with a heading of `level`."""
         match view:
             case views.Card():
                 body = self.elements(view.body, level + 1)
-                return self._call(
-                    "card", title=view.title, lang=self._lang(view.language), level=level, body=body
+                return self._call_macro(
+                    "card", title=view.title, lang=self._lang_attribute(view.language), level=level, body=body
                 )
             case views.Form():
                 return self.form(view, level)
@@ -148,64 +171,77 @@ class Renderer:
 
     def elements(self, elements: tuple[views.Element, ...], level: int = 3) -> str:
         """Renders elements; headings among them have this `level`."""
-        return self._join(self._render_element(element, min(level, DEEPEST)) for element in elements)
+        return self._join(
+            self._render_element(element, min(level, MAX_HEADING_LEVEL)) for element in elements
+        )
 
-    def share(self, rendered: dict[Hashable, str], name: Hashable, caller: Callable[[], str]) -> str:
-        """Renders a part once for all who have the same `rendered`: `{% call html.share(kept, "agenda") %}`.
+    def render_once(self, cache: dict[Hashable, str], name: Hashable, caller: Callable[[], str]) -> str:
+        """Renders a part once for all readers who share `cache`, and keeps it there under `name`.
 
-        The part must show nothing about its reader. If it has a `Moment`, each time zone gets its own.
-        It has no forms or buttons, because they contain a token of one reader.
+        Templates use it as `{% call html.render_once(cache, "agenda") %}`. The part must show nothing about
+        its reader. If it has a `Moment`, each time zone gets its own copy. Forms and buttons are left out,
+        because they contain the token of one reader.
         """
-        local = (name, self._reader.zone)
-        if name in rendered:
-            return rendered[name]
-        if local in rendered:
-            self._moments += 1  # for a shared part around this one
-            return rendered[local]
+        zone_key = (name, self._reader.zone)
+        if name in cache:
+            return cache[name]
+        if zone_key in cache:
+            self._moment_count += 1  # an enclosing cached part depends on the zone too
+            return cache[zone_key]
         keys = self.keys
-        moments = self._moments
+        moments_before = self._moment_count
         self.keys = None
         try:
             html = caller()
         finally:
             self.keys = keys
-        rendered[name if self._moments == moments else local] = html
+        cache[name if self._moment_count == moments_before else zone_key] = html
         return html
 
     def spans(self, spans: views.Spans) -> str:
-        """Renders a text that may itself be part of a link."""
+        """Renders a text without turning its URLs into links, so that it can be part of a link."""
         return self._join(self._render_span(span) for span in isolate_rtl_spans(spans))
 
-    def linking(self, spans: views.Spans) -> str:
-        """Renders a text and turns addresses in it into links."""
+    def spans_with_links(self, spans: views.Spans) -> str:
+        """Renders a text, and turns the URLs in it into links."""
         return self._join(self._render_span(span) for span in prepare_paragraph(spans))
 
     def _render_element(self, element: views.Element, level: int) -> str:
         match element:
             case views.Text(picture=views.Picture(link=link)):
-                return self._call("picture", name=link.text, url=self._find_own_path(link.url))
+                return self._call_macro("picture", name=link.text, url=self._to_local_path(link.url))
             case views.Text(spans=spans, language=language, style=style):
-                name = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
-                level = min(level + (style is views.Style.SUBHEADING), DEEPEST)
-                return self._call(
-                    name, spans=self.linking(spans), style=style.value, lang=self._lang(language), level=level
+                macro = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
+                level = min(level + (style is views.Style.SUBHEADING), MAX_HEADING_LEVEL)
+                return self._call_macro(
+                    macro,
+                    spans=self.spans_with_links(spans),
+                    style=style.value,
+                    lang=self._lang_attribute(language),
+                    level=level,
                 )
             case views.Prose():
                 return render_prose(element)
             case views.Fields(pairs=pairs, language=language):
-                rows = [(label, self.linking(value)) for label, value in pairs]
-                return self._call("fields", rows=rows, lang=self._lang(language))
+                rows = [(label, self.spans_with_links(value)) for label, value in pairs]
+                return self._call_macro("fields", rows=rows, lang=self._lang_attribute(language))
             case views.Table():
                 return self._render_table(element)
             case views.Chart(title=title, bars=bars, language=language):
-                most = max((number for _, number in bars), default=0)
-                measured = [(label, number, _measure_bar(number, most)) for label, number in bars]
-                long = any(len(label) > BESIDE for label, _ in bars)
-                return self._call("chart", title=title, bars=measured, lang=self._lang(language), long=long)
+                highest = max((number for _, number in bars), default=0)
+                measured_bars = [(label, number, _measure_bar(number, highest)) for label, number in bars]
+                has_long_label = any(len(label) > MAX_BAR_LABEL_LENGTH for label, _ in bars)
+                return self._call_macro(
+                    "chart",
+                    title=title,
+                    bars=measured_bars,
+                    lang=self._lang_attribute(language),
+                    long=has_long_label,
+                )
             case views.OptionRows():
                 return self._render_options(element)
             case views.Divider():
-                return self._call("divider")
+                return self._call_macro("divider")
             case views.Actions(buttons=buttons):
                 return self.actions(buttons)
             case _:
@@ -226,28 +262,34 @@ class Renderer:
     ) -> str:
         """Renders buttons as a form. Pages without a session get none, because they could not send it.
 
-        Buttons that few people need are folded behind the others.
+        The first muted button and all after it are folded under *More*, unless no button comes before it.
+        `kind` is the form's CSS class, and `labelled_by` the id of the element that labels it.
         """
-        buttons = tuple(button for button in buttons if button not in self.refused)
+        buttons = tuple(button for button in buttons if button not in self.refused_buttons)
         if self.keys is None or not buttons:
             return ""
-        self.offered.update(button for button in buttons if button.command not in _VOTING)
-        is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY  # in a mail
-        is_ballot = kind == "ballot" or (sum(b.command in _VOTING for b in buttons) > 1 and not is_chosen)
-        described = [
+        self.offered_buttons.update(button for button in buttons if button.command not in _BALLOT_COMMANDS)
+        # The answers of a ballot all look alike, unless the reader has already chosen one in an email.
+        is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY
+        is_ballot = kind == "ballot" or (
+            sum(b.command in _BALLOT_COMMANDS for b in buttons) > 1 and not is_chosen
+        )
+        button_rows = [
             (
                 b.label,
                 json.dumps((b.command, *b.args)),
-                "" if is_ballot else self._choose_look(b.style),
-                self._find_address(b),
+                "" if is_ballot else self._choose_css_class(b.style),
+                self._find_url(b),
             )
             for b in buttons
         ]
-        at_once = sum(1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
-        return self._call(
+        unfolded_count = sum(
+            1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons)
+        )
+        return self._call_macro(
             "actions",
-            buttons=described[: at_once or None],
-            folded=described[at_once:] if at_once else (),
+            buttons=button_rows[: unfolded_count or None],
+            folded=button_rows[unfolded_count:] if unfolded_count else (),
             more=self._reader.l10n.words("More"),
             keys=self.keys,
             root=self._root,
@@ -257,69 +299,83 @@ class Renderer:
             reason=reason,
         )
 
-    def _find_address(self, button: views.Button) -> str:
+    def _find_url(self, button: views.Button) -> str:
+        """Returns the URL of a button that is a link, or "" if it sends a command."""
         return button.url or (button.page and f"{self._root}/{button.page}")
 
-    def _find_own_path(self, url: str) -> str:
-        """A page may only load pictures from the host under which it was opened."""
+    def _to_local_path(self, url: str) -> str:
+        """Returns a picture's URL without its host. A page may only load pictures from its own host."""
         path = f"{self._root}{url}" if url.startswith("/") else urlsplit(url).path
         return "/" + quote(path.lstrip("/"), safe="/%")
 
-    def fill(self) -> str:
-        """The class of a filled button for the first one that asks, because a page has only one."""
-        was_filled, self._is_filled = self._is_filled, True
-        return "" if was_filled else "primary"
+    def claim_primary_class(self) -> str:
+        """Returns the CSS class "primary" the first time, and then "". A page has one primary button."""
+        was_claimed, self._has_primary_button = self._has_primary_button, True
+        return "" if was_claimed else "primary"
 
-    def _choose_look(self, style: str) -> str:
-        return self.fill() if style == views.Style.PRIMARY else style
+    def _choose_css_class(self, style: str) -> str:
+        return self.claim_primary_class() if style == views.Style.PRIMARY else style
 
     def button(self, label: str, command: str, *args: object, style: str = "", described_by: str = "") -> str:
-        """Renders one button that sends a command. `style` is primary, quiet, danger or empty."""
+        """Renders one button that sends a command. `style` is "primary", "quiet", "danger" or empty."""
         button = views.Button(label, command, tuple(map(str, args)))
-        if self.keys is None or command in self.unused or button in self.refused:
+        if self.keys is None or command in self.hidden_commands or button in self.refused_buttons:
             return ""
-        self.offered.add(button)
+        self.offered_buttons.add(button)
         press = json.dumps((command, *button.args))
-        return self._call(
+        return self._call_macro(
             "button",
             label=label,
             value=press,
-            style=self._choose_look(style),
+            style=self._choose_css_class(style),
             described_by=described_by,
             keys=self.keys,
             root=self._root,
             form_id=self._form_id,
         )
 
-    def upload(self, subject: str, style: str = "") -> str:
+    def upload_button(self, subject: str, style: str = "") -> str:
         """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""
         button = views.Button("", ADD_FILE_COMMAND, (subject,))
-        if self.keys is None or ADD_FILE_COMMAND in self.unused or button in self.refused:
+        if self.keys is None or ADD_FILE_COMMAND in self.hidden_commands or button in self.refused_buttons:
             return ""
-        self.offered.add(button)
+        self.offered_buttons.add(button)
         link = upload_button(subject, self._reader.l10n)
-        return self._call("link_button", label=link.label, url=self._find_address(link), style=style)
+        return self._call_macro("link_button", label=link.label, url=self._find_url(link), style=style)
 
-    def send(self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object) -> str:
-        """Wraps a template's own inputs in a form: `{% call(typed) html.send("update", group=slug) %}`.
+    def command_form(
+        self, command: str, /, caller: Callable[[Mapping[str, str]], str], **args: object
+    ) -> str:
+        """Wraps a template's own inputs in a form that sends `command` with `args`.
 
-        Inputs are called field-NAME. If the form was refused, `typed` contains their values by NAME.
+        Templates use it as `{% call(typed) html.command_form("update", group=slug)
+        %}`, and call their inputs `field-NAME`. If this form was just refused, `typed` contains the submitted
+        values by NAME.
         """
         if self.keys is None:
             return ""
-        refused, fields = self.unsent
-        is_refused = refused == command and all(fields.get(name) == str(arg) for name, arg in args.items())
+        refused_command, fields = self.refused_inline_form
+        is_refused = refused_command == command and all(
+            fields.get(name) == str(arg) for name, arg in args.items()
+        )
         if is_refused:
-            self.unsent = ("", {})
+            self.refused_inline_form = ("", {})
         inputs = caller(fields if is_refused else {})
-        return self._call("send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root)
+        return self._call_macro(
+            "send", command=command, args=args, inputs=inputs, keys=self.keys, root=self._root
+        )
 
     def _render_options(self, options: views.OptionRows) -> str:
-        """Pages without a session get no buttons, because they could not send them."""
-        offered = [button for button in options.buttons if button not in self.refused] if self.keys else []
+        """Renders options with their bars.
+
+        Pages without a session get no buttons, which they could not send.
+        """
+        offered = (
+            [button for button in options.buttons if button not in self.refused_buttons] if self.keys else []
+        )
         rows = [
             {
-                "label": self.linking((row.label,)),
+                "label": self.spans_with_links((row.label,)),
                 "figures": self.spans(row.figures),
                 "share": _measure_bar(row.count or 0, max(options.total, row.count or 0)),
                 "name": row.button.label if row.button else "",
@@ -329,107 +385,112 @@ class Renderer:
             }
             for row in options.rows
         ]
-        return self._call(
+        return self._call_macro(
             "options",
             rows=rows,
             choose=options.choose,
             keys=self.keys if offered else None,
             root=self._root,
             form_id=self._form_id,
-            lang=self._lang(options.language),
+            lang=self._lang_attribute(options.language),
         )
 
     def _render_table(self, table: views.Table) -> str:
-        rows = [[self.linking(cell) for cell in row] for row in table.rows]
-        return self._call(
+        rows = [[self.spans_with_links(cell) for cell in row] for row in table.rows]
+        return self._call_macro(
             "table",
             header=table.header,
             rows=rows,
-            lang=self._lang(table.language),
+            lang=self._lang_attribute(table.language),
             label=", ".join(table.header),
         )
 
-    def form(self, form: views.Form, level: int = 0, wrong: Mapping[str, str] | None = None) -> str:
-        """Renders a form, with the errors in `wrong` next to their inputs."""
-        errors = wrong or {}
-        folded = [field.name for field in form.inputs if is_folded(form, field)]
+    def form(self, form: views.Form, level: int = 0, input_errors: Mapping[str, str] | None = None) -> str:
+        """Renders a form, with `input_errors` next to the inputs that they name. Level 0 omits the title."""
+        errors = input_errors or {}
+        folded_names = [field.name for field in form.inputs if is_folded(form, field)]
         inputs = [
             (field.name, self._render_input(field, errors.get(field.name, ""))) for field in form.inputs
         ]
-        return self._call(
+        return self._call_macro(
             "form",
             form=form,
             carried=build_hidden_fields(form),
-            others=[(b.label, json.dumps((b.command, *b.args)), self._find_address(b)) for b in form.others],
+            others=[(b.label, json.dumps((b.command, *b.args)), self._find_url(b)) for b in form.others],
             intro=self.elements(form.intro, level + 1 if level else 3),
-            inputs=[html for name, html in inputs if name not in folded],
-            folded=[html for name, html in inputs if name in folded],
-            unfolds=any(name in errors for name in folded),
+            inputs=[html for name, html in inputs if name not in folded_names],
+            folded=[html for name, html in inputs if name in folded_names],
+            unfolds=any(name in errors for name in folded_names),
             keys=self.keys,
-            lang=self._lang(form.language),
+            lang=self._lang_attribute(form.language),
             level=level,
             root=self._root,
-            fill=self.fill(),
+            fill=self.claim_primary_class(),
             look=name_preview_button(form, self._reader.l10n),
             words=self._reader.l10n.words,
         )
 
-    def inputs(self, form: views.Form, wrong: Mapping[str, str]) -> list[tuple[str, str]]:
-        """Renders a form's inputs by name, with one picker per date and the errors in `wrong`."""
+    def inputs(self, form: views.Form, errors: Mapping[str, str]) -> list[tuple[str, str]]:
+        """Returns the name and HTML of each input, for a template that lays out the form itself.
+
+        A date and its time share one picker. `errors` are shown next to the inputs that they name.
+        """
         return [
-            (field.name, self._render_input(field, wrong.get(field.name, ""), is_whole=True))
+            (field.name, self._render_input(field, errors.get(field.name, ""), has_single_picker=True))
             for field in form.inputs
         ]
 
-    def _render_input(self, field: views.Input, wrong: str, *, is_whole: bool = False) -> str:
-        shared = {
+    def _render_input(self, field: views.Input, error: str, *, has_single_picker: bool = False) -> str:
+        macro_args = {
             "field": field,
-            "id": f"in{next(self._numbers)}",
-            "optional": self._word_optional(field),
-            "wrong": wrong,
+            "id": f"in{next(self._input_numbers)}",
+            "optional": self._describe_optional(field),
+            "wrong": error,
         }
         match field:
             case views.Line():
-                return self._render_line(field, shared, is_whole=is_whole)
+                return self._render_line(field, macro_args, has_single_picker=has_single_picker)
             case views.Paragraph():
-                return self._call("paragraph_input", **shared)
+                return self._call_macro("paragraph_input", **macro_args)
             case views.Choice():
-                return self._call("choice", **shared)
+                return self._call_macro("choice", **macro_args)
             case views.Several():
-                return self._call("several", **shared, words=self._reader.l10n.words)
+                return self._call_macro("several", **macro_args, words=self._reader.l10n.words)
             case views.Ranking():
-                return self._render_ranking(field, shared)
+                return self._render_ranking(field, macro_args)
             case _:
                 assert_never(field)
 
-    def _render_line(self, field: views.Line, shared: dict[str, Any], *, is_whole: bool) -> str:
+    def _render_line(self, field: views.Line, macro_args: dict[str, Any], *, has_single_picker: bool) -> str:
+        """Renders a one-line input as date and time pickers, as a list of people, or as a text box."""
         l10n = self._reader.l10n
-        if is_whole:
+        if has_single_picker:
             picker = _PICKERS.get(field.holds)
-            fits = picker and (not field.value or picker[1].fullmatch(field.value))
-            return self._call("line", **shared, picker=picker[0] if picker and fits else "")
+            is_accepted = picker and (not field.value or picker[1].fullmatch(field.value))
+            return self._call_macro("line", **macro_args, picker=picker[0] if picker and is_accepted else "")
         if pickers := list_pickers(field, l10n):
-            return self._call("times", **shared, pickers=pickers, typed=build_text_box(field, l10n))
+            return self._call_macro("times", **macro_args, pickers=pickers, typed=build_text_box(field, l10n))
         is_listed = field.value in ("", *dict(self.people))
-        if field.holds == "person" and self.people and (is_listed or not shared["wrong"]):
-            known = () if is_listed else ((field.value, field.value),)
+        # A name that is not in the list becomes an extra option. If it has an error, it stays in a text box.
+        if field.holds == "person" and self.people and (is_listed or not macro_args["wrong"]):
+            extra_options = () if is_listed else ((field.value, field.value),)
             choice = views.Choice(
-                field.name, field.label, (*known, *self.people), field.value, "", field.optional
+                field.name, field.label, (*extra_options, *self.people), field.value, "", field.optional
             )
-            return self._call("choice", **{**shared, "field": choice})
-        return self._call("line", **shared, picker="")
+            return self._call_macro("choice", **{**macro_args, "field": choice})
+        return self._call_macro("line", **macro_args, picker="")
 
-    def _render_ranking(self, field: views.Ranking, shared: dict[str, Any]) -> str:
-        places, name = ranking.get_initial_ranks(field), field.name
+    def _render_ranking(self, field: views.Ranking, macro_args: dict[str, Any]) -> str:
+        ranks, name = ranking.get_initial_ranks(field), field.name
         rows = [
-            (views.ranking_field(name, value), label or value, places.get(value, ""))
+            (views.ranking_field(name, value), label or value, ranks.get(value, ""))
             for value, label in field.options
         ]
         words = self._reader.l10n.words
-        macro = "ranking" if len(rows) <= MOST_RANKS else "long_ranking"
-        return self._call(macro, **shared, rows=rows, no_opinion=views.NO_OPINION, words=words)
+        macro = "ranking" if len(rows) <= MAX_RANKS_IN_ROW else "long_ranking"
+        return self._call_macro(macro, **macro_args, rows=rows, no_opinion=views.NO_OPINION, words=words)
 
-    def _word_optional(self, field: views.Input) -> str:
+    def _describe_optional(self, field: views.Input) -> str:
         return self._reader.l10n.words("optional") if field.optional else ""
 
     def _render_span(self, span: views.Span) -> str:
@@ -437,32 +498,32 @@ class Renderer:
             case str():
                 return span
             case views.Strong(text=text):
-                return self._call("strong", text=text)
+                return self._call_macro("strong", text=text)
             case views.Code(text=text) | views.Typed(text=text):
-                return self._call("code", text=text)
+                return self._call_macro("code", text=text)
             case views.Person(name=name):
-                return self._call("person", name=name)
+                return self._call_macro("person", name=name)
             case views.Moment(at=at):
-                self._moments += 1
-                machines = f"{at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
-                return self._call("time", at=machines, shown=self._reader.time(at))
+                self._moment_count += 1
+                iso_time = f"{at.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
+                return self._call_macro("time", at=iso_time, shown=self._reader.format_time(at))
             case views.Link(text=text, url=url):
-                if not ADDRESS.fullmatch(url):
+                if not LINKABLE_URL.fullmatch(url):
                     return text
-                address = f"{self._root}{url}" if url.startswith("/") else url
-                return self._call("link", text=text or url, url=address)
+                href = f"{self._root}{url}" if url.startswith("/") else url
+                return self._call_macro("link", text=text or url, url=href)
             case _:
                 assert_never(span)
 
-    def _lang(self, language: views.Language) -> str:
-        """The language of an element, if it differs from the page's."""
+    def _lang_attribute(self, language: views.Language) -> str:
+        """Returns an element's language, or "" if it is the page's."""
         return "" if language == self._reader.language else language
 
     def _join(self, pieces: Iterable[str]) -> str:
         """Joins parts of a page. Plain text among them is escaped."""
-        return self._call("all", pieces=pieces)
+        return self._call_macro("all", pieces=pieces)
 
-    def _call(self, macro: str, **values: Any) -> str:  # noqa: ANN401 - whatever the macro takes
+    def _call_macro(self, macro: str, **values: Any) -> str:  # noqa: ANN401 - whatever the macro takes
         html: str = getattr(self._macros, macro)(**values)
         return html
 
@@ -470,15 +531,15 @@ class Renderer:
 def render_prose(text: views.Prose | str) -> str:
     """Renders a member's text, or its Markdown. Templates have it as the filter `prose`."""
     lines = read_markdown(text) if isinstance(text, str) else text.lines
-    return do_mark_safe(f'<div class="text">{render_prose_html(lines, _PROSE)}</div>')
+    return do_mark_safe(f'<div class="text">{render_prose_html(lines, _PROSE_CLASSES)}</div>')
 
 
-def _measure_bar(number: int, most: int) -> int:
-    """The length of a bar in per cent of the longest. Small numbers stay visible."""
-    return max(round(100 * number / most), 2) if number > 0 else 0
+def _measure_bar(number: int, maximum: int) -> int:
+    """Returns a bar's length in per cent of `maximum`. Small numbers get 2, so that they stay visible."""
+    return max(round(100 * number / maximum), 2) if number > 0 else 0
 
 
-def is_empty(field: views.Input) -> bool:
+def is_input_empty(field: views.Input) -> bool:
     match field:
         case views.Ranking():
             return not field.places

@@ -1,4 +1,4 @@
-"""Lets pages wait some seconds for a busy store."""
+"""Makes pages retry for a few seconds while the store is overloaded."""
 
 from __future__ import annotations
 
@@ -13,13 +13,12 @@ from bot.service.dispatch import Dispatch
 
 T = TypeVar("T")
 
-LONGEST = 5.0
-"""Seconds after which to give up."""
+RETRY_TIMEOUT_SECONDS = 5.0
 
 
 @dataclass(frozen=True, slots=True)
 class RetryingPageStore:
-    """The store for pages. It repeats work that could not start, but never work that has started."""
+    """The store as pages use it. It retries work that could not start, but never work that has started."""
 
     store: Store
 
@@ -31,13 +30,13 @@ class RetryingPageStore:
 
 
 def retry_requests(dispatch: Dispatch) -> Dispatch:
-    """Repeats requests that could not start because the bot was busy."""
+    """Wraps `dispatch`, so that it retries requests that could not start because the bot was busy."""
 
-    async def dispatch_again(request: Request) -> Reply:
+    async def dispatch_with_retries(request: Request) -> Reply:
         return await _retry(lambda: dispatch(request))
 
-    return dispatch_again
+    return dispatch_with_retries
 
 
 async def _retry(step: Callable[[], Awaitable[T]]) -> T:
-    return await retry_while_busy(step(), step, LONGEST)
+    return await retry_while_busy(step(), step, RETRY_TIMEOUT_SECONDS)

@@ -1,4 +1,7 @@
-"""The lane in which long pages take turns, so that the other threads stay free for ballots and commands."""
+"""A queue that builds expensive pages one at a time, so that threads stay free for ballots and commands.
+
+Minutes and briefings are such pages. Readers who wait for the same value share one read.
+"""
 
 from __future__ import annotations
 
@@ -14,82 +17,84 @@ from bot.ports import Overloaded, Transaction
 P = ParamSpec("P")
 T = TypeVar("T")
 
-LONGEST_WAIT = 45.0
-"""Seconds that a step waits for its turn."""
-MOST_KEPT = 8
-"""Values that `recall` keeps."""
+MAX_WAIT_SECONDS = 45.0
+"""How long a job waits for its turn before `Overloaded` is raised."""
+MAX_CACHED_VALUES = 8
 
 
 class SlowLane:
-    """Runs one step at a time, in the order of arrival.
+    """Runs one job at a time, in the order of arrival.
 
-    A lane that `joins` another has only one read in that lane's queue, however many are waiting.
+    A lane with a `parent` passes its reads on one by one. It therefore has only one read in the parent's
+    queue, however many are waiting.
     """
 
-    def __init__(self, store: RetryingPageStore, joins: SlowLane | None = None) -> None:
+    def __init__(self, store: RetryingPageStore, parent: SlowLane | None = None) -> None:
         self._store = store
-        self._joins = joins
-        self._turn = asyncio.Lock()
-        self._waiting: dict[Hashable, asyncio.Task[Any]] = {}
-        self._version: Hashable = None
-        self._kept: dict[Hashable, Any] = {}
+        self._parent = parent
+        self._lock = asyncio.Lock()
+        self._waiting_reads: dict[Hashable, asyncio.Task[Any]] = {}
+        self._cache_version: Hashable = None
+        self._cache: dict[Hashable, Any] = {}
 
     @cached_property
     def for_files(self) -> SlowLane:
         """The lane for the contents of files, so that a page does not wait for every download before it."""
-        return SlowLane(self._store, joins=self)
+        return SlowLane(self._store, parent=self)
 
-    async def recall(self, now: datetime, build: Callable[..., T], *args: Hashable) -> T:
-        """Like `read`, but builds the value only once per version of the store and minute."""
+    async def read_cached(self, now: datetime, build: Callable[..., T], *args: Hashable) -> T:
+        """Like `read`, but reuses the value until the store changes or the next minute begins."""
         version = (await self._store.store.read_version(), now.replace(second=0, microsecond=0))
-        if version != self._version:
-            self._version = version
-            self._kept = {}
-        kept = self._kept
+        if version != self._cache_version:
+            self._cache_version = version
+            self._cache = {}
+        cache = self._cache
         key = (build, args)
-        if key not in kept:
-            kept[key] = await self.read(build, *args)
-        value: T = kept[key]
-        if len(kept) > MOST_KEPT:
-            del kept[next(iter(kept))]
+        if key not in cache:
+            cache[key] = await self.read(build, *args)
+        value: T = cache[key]
+        if len(cache) > MAX_CACHED_VALUES:
+            del cache[next(iter(cache))]
         return value
 
     async def read(
-        self, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **named: P.kwargs
+        self, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **kwargs: P.kwargs
     ) -> T:
-        """Returns `build(tx, …)`. Everybody who waits with equal arguments gets the same value.
+        """Returns `build(tx, …)`. Callers who wait with equal arguments share the value, so do not mutate it.
 
-        Nobody joins a read that has begun, so the value is never older than the request. Do not change it.
+        Nobody joins a read that has begun, so the value is never older than the request.
         """
-        key = (build, args, *named.items())
-        if key not in self._waiting:
-            self._waiting[key] = asyncio.create_task(self._read(key, lambda tx: build(tx, *args, **named)))
-        value: T = await asyncio.shield(self._waiting[key])
+        key = (build, args, *kwargs.items())
+        if key not in self._waiting_reads:
+            self._waiting_reads[key] = asyncio.create_task(
+                self._read(key, lambda tx: build(tx, *args, **kwargs))
+            )
+        value: T = await asyncio.shield(self._waiting_reads[key])
         return value
 
     async def _read(self, key: Hashable, work: Callable[[Transaction], T]) -> T:
         try:
             await self._wait_for_turn()
         finally:
-            del self._waiting[key]
+            del self._waiting_reads[key]
         try:
-            if self._joins:
-                return await self._joins.read(work)
+            if self._parent:
+                return await self._parent.read(work)
             return await self._store.read(work)
         finally:
-            self._turn.release()
+            self._lock.release()
 
     async def run(self, work: Callable[[], T]) -> T:
-        """Runs work that needs no store in a thread."""
+        """Waits for its turn, and then runs `work` in a thread. This is for work that needs no store."""
         await self._wait_for_turn()
         try:
             return await asyncio.to_thread(work)
         finally:
-            self._turn.release()
+            self._lock.release()
 
     async def _wait_for_turn(self) -> None:
         try:
-            async with asyncio.timeout(LONGEST_WAIT):
-                await self._turn.acquire()
+            async with asyncio.timeout(MAX_WAIT_SECONDS):
+                await self._lock.acquire()
         except TimeoutError:
             raise Overloaded("too many long pages") from None

@@ -1,7 +1,7 @@
-"""Stores the answers to submitted forms, which appear above the page of the form or on a page of their own.
+"""Stores the answer to a submitted form, so that the browser can be redirected to a page that shows it.
 
-People can reload that page without sending the form again. The answer is encrypted with a key that is part of
-the page's address, and only the browser that sent the form knows the address.
+People can reload that page without sending the form again. The answer is encrypted with a random token that
+is part of the page's URL, and only the browser that sent the form knows the URL.
 """
 
 from __future__ import annotations
@@ -16,55 +16,59 @@ from cryptography.fernet import Fernet, InvalidToken
 
 from adapters.web import session
 from adapters.web.answers import Answer
-from adapters.web.session import TOKEN
+from adapters.web.session import TOKEN_PATTERN
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.ports import Transaction
 from bot.reply_json import from_json, to_json
 
-READ = timedelta(hours=1)
+DEFAULT_LIFETIME = timedelta(hours=1)
 """How long an answer can be loaded again."""
-CONFIRMED = timedelta(minutes=2)
-"""The same for a confirmation on the page from which a button was pressed. It may soon be untrue."""
-FILLED_IN = timedelta(days=1)
-"""The same for an answer that contains a form."""
-DONE = "done"
-"""The parameter of an address that names the answer to show above the page."""
-_KIND = "answer"
+CONFIRMATION_LIFETIME = timedelta(minutes=2)
+"""The lifetime of a confirmation on the page from which the form was sent. It may soon be out of date."""
+FORM_LIFETIME = timedelta(days=1)
+"""The lifetime of an answer that contains a form or a question."""
+ANSWER_PARAMETER = "done"
+"""The query parameter with the token of the answer to show on a page."""
+_CODE_KIND = "answer"
 
 
-def keep_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bool = False) -> str:
-    """Stores an answer for its reader. Returns the last part of the page's address."""
+def store_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bool = False) -> str:
+    """Stores an answer for its reader, and returns the token for the URL.
+
+    `goes_back` says that it appears on the page from which the form was sent, and not on a page of its own.
+    """
     token = session.new_token()
     content = {
-        "reader": _name_reader(visit),
+        "reader": _identify_reader(visit),
         "reply": to_json(answer.reply),
         "form": to_json(answer.form),
-        "vote": answer.vote,
-        "typed": answer.typed,
+        "vote": answer.vote_id,
+        "typed": answer.typed_line,
         "about": answer.reply.about,
-        "back": answer.back,
-        "unsent": answer.unsent,
-        "update": answer.update,
+        "back": answer.return_path,
+        "unsent": answer.refused_inline_form,
+        "update": answer.update_id,
     }
-    sealed = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
-    lasts = CONFIRMED if goes_back else READ
-    if answer.asks or answer.unsent[0]:
-        lasts = FILLED_IN
-    tx.codes.issue(token, _KIND, {"sealed": sealed}, tx.now + lasts)
+    # With its base64 padding, the token is a valid Fernet key.
+    encrypted = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
+    lifetime = CONFIRMATION_LIFETIME if goes_back else DEFAULT_LIFETIME
+    if answer.asks_for_input or answer.refused_inline_form[0]:
+        lifetime = FORM_LIFETIME
+    tx.codes.issue(token, _CODE_KIND, {"sealed": encrypted}, tx.now + lifetime)
     return token
 
 
 def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     """Returns the answer; None if it has expired or belongs to somebody else."""
-    payload = tx.codes.peek(token, _KIND) if TOKEN.fullmatch(token) else None
+    payload = tx.codes.peek(token, _CODE_KIND) if TOKEN_PATTERN.fullmatch(token) else None
     if payload is None:
         return None
     try:
         content: dict[str, Any] = json.loads(zlib.decompress(Fernet(f"{token}=").decrypt(payload["sealed"])))
     except InvalidToken:
         return None
-    if content["reader"] != _name_reader(visit):
+    if content["reader"] != _identify_reader(visit):
         return None
     # Answers stored by the previous version have fewer fields.
     reply = replace(from_json(content["reply"]), about=content.get("about", ""))
@@ -74,6 +78,6 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent, update)
 
 
-def _name_reader(visit: Visit) -> list[str]:
+def _identify_reader(visit: Visit) -> list[str]:
     reader = expect(visit.session).identity
     return [reader.platform.value, reader.tenant, reader.user]

@@ -1,4 +1,4 @@
-"""Loads the templates with their filters, and the style sheet, scripts and icons."""
+"""Sets up Jinja with its filters, and loads the static files: style sheets, scripts and icons."""
 
 from __future__ import annotations
 
@@ -16,67 +16,85 @@ from urllib.parse import urlsplit
 from jinja2 import Environment, PackageLoader, StrictUndefined, Template
 from jinja2.runtime import Context
 
-from adapters.web.render import ADDRESS, render_prose
+from adapters.web.render import LINKABLE_URL, render_prose
 from bot.files.cards import render_file_links
 
-HUES = 5
+HUE_COUNT = 5
 """Number of colours for initials in style.css."""
 
-_CONTEXTS = "_contexts"
-_TYPES = {"css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8", "svg": "image/svg+xml"}
+_CONTEXTS_VARIABLE = "_contexts"
+"""The template variable in which `render_page` collects Jinja's contexts."""
+_MEDIA_TYPES = {
+    "css": "text/css; charset=utf-8",
+    "js": "text/javascript; charset=utf-8",
+    "svg": "image/svg+xml",
+}
 
 
 @dataclass(frozen=True, slots=True)
 class Asset:
+    """A static file."""
+
     content: bytes
     type: str
+    """The media type."""
     version: str
+    """A short hash of the content."""
 
 
-def _compact_css(source: bytes) -> bytes:
-    """Removes comments and the spaces that only help readers."""
+def _minify_css(source: bytes) -> bytes:
+    """Removes comments and unnecessary whitespace."""
     return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
 
 
-def _compact_script(source: bytes) -> bytes:
+def _minify_script(source: bytes) -> bytes:
     """Removes indentation, empty lines and lines that are comments."""
     lines = (line.strip() for line in source.splitlines())
     return b"\n".join(line for line in lines if line and not line.startswith(b"//"))
 
 
 def _read_asset(file: Traversable) -> bytes:
-    """What every page loads is made small. The other scripts stay readable, above all the one that counts."""
+    """Reads a static file, and minifies it if it is a style sheet or `page.js`, which every page loads.
+
+    The other scripts stay readable, above all `check.js`, which recounts a vote in the browser.
+    """
     if file.name.endswith(".css"):
-        return _compact_css(file.read_bytes())
-    return _compact_script(file.read_bytes()) if file.name == "page.js" else file.read_bytes()
+        return _minify_css(file.read_bytes())
+    return _minify_script(file.read_bytes()) if file.name == "page.js" else file.read_bytes()
 
 
 def load_assets() -> Mapping[str, Asset]:
     assets = {}
     for file in (files("adapters.web") / "static").iterdir():
-        kind = file.name.rpartition(".")[2]
-        if kind in _TYPES:
+        extension = file.name.rpartition(".")[2]
+        if extension in _MEDIA_TYPES:
             content = _read_asset(file)
-            assets[file.name] = Asset(content, _TYPES[kind], hashlib.sha256(content).hexdigest()[:8])
+            assets[file.name] = Asset(
+                content, _MEDIA_TYPES[extension], hashlib.sha256(content).hexdigest()[:8]
+            )
     return assets
 
 
-class _ListedContext(Context):
-    """Adds itself to the list of `render_page`. Each template that a page imports has its own context."""
+class _TrackedContext(Context):
+    """A Jinja context that registers itself, so that `render_page` can clear it afterwards.
 
-    def __init__(self, *args: Any, **named: Any) -> None:  # noqa: ANN401 - Jinja's own
-        super().__init__(*args, **named)
-        self.parent.get(_CONTEXTS, []).append(self)
+    Each template that a page imports has its own context.
+    """
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 - Jinja's own
+        super().__init__(*args, **kwargs)
+        self.parent.get(_CONTEXTS_VARIABLE, []).append(self)
 
 
 def render_page(template: Template, content: Mapping[str, object], /, **values: object) -> str:
-    """Renders a template, and frees its values at once.
+    """Renders a template, and frees its variables at once.
 
-    Jinja's contexts and macros refer to each other. They would keep each page until a garbage collection.
+    Jinja's contexts and macros refer to each other, so they would keep each page's data in memory until the
+    garbage collector runs.
     """
     contexts: list[Context] = []
     try:
-        return template.render({**content, **values, _CONTEXTS: contexts})
+        return template.render({**content, **values, _CONTEXTS_VARIABLE: contexts})
     finally:
         for context in contexts:
             context.vars.clear()
@@ -85,31 +103,34 @@ def render_page(template: Template, content: Mapping[str, object], /, **values: 
 
 @cache
 def make_environment() -> Environment:
-    """Templates that escape all values and fail on undefined names."""
+    """Returns the Jinja environment, which escapes all values and fails on undefined names."""
     environment = Environment(
         loader=PackageLoader("adapters.web"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,
     )  # fmt: skip
-    environment.context_class = _ListedContext
-    environment.filters.update(initials=_write_initials, hue=_choose_hue, host=_find_host, prose=render_prose)
+    environment.context_class = _TrackedContext
+    environment.filters.update(
+        initials=_format_initials, hue=_choose_hue, host=_find_host, prose=render_prose
+    )
     environment.filters.update(file_links=render_file_links)
     environment.globals["ui"] = environment.get_template("parts/ui.html").module
     return environment
 
 
-def _write_initials(name: str) -> str:
-    """The first characters of the first and the last word: “WT” for Wei Lin Tan."""
+def _format_initials(name: str) -> str:
+    """Returns the initials of the first and the last word: "WT" for Wei Lin Tan."""
+    # The first letter or digit of each word, after any punctuation.
     initials = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
     return "".join(initials[:1] + initials[1:][-1:]).upper()
 
 
 def _choose_hue(name: str) -> int:
-    return zlib.crc32(name.encode(errors="replace")) % HUES
+    return zlib.crc32(name.encode(errors="replace")) % HUE_COUNT
 
 
 def _find_host(url: str) -> str:
-    """The host of a web address; empty for everything that must not become a link."""
+    """Returns the host of a URL, or "" for anything that must not become a link."""
     try:
-        return (urlsplit(url).hostname or "") if ADDRESS.fullmatch(url) else ""
+        return (urlsplit(url).hostname or "") if LINKABLE_URL.fullmatch(url) else ""
     except ValueError:
         return ""

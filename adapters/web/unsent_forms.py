@@ -1,4 +1,7 @@
-"""Keeps a form in a cookie while its sender signs in again."""
+"""Keeps a submitted form in a cookie while its sender signs in again, so that their text is not lost.
+
+After the sign-in, the home page reads the cookie and offers to send the form.
+"""
 
 from __future__ import annotations
 
@@ -15,51 +18,55 @@ from adapters.web import forms
 from adapters.web.site import Site
 from bot.domain.text_limits import MAX_VALUE_LENGTH, truncate_refused_text
 
-COOKIE = "plenary-draft"
-LIFETIME = 3600
-"""Seconds for which browsers keep a form."""
-LARGEST = 3800
-"""Characters of the cookie. Browsers keep 4,096 bytes, including its name and attributes."""
-LONGEST = 64 * 1024
-"""Characters that an unpacked form may have."""
-SHORTENED = "shortened"
+COOKIE_NAME = "plenary-draft"
+COOKIE_LIFETIME_SECONDS = 3600
+MAX_COOKIE_LENGTH = 3800
+"""Browsers keep 4,096 bytes of a cookie, including its name and attributes."""
+MAX_UNPACKED_BYTES = 64 * 1024
+"""The limit for the form's JSON after decompression."""
+TRUNCATED_FIELD = "shortened"
 """The field that marks a form whose text did not fit."""
 
 
-def keep_form(site: Site, form: Mapping[str, str]) -> Response:
-    """Redirects to the sign-in page and keeps the form in a cookie. Shortens its texts if necessary."""
+def save_form_and_redirect(site: Site, form: Mapping[str, str]) -> Response:
+    """Redirects to the sign-in page, and saves the form in a cookie. Truncates its texts until it fits."""
     fields = {name: value for name, value in form.items() if name not in ("token", "once")}
     response = site.redirect("/sign-in")
-    texts = [name for name in fields if name.startswith(("text", "field-"))]
-    for name in texts:
-        if len(fields[name]) > MAX_VALUE_LENGTH:  # otherwise it would be packed again and again
+    text_names = [name for name in fields if name.startswith(("text", "field-"))]
+    for name in text_names:
+        if len(fields[name]) > MAX_VALUE_LENGTH:  # saves many rounds of the loop below
             fields[name] = truncate_refused_text(fields[name])
-            fields[SHORTENED] = "yes"
-    while len(packed := _pack_form(fields)) > LARGEST:
-        longest = max(texts, key=lambda name: len(fields[name]), default="")
-        if not fields.get(longest):
+            fields[TRUNCATED_FIELD] = "yes"
+    while len(packed := _pack_form(fields)) > MAX_COOKIE_LENGTH:
+        longest_name = max(text_names, key=lambda name: len(fields[name]), default="")
+        if not fields.get(longest_name):
             return response  # our own pages never send this much
-        fields[longest] = fields[longest][: len(fields[longest]) * 3 // 4]
-        fields[SHORTENED] = "yes"
-    site.remember(response, COOKIE, packed, LIFETIME)
+        fields[longest_name] = fields[longest_name][: len(fields[longest_name]) * 3 // 4]
+        fields[TRUNCATED_FIELD] = "yes"
+    site.set_cookie(response, COOKIE_NAME, packed, COOKIE_LIFETIME_SECONDS)
     return response
 
 
-def read_kept_form(request: HttpRequest) -> dict[str, str]:
-    """The form that this browser has kept; empty if there is none."""
+def read_saved_form(request: HttpRequest) -> dict[str, str]:
+    """Returns the form in the browser's cookie, or an empty dict if it is missing or invalid."""
     try:
-        unpacking = zlib.decompressobj()
-        form = json.loads(unpacking.decompress(urlsafe_b64decode(request.cookies.get(COOKIE, "")), LONGEST))
+        decompressor = zlib.decompressobj()
+        form = json.loads(
+            decompressor.decompress(
+                urlsafe_b64decode(request.cookies.get(COOKIE_NAME, "")), MAX_UNPACKED_BYTES
+            )
+        )
         if not isinstance(form, dict) or not all(isinstance(value, str) for value in form.values()):
             return {}
+        # Only called to validate the form.
         forms.parse_form(form)
     except (ValueError, zlib.error, RequestRejected):
         return {}
     return form
 
 
-def forget_form(response: Response) -> None:
-    response.delete_cookie(COOKIE, path="/")
+def delete_saved_form(response: Response) -> None:
+    response.delete_cookie(COOKIE_NAME, path="/")
 
 
 def _pack_form(form: Mapping[str, str]) -> str:

@@ -1,4 +1,8 @@
-"""Stores the files of one upload, and attaches them to their subject."""
+"""Stores the files of one upload, and attaches them to their subject, such as an update or a meeting.
+
+The page *Add a file* opens `Uploads.begin`, and calls `receive` and then `attach`. Before that, its script
+sends only the beginning of each file, which `predict_problems` checks.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +32,9 @@ from bot.ports import Transaction
 from bot.ports.files import FileNotKept
 from bot.requests import FILE_IDS_FIELD, Args, Reply
 
-AT_ONCE = 3
-"""Uploads that one member can have in progress. A retry must not have to wait for a stalled one."""
-_PROBLEMS = {problem.value: problem for problem in FileProblem}
+MAX_UPLOADS_PER_MEMBER = 3
+"""How many uploads a member can have in progress. A retry must not have to wait for a stalled one."""
+_PROBLEM_BY_NAME = {problem.value: problem for problem in FileProblem}
 
 
 class Uploads:
@@ -38,124 +42,143 @@ class Uploads:
 
     def __init__(self, site: Site) -> None:
         self._site = site
-        self._running: Counter[int] = Counter()
-        self._attaching = asyncio.Lock()
+        self._count_by_member: Counter[int] = Counter()
+        self._attach_lock = asyncio.Lock()
 
-    def is_busy(self, visit: Visit) -> bool:
-        return self._running[expect(visit.member).id] >= AT_ONCE
+    def is_at_limit(self, visit: Visit) -> bool:
+        """Whether this member already has as many uploads in progress as they may."""
+        return self._count_by_member[expect(visit.member).id] >= MAX_UPLOADS_PER_MEMBER
 
     @asynccontextmanager
     async def begin(self, visit: Visit, subject: FileSubject) -> AsyncIterator[Upload]:
-        """At the end of the block, every file that is not attached is deleted."""
+        """Yields a new upload. At the end of the block, each of its files that is not attached is deleted."""
         member_id = expect(visit.member).id
-        upload = Upload(self._site, visit, subject, self._attaching)
-        self._running[member_id] += 1
+        upload = Upload(self._site, visit, subject, self._attach_lock)
+        self._count_by_member[member_id] += 1
         try:
             yield upload
         finally:
-            self._running -= Counter([member_id])
+            self._count_by_member -= Counter([member_id])
             await asyncio.shield(upload.delete_unattached())
 
 
 @dataclass(slots=True)
 class Upload:
+    """The files that a member sends in one request."""
+
     site: Site
     visit: Visit
     subject: FileSubject
-    attaching: asyncio.Lock
+    attach_lock: asyncio.Lock
+    """Shared by all uploads of the process, so that only one attaches files at a time."""
     files: list[StoredFile] = field(default_factory=list)
-    """what has become of each file that was sent, except those in `repeated`"""
-    repeated: list[tuple[str, str]] = field(default_factory=list)
-    """for each file whose content the subject already has: the name that was sent, and the name there"""
-    _added: list[int] = field(default_factory=list)
+    """Each file that was sent, whether it was stored or rejected, except those in `duplicates`."""
+    duplicates: list[tuple[str, str]] = field(default_factory=list)
+    """For each file whose content the subject already has: its name, and the name of the existing file."""
+    _added_ids: list[int] = field(default_factory=list)
+    """The ids of the rows that this upload has created."""
 
     async def receive(self, body: MultipartBody) -> None:
-        """Stores the files of a form. The page's script replaces a file with a problem by its name."""
+        """Stores the files of a form.
+
+        If the page's script already knows that a file has a problem, it does not send the content. It sends a
+        field that is named after the problem, with the file's name as its value.
+        """
         while part := await body.read_part():
             if part.filename:
                 self.files.append(await self._save(clean_file_name(part.filename), body))
-            elif part.name in _PROBLEMS:
-                self.files.append(self._describe_refused(await body.read_text(), _PROBLEMS[part.name]))
+            elif part.name in _PROBLEM_BY_NAME:
+                self.files.append(
+                    self._build_rejected_file(await body.read_text(), _PROBLEM_BY_NAME[part.name])
+                )
 
     async def _save(self, name: str, body: MultipartBody) -> StoredFile:
-        is_full = len({file.sha256 for file in self.files if file.is_kept}) >= self.subject.most
+        """Stores the current part of `body` as a file. A rejected file is returned with its problem."""
+        is_full = len({file.sha256 for file in self.files if file.is_kept}) >= self.subject.max_files
         if problem := predict_file_problem(name, 0) or (FileProblem.TOO_MANY if is_full else None):
-            return self._describe_refused(name, problem)
+            return self._build_rejected_file(name, problem)
         member_id = expect(self.visit.member).id
         file = await self.site.store.run(lambda tx: tx.files.add(member_id, name))
-        self._added.append(file.id)
+        self._added_ids.append(file.id)
         try:
-            await self.site.files.save(file, body.read_content())
+            await self.site.file_storage.save(file, body.read_content())
         except FileNotKept as error:
-            return self._describe_refused(name, error.problem)
-        return await self.site.find(lambda tx: tx.files.get(file.id))
+            return self._build_rejected_file(name, error.problem)
+        return await self.site.read_or_404(lambda tx: tx.files.get(file.id))
 
-    def _describe_refused(self, name: str, problem: FileProblem) -> StoredFile:
-        """A file that has no row."""
+    def _build_rejected_file(self, name: str, problem: FileProblem) -> StoredFile:
+        """Returns a placeholder for a rejected file. It has the id 0, and no row in the database."""
         member_id = expect(self.visit.member).id
         now = expect(self.visit.now)
         return StoredFile(0, member_id, clean_file_name(name), FileState.NOT_KEPT, now, problem=problem)
 
     async def attach(self) -> Reply | None:
-        """Attaches the files that are kept. Returns the refusal, if the member may no longer add any."""
-        async with self.attaching:  # a retry must see what the attempt before it has attached
-            self._compare_with(await self._list_attached())
-            new = [file.id for file in self.files if file.id in self._added]
-            if not new:
+        """Attaches the stored files. Returns None, or the refusal if the member may no longer add any."""
+        async with self.attach_lock:  # a retry must see what the attempt before it has attached
+            self._drop_duplicates_and_excess(await self._list_attached())
+            new_ids = [file.id for file in self.files if file.id in self._added_ids]
+            if not new_ids:
                 return None
-            args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new)})
+            args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new_ids)})
             reply = await self.site.dispatch(
-                self.visit.request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
+                self.visit.build_request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
             )
-        by_id = {file.id: file for file in await self._list_attached()}
-        if not by_id.keys() >= set(new):
+        attached_by_id = {file.id: file for file in await self._list_attached()}
+        if not attached_by_id.keys() >= set(new_ids):
             return reply
-        self.files = [by_id.get(file.id, file) for file in self.files]  # a chat may have taken the last place
+        # Take over the stored state, because a file from a chat may have used the subject's last free slot.
+        self.files = [attached_by_id.get(file.id, file) for file in self.files]
         return None
 
     async def _list_attached(self) -> Sequence[StoredFile]:
         return await self.site.store.read(lambda tx: tx.files.list_attached(self.subject.key))
 
-    def _compare_with(self, attached: Sequence[StoredFile]) -> None:
-        """Leaves out files whose content is already there, and refuses those above the limit."""
-        known = {file.sha256: file for file in attached if file.is_kept}
-        room = self.subject.most - sum(file.is_kept_or_waiting for file in attached)
+    def _drop_duplicates_and_excess(self, attached: Sequence[StoredFile]) -> None:
+        """Moves files whose content is already attached to `duplicates`, and rejects those above
+        the limit.
+        """
+        files_by_hash = {file.sha256: file for file in attached if file.is_kept}
+        free_slots = self.subject.max_files - sum(file.is_kept_or_waiting for file in attached)
         files = []
         for file in self.files:
             if not file.is_kept:
                 files.append(file)
-            elif file.sha256 in known:
-                self.repeated.append((file.name, known[file.sha256].name))
-            elif room > 0:
-                room -= 1
-                known[file.sha256] = file
+            elif file.sha256 in files_by_hash:
+                self.duplicates.append((file.name, files_by_hash[file.sha256].name))
+            elif free_slots > 0:
+                free_slots -= 1
+                files_by_hash[file.sha256] = file
                 files.append(file)
             else:
-                files.append(self._describe_refused(file.name, FileProblem.TOO_MANY))
+                files.append(self._build_rejected_file(file.name, FileProblem.TOO_MANY))
         self.files = list(dict.fromkeys(files))
 
     async def delete_unattached(self) -> None:
         def delete(tx: Transaction) -> None:
-            for file_id in self._added:
+            for file_id in self._added_ids:
                 if tx.files.lock(file_id) and not tx.files.list_subjects(file_id):
                     tx.files.delete(file_id)
 
-        if self._added:
+        if self._added_ids:
             await self.site.store.run(delete)
 
 
 async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:
-    """Checks the name and the first bytes of each file, so that a browser need not send a useless one."""
+    """Returns each file's problem or None, judging by its name and first bytes.
+
+    The browser then need not send a file that would be rejected.
+    """
     problems = []
     while part := await body.read_part():
         if part.filename:
             name = clean_file_name(part.filename)
-            problems.append(predict_file_problem(name, 0) or await _check_beginning(name, body))
+            problems.append(predict_file_problem(name, 0) or await _find_problem_in_head(name, body))
     return problems
 
 
-async def _check_beginning(name: str, body: MultipartBody) -> FileProblem | None:
-    head = b"".join([piece async for piece in body.read_content()])[:HEAD]
+async def _find_problem_in_head(name: str, body: MultipartBody) -> FileProblem | None:
+    """Returns the problem that a file's first `HEAD` bytes show, if any. Shorter files are not checked."""
+    head = b"".join([chunk async for chunk in body.read_content()])[:HEAD]
     try:
         if len(head) == HEAD:
             check_head(name, head)

@@ -1,4 +1,7 @@
-"""The reader of a page, with their language, time zone and rights."""
+"""`Visit`: who is reading a page, with their language, time zone and permissions.
+
+`Site` builds one for each request. Page builders and templates get it as `visit`.
+"""
 
 from __future__ import annotations
 
@@ -23,60 +26,68 @@ from bot.ports import Transaction
 from bot.requests import Args, Hints, Request
 from bot.views import Spans, Strong
 
-HERE = ""
-"""Our own address in links on our pages, which are relative."""
+RELATIVE_BASE_URL = ""
+"""The base URL to pass when building links for our own pages. It is empty, so that they are relative."""
 
 LANGUAGE_COOKIE = "plenary-language"
 
 
 @dataclass(frozen=True, slots=True)
 class Audience:
-    """Readers who get the same content. It has nothing about a single person, so they can share it."""
+    """The part of a `Visit` that many readers have in common, so that they can share cached content.
+
+    It has nothing about a single person.
+    """
 
     l10n: Localizer
     languages: tuple[str, ...]
-    sees: bool
-    runs: bool
-    leads: bool
+    is_confirmed: bool
+    can_administer: bool
+    can_chair: bool
 
 
 @dataclass(frozen=True, slots=True)
 class Visit:
-    """The reader of a page. `token` is the browser's, or a new one; members always have a `session`."""
+    """The reader of a page, and the request's context. Members have a `session`; visitors have none."""
 
     l10n: Localizer
     zone: str
     languages: tuple[str, ...]
-    community: str
-    operator: str
+    """The community's languages."""
+    community_name: str
+    operator_name: str
+    """Who runs the server, as named in the footer."""
     url: str
-    """our address, for texts that leave the site"""
+    """The site's base URL, for texts that are read elsewhere."""
     token: str
+    """The token in the browser's session cookie, or a new one if it has none."""
     path: str
-    """the path of the page on our site"""
+    """The path of the page, relative to the base URL."""
     query: Mapping[str, str] = field(default_factory=dict, hash=False)
-    body: str = ""
-    """the name of the group of all organisations"""
+    plenary_name: str = ""
+    """The name of the plenary, the group of all organisations."""
     session: Session | None = None
     member: Member | None = None
-    sees: bool = False
-    """whether they may see what confirmed members see"""
-    runs: bool = False
-    """whether they may run the community, as the secretariat does"""
-    leads: bool = False
-    """whether they may lead a meeting, as the chair and the secretariat do"""
-    organisation: str = ""
-    """the name to show next to the member's own"""
-    endorses: bool = False
-    """whether the community tells endorsed work from shared work"""
-    unused: frozenset[str] = frozenset()
-    """the commands for which no page has a button; see `bot.facts.usage`"""
+    is_confirmed: bool = False
+    """Whether the reader may see what confirmed members see."""
+    can_administer: bool = False
+    """Whether the reader may administer the community, as the secretariat does."""
+    can_chair: bool = False
+    """Whether the reader may lead a meeting, as the chair and the secretariat do."""
+    organisation_name: str = ""
+    """The organisation to show next to the member's name."""
+    uses_endorsement: bool = False
+    """Whether the community distinguishes work that a vote has endorsed from work that is only shared."""
+    hidden_commands: frozenset[str] = frozenset()
+    """The commands that get no button, because the community does not use them; see `bot.facts.usage`."""
     stores_files: bool = False
+    """Whether members can upload files."""
     now: datetime | None = None
-    back: str = ""
-    """the address to which the page's buttons lead back"""
+    """None on error pages that are rendered without the store."""
+    return_path: str = ""
+    """The path and query to return to after one of the page's forms is sent."""
     answer: Answer | None = None
-    """the answer to the button that has led back to this page"""
+    """The answer to show on the page, if the reader has just returned to it from a form."""
 
     @property
     def reader(self) -> Reader:
@@ -84,16 +95,16 @@ class Visit:
 
     @property
     def audience(self) -> Audience:
-        return Audience(self.l10n, self.languages, self.sees, self.runs, self.leads)
+        return Audience(self.l10n, self.languages, self.is_confirmed, self.can_administer, self.can_chair)
 
     @property
     def anonymous(self) -> Visit:
-        """Any reader with the same language and zone. What is built for them can be shared."""
-        common = (self.l10n, self.zone, self.languages, self.community, self.operator, self.url)
-        return Visit(*common, token="", path="", sees=self.sees, now=self.now)
+        """A copy without anything personal. Content that is built for it can be shared by similar readers."""
+        common = (self.l10n, self.zone, self.languages, self.community_name, self.operator_name, self.url)
+        return Visit(*common, token="", path="", is_confirmed=self.is_confirmed, now=self.now)
 
     @property
-    def clock(self) -> str:
+    def zone_name(self) -> str:
         """The name of the reader's time zone, for example “Panama”."""
         return self.l10n.place(self.zone)
 
@@ -102,38 +113,43 @@ class Visit:
         at = format_local_time(until, self.zone, self.l10n.language)
         return self.l10n.say("{time} left, until {at}", time=Strong(left), at=at)
 
-    def request(self, key: str, command: str, args: Args) -> Request:
-        """A request that the reader makes with a form. `key` identifies the form."""
-        signed_in = expect(self.session)
+    def build_request(self, key: str, command: str, args: Args) -> Request:
+        """Returns a request from this member for the dispatcher. `key` is its idempotency key."""
+        session = expect(self.session)
         hints = Hints(locale=self.l10n.language)
-        request = Request(key, signed_in.identity, signed_in.conversation, command, args, hints=hints)
-        has_chat_account = signed_in.identity.platform is not Platform.WEB  # only in the demo
+        request = Request(key, session.identity, session.conversation, command, args, hints=hints)
+        has_chat_account = session.identity.platform is not Platform.WEB  # only in the demo
         return replace(request, in_chat=False) if has_chat_account and args.pressed else request
 
     def find_asker(self, tx: Transaction) -> MemberActor:
-        """The reader with their present rights. Only for members."""
+        """Returns the reader with their current permissions. The reader must be signed in."""
         return find_actor(tx, expect(self.session).identity, expect(self.member))
 
 
 Content = dict[str, Any]
-"""What a template shows, by name."""
+"""The values that a template shows, by name."""
 
 
-OWN_PATH = re.compile(r"/[A-Za-z0-9/_.~%-]*(\?[A-Za-z0-9/_.~%=&+:,-]*)?", re.ASCII)
+LOCAL_PATH_PATTERN = re.compile(r"/[A-Za-z0-9/_.~%-]*(\?[A-Za-z0-9/_.~%=&+:,-]*)?", re.ASCII)
 
 
-def own_path(path: str) -> str:
-    """Returns a path on our site with its query. Everything else that a link may contain becomes empty."""
-    return path if OWN_PATH.fullmatch(path) and not path.startswith("//") else ""
+def sanitise_path(path: str) -> str:
+    """Returns `path` if it is a path on our site, with or without a query, and otherwise "".
+
+    This makes a path from a link or form safe to redirect to.
+    """
+    return path if LOCAL_PATH_PATTERN.fullmatch(path) and not path.startswith("//") else ""
 
 
-def preferred_language(request: HttpRequest, languages: Sequence[str]) -> str:
-    """The language that a visitor has chosen, or their browser prefers, or the community's first."""
-    chosen = request.cookies.get(LANGUAGE_COOKIE, "")
-    if chosen in languages:
-        return chosen
-    accepted = [
+def choose_visitor_language(request: HttpRequest, languages: Sequence[str]) -> str:
+    """Returns the language that a visitor has chosen, or else their browser's, or else the
+    community's first.
+    """
+    cookie_language = request.cookies.get(LANGUAGE_COOKIE, "")
+    if cookie_language in languages:
+        return cookie_language
+    browser_languages = [
         part.partition(";")[0].strip() for part in request.headers.get("accept-language", "").split(",")
     ]
-    preferred = negotiate_locale(accepted[:20], list(languages), sep="-")
+    preferred = negotiate_locale(browser_languages[:20], list(languages), sep="-")
     return next((code for code in languages if code == preferred), languages[0])

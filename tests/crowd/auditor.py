@@ -64,7 +64,7 @@ _THINGS = """
         UNION ALL SELECT at, meeting_id FROM marks JOIN sessions ON sessions.id = session_id
     ) GROUP BY meeting_id
     ORDER BY 1, 2, 3"""
-_SESSION = web_session.Session.web(IdentityKey(Platform.WEB, "web", "The auditor"))
+_SESSION = web_session.Session.for_web_account(IdentityKey(Platform.WEB, "web", "The auditor"))
 _TOKEN = "plenary_" + "a" * 43
 _MINUTE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d"
 _FIGURES = (

@@ -158,7 +158,7 @@ class Browser:
 
     def type(self, person: Person, line: str) -> Screen:
         """Types into the line at the end of Home, without the time that it takes to load that page."""
-        token = session.form_token(person.cookies.get("plenary", ""))
+        token = session.make_csrf_token(person.cookies.get("plenary", ""))
         return self.open(person, "/chat", {"token": token, "once": secrets.token_hex(8), "text": line})
 
     def find_member_id(self, person: Person) -> int:

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import read_stored, write_community
-from adapters.web.parts.hall import describe_gathering
+from adapters.web.parts.hall import describe_attendance
 from bot.domain.profiles import Roll, Secrecy
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.item_votes import choose_room_minutes
@@ -94,7 +94,7 @@ def test_the_preview_agrees_with_the_screen(club: Makers, present: str, title: s
     assert preview.title == title
     assert "Take attendance" in labels
     assert ("Open voting" in labels) == (present == QUORUM)
-    assert club.do(lambda tx: describe_gathering(tx, meeting, WORDS("en")))["enough"] == screen
+    assert club.do(lambda tx: describe_attendance(tx, meeting, WORDS("en")))["enough"] == screen
     assert count_votes(club) == 0
 
 

@@ -99,7 +99,7 @@ class LivelyClub(Club):
 
     def sign_in(self, name: str) -> Credentials:
         key = IdentityKey(Platform.WEB, "web", name)
-        return Credentials(self.do(lambda tx: session.begin(tx, session.Session.web(key))))
+        return Credentials(self.do(lambda tx: session.begin(tx, session.Session.for_web_account(key))))
 
     def save(self) -> None:
         cast("InlineStore", self.store).save_beginning()

@@ -96,7 +96,7 @@ class Scene:
 
         def begin(tx: Transaction) -> str:
             key = sign_in(tx, find_in(text, LINK), Hints())
-            return session.begin(tx, session.Session.web(key)) if key else ""
+            return session.begin(tx, session.Session.for_web_account(key)) if key else ""
 
         return self.office.do(begin)
 

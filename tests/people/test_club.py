@@ -128,7 +128,7 @@ def test_a_name_in_a_sentence_is_a_person(club: Club) -> None:
 @pytest.mark.slow
 def test_the_page_of_people_lists_each_once_and_finds_them(club: Club) -> None:
     key = IdentityKey(Platform.WEB, "web", "Sol")
-    reader = Credentials(club.do(lambda tx: session.begin(tx, session.Session.web(key))))
+    reader = Credentials(club.do(lambda tx: session.begin(tx, session.Session.for_web_account(key))))
     with closing(WebClient(club)) as client:
         everybody, found, nobody, own = (
             client.send(Request("GET", address), reader, "members")

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 from itertools import product
 
-from adapters.web.site import BoardFor
+from adapters.web.site import BoardVisibility
 
-Who = frozenset[tuple[str, BoardFor]]
+Who = frozenset[tuple[str, BoardVisibility]]
 
-BOARDS: tuple[BoardFor, ...] = ("off", "members", "public")
+BOARDS: tuple[BoardVisibility, ...] = ("off", "members", "public")
 
 WITHOUT_SESSION = ("visitor", "signed-out")
 """“signed-out” sends the cookie of a secretary's session that has ended."""
@@ -30,7 +30,7 @@ TOKENS = (*_VALID_TOKENS, *_ENDED_TOKENS)
 READERS = (*WITHOUT_SESSION, *WITHOUT_ORGANISATION, *INSIDERS, *TOKENS)
 
 
-def only(*readers: str, boards: Iterable[BoardFor] = BOARDS) -> Who:
+def only(*readers: str, boards: Iterable[BoardVisibility] = BOARDS) -> Who:
     assert set(readers) <= set(READERS), readers
     return frozenset(product(readers, boards))
 

@@ -13,7 +13,7 @@ from starlette.routing import Match, Route
 from adapters.demo.pages import Demo
 from adapters.demo.web_stage import WebStage
 from adapters.program.chat_platforms import PLATFORMS
-from adapters.web.site import BoardFor
+from adapters.web.site import BoardVisibility
 from tests.rights.readers import BOARDS, READERS
 from tests.rights.routes import DEMO_ROUTES, PLATFORM_ROUTES, ROWS, SECRETS, Row
 from tests.rights.web_client import UNLIMITED, Outcome, Request, WebClient, build_web, list_routes
@@ -35,9 +35,9 @@ REQUESTS = {name_request(row.request): row.request for row in ROWS}
 @pytest.fixture(scope="module")
 def client(web_world: WebWorld) -> Iterator[WebClient]:
     with pytest.MonkeyPatch.context() as patch:  # the web reads its limits when it starts
-        patch.setattr("adapters.web.api.routes.TOKEN", UNLIMITED)
-        patch.setattr("adapters.web.api.routes.ADDRESS", UNLIMITED)
-        patch.setattr("adapters.web.pages.sign_in.MAILED_LINKS", UNLIMITED)
+        patch.setattr("adapters.web.api.routes.TOKEN_RATE_LIMIT", UNLIMITED)
+        patch.setattr("adapters.web.api.routes.IP_RATE_LIMIT", UNLIMITED)
+        patch.setattr("adapters.web.pages.sign_in.EMAILED_LINK_RATE", UNLIMITED)
         client = WebClient(web_world.office)
     yield client
     client.close()
@@ -90,7 +90,7 @@ def test_only_the_demonstration_has_its_routes(web_world: WebWorld, client: WebC
     assert name_routes(list_routes(demonstration)) - usual == DEMO_ROUTES
 
 
-def choose_boards(rows: list[Row], reader: str) -> tuple[BoardFor, ...]:
+def choose_boards(rows: list[Row], reader: str) -> tuple[BoardVisibility, ...]:
     """All settings if the reader's rights depend on them, and otherwise the one that is harder to pass."""
     rights = [{(reader, board) in row.who for board in BOARDS} for row in rows]
     if any(len(right) > 1 for right in rights):
@@ -114,7 +114,7 @@ def check_refused(row: Row, words: str, outcome: Outcome) -> Iterator[str]:
         yield "is not refused"
 
 
-def check_secrets(rows: list[Row], outcome: Outcome, reader: str, board: BoardFor) -> Iterator[str]:
+def check_secrets(rows: list[Row], outcome: Outcome, reader: str, board: BoardVisibility) -> Iterator[str]:
     """After a redirect, the rows of the last address count too."""
     last_rows = [row for row in ROWS if row.request.address == outcome.address]
     granted = {row.words for row in (*rows, *last_rows) if (reader, board) in row.who}
@@ -124,7 +124,7 @@ def check_secrets(rows: list[Row], outcome: Outcome, reader: str, board: BoardFo
 
 
 def find_mistakes(
-    rows: list[Row], outcome: Outcome, world: WebWorld, reader: str, board: BoardFor
+    rows: list[Row], outcome: Outcome, world: WebWorld, reader: str, board: BoardVisibility
 ) -> Iterator[str]:
     if max(outcome.statuses) >= HTTPStatus.INTERNAL_SERVER_ERROR:
         yield "gets an error"

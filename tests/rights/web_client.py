@@ -28,7 +28,7 @@ from adapters.program.server import Front
 from adapters.uploads.storage import DatabaseFiles
 from adapters.web import session
 from adapters.web.app import WebApp
-from adapters.web.site import BoardFor
+from adapters.web.site import BoardVisibility
 from bot.domain.people.people import Platform
 from bot.files.downloads import FileDownloader
 from bot.sending.buckets import Rate
@@ -77,7 +77,7 @@ class Outcome:
     """the names of the tables that are different afterwards"""
 
 
-def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebApp:
+def build_web(office: Office, board: BoardVisibility, demo: Demo | None = None) -> WebApp:
     """The web with files and all optional routes: for links by mail, and for installing the app in Slack."""
     storage = DatabaseFiles(office.store, QUOTA)
     downloader = FileDownloader(office.store, storage, lambda _: None)
@@ -95,7 +95,7 @@ def build_web(office: Office, board: BoardFor, demo: Demo | None = None) -> WebA
         board,
         demo,
         RateLimits(UNLIMITED, UNLIMITED),
-        mails=True,
+        can_send_email=True,
         installs=installing,
         signer=office.seals.signer,
         find_refused=office.find_refused,
@@ -139,7 +139,7 @@ class WebClient:
     def close(self) -> None:
         self._runner.close()
 
-    def send(self, request: Request, reader: Credentials, board: BoardFor) -> Outcome:
+    def send(self, request: Request, reader: Credentials, board: BoardVisibility) -> Outcome:
         """Follows redirects, except to the page for signing in."""
         changes_before = self._database.total_changes
         try:
@@ -151,13 +151,13 @@ class WebClient:
         statuses = tuple(response.status for response in responses)
         return Outcome(statuses, last.address, _read_text(last.body), changed)
 
-    async def _follow(self, request: Request, reader: Credentials, board: BoardFor) -> list[Response]:
+    async def _follow(self, request: Request, reader: Credentials, board: BoardVisibility) -> list[Response]:
         responses = [await self._exchange(request, reader, board)]
         while (location := responses[-1].location) and not location.startswith("/sign-in"):
             responses.append(await self._exchange(Request("GET", location), reader, board))
         return responses
 
-    async def _exchange(self, request: Request, reader: Credentials, board: BoardFor) -> Response:
+    async def _exchange(self, request: Request, reader: Credentials, board: BoardVisibility) -> Response:
         content_type, body = _write_body(request, reader)
         incoming = [{"type": "http.request", "body": body}]
         response = Response(request.address)
@@ -221,7 +221,7 @@ def _write_body(request: Request, reader: Credentials) -> tuple[str, bytes]:
         return "", b""
     if request.is_json:
         return "application/json", json.dumps(request.fields).encode()
-    fields = {**request.fields, "token": session.form_token(reader.cookie), "once": secrets.token_hex(8)}
+    fields = {**request.fields, "token": session.make_csrf_token(reader.cookie), "once": secrets.token_hex(8)}
     if not request.upload:
         return "application/x-www-form-urlencoded", urlencode(fields).encode()
     parts = [f'name="{name}"\r\n\r\n{value}' for name, value in fields.items()]

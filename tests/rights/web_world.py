@@ -11,7 +11,7 @@ from adapters.encryption.signer import Signer
 from adapters.web import session
 from adapters.web.messenger import WebMessenger
 from adapters.web.session import Session
-from adapters.web.stored_answers import Answer, keep_answer
+from adapters.web.stored_answers import Answer, store_answer
 from adapters.web.visits import Visit
 from bot.domain.expecting import expect
 from bot.domain.files import StoredFile
@@ -279,7 +279,7 @@ class WebWorld:
     def _keep_leads_answer(self, tx: Transaction) -> str:
         answer = Answer(Reply(WORDS("en").card(contents.LEADS_ANSWER)))
         visit = Mock(Visit, session=session.find(tx, self.readers["lead"].cookie))
-        return keep_answer(tx, answer, visit)
+        return store_answer(tx, answer, visit)
 
     def _note_first_use(self, tx: Transaction) -> None:
         """The first request of a day prolongs its session or marks its token, and so changes the store."""
@@ -305,7 +305,7 @@ class WebWorld:
         """Uses a private link, and returns the cookie of the new session."""
         code = self._make_sign_in_code(role)
         identity = expect(self.office.do(lambda tx: sign_in(tx, code, Hints())))
-        return self.office.do(lambda tx: session.begin(tx, Session.web(identity)))
+        return self.office.do(lambda tx: session.begin(tx, Session.for_web_account(identity)))
 
     def _make_sign_in_code(self, role: str) -> str:
         return find_in(self._say(role, "web"), r"code=([\w-]+)")

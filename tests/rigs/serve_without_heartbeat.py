@@ -4,5 +4,5 @@ from adapters.web import live_updates
 from tests.rigs import serve_without_rate_limits
 
 if __name__ == "__main__":
-    live_updates.HEARTBEAT = 3600
+    live_updates.HEARTBEAT_SECONDS = 3600
     serve_without_rate_limits.main()

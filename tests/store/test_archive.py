@@ -16,8 +16,8 @@ from hypothesis import strategies as st
 from sqlalchemy import create_engine, event, insert, text
 
 from adapters.text.catalogues import load_localizers
-from adapters.web.api.converters import Reader
-from adapters.web.api.resources import RESOURCES, Found, Narrowing
+from adapters.web.api.converters import ApiReader
+from adapters.web.api.resources import RESOURCES, ListPage, Narrowing
 from bot.domain.meetings.decisions import EntryKind
 from bot.domain.meetings.search import Piece, PieceKind, SearchCriteria, parse_terms, split_for_index
 from bot.domain.profiles import Kind
@@ -225,16 +225,16 @@ class Measured:
         self.statements: list[int] = []
         self.memory: list[int] = []
 
-    def part(self, cursor: str | None) -> Found[object]:
+    def part(self, cursor: str | None) -> ListPage[object]:
         return self.database.read(lambda tx: self._part(tx, cursor))
 
-    def _part(self, tx: Transaction, cursor: str | None) -> Found[object]:
+    def _part(self, tx: Transaction, cursor: str | None) -> ListPage[object]:
         engine, asked = tx._sql._connection.engine, []  # type: ignore[attr-defined]
         count = lambda *_: asked.append(1)  # noqa: E731 - the same object is needed to remove the listener
         event.listen(engine, "before_cursor_execute", count)
         tracemalloc.start()
         try:
-            reader = Reader(tx, self.words, "https://x.test", TokenScope.MEMBERS, has_public_board=False)
+            reader = ApiReader(tx, self.words, "https://x.test", TokenScope.MEMBERS, has_public_board=False)
             return self.list.list_items(reader, Narrowing(limit=PART, cursor=cursor))
         finally:
             self.statements.append(len(asked))

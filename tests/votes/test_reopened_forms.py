@@ -18,7 +18,7 @@ from adapters.teams.button_data import parse_button
 from adapters.teams.render import render_view
 from adapters.teams.spans import Audience
 from adapters.web import forms as intake
-from adapters.web.render import Keys, Renderer
+from adapters.web.render import HiddenFields, Renderer
 from adapters.web.render import Reader as WebReader
 from adapters.web.templating import make_environment
 from bot.domain.counting.choices import build_option_key
@@ -33,7 +33,9 @@ from tests.standins.teams.reading import filled, pressable
 pytestmark = pytest.mark.slow
 
 Sent = tuple[str, Args]
-PAGE = Renderer(make_environment(), WebReader(WORDS("en"), "UTC"), Keys("token", "0123456789abcdef"), "")
+PAGE = Renderer(
+    make_environment(), WebReader(WORDS("en"), "UTC"), HiddenFields("token", "0123456789abcdef"), ""
+)
 WORKSPACE = SlackConnection("T1", "A1", "secret", "xoxb-1")
 
 

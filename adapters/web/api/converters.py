@@ -1,4 +1,9 @@
-"""Converts groups, meetings, decisions and results to the objects that the API returns."""
+"""Converts domain objects, such as groups, meetings and votes, to the objects that the API returns.
+
+An API token has one of two scopes: it reads what confirmed members see, or only what is public. Texts that
+others may quote have a `worth`: their status, such as merely shared by a group, or endorsed by a vote of the
+global meeting. Their `notice` states it in words.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +11,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from adapters.web.api import schemas
-from adapters.web.public import is_for_all, is_settled
+from adapters.web.public import is_settled, may_be_public
 from bot.domain.community import GroupKind, Names, choose_name
 from bot.domain.counting.figures import Contest
 from bot.domain.counting.motion import Tally
@@ -42,43 +47,49 @@ NOTICES = {
 
 
 @dataclass(frozen=True, slots=True)
-class Reader:
-    """The reader of one request. `url` is our address, `sees` what the token may read."""
+class ApiReader:
+    """The context of one API request: its transaction, and what its token may read."""
 
     tx: Transaction
     localizers: Localizers
     url: str
-    sees: TokenScope
+    """The site's base URL."""
+    scope: TokenScope
     has_public_board: bool
+    """Whether visitors can see the site's overview, the board, and with it endorsed outputs."""
 
     @property
-    def is_member(self) -> bool:
+    def has_member_scope(self) -> bool:
         """Whether the token may read what all confirmed members see."""
-        return self.sees is TokenScope.MEMBERS
+        return self.scope is TokenScope.MEMBERS
 
-    def may_see(self, vote: Vote) -> bool:
-        """Whether the token may read a vote. The rules are the same as on the pages."""
-        return self.is_member or (is_settled(vote) and is_for_all(self.tx, vote))
+    def may_see_vote(self, vote: Vote) -> bool:
+        """Whether the token may read a vote.
 
-    def may_read(self, file: StoredFile) -> bool:
-        if self.is_member:
+        As on the pages, the public only gets the global meeting's settled results, and no elections.
+        """
+        return self.has_member_scope or (is_settled(vote) and may_be_public(self.tx, vote))
+
+    def may_read_file(self, file: StoredFile) -> bool:
+        if self.has_member_scope:
             return may_all_members_read(self.tx, file)
         return self.has_public_board and endorsements.is_endorsed_file(self.tx, file)
 
-    def translate(self, say: Callable[[Localizer], str]) -> dict[str, str]:
-        """Our own words in every language of the community."""
+    def translate(self, describe: Callable[[Localizer], str]) -> dict[str, str]:
+        """Returns one of Plenary's own texts in every language of the community, by language code."""
         return {
-            code: say(self.localizers(code).fit(self.tx.community)) for code in self.tx.community.languages
+            code: describe(self.localizers(code).fit(self.tx.community))
+            for code in self.tx.community.languages
         }
 
-    def texts(self, names: Names) -> dict[str, str]:
-        """A member's text in every language of the community. Missing translations keep the original."""
+    def localise_texts(self, names: Names) -> dict[str, str]:
+        """Returns a member's text in every language of the community. The original fills any gaps."""
         return {code: choose_name(names, code) for code in self.tx.community.languages}
 
-    def notice(self, worth: schemas.Worth) -> dict[str, str]:
+    def translate_notice(self, worth: schemas.Worth) -> dict[str, str]:
         return self.translate(lambda l10n: l10n.words(NOTICES[worth], body=self.tx.groups.plenary))
 
-    def worth(self, vote: Vote) -> schemas.Worth:
+    def determine_worth(self, vote: Vote) -> schemas.Worth:
         if vote.state is VoteState.VOID:
             return schemas.Worth.CANCELLED
         if vote.rule.body != Body.PLENARY or vote.rule.straw:
@@ -88,41 +99,41 @@ class Reader:
         return schemas.Worth.ENDORSED if endorsements.is_endorsing(self.tx, vote) else schemas.Worth.DECIDED
 
 
-def describe_group(reader: Reader, group: Group) -> schemas.Group:
-    """A group without its people, as everybody may see it."""
+def convert_group(reader: ApiReader, group: Group) -> schemas.Group:
+    """Converts a group without its people, so that everybody may see it."""
     page = f"/{group.slug}" if group.kind is GroupKind.WORKING else ""
     return schemas.Group(
         id=group.slug,
         kind=group.kind.value,
         state=group.state.value,
-        name=reader.texts(group.names),
+        name=reader.localise_texts(group.names),
         organisations=len(find_represented_organisations(reader.tx.memberships.of_group(group.id))),
-        mandate=_describe_mandate(reader, group),
+        mandate=_convert_mandate(reader, group),
         url=f"{reader.url}/groups{page}",
     )
 
 
-def _describe_mandate(reader: Reader, group: Group) -> schemas.Mandate | None:
+def _convert_mandate(reader: ApiReader, group: Group) -> schemas.Mandate | None:
     mandate = reader.tx.mandates.get_current(group.id)
     if mandate is None:
         return None
-    endorsed = endorsements.find_endorsement(
+    is_endorsed = endorsements.find_endorsement(
         reader.tx, EndorsementSubject.of_mandate(group, mandate.version)
     ).is_endorsed
-    worth, charter = schemas.Worth.ENDORSED if endorsed else schemas.Worth.SHARED, mandate.charter
+    worth, charter = schemas.Worth.ENDORSED if is_endorsed else schemas.Worth.SHARED, mandate.charter
     return schemas.Mandate(
         worth=worth,
-        notice=reader.notice(worth),
+        notice=reader.translate_notice(worth),
         version=mandate.version,
         starts_on=charter.start,
         ends_on=charter.end,
-        purpose=reader.texts(charter.purpose),
-        objectives=[reader.texts(objective.texts) for objective in charter.objectives],
+        purpose=reader.localise_texts(charter.purpose),
+        objectives=[reader.localise_texts(objective.texts) for objective in charter.objectives],
     )
 
 
-def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
-    """A meeting. Only members get the link to take part."""
+def convert_meeting(reader: ApiReader, meeting: Meeting) -> schemas.Meeting:
+    """Converts a meeting. Only a token with the members' scope gets the link to join online."""
     minutes = reader.tx.minutes.get(meeting.id)
     return schemas.Meeting(
         id=meeting.id,
@@ -140,13 +151,13 @@ def describe_meeting(reader: Reader, meeting: Meeting) -> schemas.Meeting:
             )
             for session in reader.tx.sessions.of_meeting(meeting.id)
         ],
-        online_url=(meeting.link or None) if reader.is_member else None,
+        online_url=(meeting.link or None) if reader.has_member_scope else None,
         note_url=f"{reader.url}/notes/{meeting.id}" if minutes and minutes.number else None,
         url=f"{reader.url}/meetings/{meeting.id}",
     )
 
 
-def describe_call(reader: Reader, call: Call) -> schemas.Call:
+def convert_call(reader: ApiReader, call: Call) -> schemas.Call:
     return schemas.Call(
         id=call.id,
         group=reader.tx.groups.get(call.group_id).slug,
@@ -161,16 +172,16 @@ def describe_call(reader: Reader, call: Call) -> schemas.Call:
     )
 
 
-def _name_kind(update: Update) -> str:
+def _classify_update(update: Update) -> str:
     if update.is_announcement:
         return "announcement"
     return "report" if update.is_report else "update"
 
 
-def describe_update(reader: Reader, update: Update) -> schemas.Update:
+def convert_update(reader: ApiReader, update: Update) -> schemas.Update:
     return schemas.Update(
         id=update.id,
-        kind=_name_kind(update),
+        kind=_classify_update(update),
         group=reader.tx.groups.get(update.group_id).slug,
         organisation=name_organisation(reader.tx, update.author_organisation_id) or None,
         meeting=update.meeting_id,
@@ -181,22 +192,25 @@ def describe_update(reader: Reader, update: Update) -> schemas.Update:
         state=update.state.value if update.state else None,
         request=update.request or None,
         links=list(update.links),
-        files=_describe_files(reader, Key.UPDATE.of(update.id)),
+        files=_convert_files(reader, Key.UPDATE.of(update.id)),
         via=update.via,
         worth=schemas.Worth.SHARED,
-        notice=reader.notice(schemas.Worth.SHARED),
+        notice=reader.translate_notice(schemas.Worth.SHARED),
         url=f"{reader.url}/updates/{update.id}",
     )
 
 
-def _describe_files(reader: Reader, subject: str) -> list[schemas.File]:
-    """The files of a subject that the token may read. One that is not kept only appears if it has a link."""
+def _convert_files(reader: ApiReader, subject: str) -> list[schemas.File]:
+    """Converts the files that the token may read of a subject such as "update:12".
+
+    A file that is neither stored nor being downloaded only appears if it has a link.
+    """
     attached = reader.tx.files.list_attached(subject)
     listed = (file for file in attached if file.is_kept_or_waiting or file.link)
-    return [_describe_file(reader, file) for file in listed if reader.may_read(file)]
+    return [_convert_file(reader, file) for file in listed if reader.may_read_file(file)]
 
 
-def _describe_file(reader: Reader, file: StoredFile) -> schemas.File:
+def _convert_file(reader: ApiReader, file: StoredFile) -> schemas.File:
     return schemas.File(
         name=file.name,
         state=file.state.value,
@@ -207,49 +221,49 @@ def _describe_file(reader: Reader, file: StoredFile) -> schemas.File:
     )
 
 
-def select_versions(reader: Reader, output: Output) -> Output | None:
-    """The output with the versions that the token may read; None if there are none."""
-    if reader.is_member:
+def select_versions(reader: ApiReader, output: Output) -> Output | None:
+    """Returns the output with only the versions that the token may read, or None if there are none."""
+    if reader.has_member_scope:
         return output
     return endorsements.filter_endorsed_versions(reader.tx, output) if reader.has_public_board else None
 
 
-def describe_output(reader: Reader, output: Output) -> schemas.Output:
+def convert_output(reader: ApiReader, output: Output) -> schemas.Output:
     return schemas.Output(
         id=output.id,
         group=reader.tx.groups.get(output.group_id).slug,
         title=output.title,
-        versions=[_describe_version(reader, output, version) for version in reversed(output.versions)],
+        versions=[_convert_version(reader, output, version) for version in reversed(output.versions)],
         url=f"{reader.url}/outputs/{output.id}",
     )
 
 
-def _describe_version(reader: Reader, output: Output, version: OutputVersion) -> schemas.Version:
+def _convert_version(reader: ApiReader, output: Output, version: OutputVersion) -> schemas.Version:
     endorsement = endorsements.find_endorsement(
         reader.tx, EndorsementSubject.of_output(output, version.number)
     )
     worth = schemas.Worth.ENDORSED if endorsement.is_endorsed else schemas.Worth.SHARED
     return schemas.Version(
         worth=worth,
-        notice=reader.notice(worth),
+        notice=reader.translate_notice(worth),
         version=version.number,
         added_at=version.at,
         link=version.url or None,
-        files=_describe_files(reader, Key.OUTPUT.of(output.id, version.number)),
+        files=_convert_files(reader, Key.OUTPUT.of(output.id, version.number)),
     )
 
 
-def describe_vote(reader: Reader, vote: Vote) -> schemas.Decision | None:
-    """The decision of a vote; None while it is open, or if the token may not see it."""
-    if vote.state not in COUNTED_STATES or not reader.may_see(vote):
+def convert_vote_to_decision(reader: ApiReader, vote: Vote) -> schemas.Decision | None:
+    """Returns a vote's decision, or None if it is not counted yet or the token may not see it."""
+    if vote.state not in COUNTED_STATES or not reader.may_see_vote(vote):
         return None
-    worth = reader.worth(vote)
+    worth = reader.determine_worth(vote)
     return schemas.Decision(
         id=f"vote-{vote.id}",
         decided_at=vote.ended_at,
-        text=reader.texts(_find_question(reader, vote)),
+        text=reader.localise_texts(_find_question(reader, vote)),
         worth=worth,
-        notice=reader.notice(worth),
+        notice=reader.translate_notice(worth),
         outcome=vote.result.value if vote.result else None,
         hands=None,
         headcount=None,
@@ -260,19 +274,22 @@ def describe_vote(reader: Reader, vote: Vote) -> schemas.Decision | None:
     )
 
 
-def describe_decision(reader: Reader, entry: Entry) -> schemas.Decision | None:
-    """A decision taken in the room; None if the token is not a member's."""
-    if not entry.is_decision or entry.is_withdrawn or not reader.is_member:
+def convert_room_decision(reader: ApiReader, entry: Entry) -> schemas.Decision | None:
+    """Converts a decision that was made in the room during a meeting.
+
+    Returns None if the entry is not a decision or is withdrawn, or if the token is a public one.
+    """
+    if not entry.is_decision or entry.is_withdrawn or not reader.has_member_scope:
         return None
     return schemas.Decision(
         id=f"room-{entry.id}",
         decided_at=entry.at,
         text=dict.fromkeys(reader.tx.community.languages, entry.text),
         worth=schemas.Worth.SHARED,
-        notice=reader.notice(schemas.Worth.SHARED),
+        notice=reader.translate_notice(schemas.Worth.SHARED),
         outcome=entry.count.result.value if entry.count else None,
-        hands=_describe_hands(entry.count) if entry.count else None,
-        headcount=_describe_headcount(entry.headcount) if entry.headcount else None,
+        hands=_convert_hands(entry.count) if entry.count else None,
+        headcount=_convert_headcount(entry.headcount) if entry.headcount else None,
         group=None,
         meeting=entry.meeting_id,
         result_url=None,
@@ -280,7 +297,7 @@ def describe_decision(reader: Reader, entry: Entry) -> schemas.Decision | None:
     )
 
 
-def _describe_hands(count: HandCount) -> schemas.Hands:
+def _convert_hands(count: HandCount) -> schemas.Hands:
     hands = count.hands
     return schemas.Hands(
         yes=hands.yes,
@@ -291,24 +308,27 @@ def _describe_hands(count: HandCount) -> schemas.Hands:
     )
 
 
-def _describe_headcount(headcount: Headcount) -> schemas.Headcount:
+def _convert_headcount(headcount: Headcount) -> schemas.Headcount:
     return schemas.Headcount(
         present=headcount.present, quorum=headcount.quorum, recorded_later=headcount.is_late
     )
 
 
-def describe_result(reader: Reader, vote: Vote) -> schemas.Result | None:
-    """A vote with those figures that its result sheet shows."""
-    if vote.opened_at is None or not reader.may_see(vote):
+def convert_vote_to_result(reader: ApiReader, vote: Vote) -> schemas.Result | None:
+    """Returns a vote with the figures that its result sheet shows.
+
+    Returns None if it has not opened, or the token may not see it.
+    """
+    if vote.opened_at is None or not reader.may_see_vote(vote):
         return None
     counts = facts.find_shown_figures(reader.tx, vote) if vote.state in COUNTED_STATES else None
-    worth, about_people = reader.worth(vote), reader.tx.elections.of_vote(vote.id) is not None
+    worth, is_election = reader.determine_worth(vote), reader.tx.elections.of_vote(vote.id) is not None
     return schemas.Result(
         id=vote.id,
-        state=_name_state(vote),
-        question=reader.texts(_find_question(reader, vote)),
+        state=_format_state(vote),
+        question=reader.localise_texts(_find_question(reader, vote)),
         worth=worth,
-        notice=reader.notice(worth),
+        notice=reader.translate_notice(worth),
         kind=vote.rule.kind.value,
         secrecy=vote.rule.secrecy.value,
         group=reader.tx.groups.get(vote.group_id).slug,
@@ -316,18 +336,18 @@ def describe_result(reader: Reader, vote: Vote) -> schemas.Result | None:
         opened_at=vote.opened_at,
         closes_at=vote.closes_at,
         outcome=vote.result.value if vote.result else None,
-        turnout=_describe_turnout(reader, vote, counts),
+        turnout=_convert_turnout(reader, vote, counts),
         figures=schemas.Figures(yes=counts.yes, no=counts.no, abstained=counts.abstain)
         if isinstance(counts, Tally)
         else None,
-        options=_describe_options(reader, vote, counts)
-        if isinstance(counts, Contest) and not about_people
+        options=_convert_options(reader, vote, counts)
+        if isinstance(counts, Contest) and not is_election
         else None,
         url=f"{reader.url}/votes/{vote.id}",
     )
 
 
-def _name_state(vote: Vote) -> str:
+def _format_state(vote: Vote) -> str:
     if vote.state in LIVE_STATES:
         return vote.state.value
     if vote.state is VoteState.VOID:
@@ -335,30 +355,30 @@ def _name_state(vote: Vote) -> str:
     return "final" if is_final(vote) else "closed"
 
 
-def _find_question(reader: Reader, vote: Vote) -> Names:
-    """The question. For an election it comes from the election, because the vote's may name a person."""
+def _find_question(reader: ApiReader, vote: Vote) -> Names:
+    """Returns the question. An election's own is used, because that of its vote may name a person."""
     election = reader.tx.elections.of_vote(vote.id)
     return election.question if election else vote.rule.question
 
 
-def _describe_turnout(reader: Reader, vote: Vote, counts: Tally | Contest | None) -> schemas.Turnout | None:
-    """The final turnout, or the current one of an open vote, which only members see."""
+def _convert_turnout(reader: ApiReader, vote: Vote, counts: Tally | Contest | None) -> schemas.Turnout | None:
+    """Returns the final turnout, or the current one of an open vote, which only members see."""
     if vote.state in LIVE_STATES:
-        now = reader.tx.ballots.count_turnout(vote.id)
-        return schemas.Turnout(voted=now.cast, eligible=now.eligible, stayed_out=now.recused)
+        turnout = reader.tx.ballots.count_turnout(vote.id)
+        return schemas.Turnout(voted=turnout.cast, eligible=turnout.eligible, stayed_out=turnout.recused)
     if counts is None:
         return None
     return schemas.Turnout(voted=counts.cast, eligible=counts.eligible, stayed_out=counts.recused)
 
 
-def _describe_options(reader: Reader, vote: Vote, contest: Contest) -> list[schemas.Option]:
+def _convert_options(reader: ApiReader, vote: Vote, contest: Contest) -> list[schemas.Option]:
     count = contest.count
-    first = count.stages[0].totals if count.stages else {}
+    first_preferences = count.stages[0].totals if count.stages else {}
     return [
         schemas.Option(
-            text=reader.texts(option.names),
+            text=reader.localise_texts(option.names),
             chosen=option.key in count.winners,
-            votes=int(first.get(option.key, 0)) if count.stages else None,
+            votes=int(first_preferences.get(option.key, 0)) if count.stages else None,
         )
         for option in vote.rule.options
     ]

@@ -1,4 +1,8 @@
-"""What a token can post: the JSON of each route, and the form fields that its command gets."""
+"""The JSON bodies that can be posted to the API, and how each maps to the form of its command.
+
+A class's `route` is its path below /api/v1. The docstrings and field descriptions of the classes are
+published in the OpenAPI document.
+"""
 
 from __future__ import annotations
 
@@ -13,14 +17,15 @@ from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.votes.drafts import MAX_OPTION_LENGTH, MAX_QUESTION_LENGTH
 from bot.domain.votes.quick_polls import MAX_POLL_OPTIONS
 
-EVERYBODY = "everybody"
-"""Stands for the plenary group, whose id differs between communities."""
+PLENARY_ALIAS = "everybody"
+"""A value of `group` that means the plenary group, whose id differs between communities."""
 
-_CONTROL_CODE = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f]")
+"""Matches control characters other than tab, line feed and carriage return."""
 
 
 def _check_text(text: str) -> str:
-    if _CONTROL_CODE.search(text):
+    if _CONTROL_CHARACTER.search(text):
         raise ValueError("it contains a control character")
     if not text.strip():
         raise ValueError("it is empty")
@@ -55,11 +60,11 @@ class Post(BaseModel):
     route: ClassVar[str]
     command: ClassVar[str]
 
-    group: str = Field(description=f"The `id` of a group, or `{EVERYBODY}` for all members.")
+    group: str = Field(description=f"The `id` of a group, or `{PLENARY_ALIAS}` for all members.")
 
     @abstractmethod
     def to_fields(self) -> dict[str, str]:
-        """The inputs of the command's form, without the group."""
+        """Returns the inputs of the command's form, without the group."""
 
 
 class NewUpdate(Post):
@@ -123,7 +128,7 @@ class NewPoll(Post):
         }
 
 
-POSTS: tuple[type[Post], ...] = (NewUpdate, NewAnnouncement, NewPoll)
+POST_TYPES: tuple[type[Post], ...] = (NewUpdate, NewAnnouncement, NewPoll)
 
-FIELD_NAMES = {"closes": "closes_at"}
-"""The JSON field for each parameter of a command that has another name."""
+JSON_FIELD_BY_PARAMETER = {"closes": "closes_at"}
+"""The command parameters whose JSON field has a different name."""

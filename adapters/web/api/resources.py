@@ -1,4 +1,9 @@
-"""The resources of the API. Routes, checks of parameters and the description come from this list."""
+"""The API's readable resources, each with the functions that list its items and get one by id.
+
+The routes, the validation of parameters and the OpenAPI document are all derived from `RESOURCES`. Short
+lists are loaded whole and sliced. Long ones are paged through the archive, an index whose entries (`Piece`)
+have only the kind and number of a vote, decision, update or call.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +15,7 @@ from typing import Annotated, Any, Generic, TypeVar
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
 from adapters.web.api import converters, schemas
-from adapters.web.api.converters import Reader
+from adapters.web.api.converters import ApiReader
 from bot.domain.community import GroupKind
 from bot.domain.meetings.search import DECISION_KINDS, NO_GROUP, Piece, PieceKind, SearchCriteria
 from bot.facts.reports import list_reports
@@ -20,15 +25,18 @@ T = TypeVar("T")
 S = TypeVar("S", bound=schemas.Shape)
 P = TypeVar("P", bound="Paging")
 
-LARGEST = 2**31 - 1
+MAX_ID = 2**31 - 1
 """The largest number that the database can store."""
-MOST_ROUNDS = 5
-NO_CURSOR = "use the value from `next` unchanged"
+MAX_ARCHIVE_READS = 5
+"""How often one request reads from the archive to fill its page with visible items."""
+INVALID_CURSOR_MESSAGE = "use the value from `next` unchanged"
 
 
-class Wrong(Exception):
-    def __init__(self, parameter: str, why: str) -> None:
-        super().__init__(why)
+class InvalidParameter(Exception):
+    """A query parameter or header is invalid (status 400)."""
+
+    def __init__(self, parameter: str, reason: str) -> None:
+        super().__init__(reason)
         self.parameter = parameter
 
 
@@ -51,8 +59,8 @@ class Narrowing(Paging):
 
 
 @dataclass(frozen=True, slots=True)
-class Found(Generic[T]):
-    """A part of a list, and the cursor for the next part."""
+class ListPage(Generic[T]):
+    """One page of a list, and the cursor for the next page. The cursor is None on the last page."""
 
     items: list[T]
     cursor: str | None = None
@@ -60,158 +68,177 @@ class Found(Generic[T]):
 
 @dataclass(frozen=True, slots=True)
 class Resource(Generic[S, P]):
-    """A list, and its items by `id`."""
+    """A collection that is served as a list at `/NAME`, and item by item at `/NAME/ID`."""
 
     name: str
-    about: str
-    shape: type[S]
-    part: type[schemas.Page[S]]
-    params: type[P]
-    list_items: Callable[[Reader, P], Found[S]]
-    get_item: Callable[[Reader, str], S | None]
+    summary: str
+    item_schema: type[S]
+    page_schema: type[schemas.Page[S]]
+    params_schema: type[P]
+    list_items: Callable[[ApiReader, P], ListPage[S]]
+    get_item: Callable[[ApiReader, str], S | None]
+    """Returns the item with an id, or None if it does not exist or the token may not see it."""
 
 
-def _read_number(key: str) -> int:
-    """The number in an id; 0, which is never used, if the id is not a number."""
-    return int(key) if re.fullmatch(r"[1-9][0-9]{0,9}", key) and int(key) <= LARGEST else 0
+def _parse_id(key: str) -> int:
+    """Returns the id as a number. An invalid id gives 0, which nothing has."""
+    return int(key) if re.fullmatch(r"[1-9][0-9]{0,9}", key) and int(key) <= MAX_ID else 0
 
 
 def _slice_list(
-    reader: Reader, items: Sequence[Any], params: Paging, describe: Callable[[Reader, Any], S]
-) -> Found[S]:
-    """The part of a short list after the item in the cursor."""
-    places = {str(item.id): place for place, item in enumerate(items, 1)}
-    if params.cursor is not None and params.cursor not in places:
-        raise Wrong("cursor", NO_CURSOR)
-    begin = places[params.cursor] if params.cursor is not None else 0
-    part = items[begin : begin + params.limit]
-    cursor = str(part[-1].id) if begin + len(part) < len(items) else None
-    return Found([describe(reader, item) for item in part], cursor)
+    reader: ApiReader, items: Sequence[Any], params: Paging, convert: Callable[[ApiReader, Any], S]
+) -> ListPage[S]:
+    """Returns one page of a short list. The cursor is the id of the previous page's last item."""
+    positions = {str(item.id): position for position, item in enumerate(items, 1)}
+    if params.cursor is not None and params.cursor not in positions:
+        raise InvalidParameter("cursor", INVALID_CURSOR_MESSAGE)
+    start = positions[params.cursor] if params.cursor is not None else 0
+    page_items = items[start : start + params.limit]
+    cursor = str(page_items[-1].id) if start + len(page_items) < len(items) else None
+    return ListPage([convert(reader, item) for item in page_items], cursor)
 
 
-def _list_groups(reader: Reader, params: Paging) -> Found[schemas.Group]:
-    return _slice_list(reader, reader.tx.groups.all(), params, converters.describe_group)
+def _list_groups(reader: ApiReader, params: Paging) -> ListPage[schemas.Group]:
+    return _slice_list(reader, reader.tx.groups.all(), params, converters.convert_group)
 
 
-def _get_group(reader: Reader, key: str) -> schemas.Group | None:
+def _get_group(reader: ApiReader, key: str) -> schemas.Group | None:
     group = reader.tx.groups.find_by_slug(key)
-    return converters.describe_group(reader, group) if group else None
+    return converters.convert_group(reader, group) if group else None
 
 
-def _list_meetings(reader: Reader, params: Paging) -> Found[schemas.Meeting]:
-    return _slice_list(reader, reader.tx.meetings.all()[::-1], params, converters.describe_meeting)
+def _list_meetings(reader: ApiReader, params: Paging) -> ListPage[schemas.Meeting]:
+    return _slice_list(reader, reader.tx.meetings.all()[::-1], params, converters.convert_meeting)
 
 
-def _get_meeting(reader: Reader, key: str) -> schemas.Meeting | None:
-    meeting = reader.tx.meetings.get(_read_number(key))
-    return converters.describe_meeting(reader, meeting) if meeting else None
+def _get_meeting(reader: ApiReader, key: str) -> schemas.Meeting | None:
+    meeting = reader.tx.meetings.get(_parse_id(key))
+    return converters.convert_meeting(reader, meeting) if meeting else None
 
 
-def _list_pieces(reader: Reader, params: Narrowing, *kinds: PieceKind) -> Found[Piece]:
-    """Pieces of the archive, newest first. Without a member's token, only those of the global meeting."""
-    by_slug = {group.slug: group for group in reader.tx.groups.all()}
-    if params.group is not None and params.group not in by_slug:
-        raise Wrong("group", "there is no group with this id")
-    groups = [by_slug[params.group]] if params.group is not None else list(by_slug.values())
-    if not reader.is_member:
+def _list_pieces(reader: ApiReader, params: Narrowing, *kinds: PieceKind) -> ListPage[Piece]:
+    """Returns one page of the archive, newest first. A public token only gets the global meeting's votes."""
+    groups_by_slug = {group.slug: group for group in reader.tx.groups.all()}
+    if params.group is not None and params.group not in groups_by_slug:
+        raise InvalidParameter("group", "there is no group with this id")
+    groups = [groups_by_slug[params.group]] if params.group is not None else list(groups_by_slug.values())
+    if not reader.has_member_scope:
         groups = [group for group in groups if group.kind is GroupKind.PLENARY]
         kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
     if not (groups and kinds):
-        return Found([])
-    room = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
-    wanted = SearchCriteria(kinds=kinds, groups=(*(group.id for group in groups), *room), since=params.since)
-    pieces = reader.tx.archive.list_after(_read_cursor(params.cursor), wanted, params.limit + 1)
-    part = pieces[: params.limit]
-    more = "-".join(map(str, part[-1][0])) if len(pieces) > len(part) else None
-    return Found([piece for _, piece in part], more)
+        return ListPage([])
+    # Entries without a group, such as decisions made in the room, are listed with the plenary.
+    no_group = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
+    search = SearchCriteria(
+        kinds=kinds, groups=(*(group.id for group in groups), *no_group), since=params.since
+    )
+    pieces = reader.tx.archive.list_after(_parse_cursor(params.cursor), search, params.limit + 1)
+    # Each entry is (position, piece). One more than the limit was read, to see whether a page follows.
+    page_entries = pieces[: params.limit]
+    next_cursor = "-".join(map(str, page_entries[-1][0])) if len(pieces) > len(page_entries) else None
+    return ListPage([piece for _, piece in page_entries], next_cursor)
 
 
-def _read_cursor(cursor: str | None) -> PageCursor | None:
+def _parse_cursor(cursor: str | None) -> PageCursor | None:
+    """Parses a cursor, "TIME-ID", into a position in the archive. None means the first page."""
     if cursor is None:
         return None
-    place = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,18})", cursor)
-    if place is None:
-        raise Wrong("cursor", NO_CURSOR)
-    return int(place[1]), int(place[2])
+    match = re.fullmatch(r"([0-9]{1,18})-([0-9]{1,18})", cursor)
+    if match is None:
+        raise InvalidParameter("cursor", INVALID_CURSOR_MESSAGE)
+    return int(match[1]), int(match[2])
 
 
 def _list_visible(
-    reader: Reader, params: Narrowing, read: Callable[[Reader, Piece], S | None], *kinds: PieceKind
-) -> Found[S]:
-    """Reads the visible pieces. If too many are hidden, it returns fewer, so that no request takes long."""
+    reader: ApiReader, params: Narrowing, read: Callable[[ApiReader, Piece], S | None], *kinds: PieceKind
+) -> ListPage[S]:
+    """Returns one page of the archive's items for which `read` does not return None.
+
+    If too many are hidden, the page is shorter than the limit, so that no request takes long.
+    """
     items: list[S] = []
-    rest = params
-    for _ in range(MOST_ROUNDS):
-        pieces = _list_pieces(reader, rest, *kinds)
+    next_params = params
+    for _ in range(MAX_ARCHIVE_READS):
+        pieces = _list_pieces(reader, next_params, *kinds)
         items += [item for piece in pieces.items if (item := read(reader, piece))]
-        rest = rest.model_copy(update={"cursor": pieces.cursor, "limit": params.limit - len(items)})
-        if not (rest.limit and rest.cursor):
+        next_params = next_params.model_copy(
+            update={"cursor": pieces.cursor, "limit": params.limit - len(items)}
+        )
+        if not (next_params.limit and next_params.cursor):
             break
-    return Found(items, rest.cursor)
+    return ListPage(items, next_params.cursor)
 
 
-def _list_decisions(reader: Reader, params: Narrowing) -> Found[schemas.Decision]:
+def _list_decisions(reader: ApiReader, params: Narrowing) -> ListPage[schemas.Decision]:
     return _list_visible(reader, params, _find_decision, *DECISION_KINDS)
 
 
-def _find_decision(reader: Reader, piece: Piece) -> schemas.Decision | None:
+def _find_decision(reader: ApiReader, piece: Piece) -> schemas.Decision | None:
     if piece.kind is PieceKind.DECISION:
         entry = reader.tx.decisions.get_by_id(piece.number)
-        return converters.describe_decision(reader, entry) if entry else None
+        return converters.convert_room_decision(reader, entry) if entry else None
     vote = reader.tx.votes.get(piece.number)
-    return converters.describe_vote(reader, vote) if vote else None
+    return converters.convert_vote_to_decision(reader, vote) if vote else None
 
 
-def _get_decision(reader: Reader, key: str) -> schemas.Decision | None:
+def _get_decision(reader: ApiReader, key: str) -> schemas.Decision | None:
+    """Returns the decision with an id such as "vote-12" or "room-34"."""
     kinds = {"vote": PieceKind.VOTE, "room": PieceKind.DECISION}
     kind, _, number = key.partition("-")
-    return _find_decision(reader, Piece(kinds[kind], _read_number(number))) if kind in kinds else None
+    return _find_decision(reader, Piece(kinds[kind], _parse_id(number))) if kind in kinds else None
 
 
-def _list_kind(
-    kind: PieceKind, get: Callable[[Reader, str], S | None]
-) -> Callable[[Reader, Narrowing], Found[S]]:
-    return lambda reader, params: _list_visible(reader, params, lambda _, p: get(reader, str(p.number)), kind)
+def _make_lister(
+    kind: PieceKind, get_item: Callable[[ApiReader, str], S | None]
+) -> Callable[[ApiReader, Narrowing], ListPage[S]]:
+    """Returns a `list_items` function for one kind of piece. It loads each item with `get_item`."""
+    return lambda reader, params: _list_visible(
+        reader, params, lambda _, piece: get_item(reader, str(piece.number)), kind
+    )
 
 
-def _get_result(reader: Reader, key: str) -> schemas.Result | None:
-    vote = reader.tx.votes.get(_read_number(key))
-    return converters.describe_result(reader, vote) if vote else None
+def _get_result(reader: ApiReader, key: str) -> schemas.Result | None:
+    vote = reader.tx.votes.get(_parse_id(key))
+    return converters.convert_vote_to_result(reader, vote) if vote else None
 
 
-def _get_call(reader: Reader, key: str) -> schemas.Call | None:
-    call = reader.tx.calls.get(_read_number(key))
-    return converters.describe_call(reader, call) if call and reader.is_member else None
+def _get_call(reader: ApiReader, key: str) -> schemas.Call | None:
+    call = reader.tx.calls.get(_parse_id(key))
+    return converters.convert_call(reader, call) if call and reader.has_member_scope else None
 
 
-def _get_update(reader: Reader, key: str) -> schemas.Update | None:
-    update = reader.tx.updates.get(_read_number(key)) if reader.is_member else None
-    return converters.describe_update(reader, update) if update and update.withdrawn_at is None else None
+def _get_update(reader: ApiReader, key: str) -> schemas.Update | None:
+    update = reader.tx.updates.get(_parse_id(key)) if reader.has_member_scope else None
+    return converters.convert_update(reader, update) if update and update.withdrawn_at is None else None
 
 
-def _list_reports(reader: Reader, params: Paging) -> Found[schemas.Update]:
-    meetings = reader.tx.meetings.all()[::-1] if reader.is_member else ()
+def _list_reports(reader: ApiReader, params: Paging) -> ListPage[schemas.Update]:
+    meetings = reader.tx.meetings.all()[::-1] if reader.has_member_scope else ()
     reports = [
         report for meeting in meetings for report in list_reports(reader.tx, meeting) if report.is_report
     ]
-    return _slice_list(reader, reports, params, converters.describe_update)
+    return _slice_list(reader, reports, params, converters.convert_update)
 
 
-def _get_report(reader: Reader, key: str) -> schemas.Update | None:
+def _get_report(reader: ApiReader, key: str) -> schemas.Update | None:
     update = _get_update(reader, key)
     return update if update and update.kind == "report" else None
 
 
-def _list_outputs(reader: Reader, params: Paging) -> Found[schemas.Output]:
+def _list_outputs(reader: ApiReader, params: Paging) -> ListPage[schemas.Output]:
     newest_first = sorted(reader.tx.outputs.list_latest(), key=lambda output: -output.id)
-    visible = [shown for output in newest_first if (shown := converters.select_versions(reader, output))]
-    return _slice_list(reader, visible, params, converters.describe_output)
+    visible = [
+        visible_output
+        for output in newest_first
+        if (visible_output := converters.select_versions(reader, output))
+    ]
+    return _slice_list(reader, visible, params, converters.convert_output)
 
 
-def _get_output(reader: Reader, key: str) -> schemas.Output | None:
-    output = reader.tx.outputs.get(_read_number(key))
-    shown = converters.select_versions(reader, output) if output else None
-    return converters.describe_output(reader, shown) if shown else None
+def _get_output(reader: ApiReader, key: str) -> schemas.Output | None:
+    output = reader.tx.outputs.get(_parse_id(key))
+    visible_output = converters.select_versions(reader, output) if output else None
+    return converters.convert_output(reader, visible_output) if visible_output else None
 
 
 RESOURCES: tuple[Resource[Any, Any], ...] = (
@@ -233,12 +260,12 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "results",
         "Votes with their results, newest first.",
-        schemas.Result, schemas.Results, Narrowing, _list_kind(PieceKind.VOTE, _get_result), _get_result,
+        schemas.Result, schemas.Results, Narrowing, _make_lister(PieceKind.VOTE, _get_result), _get_result,
     ),
     Resource(
         "updates",
         "Groups' updates and reports, newest first. Members only.",
-        schemas.Update, schemas.Updates, Narrowing, _list_kind(PieceKind.UPDATE, _get_update), _get_update,
+        schemas.Update, schemas.Updates, Narrowing, _make_lister(PieceKind.UPDATE, _get_update), _get_update,
     ),
     Resource(
         "reports",
@@ -253,6 +280,6 @@ RESOURCES: tuple[Resource[Any, Any], ...] = (
     Resource(
         "calls",
         "Groups' calls, latest first. Members only.",
-        schemas.Call, schemas.Calls, Narrowing, _list_kind(PieceKind.CALL, _get_call), _get_call,
+        schemas.Call, schemas.Calls, Narrowing, _make_lister(PieceKind.CALL, _get_call), _get_call,
     ),
 )  # fmt: skip

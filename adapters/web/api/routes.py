@@ -1,4 +1,7 @@
-"""Serves the API: checks tokens, limits and parameters, and supports ETags."""
+"""Serves the API under /api/v1: checks tokens, rate limits and parameters, and supports ETags.
+
+Handlers raise exceptions for all errors, and `_handle_error` turns them into JSON (RFC 9457).
+"""
 
 from __future__ import annotations
 
@@ -26,13 +29,13 @@ from starlette.routing import Mount, Route
 
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.rate_limits import RateLimits
-from adapters.web.api.converters import Reader
-from adapters.web.api.openapi import HIDDEN, describe_api
+from adapters.web.api.converters import ApiReader
+from adapters.web.api.openapi import HIDDEN_ITEM_MESSAGE, build_openapi_document
 from adapters.web.api.posting import Unprocessable, submit_post
-from adapters.web.api.posts import POSTS, Post
-from adapters.web.api.resources import RESOURCES, Resource, Wrong
+from adapters.web.api.posts import POST_TYPES, Post
+from adapters.web.api.resources import RESOURCES, InvalidParameter, Resource
 from adapters.web.api.schemas import Problem
-from adapters.web.file_responses import STATUSES, send_file
+from adapters.web.file_responses import HTTP_STATUS_BY_FILE_STATE, send_file
 from adapters.web.site import Site
 from bot.domain.files import FileState, StoredFile
 from bot.domain.tools.tokens import Token, TokenEnded
@@ -41,157 +44,170 @@ from bot.sending.buckets import Rate
 
 log = logging.getLogger("plenary.api")
 
-TOKEN, ADDRESS = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
-"""Limits for one token, and for one address with any tokens."""
+TOKEN_RATE_LIMIT, IP_RATE_LIMIT = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
+"""The limits for one token, and for one IP address with any number of tokens."""
 
-_ENDED = "this token is unknown, expired or revoked"
-_ONLY_READS = "this token is read-only; a secretary can create one that can post with “token NAME as posting”"
-_WITHOUT_CONTENT = {
+_UNAUTHORISED_MESSAGE = "this token is unknown, expired or revoked"
+_READ_ONLY_MESSAGE = (
+    "this token is read-only; a secretary can create one that can post with “token NAME as posting”"
+)
+_MISSING_FILE_MESSAGES = {
     FileState.WAITING: "this file is still being downloaded; try again in a minute",
     FileState.NOT_KEPT: "this file was not stored",
     FileState.REMOVED: "this file has been removed",
 }
 
 T = TypeVar("T")
-Serve = Callable[[HttpRequest], Awaitable[Response]]
-Read = Callable[[HttpRequest, Reader], BaseModel]
+Handler = Callable[[HttpRequest], Awaitable[Response]]
+ReadModel = Callable[[HttpRequest, ApiReader], BaseModel]
 
 
 def mount_api(api: Api) -> Mount:
     # Compression is safe here: other sites cannot make a browser send the token.
-    compressed = partial(Route, middleware=[Middleware(GZipMiddleware)])
-    paths = [
-        compressed("/openapi.json", _serve_description(api.site.url)),
+    compressed_route = partial(Route, middleware=[Middleware(GZipMiddleware)])
+    routes = [
+        compressed_route("/openapi.json", _make_openapi_handler(api.site.url)),
         Route("/files/{number:int}", api.serve_file),
     ]
     for resource in RESOURCES:
-        paths += [
-            compressed(f"/{resource.name}", api.serve_list(resource)),
-            compressed(f"/{resource.name}/{{id}}", api.serve_item(resource)),
+        routes += [
+            compressed_route(f"/{resource.name}", api.make_list_handler(resource)),
+            compressed_route(f"/{resource.name}/{{id}}", api.make_item_handler(resource)),
         ]
-    paths += [Route(f"/{kind.route}", partial(api.serve_post, kind), methods=["POST"]) for kind in POSTS]
-    errors = (RequestRejected, Wrong, Unprocessable, HTTPException, Overloaded, Exception)
-    return Mount("/api/v1", Starlette(routes=paths, exception_handlers=dict.fromkeys(errors, _answer_error)))
+    routes += [
+        Route(f"/{post_type.route}", partial(api.serve_post, post_type), methods=["POST"])
+        for post_type in POST_TYPES
+    ]
+    errors = (RequestRejected, InvalidParameter, Unprocessable, HTTPException, Overloaded, Exception)
+    return Mount("/api/v1", Starlette(routes=routes, exception_handlers=dict.fromkeys(errors, _handle_error)))
 
 
 @dataclass(frozen=True, slots=True)
 class Api:
+    """The request handlers of the API."""
+
     site: Site
-    limits: RateLimits = field(default_factory=lambda: RateLimits(TOKEN, ADDRESS))
+    limits: RateLimits = field(default_factory=lambda: RateLimits(TOKEN_RATE_LIMIT, IP_RATE_LIMIT))
 
-    def serve_list(self, resource: Resource[Any, Any]) -> Serve:
-        def read_part(request: HttpRequest, reader: Reader) -> BaseModel:
+    def make_list_handler(self, resource: Resource[Any, Any]) -> Handler:
+        def read_page(request: HttpRequest, reader: ApiReader) -> BaseModel:
             page = resource.list_items(reader, _read_params(request, resource))
-            here = request.url.include_query_params(cursor=page.cursor)
-            more = f"{reader.url}/api/v1/{resource.name}?{here.query}" if page.cursor else None
-            return resource.part(items=page.items, next=more)
+            url_with_cursor = request.url.include_query_params(cursor=page.cursor)
+            next_url = f"{reader.url}/api/v1/{resource.name}?{url_with_cursor.query}" if page.cursor else None
+            return resource.page_schema(items=page.items, next=next_url)
 
-        return partial(self._serve_json, read_part)
+        return partial(self._serve_json, read_page)
 
-    def serve_item(self, resource: Resource[Any, Any]) -> Serve:
-        """Serves one item. A public token does not reveal whether a hidden item exists."""
+    def make_item_handler(self, resource: Resource[Any, Any]) -> Handler:
+        """Returns the handler for one item. A public token cannot find out whether a hidden item exists."""
 
-        def read_item(request: HttpRequest, reader: Reader) -> BaseModel:
+        def read_item(request: HttpRequest, reader: ApiReader) -> BaseModel:
             item: BaseModel | None = resource.get_item(reader, request.path_params["id"])
             if item is None:
-                raise _refuse_missing(reader)
+                raise _build_missing_error(reader)
             return item
 
         return partial(self._serve_json, read_item)
 
     async def serve_file(self, request: HttpRequest) -> Response:
-        def find_file(reader: Reader) -> StoredFile:
+        def find_file(reader: ApiReader) -> StoredFile:
             file = reader.tx.files.get(request.path_params["number"])
-            if file is None or not reader.may_read(file):
-                raise _refuse_missing(reader)
+            if file is None or not reader.may_read_file(file):
+                raise _build_missing_error(reader)
             if not file.is_kept:
-                raise RequestRejected(STATUSES[file.state], _WITHOUT_CONTENT[file.state])
+                raise RequestRejected(
+                    HTTP_STATUS_BY_FILE_STATE[file.state], _MISSING_FILE_MESSAGES[file.state]
+                )
             return file
 
-        return await self._serve(request, find_file, partial(send_file, request, self.site.files))
+        return await self._serve(request, find_file, partial(send_file, request, self.site.file_storage))
 
-    async def serve_post(self, kind: type[Post], request: HttpRequest) -> Response:
+    async def serve_post(self, post_type: type[Post], request: HttpRequest) -> Response:
         secret = self._read_secret(request)
-        token = await self.site.store.read(lambda tx: _find_token(tx, secret))
+        token = await self.site.store.read(lambda tx: _require_token(tx, secret))
         if not token.can_post:
-            raise RequestRejected(403, _ONLY_READS)
+            raise RequestRejected(403, _READ_ONLY_MESSAGE)
         try:
-            created = await submit_post(self.site, kind, token, request)
+            created = await submit_post(self.site, post_type, token, request)
         except TokenEnded:
-            raise _refuse_token(_ENDED) from None
+            raise _build_token_error(_UNAUTHORISED_MESSAGE) from None
         headers = {"location": created.url, "cache-control": "no-store"}
         return Response(created.model_dump_json(), 201, headers, "application/json")
 
     def _read_secret(self, request: HttpRequest) -> str:
-        """Counts the request towards the rate limits."""
+        """Returns the bearer token, and counts the request towards the rate limits."""
         scheme, _, secret = request.headers.get("authorization", "").partition(" ")
         if wait := self.limits.count_request(secret, request.client.host if request.client else ""):
             raise RequestRejected(429, "too many requests", wait)
         if scheme.lower() != "bearer" or not secret:
-            raise _refuse_token("send a token: “Authorization: Bearer plenary_…”")
+            raise _build_token_error("send a token: “Authorization: Bearer plenary_…”")
         return secret.strip()
 
-    async def _serve_json(self, read: Read, request: HttpRequest) -> Response:
-        def write(reader: Reader) -> bytes:
+    async def _serve_json(self, read: ReadModel, request: HttpRequest) -> Response:
+        def serialise(reader: ApiReader) -> bytes:
             return read(request, reader).model_dump_json().encode()
 
-        return await self._serve(request, write, partial(_send_content, request))
+        return await self._serve(request, serialise, partial(_send_content, request))
 
     async def _serve(
-        self, request: HttpRequest, read: Callable[[Reader], T], send: Callable[[T], Response]
+        self, request: HttpRequest, read: Callable[[ApiReader], T], send: Callable[[T], Response]
     ) -> Response:
+        """Checks the token, calls `read` in the same transaction, and passes its result to `send`."""
         secret = self._read_secret(request)
 
         def find(tx: Transaction) -> tuple[T, Token, bool]:
-            token = _find_token(tx, secret)
+            token = _require_token(tx, secret)
             site = self.site
-            content = read(Reader(tx, site.localizers, site.url, token.sees, site.board == "public"))
+            content = read(
+                ApiReader(tx, site.localizers, site.url, token.sees, site.board_visibility == "public")
+            )
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
             return content, token, used_today
 
         content, token, used_today = await self.site.store.read(find)
         response = send(content)
-        if not used_today:  # once a day and after the answer, so that no client waits for a write
-            response.background = BackgroundTask(self._note_use, token)
+        if not used_today:  # once a day and after the response, so that no client waits for a write
+            response.background = BackgroundTask(self._record_token_use, token)
         return response
 
-    async def _note_use(self, token: Token) -> None:
+    async def _record_token_use(self, token: Token) -> None:
         with suppress(Overloaded, CommitUnknown):
             await self.site.store.run(lambda tx: tx.tokens.mark_used(token.id))
 
 
-def _find_token(tx: Transaction, secret: str) -> Token:
+def _require_token(tx: Transaction, secret: str) -> Token:
+    """Returns the token with this secret. Refuses with status 401 if it is not valid."""
     token = tx.tokens.find_by_secret(secret)
     if token is None:
-        raise _refuse_token(_ENDED)
+        raise _build_token_error(_UNAUTHORISED_MESSAGE)
     owner = tx.people.member(token.member_id)
-    if token.can_post and not token.can_post_for(
-        owner
-    ):  # a replica with an older version has ended the office
-        raise _refuse_token(_ENDED)
+    # The owner is not a secretary any more, but the token still exists. This happens if a replica with an
+    # older version of Plenary has removed the role.
+    if token.can_post and not token.can_post_for(owner):
+        raise _build_token_error(_UNAUTHORISED_MESSAGE)
     if not owner.is_in_community:
-        raise _refuse_token("the person responsible for this token has left; ask the secretariat")
+        raise _build_token_error("the person responsible for this token has left; ask the secretariat")
     return token
 
 
 def _read_params(request: HttpRequest, resource: Resource[Any, Any]) -> Any:  # noqa: ANN401 - the resource's own type
     """Parses the query; refuses unknown and repeated parameters."""
     query = request.query_params
-    if twice := next((name for name in query if len(query.getlist(name)) > 1), None):
-        raise Wrong(twice, "it was sent more than once")
+    if repeated_name := next((name for name in query if len(query.getlist(name)) > 1), None):
+        raise InvalidParameter(repeated_name, "it was sent more than once")
     try:
-        return resource.params.model_validate(dict(query))
+        return resource.params_schema.model_validate(dict(query))
     except ValidationError as error:
-        first = error.errors()[0]
-        raise Wrong(str(first["loc"][0]), first["msg"]) from None
+        first_error = error.errors()[0]
+        raise InvalidParameter(str(first_error["loc"][0]), first_error["msg"]) from None
 
 
-def _serve_description(url: str) -> Serve:
-    """Everybody may read the description, because it contains no data."""
-    write = cache(lambda: orjson.dumps(describe_api(url)))
+def _make_openapi_handler(url: str) -> Handler:
+    """Returns the handler for the OpenAPI document. It needs no token, because it contains no data."""
+    serialise = cache(lambda: orjson.dumps(build_openapi_document(url)))
 
     async def serve(request: HttpRequest) -> Response:
-        return _send_content(request, write())
+        return _send_content(request, serialise())
 
     return serve
 
@@ -199,22 +215,27 @@ def _serve_description(url: str) -> Serve:
 def _send_content(request: HttpRequest, content: bytes) -> Response:
     """Returns the content, or status 304 if the client already has it.
 
-    The ETag is weak, because compressed and uncompressed answers share it.
+    The ETag is weak, because compressed and uncompressed responses share it.
     """
-    tag = f'W/"{hashlib.sha256(content).hexdigest()[:32]}"'
-    headers = {"etag": tag, "cache-control": "private, no-cache", "vary": "Authorization"}
-    known = {sent_tag.strip() for sent_tag in request.headers.get("if-none-match", "").split(",")}
-    if known & {tag, tag.removeprefix("W/"), "*"}:
+    etag = f'W/"{hashlib.sha256(content).hexdigest()[:32]}"'
+    headers = {"etag": etag, "cache-control": "private, no-cache", "vary": "Authorization"}
+    client_etags = {sent_tag.strip() for sent_tag in request.headers.get("if-none-match", "").split(",")}
+    if client_etags & {etag, etag.removeprefix("W/"), "*"}:
         return Response(status_code=304, headers=headers)
     return Response(content, headers=headers, media_type="application/json")
 
 
-def _refuse_missing(reader: Reader) -> RequestRejected:
-    return RequestRejected(404, "no item has this id") if reader.is_member else RequestRejected(403, HIDDEN)
+def _build_missing_error(reader: ApiReader) -> RequestRejected:
+    """Returns the error for an item that is missing or hidden. A public token always gets status 403."""
+    return (
+        RequestRejected(404, "no item has this id")
+        if reader.has_member_scope
+        else RequestRejected(403, HIDDEN_ITEM_MESSAGE)
+    )
 
 
-def _refuse_token(why: str) -> RequestRejected:
-    return RequestRejected(401, why, headers=((b"www-authenticate", b"Bearer"),))
+def _build_token_error(reason: str) -> RequestRejected:
+    return RequestRejected(401, reason, headers=((b"www-authenticate", b"Bearer"),))
 
 
 def _send_problem(
@@ -224,20 +245,20 @@ def _send_problem(
     return Response(problem.model_dump_json(exclude_none=True), status, headers, "application/problem+json")
 
 
-async def _answer_error(_: HttpRequest, error: Exception) -> Response:
+async def _handle_error(_: HttpRequest, error: Exception) -> Response:
     match error:
         case RequestRejected():
             headers = {name.decode(): value.decode() for name, value in error.headers}
             if error.retry_after:
                 headers["retry-after"] = str(math.ceil(error.retry_after))
             return _send_problem(error.status, error.reason, headers=headers)
-        case Wrong():
+        case InvalidParameter():
             return _send_problem(400, f"{error.parameter}: {error}", error.parameter)
         case Unprocessable():
             return _send_problem(422, str(error), error.parameter or None)
         case HTTPException():
-            what = "see /api/v1/openapi.json for the available endpoints"
-            return _send_problem(error.status_code, what, headers=error.headers)
+            detail = "see /api/v1/openapi.json for the available endpoints"
+            return _send_problem(error.status_code, detail, headers=error.headers)
         case Overloaded():
             return _send_problem(503, "the server is busy; try again shortly", headers={"retry-after": "2"})
         case _:

@@ -1,4 +1,9 @@
-"""The objects that the API returns. Its description is generated from them."""
+"""The objects that the API returns.
+
+The OpenAPI document is generated from them, so their names, docstrings and field descriptions are public.
+`Shape` is the base class of all objects. `Weighed` adds the status (`worth`) of a text, for example whether
+the global meeting has endorsed it.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +18,7 @@ Texts = Annotated[
     Field(description="Keyed by language code. If a translation is missing, the original text is used."),
 ]
 Instant = Annotated[datetime, AfterValidator(lambda at: at.replace(microsecond=0))]
-"""In UTC, without fractions of a second."""
+"""A time in UTC, without fractions of a second."""
 
 
 class Worth(StrEnum):

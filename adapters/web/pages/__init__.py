@@ -1,1 +1,5 @@
-"""One module per page. Its template has the same name, and those of its subpages begin with that name."""
+"""One module per page. Its template has the same name, and those of its subpages begin with that name.
+
+Each module's `routes(site)` returns its Starlette routes. Most pages have a function that builds their
+`Content`, the dict that the template reads as `page`. If it returns None, the response has status 404.
+"""

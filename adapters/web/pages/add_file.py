@@ -1,4 +1,9 @@
-"""The page on which members add files to an update, a version of an output, or a background."""
+"""The page on which members upload files, and the handler of its form.
+
+The files are attached to a subject: an update, a version of an output, or the background of an agenda item,
+vote or meeting. The URL contains the subject's key, such as `/files/add/update-12`. This module checks
+permissions and limits, and `Uploads` stores the files.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from adapters.web.multipart_body import MultipartBody
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
 from adapters.web.uploads import Upload, Uploads, predict_problems
-from adapters.web.visits import HERE, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Visit
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.domain.keys import Key
 from bot.files.attaching import count_files
@@ -34,7 +39,7 @@ from bot.phrases import Localizer, gettext_noop
 from bot.requests import Args, Reply
 from bot.views import Card, Text
 
-_NO_SPACE = {
+_NO_SPACE_TITLES = {
     FileProblem.QUOTA: gettext_noop("File storage is full"),
     FileProblem.DISK_FULL: gettext_noop("The server’s disk is almost full"),
 }
@@ -42,153 +47,185 @@ _NO_SPACE = {
 
 @dataclass(frozen=True, slots=True)
 class Obstacle:
-    """Why nothing is uploaded."""
+    """The reason why an upload is not possible, and the HTTP status with which to refuse it."""
 
     card: Card
     status: int
     keeps_form: bool = False
-    """whether another attempt may succeed"""
+    """Whether the page still shows the form, because another attempt may succeed."""
 
 
 def routes(site: Site) -> list[Route]:
-    show = site.for_members(partial(_show, site), confirmed=True)
-    take = partial(_take_upload, site, Uploads(site))
-    return [Route("/files/add/{subject}", show), Route("/files/add/{subject}", take, methods=["POST"])]
+    show = site.require_sign_in(partial(_show_page, site), confirmed=True)
+    handle_upload = partial(_handle_upload, site, Uploads(site))
+    return [
+        Route("/files/add/{subject}", show),
+        Route("/files/add/{subject}", handle_upload, methods=["POST"]),
+    ]
 
 
 async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileSubject:
+    """Returns the subject that the URL names. Raises `NoSuchPage` if the reader cannot see one."""
     key = request.path_params["subject"].replace("-", ":")
-    return await site.find(lambda tx: find_subject(tx, key, visit))
+    return await site.read_or_404(lambda tx: find_subject(tx, key, visit))
 
 
-async def _show(site: Site, request: HttpRequest, visit: Visit) -> Response:
+async def _show_page(site: Site, request: HttpRequest, visit: Visit) -> Response:
     subject = await _find_subject(site, request, visit)
     obstacle = await _find_obstacle(site, visit, subject)
-    return await _render(site, visit, subject, obstacle, 200)
+    return await _render_page(site, visit, subject, obstacle, 200)
 
 
-async def _render(
+async def _render_page(
     site: Site, visit: Visit, subject: FileSubject, obstacle: Obstacle | None, status: int
 ) -> Response:
     l10n = visit.l10n
     attached = await site.store.read(lambda tx: tx.files.list_attached(subject.key))
     rows = [
-        {"file": file, "lines": render_file_links([file], l10n, HERE), "name": format_file_name(file, l10n)}
+        {
+            "file": file,
+            "lines": render_file_links([file], l10n, RELATIVE_BASE_URL),
+            "name": format_file_name(file, l10n),
+        }
         for file in attached
         if file.is_listed
     ]
-    return await site.page(
+    return await site.render_response(
         visit, "add_file.html", status=status, subject=subject, obstacle=obstacle, rows=rows,
-        largest=MAX_FILE_BYTES, limit=format_file_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_say_most(subject, l10n),
+        largest=MAX_FILE_BYTES, limit=format_file_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_describe_file_limit(subject, l10n),
     )  # fmt: skip
 
 
 async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
-    """Why the reader cannot add any file now."""
+    """Returns the reason why the reader cannot add any file at the moment, or None."""
     l10n = visit.l10n
-    question = visit.request("", ADD_FILE_COMMAND, Args.from_names({"subject": subject.key}))
-    reply = await site.dispatch(replace(question, is_link=True))
+    trial_request = visit.build_request("", ADD_FILE_COMMAND, Args.from_names({"subject": subject.key}))
+    # With `is_link` the command changes nothing, so this only shows whether it would be refused.
+    reply = await site.dispatch(replace(trial_request, is_link=True))
     if reply.refused and isinstance(reply.view, Card):
         cause = l10n.paragraph(reply.view.title)
         details = (part for part in reply.view.body if isinstance(part, Text))
         return Obstacle(l10n.card(l10n.words("You cannot add a file here"), cause, *details), 403)
-    if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.most:
-        limit = _say_most(subject, l10n)
+    if await site.store.read(lambda tx: count_files(tx, subject.key)) >= subject.max_files:
+        limit_text = _describe_file_limit(subject, l10n)
         remedy = l10n.text("To add another file, remove one first.") if subject.kind == Key.UPDATE else None
-        return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit, remedy), 409)
-    return await _check_space(site, 0, l10n)
+        return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit_text, remedy), 409)
+    return await _find_space_obstacle(site, 0, l10n)
 
 
-async def _check_space(site: Site, size: int, l10n: Localizer) -> Obstacle | None:
-    problem = await site.files.find_problem(size)
+async def _find_space_obstacle(site: Site, size: int, l10n: Localizer) -> Obstacle | None:
+    """Returns an obstacle if the storage has no room for `size` bytes.
+
+    With 0, it checks for any room at all.
+    """
+    problem = await site.file_storage.find_problem(size)
     if problem is None:
         return None
     remedy = l10n.text("Share a link to the file instead, and report this problem to the secretariat.")
-    return Obstacle(l10n.card(l10n.words(_NO_SPACE[problem]), remedy), 413, keeps_form=size > 0)
+    return Obstacle(l10n.card(l10n.words(_NO_SPACE_TITLES[problem]), remedy), 413, keeps_form=size > 0)
 
 
-async def _check_size(site: Site, size: int, subject: FileSubject, l10n: Localizer) -> Obstacle | None:
-    if size <= _count_allowed_bytes(subject):
-        return await _check_space(site, size, l10n)
+async def _find_size_obstacle(
+    site: Site, size: int, subject: FileSubject, l10n: Localizer
+) -> Obstacle | None:
+    """Returns an obstacle if a request of `size` bytes is too large for the subject or for the storage."""
+    if size <= _max_request_bytes(subject):
+        return await _find_space_obstacle(site, size, l10n)
     limit = l10n.text("Each file can be up to {limit}.", limit=format_file_size(MAX_FILE_BYTES, l10n))
-    card = l10n.card(l10n.words("This upload is too large"), limit, _say_most(subject, l10n))
+    card = l10n.card(l10n.words("This upload is too large"), limit, _describe_file_limit(subject, l10n))
     return Obstacle(card, 413, keeps_form=True)
 
 
-def _say_most(subject: FileSubject, l10n: Localizer) -> Text:
+def _describe_file_limit(subject: FileSubject, l10n: Localizer) -> Text:
     if subject.kind == Key.OUTPUT:
         return l10n.text("Each version can have only one file.")
     return l10n.count_text(
-        "You can add up to {count} file.", "You can add up to {count} files.", subject.most
+        "You can add up to {count} file.", "You can add up to {count} files.", subject.max_files
     )
 
 
-def _count_allowed_bytes(subject: FileSubject) -> int:
-    return subject.most * MAX_FILE_BYTES + forms.LARGEST
+def _max_request_bytes(subject: FileSubject) -> int:
+    return subject.max_files * MAX_FILE_BYTES + forms.MAX_FORM_BYTES
 
 
-def _read_size(text: str) -> int:
+def _parse_size(text: str) -> int:
+    """Parses a number of bytes. Returns 0 if the text is not a number."""
     return int(text[:16]) if text.isascii() and text.isdecimal() else 0
 
 
-async def _take_upload(site: Site, uploads: Uploads, request: HttpRequest) -> Response:
-    """Takes the form with its files. With `?size=`, the script only asks whether they would be kept."""
-    visit = await site.visit(request)
-    session.refuse_foreign(request.headers, site.url)
-    if visit.session is None:
-        return site.redirect(site.path(request))
-    if not visit.sees:
-        return site.refuse(request, visit)
-    subject = await _find_subject(site, request, visit)
-    visit = replace(visit, back=visit.path)
-    l10n = visit.l10n
-    size = _read_size(request.query_params.get("size") or request.headers.get("content-length", ""))
+async def _handle_upload(site: Site, uploads: Uploads, request: HttpRequest) -> Response:
+    """Receives the form, stores and attaches its files, and redirects to the result.
 
-    obstacle = await _find_obstacle(site, visit, subject) or await _check_size(site, size, subject, l10n)
-    if obstacle is None and uploads.is_busy(visit):
+    Before it uploads, the page's script sends a request with `?size=` and only the beginning of each file.
+    That request stores nothing, and gets a JSON list with each file's problem.
+    """
+    visit = await site.start_visit(request)
+    session.check_same_origin(request.headers, site.url)
+    if visit.session is None:
+        return site.redirect(site.get_path(request))
+    if not visit.is_confirmed:
+        return site.deny_access(request, visit)
+    subject = await _find_subject(site, request, visit)
+    visit = replace(visit, return_path=visit.path)
+    l10n = visit.l10n
+    size = _parse_size(request.query_params.get("size") or request.headers.get("content-length", ""))
+
+    obstacle = await _find_obstacle(site, visit, subject) or await _find_size_obstacle(
+        site, size, subject, l10n
+    )
+    if obstacle is None and uploads.is_at_limit(visit):
         title = l10n.words("You have too many uploads in progress")
         obstacle = Obstacle(
             l10n.card(title, l10n.text("Wait for one of your uploads to finish.")), 429, keeps_form=True
         )
     if obstacle:
-        return await _render(site, visit, subject, obstacle, obstacle.status)
+        return await _render_page(site, visit, subject, obstacle, obstacle.status)
 
     async with uploads.begin(visit, subject) as upload:
         if "size" in request.query_params:
-            return JSONResponse(await predict_problems(await _open_form(request, visit, forms.LARGEST)))
-        await upload.receive(await _open_form(request, visit, _count_allowed_bytes(subject)))
+            return JSONResponse(
+                await predict_problems(await _open_form(request, visit, forms.MAX_FORM_BYTES))
+            )
+        await upload.receive(await _open_form(request, visit, _max_request_bytes(subject)))
         refusal = await upload.attach()
-    reply = _write_answer(upload, refusal, l10n)
-    answer = Answer(reply, back=visit.path if reply.refused else subject.page)
+    reply = _build_reply(upload, refusal, l10n)
+    answer = Answer(reply, return_path=visit.path if reply.refused else subject.page_path)
     return await redirect_to_answer(site, visit, answer, goes_back=True)
 
 
-async def _open_form(request: HttpRequest, visit: Visit, most: int) -> MultipartBody:
-    """Checks the form's token, which comes before the first file."""
-    body = MultipartBody(request, most)
-    first = await body.read_part()
-    token = await body.read_text() if first and first.name == "token" else ""
-    session.refuse_forged(token, visit.token)
+async def _open_form(request: HttpRequest, visit: Visit, max_bytes: int) -> MultipartBody:
+    """Checks the form's CSRF token, which comes before the first file, and returns the rest of the body."""
+    body = MultipartBody(request, max_bytes)
+    first_part = await body.read_part()
+    token = await body.read_text() if first_part and first_part.name == "token" else ""
+    session.check_csrf_token(token, visit.token)
     return body
 
 
-def _write_answer(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Reply:
-    """Names every file as kept, not kept or already there."""
+def _build_reply(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Reply:
+    """Returns the reply that says for each file whether it was saved, rejected or already attached.
+
+    `refusal` is the reply of the command that attaches the files, if it was refused.
+    """
     files = upload.files
-    repeated = [_say_repeated(name, known, l10n) for name, known in upload.repeated]
+    duplicate_notes = [
+        _describe_duplicate(name, existing_name, l10n) for name, existing_name in upload.duplicates
+    ]
     if refusal and isinstance(refusal.view, Card):
-        not_kept = l10n.text("Not saved: {names}.", names=join_file_names(files, l10n))
-        return replace(refusal, view=refusal.view.add_notes(not_kept, *repeated))
-    kept = [file for file in files if file.is_kept]
+        not_saved_note = l10n.text("Not saved: {names}.", names=join_file_names(files, l10n))
+        return replace(refusal, view=refusal.view.add_notes(not_saved_note, *duplicate_notes))
+    saved_files = [file for file in files if file.is_kept]
     reasons = [l10n.paragraph(*describe_unsaved_files([file], l10n)) for file in files if not file.is_kept]
-    if not kept:
-        body = [*reasons, *repeated] or [l10n.text("Choose a file first.")]
-        return Reply(l10n.card(l10n.words("No file was added"), *body), refused=not repeated)
-    title = l10n.count_words("{count} file added", "{count} files added", len(kept))
-    return Reply(l10n.card(title, *render_file_receipt(kept, l10n), *reasons, *repeated))
+    if not saved_files:
+        body = [*reasons, *duplicate_notes] or [l10n.text("Choose a file first.")]
+        return Reply(l10n.card(l10n.words("No file was added"), *body), refused=not duplicate_notes)
+    title = l10n.count_words("{count} file added", "{count} files added", len(saved_files))
+    return Reply(l10n.card(title, *render_file_receipt(saved_files, l10n), *reasons, *duplicate_notes))
 
 
-def _say_repeated(name: str, known: str, l10n: Localizer) -> Text:
-    if name == known:
+def _describe_duplicate(name: str, existing_name: str, l10n: Localizer) -> Text:
+    if name == existing_name:
         return l10n.text("{name} has already been added.", name=name)
-    return l10n.text("{name} is the same file as {other}, so it was not added.", name=name, other=known)
+    return l10n.text(
+        "{name} is the same file as {other}, so it was not added.", name=name, other=existing_name
+    )

@@ -1,4 +1,12 @@
-"""Takes the form of an agenda: it saves what was typed first, and then follows the pressed button."""
+"""Handles the form of the agenda editor: it first saves the typed text, and then acts on the button.
+
+`adapters.web.parts.agenda_editor` builds the form. Its links are submit buttons too, so that no typed text is
+lost. The name of the pressed button says what happens after saving:
+
+- "press" runs the command in its value.
+- "go" leads to the path in its value.
+- "do" is a button of one row, such as *Move up*, and leads back to the editor.
+"""
 
 from __future__ import annotations
 
@@ -16,79 +24,96 @@ from adapters.web import forms, session
 from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.pages.meeting import build_page
-from adapters.web.parts.agenda_editor import Unsaved
+from adapters.web.parts.agenda_editor import UnsavedAgenda
 from adapters.web.site import Site
-from adapters.web.submissions import carry_out
-from adapters.web.visits import Visit, own_path
+from adapters.web.submissions import run_and_respond
+from adapters.web.visits import Visit, sanitise_path
 from bot.domain.text_limits import truncate_refused_text
 from bot.ports import CommitUnknown, Overloaded
 from bot.requests import Args
 
-_OF_PAGE = ("token", "once", "back", "press", "go")
-_PAGE = "/meetings/{number}?view=agenda"
+_CONTROL_FIELDS = ("token", "once", "back", "press", "go")
+"""The fields that are not passed to the command `save-agenda`."""
+_EDITOR_PATH = "/meetings/{number}?view=agenda"
 
 
 def routes(site: Site) -> list[Route]:
-    return [site.route_form("/meetings/{number:int}/agenda", partial(_take_form, site), _PAGE)]
+    return [site.route_form("/meetings/{number:int}/agenda", partial(_handle_form, site), _EDITOR_PATH)]
 
 
-async def _take_form(site: Site, request: HttpRequest) -> Response:
-    visit = await site.visit(request)
+async def _handle_form(site: Site, request: HttpRequest) -> Response:
+    visit = await site.start_visit(request)
     number = request.path_params["number"]
     form = await site.read_unchecked_form(request)
-    sent = {name: text for name, text in form.items() if name not in _OF_PAGE}
-    fields = {name: truncate_refused_text(text) for name, text in sent.items()}  # to show again
-    here = _PAGE.format(number=number)
+    agenda_fields = {name: text for name, text in form.items() if name not in _CONTROL_FIELDS}
+    fields_to_redisplay = {name: truncate_refused_text(text) for name, text in agenda_fields.items()}
+    editor_path = _EDITOR_PATH.format(number=number)
     l10n = visit.l10n
     if visit.session is None:
         reason = l10n.words("You have been signed out. Keep this page open and sign in again.")
-        return await _hold_form(site, visit, number, Unsaved(fields, reason), 401)
-    if not visit.leads:
+        return await _render_retry_page(site, visit, number, UnsavedAgenda(fields_to_redisplay, reason), 401)
+    if not visit.can_chair:
         raise RequestRejected(403, "only the chair and the secretariat change an agenda here")
-    visit = replace(visit, back=here)
+    visit = replace(visit, return_path=editor_path)
     try:
-        session.refuse_forged(form.get("token", ""), visit.token)
-    except RequestRejected as forged:  # the page was loaded before its reader signed in again
+        session.check_csrf_token(form.get("token", ""), visit.token)
+    except RequestRejected as error:  # the page was loaded before its reader signed in again
         reason = l10n.words(
             "Your session expired, so this form was not submitted. Check it and submit it again."
         )
-        return await _give_back(site, visit, number, Unsaved(fields, reason), forged.status)
-    key = forms.request_id(form)
-    values = Args.from_form({**sent, "meeting": str(number)})
+        return await _render_editor_again(
+            site, visit, number, UnsavedAgenda(fields_to_redisplay, reason), error.status
+        )
+    idempotency_key = forms.build_idempotency_key(form)
+    values = Args.from_form({**agenda_fields, "meeting": str(number)})
     try:
-        reply = await site.dispatch(visit.request(f"{key}-save", "save-agenda", values))
+        reply = await site.dispatch(visit.build_request(f"{idempotency_key}-save", "save-agenda", values))
     except (Overloaded, CommitUnknown):
         reason = l10n.words("The agenda could not be saved. You can safely try again.")
-        return await _hold_form(site, visit, number, Unsaved(fields, reason), 503)
+        return await _render_retry_page(site, visit, number, UnsavedAgenda(fields_to_redisplay, reason), 503)
     if reply.refused:
-        return await _give_back(site, visit, number, Unsaved(fields, reply.view.title), 422)
+        return await _render_editor_again(
+            site, visit, number, UnsavedAgenda(fields_to_redisplay, reply.view.title), 422
+        )
     if "press" in form:
-        return await carry_out(site, request, visit, visit.request(key, *forms.parse_button(form["press"])))
-    if address := _find_address(form, here):
-        return site.redirect(address)
-    return await redirect_to_answer(site, visit, Answer(reply, back=here), goes_back=True)
+        return await run_and_respond(
+            site, request, visit, visit.build_request(idempotency_key, *forms.parse_button(form["press"]))
+        )
+    if destination := _find_destination(form, editor_path):
+        return site.redirect(destination)
+    return await redirect_to_answer(site, visit, Answer(reply, return_path=editor_path), goes_back=True)
 
 
-def _find_address(form: Mapping[str, str], here: str) -> str:
-    """Where a link or the button of a row leads. That button has the focus again."""
+def _find_destination(form: Mapping[str, str], editor_path: str) -> str:
+    """Returns the path to which a link or a row's button leads, or "" if neither was pressed.
+
+    A row's button leads back to the editor, where it has the focus again.
+    """
     if "do" in form:
-        return f"{here}&{urlencode({'focus': form['do'][:20]})}"
-    path, mark, place = form.get("go", "").partition("#")
-    return f"{path}{mark}{place}" if own_path(path) else ""
+        return f"{editor_path}&{urlencode({'focus': form['do'][:20]})}"
+    path, separator, fragment = form.get("go", "").partition("#")
+    return f"{path}{separator}{fragment}" if sanitise_path(path) else ""
 
 
-async def _give_back(site: Site, visit: Visit, number: int, unsaved: Unsaved, status: int) -> Response:
-    """The meeting's page with everything that was typed."""
+async def _render_editor_again(
+    site: Site, visit: Visit, number: int, unsaved: UnsavedAgenda, status: int
+) -> Response:
+    """Renders the meeting's page with everything that was typed, or a plain form if it has no editor."""
     visit = replace(visit, path=f"/meetings/{number}", query={"view": "agenda"})
-    page = await site.find(partial(build_page, number=number, visit=visit, mails=site.mails, unsaved=unsaved))
+    page = await site.read_or_404(
+        partial(build_page, number=number, visit=visit, mails=site.can_send_email, unsaved=unsaved)
+    )
     if page["editor"] is None:
-        return await _hold_form(site, visit, number, unsaved, status)
-    return await site.page(visit, "meeting.html", status=status, page=page)
+        return await _render_retry_page(site, visit, number, unsaved, status)
+    return await site.render_response(visit, "meeting.html", status=status, page=page)
 
 
-async def _hold_form(site: Site, visit: Visit, number: int, unsaved: Unsaved, status: int) -> Response:
-    """A page that shows nothing but the writer's own titles, and can send the form again."""
+async def _render_retry_page(
+    site: Site, visit: Visit, number: int, unsaved: UnsavedAgenda, status: int
+) -> Response:
+    """Renders a page that shows only the titles that the writer sent, and can submit the form again."""
+    # The input for an item's title is named "t" and the row's key, such as "t7".
     titles = [text for name, text in unsaved.fields.items() if name.startswith("t") and text.strip()]
     page = {"number": number, "unsaved": unsaved, "titles": titles}
-    html = site.make_renderer(visit, forms=True)
-    return await site.page(visit, "unsaved_agenda.html", html, status=status, page=page)
+    renderer = site.make_renderer(visit, needs_forms=True)
+    return await site.render_response(visit, "unsaved_agenda.html", renderer, status=status, page=page)

@@ -1,4 +1,11 @@
-"""The page that answers a form: a card, the next form, or a refused one. `submissions` builds the answer."""
+"""The page that shows the answer to a submitted form: a card, the next form, or the refused form again.
+
+`adapters.web.submissions` builds the `Answer`. `redirect_to_answer` stores it under a token and redirects the
+browser, so that reloading the page does not submit the form again.
+
+A `form_location` identifies the page that shows a form, such as "start/ask" or "answers/TOKEN". The page's
+forms send it back, so that a refused one can be shown again.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +20,7 @@ from starlette.routing import Route
 from adapters.web import stored_answers
 from adapters.web.answers import Answer
 from adapters.web.pages import new_vote
-from adapters.web.parts.vote_panel import build_panel, list_panels, select_waiting
+from adapters.web.parts.vote_panel import build_vote_panel, list_vote_panels, select_pending_votes
 from adapters.web.refused_forms import explain_refusal
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
@@ -24,10 +31,13 @@ from bot.views import Card, Form, Line
 
 log = logging.getLogger("plenary.web")
 
-MOST_PEOPLE = 400
-"""People whom a list offers. In a larger community, names are typed, so that pages stay small."""
-OF_DESK = ("nudge", "invitations")
-"""Commands that write to many people. The desk shows their progress."""
+MAX_PERSON_OPTIONS = 400
+"""The most people in a list of options. In a larger community, names are typed, so that pages stay small."""
+DESK_COMMANDS = ("nudge", "invitations")
+"""Commands that write to many people.
+
+Their answers link to the secretariat's desk, which shows the progress.
+"""
 
 
 def routes(site: Site) -> list[Route]:
@@ -38,52 +48,70 @@ def routes(site: Site) -> list[Route]:
             return site.redirect("/chat")
         return await show_answer(site, visit, answer, f"answers/{token}")
 
-    return [Route("/answers/{token}", site.for_members(show))]
+    return [Route("/answers/{token}", site.require_sign_in(show))]
 
 
 async def redirect_to_answer(
-    site: Site, visit: Visit, answer: Answer, at: str = "", *, goes_back: bool = False
+    site: Site, visit: Visit, answer: Answer, form_location: str = "", *, goes_back: bool = False
 ) -> Response:
-    """Redirects to the answer's page, or back to the page before it.
+    """Stores an answer, and redirects to its own page.
 
-    If the answer cannot be stored now, shows it directly. Forms and drafts of new votes have their own pages.
+    With `goes_back`, the answer appears on the page from which the form was sent instead. The forms and
+    drafts of new votes have their own pages. If the answer cannot be stored now, it is shown without a
+    redirect.
     """
-    starts = new_vote.is_form(at)
-    if starts and (number := new_vote.find_draft_number(answer.reply)):
+    is_new_vote_form = new_vote.is_vote_form_location(form_location)
+    if is_new_vote_form and (number := new_vote.find_draft_number(answer.reply)):
         return site.redirect(f"/drafts/{number}")
-    keep = partial(stored_answers.keep_answer, answer=answer, visit=visit, goes_back=goes_back)
+    store_answer = partial(stored_answers.store_answer, answer=answer, visit=visit, goes_back=goes_back)
     try:
-        token = await site.store.run(keep, batched=True)
+        token = await site.store.run(store_answer, batched=True)
     except (Overloaded, CommitUnknown):
         return await show_answer(site, visit, answer)
     if goes_back:
-        separator = "&" if "?" in answer.back else "?"
-        place = "#answer" if answer.update else ""
-        return site.redirect(f"{answer.back}{separator}{stored_answers.DONE}={token}{place}")
-    return site.redirect(f"/{at}?answer={token}" if starts and answer.form else f"/answers/{token}")
+        separator = "&" if "?" in answer.return_path else "?"
+        fragment = "#answer" if answer.update_id else ""
+        return site.redirect(
+            f"{answer.return_path}{separator}{stored_answers.ANSWER_PARAMETER}={token}{fragment}"
+        )
+    return site.redirect(
+        f"/{form_location}?answer={token}" if is_new_vote_form and answer.form else f"/answers/{token}"
+    )
 
 
-async def show_answer(site: Site, visit: Visit, answer: Answer, at: str = "", status: int = 200) -> Response:
-    """Shows an answer with the vote to which it belongs, and with what else waits."""
+async def show_answer(
+    site: Site, visit: Visit, answer: Answer, form_location: str = "", status: int = 200
+) -> Response:
+    """Shows an answer, together with the vote that it belongs to and the reader's pending votes.
 
-    def read(tx: Transaction) -> Content:
-        vote = facts.find_open_vote(tx, answer.vote) if visit.sees else None
+    If that context fails, the answer is shown alone.
+    """
+
+    def read_context(tx: Transaction) -> Content:
+        vote = facts.find_open_vote(tx, answer.vote_id) if visit.is_confirmed else None
         return {
             "fault": explain_refusal(answer.form, answer.reply, visit.reader) if answer.form else None,
-            "panel": build_panel(tx, vote, visit) if vote else None,
-            "to_do": select_waiting(list_panels(tx, visit) if visit.sees else [], visit.l10n),
-            "people": _list_people(tx, answer) if visit.sees else (),
+            "panel": build_vote_panel(tx, vote, visit) if vote else None,
+            "to_do": select_pending_votes(
+                list_vote_panels(tx, visit) if visit.is_confirmed else [], visit.l10n
+            ),
+            "people": _list_person_options(tx, answer) if visit.is_confirmed else (),
         }
 
     try:
-        return await render_answer(site, visit, answer, status, at, await site.store.read(read))
+        return await render_answer(
+            site, visit, answer, status, form_location, await site.store.read(read_context)
+        )
     except Exception:
         log.exception("what is around an answer failed")
         return await render_answer(site, visit, answer, status)
 
 
-def _list_people(tx: Transaction, answer: Answer) -> tuple[tuple[str, str], ...]:
-    """The options for the form's inputs that take a person; none if it has no such input."""
+def _list_person_options(tx: Transaction, answer: Answer) -> tuple[tuple[str, str], ...]:
+    """Returns (value, label) options for the form's inputs that take a person.
+
+    The result is empty if the form has no such input, or if there are too many people.
+    """
     form = answer.form or answer.reply.view
     inputs = form.inputs if isinstance(form, Form) else ()
     if not any(isinstance(field, Line) and field.holds == "person" for field in inputs):
@@ -91,28 +119,38 @@ def _list_people(tx: Transaction, answer: Answer) -> tuple[tuple[str, str], ...]
     officers = (member for role in ("chair", "secretary") for member in tx.people.list_with_role(role))
     by_id = {member.id: member for member in (*tx.people.list_all_confirmed(), *officers)}
     members = sorted(by_id.values(), key=lambda member: member.name.casefold())
-    return tuple((f"#{m.id}", describe_member(tx, m)) for m in members) if len(members) <= MOST_PEOPLE else ()
+    return (
+        tuple((f"#{m.id}", describe_member(tx, m)) for m in members)
+        if len(members) <= MAX_PERSON_OPTIONS
+        else ()
+    )
 
 
 async def render_answer(
-    site: Site, visit: Visit, answer: Answer, status: int = 200, at: str = "", page: Content | None = None
+    site: Site,
+    visit: Visit,
+    answer: Answer,
+    status: int = 200,
+    form_location: str = "",
+    context: Content | None = None,
 ) -> Response:
+    """Renders the answer's page. `context` is what `show_answer` has read, or None for the answer alone."""
     view = answer.reply.view
-    visit = replace(visit, back=answer.back)
+    visit = replace(visit, return_path=answer.return_path)
     form = view if isinstance(view, Form) else None
-    renderer = site.make_renderer(visit, at=at)
-    renderer.people = page["people"] if page else ()
-    return await site.page(
-        visit, "answer.html", renderer, status=status, answer=answer, page=page,
+    renderer = site.make_renderer(visit, at=form_location)
+    renderer.people = context["people"] if context else ()
+    return await site.render_response(
+        visit, "answer.html", renderer, status=status, answer=answer, page=context,
         checks_buttons=False,  # the command has chosen them, and a ballot's receipt must be fast
         shows_ballot=form is not None and answer.form is not None and not form.inputs,
         leads_home=isinstance(view, Card) and any(button.command == "home" for button in view.buttons),
-        of_desk=any(command in OF_DESK for command in _list_commands(answer)),
+        of_desk=any(command in DESK_COMMANDS for command in _list_commands(answer)),
     )  # fmt: skip
 
 
 def _list_commands(answer: Answer) -> list[str]:
-    """The commands that a form or a question would send."""
+    """Returns the commands that the answer's form or question would send."""
     view = answer.reply.view
     if isinstance(view, Form):
         return [view.command]

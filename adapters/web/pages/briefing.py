@@ -1,4 +1,8 @@
-"""The briefing of a meeting, as a page and as a file."""
+"""The briefing for a meeting, with its agenda, votes and reports, as a page and as a file to download.
+
+A briefing is expensive to build, so it waits in the site's slow lane, and readers with the same language
+share the result. The page has a budget of characters, and cuts the longest texts to stay within it.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +15,8 @@ from starlette.routing import Route
 from adapters.formats.documents import MEDIA, Document
 from adapters.formats.documents.workshop import Order, make_order
 from adapters.text.times import format_local_short_day
-from adapters.web.downloads import attach_file, say_missing_font
-from adapters.web.pages.meeting import build_own_part
+from adapters.web.downloads import build_download_response, describe_missing_font
+from adapters.web.pages.meeting import build_personal_card
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.community import choose_name
@@ -24,60 +28,69 @@ from bot.meetings.cards.briefing_message import render_early_close_notes
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
-ROOM, SHORTEST = 30_000, 300
-"""Characters of all texts on the page, and of one at least. The files never cut a text."""
-AROUND_UPDATE = 300
+PAGE_TEXT_BUDGET, MIN_CUT_LENGTH = 30_000, 300
+"""Characters for all texts on the page, and the fewest to which one is cut. The files never cut a text."""
+UPDATE_OVERHEAD = 300
 """Characters that an update needs besides its text: its day, its author and their markup."""
 
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
-        shared = await site.lane.read(_build_page, request.path_params["number"], visit.l10n, visit.url)
-        if shared is None:
+        shared_content = await site.slow_lane.read(
+            _build_shared_content, request.path_params["number"], visit.l10n, visit.url
+        )
+        if shared_content is None:
             raise NoSuchPage
-        page = shared | await site.lane.read(lambda tx: _build_for_reader(tx, shared, visit))
-        return await site.page(visit, "briefing.html", is_long=True, page=page)
+        page = shared_content | await site.slow_lane.read(
+            lambda tx: _build_for_reader(tx, shared_content, visit)
+        )
+        return await site.render_response(visit, "briefing.html", is_long=True, page=page)
 
-    async def file(request: HttpRequest, visit: Visit) -> Response:
-        number, ending = request.path_params["number"], request.path_params["ending"]
-        if ending not in MEDIA:
+    async def download(request: HttpRequest, visit: Visit) -> Response:
+        number, extension = request.path_params["number"], request.path_params["ending"]
+        if extension not in MEDIA:
             raise NoSuchPage
-        order = await site.lane.for_files.read(_order_file, number, ending, visit.l10n, visit.zone, visit.url)
+        order = await site.slow_lane.for_files.read(
+            _build_file_order, number, extension, visit.l10n, visit.zone, visit.url
+        )
         if order is None:
             raise NoSuchPage
         content = await site.workshop.fetch(order)
-        return attach_file(content, MEDIA[ending], f"briefing-{number}.{visit.l10n.language}.{ending}")
+        return build_download_response(
+            content, MEDIA[extension], f"briefing-{number}.{visit.l10n.language}.{extension}"
+        )
 
     return [
-        Route("/meetings/{number:int}/briefing", site.for_members(show, confirmed=True)),
-        Route("/meetings/{number:int}/briefing.{ending}", site.for_members(file, confirmed=True)),
+        Route("/meetings/{number:int}/briefing", site.require_sign_in(show, confirmed=True)),
+        Route("/meetings/{number:int}/briefing.{ending}", site.require_sign_in(download, confirmed=True)),
     ]
 
 
-def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Content | None:
-    """The part of the page that all readers of a language share."""
+def _build_shared_content(tx: Transaction, number: int, l10n: Localizer, url: str) -> Content | None:
+    """Builds the part of the page that all readers of a language share. None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
     briefing = collect_briefing(tx, meeting, l10n, url)
-    reports = sum(bool(report.background.text or report.state) for report in briefing.reports)
-    size = l10n.count_words(
+    report_count = sum(bool(report.background.text or report.state) for report in briefing.reports)
+    size_text = l10n.count_words(
         "{votes} and {reports}. Reading time: about {count} minute.",
         "{votes} and {reports}. Reading time: about {count} minutes.",
         briefing.reading_minutes,
         votes=l10n.count("{count} vote", "{count} votes", len(briefing.votes)),
-        reports=l10n.count("{count} report", "{count} reports", reports),
+        reports=l10n.count("{count} report", "{count} reports", report_count),
     )
     lengths = [len(topic.background.text) for topic in briefing.topics]
     return {
         "number": meeting.id,
         "title": l10n.title(meeting),
-        "size": size,
+        "size": size_text,
         "briefing": briefing,
+        # The template caches its HTML here, for the other readers.
         "rendered": {},
         "room_ends": render_early_close_notes(tx, meeting, l10n),
-        "room": _find_room(lengths, ROOM, SHORTEST),
-        "attached": _describe_attached(tx, briefing, ROOM - sum(lengths), l10n),
+        "room": _calculate_max_length(lengths, PAGE_TEXT_BUDGET, MIN_CUT_LENGTH),
+        "attached": _describe_attached_updates(tx, briefing, PAGE_TEXT_BUDGET - sum(lengths), l10n),
         "is_cancelled": meeting.dropped_at is not None,
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": tx.now < meeting.starts_at,
@@ -85,68 +98,80 @@ def _build_page(tx: Transaction, number: int, l10n: Localizer, url: str) -> Cont
     }
 
 
-def _build_for_reader(tx: Transaction, shared: Content, visit: Visit) -> Content:
-    meeting = tx.meetings.get(shared["number"])
+def _build_for_reader(tx: Transaction, shared_content: Content, visit: Visit) -> Content:
+    meeting = tx.meetings.get(shared_content["number"])
     return {
-        "days": _list_days(shared["briefing"], visit),
-        "own": meeting and build_own_part(tx, meeting, visit),
+        "days": _list_days(shared_content["briefing"], visit),
+        "own": meeting and build_personal_card(tx, meeting, visit),
     }
 
 
 def _list_days(briefing: Briefing, visit: Visit) -> Iterator[tuple[str, list[tuple[str, AgendaLine]]]]:
-    """Only runs for the first reader of a time zone, because the others get the rendered agenda."""
+    """Yields the heading and the agenda lines of each day in the reader's time zone.
+
+    As a generator, it only runs for the first reader of a time zone. The others get the cached HTML.
+    """
     for at, lines in briefing.list_days(visit.zone):
         yield format_local_short_day(at, visit.zone, visit.l10n.language), lines
 
 
-def _find_room(lengths: Sequence[int], room: int, shortest: int) -> int:
-    """How many characters a text may have on the page. Short texts leave their share to the long ones."""
-    left = room
-    for place, length in enumerate(sorted(lengths)):
-        if length > (share := left // (len(lengths) - place)):
-            return max(share, shortest)
-        left -= length
-    return ROOM
+def _calculate_max_length(lengths: Sequence[int], budget: int, min_length: int) -> int:
+    """Returns the length at which to cut texts with these `lengths`, so that together they fit the `budget`.
+
+    Short texts leave their unused share to the long ones. The result is at least `min_length`.
+    """
+    remaining = budget
+    for index, length in enumerate(sorted(lengths)):
+        if length > (equal_share := remaining // (len(lengths) - index)):
+            return max(equal_share, min_length)
+        remaining -= length
+    return PAGE_TEXT_BUDGET
 
 
-def _describe_attached(
-    tx: Transaction, briefing: Briefing, room: int, l10n: Localizer
+def _describe_attached_updates(
+    tx: Transaction, briefing: Briefing, budget: int, l10n: Localizer
 ) -> dict[str, list[Content]]:
-    """The latest updates of each report, by its anchor. They share the room that the other texts leave."""
+    """Returns the latest updates of each report, by the report's anchor.
+
+    They share the `budget` of characters that the other texts have left.
+    """
     reports = [report for report in briefing.reports if report.updates]
-    most = max(room // (SHORTEST + AROUND_UPDATE) // max(len(reports), 1), 1)
-    shown = {report.anchor: report.updates[:most] for report in reports}
-    lengths = [len(update.text) for updates in shown.values() for update in updates]
-    characters = _find_room(lengths, room - AROUND_UPDATE * len(lengths), SHORTEST)
+    # Each report gets as many updates as fit at their minimum length, and at least one.
+    max_per_report = max(budget // (MIN_CUT_LENGTH + UPDATE_OVERHEAD) // max(len(reports), 1), 1)
+    updates_by_anchor = {report.anchor: report.updates[:max_per_report] for report in reports}
+    lengths = [len(update.text) for updates in updates_by_anchor.values() for update in updates]
+    max_length = _calculate_max_length(lengths, budget - UPDATE_OVERHEAD * len(lengths), MIN_CUT_LENGTH)
+    # If there are many updates, load all authors at once.
     tx.preload_people(lengths)
     return {
-        anchor: [_describe_update(tx, update, characters, l10n) for update in updates]
-        for anchor, updates in shown.items()
+        anchor: [_describe_update(tx, update, max_length, l10n) for update in updates]
+        for anchor, updates in updates_by_anchor.items()
     }
 
 
-def _describe_update(tx: Transaction, update: Update, characters: int, l10n: Localizer) -> Content:
-    whole = l10n.prose(update.markdown)
-    text = whole.cut(characters=characters)
+def _describe_update(tx: Transaction, update: Update, max_length: int, l10n: Localizer) -> Content:
+    full_text = l10n.prose(update.markdown)
+    text = full_text.cut(characters=max_length)
     return {
         "number": update.id,
         "day": format_posting_day(tx, update, l10n),
         "author": name_author(tx, update, l10n),
         "text": text,
-        "is_cut": text != whole,
+        "is_cut": text != full_text,
         "files": tx.files.list_attached(Key.UPDATE.of(update.id)),
     }
 
 
-def _order_file(
-    tx: Transaction, number: int, ending: str, l10n: Localizer, zone: str, url: str
+def _build_file_order(
+    tx: Transaction, number: int, extension: str, l10n: Localizer, zone: str, url: str
 ) -> Order | None:
+    """Returns the job from which the workshop generates the file. None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
     card = render_briefing_document(tx, meeting, zone, l10n, url, is_file=True)
     author = choose_name(tx.community.names, l10n.language)
-    # With the day as its time, the file is written once a day.
+    # The document's time is midnight, so that an unchanged file is generated only once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
-    document = Document(card, zone, today, author, card.title, font_notice=say_missing_font(l10n))
-    return make_order(document, ending)
+    document = Document(card, zone, today, author, card.title, font_notice=describe_missing_font(l10n))
+    return make_order(document, extension)

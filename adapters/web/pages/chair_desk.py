@@ -1,4 +1,9 @@
-"""Takes the form of the chair's desk: it saves the notes first, and then carries out the pressed button."""
+"""Handles the form of the chair's desk: it first saves the notes, and then acts on the pressed button.
+
+The chair's desk is the page from which a meeting is run; `adapters.web.parts.chair_desk` builds it. Its form
+has the notes on one agenda item. A button named "press" runs a command, and one named "go" leads to a page.
+The page's script also saves the notes in the background. It adds the field "script", and gets JSON back.
+"""
 
 from __future__ import annotations
 
@@ -14,8 +19,8 @@ from adapters.chat.asgi import RequestRejected
 from adapters.web import forms, session
 from adapters.web.parts.chair_desk import build_notes
 from adapters.web.site import Site
-from adapters.web.submissions import carry_out
-from adapters.web.visits import Content, Visit, own_path
+from adapters.web.submissions import run_and_respond
+from adapters.web.visits import Content, Visit, sanitise_path
 from bot.domain.expecting import expect
 from bot.domain.meetings.notes import list_additions
 from bot.domain.prose import normalise_pasted_text
@@ -28,15 +33,20 @@ from bot.views import Card, Text, plain
 
 @dataclass(frozen=True, slots=True)
 class Notes:
-    """The notes in the form. `base` is the text from which the writer began."""
+    """The notes in the submitted form. The fields are named after the arguments of `save-notes`."""
 
     item: str
+    """The id of the agenda item."""
     base: str
+    """The text from which the writer began."""
     text: str
 
     @classmethod
-    def read(cls, form: Mapping[str, str]) -> Notes:
-        """The text area's name changes with the stored text, so that browsers restore no outdated one."""
+    def from_form(cls, form: Mapping[str, str]) -> Notes:
+        """Reads the notes from a form.
+
+        The text area's name changes with the stored text, so that browsers do not restore an outdated one.
+        """
         text = next((text for name, text in form.items() if name.startswith("notes")), "")
         return cls(form.get("item", ""), form.get("base", ""), text)
 
@@ -46,7 +56,7 @@ class Notes:
 
 
 class NotSaved(Exception):
-    """The notes are not stored. The writer gets them back with the `reason`."""
+    """The notes could not be saved. The writer gets them back with the `reason` and the HTTP `status`."""
 
     def __init__(self, status: int, reason: str) -> None:
         super().__init__(reason)
@@ -55,50 +65,60 @@ class NotSaved(Exception):
 
 
 def routes(site: Site) -> list[Route]:
-    return [site.route_form("/meetings/{number:int}/desk", partial(_take_form, site), "/meetings/{number}")]
+    return [site.route_form("/meetings/{number:int}/desk", partial(_handle_form, site), "/meetings/{number}")]
 
 
-async def _take_form(site: Site, request: HttpRequest) -> Response:
-    visit = await site.visit(request)
-    desk = f"/meetings/{request.path_params['number']}"
-    session.refuse_foreign(request.headers, site.url)
-    form = await forms.read_fields(request, forms.LARGEST_RETURNED if visit.session else forms.LARGEST)
-    notes = Notes.read(form)
-    is_script = "script" in form
+async def _handle_form(site: Site, request: HttpRequest) -> Response:
+    visit = await site.start_visit(request)
+    desk_path = f"/meetings/{request.path_params['number']}"
+    session.check_same_origin(request.headers, site.url)
+    form = await forms.read_fields(
+        request, forms.MAX_OVERSIZED_FORM_BYTES if visit.session else forms.MAX_FORM_BYTES
+    )
+    notes = Notes.from_form(form)
+    is_autosave = "script" in form
     try:
         _check_sender(form, visit)
-        if notes.is_changed or is_script:
-            await _save_notes(site, visit, notes, forms.request_id(form))
+        if notes.is_changed or is_autosave:
+            await _save_notes(site, visit, notes, forms.build_idempotency_key(form))
     except NotSaved as failure:
-        if is_script:
+        if is_autosave:
             return JSONResponse({"reason": failure.reason}, failure.status)
-        return await _give_back(site, visit, notes, desk, failure)
-    if is_script:
+        return await _render_retry_page(site, visit, notes, desk_path, failure)
+    if is_autosave:
         return JSONResponse(await site.store.read(partial(_describe_saved, notes=notes, visit=visit)))
-    shown = own_path(form.get("back", "")) or desk
+    previous_path = sanitise_path(form.get("back", "")) or desk_path
     if "press" not in form:
-        return site.redirect(own_path(form.get("go", "")) or shown)
-    asked = visit.request(forms.request_id(form), *forms.parse_button(form["press"]))
-    back = desk if asked.command == "item-step" else shown
-    return await carry_out(site, request, replace(visit, back=back), asked)
+        return site.redirect(sanitise_path(form.get("go", "")) or previous_path)
+    command_request = visit.build_request(
+        forms.build_idempotency_key(form), *forms.parse_button(form["press"])
+    )
+    # `item-step` can change the current item, so return to the desk without the query that selects an item.
+    return_path = desk_path if command_request.command == "item-step" else previous_path
+    return await run_and_respond(site, request, replace(visit, return_path=return_path), command_request)
 
 
 def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
+    """Raises `NotSaved` if the sender is signed out, or the form's CSRF token does not match their
+    session.
+    """
     l10n = visit.l10n
     if visit.session is None:
         raise NotSaved(401, l10n.words("You have been signed out. Keep this page open and sign in again."))
     try:
-        session.refuse_forged(form.get("token", ""), visit.token)
-    except RequestRejected as forged:  # the page was loaded before its reader signed in again
+        session.check_csrf_token(form.get("token", ""), visit.token)
+    except RequestRejected as error:  # the page was loaded before its reader signed in again
         reason = l10n.words(
             "Your session expired, so this form was not submitted. Check it and submit it again."
         )
-        raise NotSaved(forged.status, reason) from None
+        raise NotSaved(error.status, reason) from None
 
 
 async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -> None:
     try:
-        reply = await site.dispatch(visit.request(request_id, "save-notes", Args.from_form(asdict(notes))))
+        reply = await site.dispatch(
+            visit.build_request(request_id, "save-notes", Args.from_form(asdict(notes)))
+        )
     except (Overloaded, CommitUnknown):
         raise NotSaved(503, visit.l10n.words("The notes could not be saved just now.")) from None
     card = reply.view
@@ -110,18 +130,23 @@ async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -
 
 
 def _describe_saved(tx: Transaction, notes: Notes, visit: Visit) -> Content:
-    """The notes as they are stored now, and their words that the writer does not have."""
+    """Returns the notes as they are stored now. "others" lists the text that the writer's copy lacks."""
     stored = build_notes(tx, expect(tx.agenda.get(read_number(notes.item))), visit)
     return stored | {"others": list_additions(stored["text"], normalise_pasted_text(notes.text).strip())}
 
 
-async def _give_back(site: Site, visit: Visit, notes: Notes, desk: str, failure: NotSaved) -> Response:
-    """A page with the notes, from which the writer can send them again."""
+async def _render_retry_page(
+    site: Site, visit: Visit, notes: Notes, desk_path: str, failure: NotSaved
+) -> Response:
+    """Renders a page from which the writer can send the notes again.
+
+    If they are unchanged, it only redirects.
+    """
     if not notes.is_changed:
-        return site.redirect(desk if visit.session else f"/sign-in?to={desk}")
+        return site.redirect(desk_path if visit.session else f"/sign-in?to={desk_path}")
     page = {name: truncate_refused_text(text) for name, text in asdict(notes).items()} | {
-        "desk": desk,
+        "desk": desk_path,
         "reason": failure.reason,
     }
-    html = site.make_renderer(visit, forms=True)
-    return await site.page(visit, "unsaved_notes.html", html, status=failure.status, page=page)
+    renderer = site.make_renderer(visit, needs_forms=True)
+    return await site.render_response(visit, "unsaved_notes.html", renderer, status=failure.status, page=page)

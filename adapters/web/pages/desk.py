@@ -1,4 +1,7 @@
-"""The secretariat's desk: urgent tasks first, and a form to load a list of organisations."""
+"""The secretariat's desk: a page with its urgent tasks, and a form to import a list of organisations.
+
+An uploaded list is converted to text, and passed to the command `load`.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,7 @@ from adapters.web import forms, session
 from adapters.web.answers import Answer
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.site import Site
-from adapters.web.submissions import carry_out
+from adapters.web.submissions import run_and_respond
 from adapters.web.visits import Visit
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
@@ -30,45 +33,49 @@ from bot.requests import Args, Reply
 
 
 def routes(site: Site) -> list[Route]:
-    async def desk(_: HttpRequest, visit: Visit) -> Response:
-        _refuse_others(visit)
-        content = await site.store.read(lambda tx: build_desk(tx, visit.l10n, can_send_email=site.mails))
-        return await site.page(visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER)
+    async def show_desk(_: HttpRequest, visit: Visit) -> Response:
+        _require_secretariat(visit)
+        content = await site.store.read(
+            lambda tx: build_desk(tx, visit.l10n, can_send_email=site.can_send_email)
+        )
+        return await site.render_response(
+            visit, "desk.html", desk=content, cards=cards, header=ORGANISATIONS_HEADER
+        )
 
-    async def upload(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        session.refuse_foreign(request.headers, site.url)
+    async def import_list(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
+        session.check_same_origin(request.headers, site.url)
         if visit.session is None:
             return site.ask_to_sign_in(request)
-        _refuse_others(visit)
+        _require_secretariat(visit)
         try:
             form, content = await _read_upload(request)
-            session.refuse_forged(form.get("token", ""), visit.token)
-            saved = await asyncio.to_thread(read_all_sheets, content)
-        except ListRefused as refused:
-            wrong = organisation_import.render_problems(refused.problems, visit.l10n)
-            card = visit.l10n.card(visit.l10n.words("Import a list"), *wrong)
+            session.check_csrf_token(form.get("token", ""), visit.token)
+            table = await asyncio.to_thread(read_all_sheets, content)
+        except ListRefused as error:
+            problem_elements = organisation_import.render_problems(error.problems, visit.l10n)
+            card = visit.l10n.card(visit.l10n.words("Import a list"), *problem_elements)
             return await redirect_to_answer(site, visit, Answer(Reply(card, refused=True)))
         args = Args.from_form(
             {
-                "list": forms.clean_text(saved.text),
+                "list": forms.clean_text(table.text),
                 FROM_PAGE_FIELD: "yes",
-                SHEETS_FIELD: forms.clean_text(saved.sheets),
+                SHEETS_FIELD: forms.clean_text(table.sheets),
             }
         )
-        asked = visit.request(forms.request_id(form), "load", args)
-        return await carry_out(site, request, visit, asked)
+        command_request = visit.build_request(forms.build_idempotency_key(form), "load", args)
+        return await run_and_respond(site, request, visit, command_request)
 
-    return [Route("/desk", site.for_members(desk)), Route("/desk", upload, methods=["POST"])]
+    return [Route("/desk", site.require_sign_in(show_desk)), Route("/desk", import_list, methods=["POST"])]
 
 
-def _refuse_others(visit: Visit) -> None:
-    if not visit.runs:
+def _require_secretariat(visit: Visit) -> None:
+    if not visit.can_administer:
         raise RequestRejected(403, "only the secretariat has a desk")
 
 
 async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
-    """Returns the fields of a form and its file; raises ListRefused if the file is too large."""
+    """Returns the form's text fields and the content of its file. Raises `ListRefused` if it is too large."""
     try:
         body = await read_body(request.scope, request.receive, MAX_LIST_LENGTH)
     except RequestRejected as error:
@@ -76,12 +83,13 @@ async def _read_upload(request: HttpRequest) -> tuple[dict[str, str], bytes]:
             raise ListRefused([TOO_LARGE_PROBLEM]) from None
         raise
 
-    async def again() -> dict[str, object]:
+    # The body was read with a size limit. Starlette's form parser gets it again through a second request.
+    async def replay_body() -> dict[str, object]:
         return {"type": "http.request", "body": body}
 
-    whole = HttpRequest(request.scope, again)
+    buffered_request = HttpRequest(request.scope, replay_body)
     try:
-        async with whole.form(max_files=1, max_fields=5) as form:
+        async with buffered_request.form(max_files=1, max_fields=5) as form:
             file = form.get("list")
             if not isinstance(file, UploadFile):
                 raise RequestRejected(400, "no file")

@@ -1,4 +1,4 @@
-"""The page of a vote's draft, on which its mover checks it and opens it."""
+"""The page of a draft vote, on which its mover (the member who proposes it) checks it and opens voting."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from starlette.routing import Route
 
 from adapters.text.times import format_duration, format_local_time
 from adapters.web.site import Site
-from adapters.web.visits import HERE, Content, Visit, own_path
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit, sanitise_path
 from bot.domain.profiles import Profile
 from bot.domain.votes.drafts import calculate_deadline
 from bot.domain.votes.rights import OPEN_ACTION_BY_BODY
@@ -33,34 +33,39 @@ from bot.votes.opening import build_roll, find_opening_obstacle, list_units_with
 
 
 def routes(site: Site) -> list[Route]:
-    async def draft(request: HttpRequest, visit: Visit) -> Response:
+    async def show_draft(request: HttpRequest, visit: Visit) -> Response:
         number = request.path_params["number"]
-        vote = await site.find(lambda tx: tx.votes.get(number))
+        vote = await site.read_or_404(lambda tx: tx.votes.get(number))
         if vote.state is not VoteState.DRAFT:
-            return site.redirect(own_path(f"/votes/{number}?{request.url.query}".rstrip("?")) or "/chat")
-        return await site.show(visit, "draft.html", lambda tx: _build_page(tx, vote, visit, site))
+            return site.redirect(sanitise_path(f"/votes/{number}?{request.url.query}".rstrip("?")) or "/chat")
+        return await site.read_and_render(visit, "draft.html", lambda tx: _build_page(tx, vote, visit, site))
 
-    return [Route("/drafts/{number:int}", site.for_members(draft))]
+    return [Route("/drafts/{number:int}", site.require_sign_in(show_draft))]
 
 
 def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Content | None:
-    """The page of a draft; None if the reader may not change it, or its profile no longer exists."""
+    """Builds the page of a draft.
+
+    Returns None if the reader may not change it, or if its profile (its type of vote) no longer exists.
+    """
     l10n = visit.l10n
     reader = visit.find_asker(tx)
     profile = tx.community.find_profile(vote.rule.profile)
     if profile is None or not may_change_draft(tx, reader, vote):
         return None
-    units = build_roll(tx, vote, profile)
+    eligible_voters = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
-    opens = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
-    obstacle = find_opening_obstacle(tx, vote) if opens else None
-    why_not = l10n.explain(obstacle) if obstacle else None
-    is_public = site.board == "public"
-    missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=is_public)
+    may_open = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
+    obstacle = find_opening_obstacle(tx, vote) if may_open else None
+    obstacle_text = l10n.explain(obstacle) if obstacle else None
+    has_public_board = site.board_visibility == "public"
+    missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=has_public_board)
     remarks = (
-        *drafts.render_warnings(tx, vote, units, list_units_without_voter(tx, vote, units), l10n),
+        *drafts.render_warnings(
+            tx, vote, eligible_voters, list_units_without_voter(tx, vote, eligible_voters), l10n
+        ),
         *drafts.render_inactive_organisations(tx, vote, l10n),
-        *(render_public_file_warning(tx, vote, l10n) if is_public else ()),
+        *(render_public_file_warning(tx, vote, l10n) if has_public_board else ()),
     )
     return {
         "number": vote.id,
@@ -68,21 +73,21 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "group": group.title_in(l10n.language),
         "question": questions.describe_question(vote.rule, l10n),
         "about": (
-            *render_subject(tx, vote, l10n, HERE),
+            *render_subject(tx, vote, l10n, RELATIVE_BASE_URL),
             *(missing_file if visit.stores_files else ()),
-            *backgrounds.render_full_background(tx, vote, l10n, HERE),
+            *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
         ),
-        "until": _describe_window(tx, vote, profile, visit),
+        "until": _describe_voting_period(tx, vote, profile, visit),
         "options": [
             name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options
         ],
         "means": next(iter(describe_straw_poll(vote.rule, l10n)), describe_effect(vote.rule, group, l10n)),
         "secrecy": describe_secrecy(vote.rule, l10n),
-        "voters": [unit.name for unit in units],
-        "rules": describe_rule(vote.rule, len(units), l10n),
+        "voters": [unit.name for unit in eligible_voters],
+        "rules": describe_rule(vote.rule, len(eligible_voters), l10n),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
-        "instead_of_opening": why_not if opens else drafts.render_who_opens(tx, vote, l10n),
+        "instead_of_opening": obstacle_text if may_open else drafts.render_who_opens(tx, vote, l10n),
         "can_be_changed": drafting.can_edit_draft(tx, reader, vote),
         "can_be_handed_in": can_be_added_to_agenda(tx, vote),
     }
@@ -92,8 +97,8 @@ def _is_warning(part: Element) -> bool:
     return isinstance(part, Text) and part.style is Style.NOTICE
 
 
-def _describe_window(tx: Transaction, vote: Vote, profile: Profile, visit: Visit) -> Spans:
-    """How long the vote will be open if it starts now or with its meeting."""
+def _describe_voting_period(tx: Transaction, vote: Vote, profile: Profile, visit: Visit) -> Spans:
+    """Says how long the vote will be open if it starts now or with its meeting."""
     l10n = visit.l10n
     if vote.opens_at is not None and vote.opens_at > tx.now:
         if not opens_with_meeting(tx, vote):

@@ -1,6 +1,8 @@
-"""The links “Fewer mails” and “Stop all mails”. They need no sign-in, and only one press (RFC 8058).
+"""The pages behind the links at the end of an email, which ask for fewer emails or stop them all.
 
-GET only asks, because mail servers open links to check them.
+They need no sign-in and only one click (RFC 8058). Instead, the link contains a proof: the member's id, and a
+signature for their email address. GET only asks for confirmation, because email servers open links to check
+them. POST makes the change.
 """
 
 from __future__ import annotations
@@ -25,40 +27,45 @@ def routes(site: Site) -> list[Route]:
     return [Route("/mails", partial(_answer_stop_link, site), methods=["GET", "POST"])]
 
 
-async def answer_link(site: Site, request: HttpRequest, visit: Visit) -> Response | None:
-    """Answers “Fewer mails”; None if the link proves nothing."""
+async def answer_fewer_emails_link(site: Site, request: HttpRequest, visit: Visit) -> Response | None:
+    """Responds to `/chat?fewer=PROOF` for a reader who is not signed in. None if the proof is not valid."""
     proof = request.query_params.get("fewer", "")
     reader = await site.store.read(lambda tx: _find_reader(tx, site, proof))
     if reader is None:
         return None
     if is_done := request.method == "POST":
         await site.store.run(lambda tx: tx.people.set(reader.id, wants_fewer=True))
-    return await site.page(visit, "fewer_mails.html", proof=proof, is_done=is_done)
+    return await site.render_response(visit, "fewer_mails.html", proof=proof, is_done=is_done)
 
 
 async def _answer_stop_link(site: Site, request: HttpRequest) -> Response:
-    visit = await site.visit(request)
+    """Responds to `/mails?reader=PROOF`. A POST stops all emails, or resumes them if the query has "undo"."""
+    visit = await site.start_visit(request)
     proof = request.query_params.get("reader", "")
     reader = await site.store.read(lambda tx: _find_reader(tx, site, proof))
     if reader is None:
-        return await site.page(visit, "stop_mails.html", status=404, proof="")
+        return await site.render_response(visit, "stop_mails.html", status=404, proof="")
     is_stopped = reader.has_stopped_mail
     is_resumed = request.method == "POST" and "undo" in request.query_params
     if request.method == "POST":
         is_stopped = not is_resumed
         await site.store.run(lambda tx: set_mail_stopped(tx, reader.id, is_stopped=is_stopped))
     has_chat = await site.store.read(lambda tx: reads_in_chat(tx, reader))
-    return await site.page(
+    return await site.render_response(
         visit, "stop_mails.html", proof=proof, is_stopped=is_stopped, is_resumed=is_resumed, has_chat=has_chat
     )
 
 
 def _find_reader(tx: Transaction, site: Site, proof: str) -> Member | None:
-    """The member to whom a link was mailed, if that address is still theirs."""
+    """Returns the member to whom the link was sent, if that email address is still theirs."""
     try:
         member = tx.people.member(read_number(proof.partition(".")[0]))
     except LookupError:
         return None
     addresses = filter(None, (tx.mailboxes.get(member.id).address, member.mail))
-    expected = (site.signer.prove_reader(member.id, address) for address in addresses)
-    return member if any(hmac.compare_digest(proof.encode(), one.encode()) for one in expected) else None
+    valid_proofs = (site.signer.prove_reader(member.id, address) for address in addresses)
+    return (
+        member
+        if any(hmac.compare_digest(proof.encode(), valid_proof.encode()) for valid_proof in valid_proofs)
+        else None
+    )

@@ -1,4 +1,8 @@
-"""Downloads of members' files, the page about one file, and the pictures that chats fetch."""
+"""Serves the files that members have uploaded, the page about one file, and the pictures that chats fetch.
+
+Members' files need a session or an API token, except the files of endorsed outputs, which are visible with
+the board. Chat platforms fetch pictures without signing in, so a picture's URL contains a secret.
+"""
 
 from __future__ import annotations
 
@@ -10,10 +14,10 @@ from starlette.routing import Route
 
 from adapters.chat.asgi import RequestRejected
 from adapters.web.api.routes import Api
-from adapters.web.file_responses import STATUSES, send_file, send_picture
+from adapters.web.file_responses import HTTP_STATUS_BY_FILE_STATE, send_file, send_picture
 from adapters.web.file_subjects import FileSubject, find_subject
 from adapters.web.site import NoSuchPage, Site
-from adapters.web.visits import HERE, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Visit
 from bot.domain.files import FileState, StoredFile
 from bot.facts.endorsements import is_endorsed_file
 from bot.files.cards import describe_unsaved_files, format_file_name, render_files
@@ -32,31 +36,35 @@ def routes(site: Site, api: Api) -> list[Route]:
 
 
 async def _download(site: Site, api: Api, request: HttpRequest) -> Response:
+    """Sends the file, or a page that says why it is not available. The API handles requests with a token."""
     if request.headers.get("authorization", "").lower().startswith("bearer "):
         return await api.serve_file(request)
-    visit = await site.visit(request)
-    file = await _find_readable(site, request, visit)
+    visit = await site.start_visit(request)
+    file = await _find_readable_file(site, request, visit)
     if file and file.is_kept:
-        return send_file(request, site.files, file)
+        return send_file(request, site.file_storage, file)
     return await _show_page(site, request, visit, file)
 
 
 async def _start_download(site: Site, request: HttpRequest) -> Response:
-    """Signing in leads here. After a redirect to the file itself, the browser would still show the form."""
-    visit = await site.visit(request)
-    file = await _find_readable(site, request, visit)
+    """Shows the file's page, which then starts the download.
+
+    Signing in leads here. After a redirect to the file itself, the browser would still show the sign-in form.
+    """
+    visit = await site.start_visit(request)
+    file = await _find_readable_file(site, request, visit)
     response = await _show_page(site, request, visit, file)
     if file and file.is_kept and not file.is_picture:
         response.headers["refresh"] = f"0; url={site.root}{file.path}"
     return response
 
 
-async def _find_readable(site: Site, request: HttpRequest, visit: Visit) -> StoredFile | None:
+async def _find_readable_file(site: Site, request: HttpRequest, visit: Visit) -> StoredFile | None:
     def read(tx: Transaction) -> StoredFile | None:
         file = tx.files.get(request.path_params["number"])
         if file is None:
             return None
-        if visit.sees:
+        if visit.is_confirmed:
             return file if may_read_file(tx, visit.find_asker(tx), file) else None
         return file if site.shows_board(visit) and is_endorsed_file(tx, file) else None
 
@@ -64,40 +72,51 @@ async def _find_readable(site: Site, request: HttpRequest, visit: Visit) -> Stor
 
 
 async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: StoredFile | None) -> Response:
-    """A file that the reader may not see looks like one that does not exist."""
+    """Shows the page about a file. A file that the reader may not see looks like one that does not exist."""
     l10n = visit.l10n
     if file is None and visit.session is None:
         return site.ask_to_sign_in(request)
-    if file is None and not visit.sees:
+    if file is None and not visit.is_confirmed:
         reason = l10n.text("You are not currently a confirmed member.")
-        return await _render(site, visit, l10n.card(l10n.words("Only members can open files"), reason), 403)
+        return await _render_page(
+            site, visit, l10n.card(l10n.words("Only members can open files"), reason), 403
+        )
     if file is None:
         reason = l10n.text(
             "The file may have been deleted along with the update it was attached to, or the "
             "link may be incomplete."
         )
         card = l10n.card(l10n.words("This file is not available"), reason)
-        return await _render(site, visit, card, 404)
-    subject = await site.store.read(lambda tx: _find_first_subject(tx, file, visit)) if visit.sees else None
-    return await _render(site, visit, _describe_file(file, l10n), STATUSES[file.state], subject)
+        return await _render_page(site, visit, card, 404)
+    subject = (
+        await site.store.read(lambda tx: _find_first_subject(tx, file, visit)) if visit.is_confirmed else None
+    )
+    return await _render_page(
+        site, visit, _render_file_card(file, l10n), HTTP_STATUS_BY_FILE_STATE[file.state], subject
+    )
 
 
-async def _render(
+async def _render_page(
     site: Site, visit: Visit, card: Card, status: int, subject: FileSubject | None = None
 ) -> Response:
-    """As on other error pages, a change of language then leads to the first page."""
+    # As on other error pages, changing the language then leads to the start page.
     is_error = status != 200
-    return await site.page(visit, "file.html", status=status, card=card, subject=subject, is_error=is_error)
+    return await site.render_response(
+        visit, "file.html", status=status, card=card, subject=subject, is_error=is_error
+    )
 
 
 def _find_first_subject(tx: Transaction, file: StoredFile, visit: Visit) -> FileSubject | None:
+    """Returns the first thing, such as an update, to which the file is attached and that the reader
+    may see.
+    """
     subjects = (find_subject(tx, key, visit) for key in tx.files.list_subjects(file.id))
     return next(filter(None, subjects), None)
 
 
-def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
+def _render_file_card(file: StoredFile, l10n: Localizer) -> Card:
     name = format_file_name(file, l10n)
-    lines = render_files([file], l10n, HERE)
+    lines = render_files([file], l10n, RELATIVE_BASE_URL)
     match file.state:
         case FileState.KEPT:
             note = l10n.text("If the download does not start, open this link:")
@@ -113,15 +132,18 @@ def _describe_file(file: StoredFile, l10n: Localizer) -> Card:
 
 
 async def _serve_picture(site: Site, request: HttpRequest) -> Response:
-    """Pictures have their own limit, so that a busy channel cannot keep visitors from signing in."""
+    """Sends the picture with the secret in the URL.
+
+    Pictures have their own rate limit, so that a busy channel cannot keep visitors from signing in.
+    """
     host = request.client.host if request.client else ""
     if wait := site.limits.count_request(("pictures", host), "pictures"):
         raise RequestRejected(429, "too many requests", wait)
     secret = request.path_params["secret"]
     if not secret.isprintable():
         raise NoSuchPage
-    picture = await site.find(lambda tx: _find_picture(tx, secret))
-    return send_picture(request, site.files, picture)
+    picture = await site.read_or_404(lambda tx: _find_picture(tx, secret))
+    return send_picture(request, site.file_storage, picture)
 
 
 def _find_picture(tx: Transaction, secret: str) -> StoredFile | None:

@@ -1,4 +1,4 @@
-"""The tab “News” of a working group: the box for an update, open votes, updates, and what is coming up."""
+"""The tab “Updates” of a working group: the box to post one, open votes, updates, and what is coming up."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from starlette.routing import Route
 
 from adapters.text.times import format_local_short_day
 from adapters.web.pages import group_about
-from adapters.web.pages.new_vote import ASK, DECIDE, list_doors
-from adapters.web.pages.report import describe_progress, find_working_group
-from adapters.web.parts.group_heading import describe_group
-from adapters.web.parts.posts import PAGE, list_posts, read_before
-from adapters.web.parts.vote_panel import build_panel
+from adapters.web.pages.new_vote import FORMAL_VOTE_FORM, POLL_FORM, list_groups_by_form
+from adapters.web.pages.report import describe_report_status, find_working_group
+from adapters.web.parts.group_heading import build_group_heading
+from adapters.web.parts.posts import MAX_POSTS_PER_PAGE, list_posts, read_before_id
+from adapters.web.parts.vote_panel import build_vote_panel
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -27,39 +27,46 @@ from bot.ports import Transaction
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
-        """Visitors read no news, so they get “About” at the group's address."""
+        """Shows the tab “About” instead to readers who are not confirmed members, because they see no
+        updates.
+        """
         slug = request.path_params["slug"]
-        if not visit.sees:
-            return await site.show(
+        if not visit.is_confirmed:
+            return await site.read_and_render(
                 visit, "group_about.html", lambda tx: group_about.build_page(tx, slug, visit)
             )
-        return await site.show(visit, "group.html", lambda tx: _build_page(tx, slug, visit))
+        return await site.read_and_render(visit, "group.html", lambda tx: _build_page(tx, slug, visit))
 
-    return [Route("/groups/{slug}", site.for_members(show, visitors=True))]
+    return [Route("/groups/{slug}", site.require_sign_in(show, visitors=True))]
 
 
 def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
-    """None if there is no such group."""
+    """Builds the tab. Returns None if there is no such working group."""
     group = find_working_group(tx, slug)
     if group is None:
         return None
-    doors = {door for door, groups in list_doors(tx, visit).items() if group.id in groups}
-    latest = tx.updates.list_latest(
-        group.id, PAGE + 1, read_before(visit), skip_empty=True, with_announcements=True
+    allowed_forms = {
+        form_name for form_name, group_ids in list_groups_by_form(tx, visit).items() if group.id in group_ids
+    }
+    # One update more than fits on the page shows whether there are older ones.
+    latest_updates = tx.updates.list_latest(
+        group.id, MAX_POSTS_PER_PAGE + 1, read_before_id(visit), skip_empty=True, with_announcements=True
     )
     call = tx.calls.get_next(group.id)
-    return describe_group(tx, group, visit) | {
-        **list_posts(tx, latest, visit, names_group=False),
+    return build_group_heading(tx, group, visit) | {
+        **list_posts(tx, latest_updates, visit, shows_group=False),
         "channels": len(tx.conversations.list_followers(group.id)),
-        "votes": [build_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id],
+        "votes": [
+            build_vote_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id
+        ],
         "call": call,
         "call_day": format_local_short_day(call.starts_at, visit.zone, visit.l10n.language) if call else "",
         "call_hour": f"{to_local(call.starts_at, visit.zone):%H:%M}" if call else "",
         "call_is_live": bool(call and call.is_live(tx.now)),
-        "report": describe_progress(tx, group, visit),
+        "report": describe_report_status(tx, group, visit),
         "news_schedule": news_schedules.render_group_schedule(tx, group, expect(visit.member), visit.l10n),
         "ask": request_updates_button(group, visit.l10n),
         "has_outputs": can_have_outputs(group) and uses_outputs(tx),
-        "starts": DECIDE in doors,
-        "asks": ASK in doors,
+        "starts": FORMAL_VOTE_FORM in allowed_forms,
+        "asks": POLL_FORM in allowed_forms,
     }

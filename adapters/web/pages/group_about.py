@@ -1,4 +1,8 @@
-"""The tab “About” of a working group: its mandate, outputs and links, and renaming and closing it."""
+"""The tab “About” of a working group: its mandate, outputs and links, and buttons to rename or close it.
+
+A mandate sets the group's objectives and deliverables for a period. An output is a document that the group
+has produced. A vote can endorse either of them.
+"""
 
 from __future__ import annotations
 
@@ -8,10 +12,10 @@ from zoneinfo import ZoneInfo
 from starlette.routing import Route
 
 from adapters.text.times import format_day, format_relative_time
-from adapters.web.pages.report import describe_progress, find_working_group
-from adapters.web.parts.group_heading import describe_group
+from adapters.web.pages.report import describe_report_status, find_working_group
+from adapters.web.parts.group_heading import build_group_heading
 from adapters.web.site import Site
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.groups.groups import ENDED_STATES, Group, can_have_outputs
 from bot.domain.groups.mandates import DeliverableProgress, Mandate, classify_deliverables, find_mandate_end
 from bot.domain.groups.outputs import Output
@@ -26,10 +30,10 @@ from bot.views import Button, plain
 from bot.votes.cards import endorsements
 from bot.votes.endorsements import build_endorsement_buttons
 
-MOST_OUTPUTS = 5
+MAX_LISTED_OUTPUTS = 5
 
-Measure = tuple[str, int, int]
-"""A bar: its meaning in words, and its done and late parts in per cent of its length."""
+ProgressBar = tuple[str, int, int]
+"""A bar's label, and the percentages of it that are done and overdue."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -37,7 +41,7 @@ def routes(site: Site) -> list[Route]:
 
 
 def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
-    """None if there is no such group. Visitors see only its mandate."""
+    """Builds the tab, or returns None if there is no such working group. Visitors see only the mandate."""
     group = find_working_group(tx, slug)
     if group is None:
         return None
@@ -47,70 +51,74 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     if not group.entry.purpose:
         objectives = objectives[1:]  # the first is shown as the purpose
     subject = EndorsementSubject.of_mandate(group, mandate.version) if mandate else None
-    page: Content = describe_group(tx, group, visit) | {
+    page: Content = build_group_heading(tx, group, visit) | {
         "objectives": [plain(choose_translation(objective.texts, l10n)) for objective in objectives],
-        "mandate": _measure_mandate(tx, mandate, l10n) if mandate else (),
-        "about": [endorsements.render_endorsement(tx, subject, l10n, HERE)] if subject else [],
+        "mandate": _build_mandate_bars(tx, mandate, l10n) if mandate else (),
+        "about": [endorsements.render_endorsement(tx, subject, l10n, RELATIVE_BASE_URL)] if subject else [],
     }
-    if not visit.sees:
+    if not visit.is_confirmed:
         return page
     return page | {
         "about": [*page["about"], *lifecycle.render_group_warnings(tx, group, l10n)],
+        # `page["runs"]` is true for the group's leads and for the secretariat.
         "publishes": page["runs"] and can_have_outputs(group) and uses_outputs(tx),
-        "edits": visit.runs and group.state not in ENDED_STATES,
-        "outputs": _list_outputs(tx, group, visit, runs=page["runs"]),
-        "report": describe_progress(tx, group, visit),
+        "edits": visit.can_administer and group.state not in ENDED_STATES,
+        "outputs": _list_outputs(tx, group, visit, can_manage=page["runs"]),
+        "report": describe_report_status(tx, group, visit),
         "links": tx.groups.list_links(group.id),
     }
 
 
-def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, runs: bool) -> Content:
-    """The latest outputs. Those who run the group can ask for their endorsement."""
+def _list_outputs(tx: Transaction, group: Group, visit: Visit, *, can_manage: bool) -> Content:
+    """Returns the latest outputs. Readers who can manage the group get buttons for each."""
     outputs = tx.outputs.list_latest(group.id)
     l10n = visit.l10n
     rows = [
         {
-            "content": endorsements.render_output(tx, output, l10n, HERE),
-            "buttons": _offer_next_steps(tx, output, visit) if runs else (),
+            "content": endorsements.render_output(tx, output, l10n, RELATIVE_BASE_URL),
+            "buttons": _build_output_buttons(tx, output, visit) if can_manage else (),
         }
-        for output in outputs[:MOST_OUTPUTS]
+        for output in outputs[:MAX_LISTED_OUTPUTS]
     ]
-    return {"rows": rows, "has_more": len(outputs) > MOST_OUTPUTS}
+    return {"rows": rows, "has_more": len(outputs) > MAX_LISTED_OUTPUTS}
 
 
-def _offer_next_steps(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
+def _build_output_buttons(tx: Transaction, output: Output, visit: Visit) -> tuple[Button, ...]:
+    """Returns the buttons to add a file to the latest version, and to ask for its endorsement."""
     reader = visit.find_asker(tx)
     upload = offer_version_file(tx, reader, output, visit.l10n) if visit.stores_files else ()
     return (*upload, *build_endorsement_buttons(tx, reader, EndorsementSubject.of_output(output), visit.l10n))
 
 
-def _measure_mandate(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[Measure]:
-    """Two bars: how many deliverables are done, and how much of the time has passed."""
+def _build_mandate_bars(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[ProgressBar]:
+    """Returns one bar for the deliverables that are done, if there are any, and one for the time that has
+    passed.
+    """
     zone = tx.community.zone
     progress = classify_deliverables(mandate, tx.now, zone)
-    time_over = _measure_time(mandate, tx.now, zone, l10n)
-    return [_measure_deliverables(progress, l10n), time_over] if progress.total else [time_over]
+    time_bar = _build_time_bar(mandate, tx.now, zone, l10n)
+    return [_build_deliverables_bar(progress, l10n), time_bar] if progress.total else [time_bar]
 
 
-def _measure_deliverables(progress: DeliverableProgress, l10n: Localizer) -> Measure:
+def _build_deliverables_bar(progress: DeliverableProgress, l10n: Localizer) -> ProgressBar:
     done, late = len(progress.done), len(progress.overdue)
-    words = (
+    label = (
         l10n.words(
             "{done} of {of} deliverables done, {late} overdue", done=done, of=progress.total, late=late
         )
         if late
         else l10n.words("{done} of {of} deliverables done", done=done, of=progress.total)
     )
-    return words, 100 * done // progress.total, 100 * late // progress.total
+    return label, 100 * done // progress.total, 100 * late // progress.total
 
 
-def _measure_time(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -> Measure:
-    begins = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
-    ends = find_mandate_end(mandate.charter, zone)
-    share = min(max((now - begins) / (ends - begins), 0), 1)
-    words = (
-        l10n.words("The mandate ended {ago}", ago=format_relative_time(ends, now, l10n.language))
-        if now >= ends
-        else l10n.words("The mandate ends {ahead}", ahead=format_relative_time(ends, now, l10n.language))
+def _build_time_bar(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -> ProgressBar:
+    starts_at = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
+    ends_at = find_mandate_end(mandate.charter, zone)
+    elapsed_fraction = min(max((now - starts_at) / (ends_at - starts_at), 0), 1)
+    label = (
+        l10n.words("The mandate ended {ago}", ago=format_relative_time(ends_at, now, l10n.language))
+        if now >= ends_at
+        else l10n.words("The mandate ends {ahead}", ahead=format_relative_time(ends_at, now, l10n.language))
     )
-    return f"{words} ({format_day(mandate.charter.end, l10n.language)})", int(100 * share), 0
+    return f"{label} ({format_day(mandate.charter.end, l10n.language)})", int(100 * elapsed_fraction), 0

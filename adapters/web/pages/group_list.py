@@ -20,24 +20,31 @@ def routes(site: Site) -> list[Route]:
 
 
 def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
-    """Lists working groups first, then those that only share updates, and bodies with seats."""
+    """Returns the groups that the reader gets to see, working groups first.
+
+    The others are groups that only share updates, which only confirmed members see, and bodies with seats.
+    """
     groups = sorted(tx.groups.all(), key=lambda group: group.kind is not GroupKind.WORKING)
-    described = ((group, _describe_group(tx, group, visit)) for group in groups)
-    kinds = JOINABLE_KINDS if visit.sees else {GroupKind.WORKING}
-    return [content for group, content in described if group.kind in kinds or content["seats"]]
+    entries = ((group, _describe_group(tx, group, visit)) for group in groups)
+    listed_kinds = JOINABLE_KINDS if visit.is_confirmed else {GroupKind.WORKING}
+    return [content for group, content in entries if group.kind in listed_kinds or content["seats"]]
 
 
 def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     l10n = visit.l10n
     memberships = tx.memberships.of_group(group.id)
-    units = len(find_represented_organisations(memberships))
-    votes = len(tx.votes.list_live_in_group(group.id)) if visit.sees else 0
-    is_own = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
-    is_wished = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
-    lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.sees else (None, None)
+    organisation_count = len(find_represented_organisations(memberships))
+    open_vote_count = len(tx.votes.list_live_in_group(group.id)) if visit.is_confirmed else 0
+    is_member = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
+    has_asked_to_join = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
+    lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.is_confirmed else (None, None)
     facts = (
-        l10n.count_words("{count} organisation", "{count} organisations", units) if units else "",
-        l10n.count_words("{count} open vote", "{count} open votes", votes) if votes else "",
+        l10n.count_words("{count} organisation", "{count} organisations", organisation_count)
+        if organisation_count
+        else "",
+        l10n.count_words("{count} open vote", "{count} open votes", open_vote_count)
+        if open_vote_count
+        else "",
     )
     return {
         "slug": group.slug,
@@ -48,9 +55,9 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
         "state": "" if group.state in ACTIVE_STATES else l10n.name("group state", group.state.value),
         "lead": lead.name if lead else "",
         "call": l10n.say("Next call: {at}.", at=call.starts_at) if call else (),
-        "is_own": is_own,
-        "is_wished": is_wished,
-        "can_join": visit.member is not None and not (is_own or is_wished),
-        "seats": render_seats(tx, group, l10n, with_holders=visit.sees),
-        "vacancies": render_vacancies(tx, group, l10n) if visit.runs else (),
+        "is_own": is_member,
+        "is_wished": has_asked_to_join,
+        "can_join": visit.member is not None and not (is_member or has_asked_to_join),
+        "seats": render_seats(tx, group, l10n, with_holders=visit.is_confirmed),
+        "vacancies": render_vacancies(tx, group, l10n) if visit.can_administer else (),
     }

@@ -1,4 +1,8 @@
-"""The tab “People” of a working group: one list to add people and to change or end their roles."""
+"""The tab “People” of a working group: one list in which to add people and to change or end their roles.
+
+The list is a form with a menu of roles for each person. It carries digests of the roles that it showed
+("seen"), so that saving applies only the reader's own changes.
+"""
 
 from __future__ import annotations
 
@@ -8,9 +12,9 @@ from urllib.parse import urlencode
 
 from starlette.routing import Route
 
-from adapters.web.pages.people import LONGEST_SEARCH
+from adapters.web.pages.people import MAX_SEARCH_LENGTH
 from adapters.web.pages.report import find_working_group
-from adapters.web.parts.group_heading import describe_group
+from adapters.web.parts.group_heading import build_group_heading
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.commands.access import MemberActor
@@ -29,7 +33,7 @@ from bot.groups.role_rights import list_role_choices
 from bot.ports import Transaction
 from bot.votes.opening import list_group_units
 
-PER_PAGE, MOST_VOTERS = 25, 12
+PEOPLE_PER_PAGE, MAX_NAMED_VOTERS = 25, 12
 
 
 def routes(site: Site) -> list[Route]:
@@ -37,82 +41,105 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
-    """None if there is no such group."""
+    """Builds the tab. Returns None if there is no such working group."""
     group = find_working_group(tx, slug)
     if group is None:
         return None
-    roles = collect_roles(tx.memberships.of_group(group.id))
-    words = visit.query.get("q", "")[:LONGEST_SEARCH].strip()
+    roles_by_member = collect_roles(tx.memberships.of_group(group.id))
+    search_text = visit.query.get("q", "")[:MAX_SEARCH_LENGTH].strip()
     start = read_number(visit.query.get("after", ""))
-    found = _find_people(tx, roles, words)
-    shown = found[start : start + PER_PAGE]
-    stored = {person_field_name(person.id): find_main_role(roles[person.id]) or NO_ROLE for person in shown}
-    chosen = {**stored, **_read_unsaved(visit, stored)}
-    list_options = cache(partial(_list_options, tx, group, visit.find_asker(tx), visit))
+    matches = _find_people(tx, roles_by_member, search_text)
+    people_on_page = matches[start : start + PEOPLE_PER_PAGE]
+    stored_roles = {
+        person_field_name(person.id): find_main_role(roles_by_member[person.id]) or NO_ROLE
+        for person in people_on_page
+    }
+    selected_roles = {**stored_roles, **_read_unsaved_roles(visit, stored_roles)}
+    list_options = cache(partial(_list_role_options, tx, group, visit.find_asker(tx), visit))
     rows = [
         {
             "name": person.name,
             "field": person_field_name(person.id),
-            "chosen": chosen[person_field_name(person.id)],
-            "options": list_options(roles[person.id]),
-            **_describe_person(tx, person, roles[person.id], visit),
+            "chosen": selected_roles[person_field_name(person.id)],
+            "options": list_options(roles_by_member[person.id]),
+            **_describe_person(tx, person, roles_by_member[person.id], visit),
         }
-        for person in shown
+        for person in people_on_page
     ]
-    new_roles = list_options(frozenset())
-    return describe_group(tx, group, visit) | {
+    options_for_newcomers = list_options(frozenset())
+    return build_group_heading(tx, group, visit) | {
         "rows": rows,
-        "seen": format_seen_digests(stored),
-        "new_roles": new_roles,
-        "others": _list_others(tx, roles) if new_roles else None,
-        "words": words,
-        "is_long": len(roles) > PER_PAGE,
-        "next": urlencode({"q": words, "after": start + PER_PAGE}) if found[start + PER_PAGE :] else "",
+        "seen": format_seen_digests(stored_roles),
+        "new_roles": options_for_newcomers,
+        "others": _list_addable_people(tx, roles_by_member) if options_for_newcomers else None,
+        "words": search_text,
+        "is_long": len(roles_by_member) > PEOPLE_PER_PAGE,
+        "next": urlencode({"q": search_text, "after": start + PEOPLE_PER_PAGE})
+        if matches[start + PEOPLE_PER_PAGE :]
+        else "",
         "lapses": render_unrepresented_warnings(
-            tx, list_last_representatives(tx, group)[:MOST_VOTERS], visit.l10n
+            tx, list_last_representatives(tx, group)[:MAX_NAMED_VOTERS], visit.l10n
         ),
         **_describe_voters(tx, group, visit),
     }
 
 
-def _find_people(tx: Transaction, roles: Mapping[int, Roles], words: str) -> Sequence[Member]:
-    """The group's people whose name or organisation has the words. Those in charge come first."""
-    wanted = fold_text(words)
-    people = tx.people.list_by_ids(roles)
-    found = (person for person in people if not wanted or wanted in fold_text(describe_member(tx, person)))
+def _find_people(tx: Transaction, roles_by_member: Mapping[int, Roles], search_text: str) -> Sequence[Member]:
+    """Returns the group's people whose name or organisation contains the text. Those in charge come first."""
+    folded_text = fold_text(search_text)
+    people = tx.people.list_by_ids(roles_by_member)
+    matches = (
+        person
+        for person in people
+        if not folded_text or folded_text in fold_text(describe_member(tx, person))
+    )
     return sorted(
-        found, key=lambda one: (rank_roles(roles[one.id] & OFFICE_ROLES), fold_text(one.name), one.id)
+        matches,
+        key=lambda member: (
+            rank_roles(roles_by_member[member.id] & OFFICE_ROLES),
+            fold_text(member.name),
+            member.id,
+        ),
     )
 
 
-def _read_unsaved(visit: Visit, stored: Mapping[str, str]) -> dict[str, str]:
-    """The reader's own choices in a list that was refused."""
-    command, fields = visit.answer.unsent if visit.answer else ("", {})
+def _read_unsaved_roles(visit: Visit, stored_roles: Mapping[str, str]) -> dict[str, str]:
+    """Returns the roles that the reader had changed, by input name, if saving them was just refused."""
+    command, fields = visit.answer.refused_inline_form if visit.answer else ("", {})
     if command != SAVE_ROLES_COMMAND or SEEN_DIGESTS_FIELD not in fields:
         return {}
-    return {name: fields[name] for name in compare_with_seen(fields, stored).touched}
+    return {name: fields[name] for name in compare_with_seen(fields, stored_roles).touched}
 
 
-def _list_options(
-    tx: Transaction, group: Group, reader: MemberActor, visit: Visit, held: Roles
+def _list_role_options(
+    tx: Transaction, group: Group, reader: MemberActor, visit: Visit, current_roles: Roles
 ) -> list[tuple[str, str]]:
-    """Empty if the reader can change nothing for somebody with these roles."""
-    choices = [] if group.state in ENDED_STATES else list_role_choices(tx, reader, group, held)
-    return list_role_options(choices, visit.l10n) if set(choices) - {find_main_role(held)} else []
+    """Returns the (value, label) options for a person with these roles.
+
+    Empty if the reader can change nothing.
+    """
+    choices = [] if group.state in ENDED_STATES else list_role_choices(tx, reader, group, current_roles)
+    return list_role_options(choices, visit.l10n) if set(choices) - {find_main_role(current_roles)} else []
 
 
-def _describe_person(tx: Transaction, person: Member, held: Roles, visit: Visit) -> Content:
+def _describe_person(tx: Transaction, person: Member, current_roles: Roles, visit: Visit) -> Content:
     l10n = visit.l10n
-    main = find_main_role(held)
-    others = (label_role_option(role, l10n) for role in sorted(held & OFFICE_ROLES) if role is not main)
-    vote = l10n.words("non-voting") if held & NON_VOTING_ROLES else ""
-    facts = (*others, name_organisation(tx, person.organisation_id), vote)
-    return {"role": label_role_option(main, l10n), "about": " · ".join(filter(None, facts))}
+    main_role = find_main_role(current_roles)
+    other_roles = (
+        label_role_option(role, l10n)
+        for role in sorted(current_roles & OFFICE_ROLES)
+        if role is not main_role
+    )
+    non_voting_label = l10n.words("non-voting") if current_roles & NON_VOTING_ROLES else ""
+    facts = (*other_roles, name_organisation(tx, person.organisation_id), non_voting_label)
+    return {"role": label_role_option(main_role, l10n), "about": " · ".join(filter(None, facts))}
 
 
-def _list_others(tx: Transaction, inside: Container[int]) -> list[tuple[str, str]] | None:
-    """The people who can be added; None if they are too many for a list."""
-    others = [person for person in tx.people.list_all_confirmed() if person.id not in inside]
+def _list_addable_people(tx: Transaction, group_member_ids: Container[int]) -> list[tuple[str, str]] | None:
+    """Returns (value, label) options for the people who can be added, or None if there are too many
+    to list.
+    """
+    others = [person for person in tx.people.list_all_confirmed() if person.id not in group_member_ids]
     if len(others) > MAX_PERSON_OPTIONS:
         return None
     others.sort(key=lambda person: fold_text(person.name))
@@ -122,6 +149,6 @@ def _list_others(tx: Transaction, inside: Container[int]) -> list[tuple[str, str
 def _describe_voters(tx: Transaction, group: Group, visit: Visit) -> Content:
     names = [unit.name for unit in list_group_units(tx, group.id)]
     return {
-        "voters": visit.l10n.join_some(names[:MOST_VOTERS], len(names)) if names else "",
+        "voters": visit.l10n.join_some(names[:MAX_NAMED_VOTERS], len(names)) if names else "",
         "has_organisations": has_organisations(tx),
     }

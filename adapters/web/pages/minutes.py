@@ -1,4 +1,13 @@
-"""The minutes of a meeting: their page, on which the secretariat edits them, and their files."""
+"""Serves the minutes of a meeting: their page, on which the secretariat edits them, and their files.
+
+Minutes have numbered versions, and two editions: one for members, and a public one without people's names.
+One handler serves `/notes/MEETING[/VERSION][/RESOURCE]`, where the resource is:
+
+- nothing for the page, or "public" for the page with the public edition
+- "downloads" for the list of files and versions
+- a file, such as "members.en.pdf" or "content.json"
+- "logo" for the community's logo
+"""
 
 from __future__ import annotations
 
@@ -11,10 +20,10 @@ from starlette.routing import Route
 from adapters.formats.documents import MEDIA, Document
 from adapters.formats.documents.workshop import Order, make_order
 from adapters.text.local_urls import is_local_url
-from adapters.web.downloads import attach_file, name_file, say_missing_font
-from adapters.web.parts.minutes_sheet import MinutesPage, build_sheet
+from adapters.web.downloads import build_download_response, build_file_name, describe_missing_font
+from adapters.web.parts.minutes_sheet import MinutesSelection, build_sheet
 from adapters.web.site import NoSuchPage, Site
-from adapters.web.visits import HERE, Audience, Content
+from adapters.web.visits import RELATIVE_BASE_URL, Audience, Content
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesPart, MinutesState
@@ -29,120 +38,156 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Card, Code, Link, Moment, Spans, Style, Table, Text, plain
 
-CONTENT = "content.json"
-"""The file with the exact bytes that are hashed."""
-_FORMATS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
-_DETAILS = (MinutesPart.VOTES, MinutesPart.ELECTIONS, MinutesPart.ATTENDANCE, MinutesPart.MEETING)
+CONTENT_FILE_NAME = "content.json"
+"""The file with the exact bytes from which a version's fingerprint is calculated."""
+_FORMAT_LABELS = {"pdf": "PDF", "docx": "Word", "md": "Markdown"}
+_ANNEX_PARTS = (MinutesPart.VOTES, MinutesPart.ELECTIONS, MinutesPart.ATTENDANCE, MinutesPart.MEETING)
 
 
 @dataclass(frozen=True, slots=True)
 class _Download:
     name: str
     content: Order | bytes
+    """The file's bytes, or the job from which the workshop generates them."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Unsent:
-    """Minutes that a member may not read."""
+class _Unreleased:
+    """The notice for a member who may not read these minutes yet."""
 
     card: Card
     is_written: bool
+    """Whether a version exists at all."""
 
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest) -> Response:
-        visit, path = await site.visit(request), request.path_params
-        name = path.get("file", "")
-        ending = name.rpartition(".")[2]
-        lane = site.lane.for_files if ending in MEDIA else site.lane
-        content = await lane.recall(
-            expect(visit.now), _read, path["meeting"], path.get("version"), name, site, visit.audience
+        visit, params = await site.start_visit(request), request.path_params
+        resource = params.get("file", "")
+        extension = resource.rpartition(".")[2]
+        lane = site.slow_lane.for_files if extension in MEDIA else site.slow_lane
+        content = await lane.read_cached(
+            expect(visit.now),
+            _read_resource,
+            params["meeting"],
+            params.get("version"),
+            resource,
+            site,
+            visit.audience,
         )
         if content is None and visit.session is None:
             return site.ask_to_sign_in(request)
         if content is None:
             raise NoSuchPage
-        if isinstance(content, _Unsent):
-            status = 403 if content.is_written and not name else 404
-            return await site.page(visit, "card.html", status=status, page=content.card)
+        if isinstance(content, _Unreleased):
+            status = 403 if content.is_written and not resource else 404
+            return await site.render_response(visit, "card.html", status=status, page=content.card)
         if isinstance(content, dict):
-            template = "minutes_files.html" if name == "downloads" else "minutes.html"
-            return await site.page(visit, template, is_long=True, page=content)
+            template = "minutes_files.html" if resource == "downloads" else "minutes.html"
+            return await site.render_response(visit, template, is_long=True, page=content)
         if isinstance(content, Logo):
             return Response(content.image, media_type=content.media)
         file = content.content
-        written = file if isinstance(file, bytes) else await site.workshop.fetch(file)
-        return attach_file(written, MEDIA.get(ending, "application/json"), content.name)
+        file_bytes = file if isinstance(file, bytes) else await site.workshop.fetch(file)
+        return build_download_response(file_bytes, MEDIA.get(extension, "application/json"), content.name)
 
     paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
-    return [Route(f"/notes/{{meeting:int}}{path}", show) for path in paths]
+    return [Route(f"/notes/{{meeting:int}}{params}", show) for params in paths]
 
 
-def _read(
-    tx: Transaction, meeting_id: int, number: int | None, name: str, site: Site, visit: Audience
-) -> Content | _Download | Logo | _Unsent | None:
-    wanted = _find_minutes(tx, meeting_id, number, site, visit)
-    if not isinstance(wanted, MinutesPage):
-        return wanted
-    if name == "logo":
+def _read_resource(
+    tx: Transaction,
+    meeting_id: int,
+    version_number: int | None,
+    resource: str,
+    site: Site,
+    audience: Audience,
+) -> Content | _Download | Logo | _Unreleased | None:
+    """Returns what the URL asks for, or None if it does not exist for this reader.
+
+    The result is cached for everybody with the same `audience`.
+    """
+    selection = _find_minutes(tx, meeting_id, version_number, site, audience)
+    if not isinstance(selection, MinutesSelection):
+        return selection
+    if resource == "logo":
         return tx.community.logo
-    if name == "downloads":
-        return _build_downloads(tx, wanted, site, visit)
-    if name == Edition.PUBLIC:
-        return build_sheet(tx, wanted.choose_public_edition(), visit, site.url)
-    return _find_file(tx, wanted, name, site, visit) if name else build_sheet(tx, wanted, visit, site.url)
+    if resource == "downloads":
+        return _build_downloads(tx, selection, site, audience)
+    if resource == Edition.PUBLIC:
+        return build_sheet(tx, selection.choose_public_edition(), audience, site.url)
+    return (
+        _find_file(tx, selection, resource, site, audience)
+        if resource
+        else build_sheet(tx, selection, audience, site.url)
+    )
 
 
 def _find_minutes(
-    tx: Transaction, meeting_id: int, number: int | None, site: Site, visit: Audience
-) -> MinutesPage | _Unsent | None:
-    """The chair and the secretariat have a draft from the start. Visitors only get what is published."""
+    tx: Transaction, meeting_id: int, version_number: int | None, site: Site, audience: Audience
+) -> MinutesSelection | _Unreleased | None:
+    """Selects the version and the editions that the reader gets. None if there is nothing for them.
+
+    The chair and the secretariat have a draft from the start of the meeting. Visitors only get the published
+    version, and only if the board is public.
+    """
     meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
     if meeting is None or (minutes is None and not meeting.has_begun(tx.now)):
         return None
     minutes = minutes or Minutes(meeting_id, ())
     state = read_minutes_state(tx, minutes)
-    version = next((version for version in minutes.versions if version.number == number), None)
-    if number and version is None:
+    version = next((version for version in minutes.versions if version.number == version_number), None)
+    if version_number and version is None:
         return None
-    has_draft = state is MinutesState.DRAFT or (visit.leads and has_unsent_corrections(tx, minutes))
-    if not number and not has_draft:
+    has_draft = state is MinutesState.DRAFT or (audience.can_chair and has_unsent_corrections(tx, minutes))
+    if not version_number and not has_draft:
         version = minutes.latest
-    if visit.leads:
-        return MinutesPage(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)
-    if visit.sees:
+    if audience.can_chair:
+        return MinutesSelection(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)
+    if audience.is_confirmed:
         version = version or find_members_version(tx, minutes)
         if version is None or not can_members_read(tx, minutes, version):
-            return _Unsent(render_unreadable_version(tx, minutes, visit.l10n, HERE), bool(minutes.versions))
-        return MinutesPage(meeting, minutes, state, version, tuple(Edition))
-    is_public = state is MinutesState.PUBLISHED and version is minutes.latest and site.board == "public"
-    return MinutesPage(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
+            return _Unreleased(
+                render_unreadable_version(tx, minutes, audience.l10n, RELATIVE_BASE_URL),
+                bool(minutes.versions),
+            )
+        return MinutesSelection(meeting, minutes, state, version, tuple(Edition))
+    is_public = (
+        state is MinutesState.PUBLISHED and version is minutes.latest and site.board_visibility == "public"
+    )
+    return MinutesSelection(meeting, minutes, state, version, (Edition.PUBLIC,)) if is_public else None
 
 
-def _build_downloads(tx: Transaction, wanted: MinutesPage, site: Site, visit: Audience) -> Content:
-    l10n = visit.l10n
+def _build_downloads(tx: Transaction, selection: MinutesSelection, site: Site, audience: Audience) -> Content:
+    l10n = audience.l10n
     return {
-        "minutes": wanted,
-        "title": cards.format_minutes_title(tx, wanted.minutes, l10n),
-        "editions": [(edition.value, cards.name_edition(edition, l10n)) for edition in wanted.editions],
-        "languages": [(code, site.localizers(code).name("language", code)) for code in visit.languages],
-        "formats": _FORMATS,
-        "erasure": cards.render_erasure_notice(wanted.minutes, wanted.version, wanted.editions[0], l10n),
-        "gives_content": wanted.gives_content(tx, l10n),
-        "versions": _list_versions(tx, wanted, l10n) if visit.sees and wanted.minutes.versions else None,
+        "minutes": selection,
+        "title": cards.format_minutes_title(tx, selection.minutes, l10n),
+        "editions": [(edition.value, cards.name_edition(edition, l10n)) for edition in selection.editions],
+        "languages": [(code, site.localizers(code).name("language", code)) for code in audience.languages],
+        "formats": _FORMAT_LABELS,
+        "erasure": cards.render_erasure_notice(
+            selection.minutes, selection.version, selection.editions[0], l10n
+        ),
+        "gives_content": selection.can_download_content(tx, l10n),
+        "versions": _list_versions(tx, selection, l10n)
+        if audience.is_confirmed and selection.minutes.versions
+        else None,
     }
 
 
-def _list_versions(tx: Transaction, wanted: MinutesPage, l10n: Localizer) -> Table:
-    minutes = wanted.minutes
+def _list_versions(tx: Transaction, selection: MinutesSelection, l10n: Localizer) -> Table:
+    minutes = selection.minutes
     rows: list[tuple[Spans, ...]] = []
     for version in (
-        one for one in minutes.versions if wanted.reads_drafts or can_members_read(tx, minutes, one)
+        stored_version
+        for stored_version in minutes.versions
+        if selection.reads_drafts or can_members_read(tx, minutes, stored_version)
     ):
         member = tx.people.member(version.member_id) if version.member_id is not None else None
-        by = name_in_document(member, l10n) if member else "Plenary"
+        author = name_in_document(member, l10n) if member else "Plenary"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
-        rows.append(((link,), (Moment(version.at),), (by,), (Code(version.hash[:16]),)))
+        rows.append(((link,), (Moment(version.at),), (author,), (Code(version.hash[:16]),)))
     header = (
         l10n.words("Version"),
         l10n.words("When"),
@@ -153,36 +198,41 @@ def _list_versions(tx: Transaction, wanted: MinutesPage, l10n: Localizer) -> Tab
 
 
 def _find_file(
-    tx: Transaction, wanted: MinutesPage, name: str, site: Site, visit: Audience
+    tx: Transaction, selection: MinutesSelection, name: str, site: Site, audience: Audience
 ) -> _Download | None:
-    ending = f"v{wanted.version.number}-{name}" if wanted.version else f"draft-{name}"
-    if name == CONTENT and wanted.version and wanted.gives_content(tx, visit.l10n):
-        title = cards.format_minutes_title(tx, wanted.minutes, visit.l10n)
-        return _Download(name_file(title, ending), wanted.version.content.encode())
-    for edition in wanted.editions:
+    """Returns the file with this name, or None if there is none that the reader may have."""
+    suffix = f"v{selection.version.number}-{name}" if selection.version else f"draft-{name}"
+    if name == CONTENT_FILE_NAME and selection.version and selection.can_download_content(tx, audience.l10n):
+        title = cards.format_minutes_title(tx, selection.minutes, audience.l10n)
+        return _Download(build_file_name(title, suffix), selection.version.content.encode())
+    for edition in selection.editions:
         for language in tx.community.languages:
-            if name in (f"{edition}.{language}.{media}" for media in MEDIA):
+            if name in (f"{edition}.{language}.{extension}" for extension in MEDIA):
                 document = _build_document(
-                    tx, wanted, edition, site.localizers(language).fit(tx.community), site.url
+                    tx, selection, edition, site.localizers(language).fit(tx.community), site.url
                 )
                 order = make_order(document, name.rpartition(".")[2])
-                return _Download(name_file(document.footer, ending), order)
+                return _Download(build_file_name(document.footer, suffix), order)
     return None
 
 
 def _build_document(
-    tx: Transaction, wanted: MinutesPage, edition: Edition, l10n: Localizer, url: str
+    tx: Transaction, selection: MinutesSelection, edition: Edition, l10n: Localizer, url: str
 ) -> Document:
-    minutes, version = wanted.minutes, wanted.version
-    content = wanted.read_content(tx, l10n)
+    """Builds the document from which the files of one edition are generated."""
+    minutes, version = selection.minutes, selection.version
+    content = selection.read_content(tx, l10n)
     card = cards.render_edition(
         tx, minutes, content, version, edition, l10n, url=None if is_local_url(url) else url
     )
-    # With the day as its time, an unchanged draft is written once a day.
+    # A draft's time is midnight, so that its file is generated only once a day while it is unchanged.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
     at = minutes.published_at or (version.at if version else today)
     author = choose_name(tx.community.names, l10n.language)
-    document = Document(card, wanted.meeting.zone, at, author, card.title, font_notice=say_missing_font(l10n))
+    document = Document(
+        card, selection.meeting.zone, at, author, card.title, font_notice=describe_missing_font(l10n)
+    )
+    # A version that was drafted without item numbers has no summary, and gets another layout.
     if read_summary(content.find_outcomes(l10n.language)) is None:
         return replace(document, annex=_find_annex(card, content, l10n))
     title = cards.format_minutes_title(tx, minutes, l10n, has_number=False)
@@ -191,10 +241,12 @@ def _build_document(
 
 
 def _find_annex(card: Card, content: minutes_versions.Content, l10n: Localizer) -> Text:
-    """The heading with which the details begin, in a version that was drafted without item numbers."""
-    details = {part.title for which, part in content.list_parts(l10n.language) if which in _DETAILS}
+    """Returns the heading with which the annex begins, in a version that was drafted without item numbers."""
+    annex_titles = {
+        part.title for part_kind, part in content.list_parts(l10n.language) if part_kind in _ANNEX_PARTS
+    }
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
     return next(
-        (heading for heading in headings if content.outcomes and plain(heading.spans) in details),
+        (heading for heading in headings if content.outcomes and plain(heading.spans) in annex_titles),
         headings[-1],
     )

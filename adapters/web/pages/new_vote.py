@@ -1,4 +1,10 @@
-"""The pages to ask quickly or start a vote: two short forms, drafts, and earlier votes to repeat."""
+"""The pages that start a poll or a formal vote, or change a draft.
+
+`/start` links to the two forms, to the reader's drafts, and to earlier votes that can be repeated.
+
+A `form_location` is the path of a page with a form, without its first slash: "start/ask", "start/decide" or
+"drafts/12/change". A form name, which the template calls a “door”, is "ask" or "decide".
+"""
 
 from __future__ import annotations
 
@@ -14,7 +20,7 @@ from starlette.routing import Route
 
 from adapters.chat.form_values import is_folded
 from adapters.web import stored_answers
-from adapters.web.refused_forms import Fault, explain_refusal
+from adapters.web.refused_forms import FormErrors, explain_refusal
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.commands.access import build_permission_refusal
@@ -34,120 +40,144 @@ from bot.views import Card, Fields, Form, Input, Line, Spans
 from bot.votes import drafting, new_votes
 from bot.votes.cards.questions import describe_question
 
-MOST_PAST = 3
-LOOKED_AT = 30
-"""Number of recent votes among which to look for some that can be repeated."""
-ASK = "ask"
-DECIDE = "decide"
-"""The addresses of the two forms. Older links have “choose” for the second."""
-_TITLES = {ASK: gettext_noop("New poll"), DECIDE: gettext_noop("New formal vote")}
-_MEANS = {
-    ASK: gettext_noop("Find out what people think within a few days. A poll is not binding."),
-    DECIDE: gettext_noop("Ask a yes/no question or offer several options. The result is binding."),
+MAX_REPEATABLE_VOTES = 3
+RECENT_VOTES_SEARCHED = 30
+"""How many recent votes are searched for ones that can be repeated."""
+POLL_FORM = "ask"
+FORMAL_VOTE_FORM = "decide"
+"""The names of the two forms in URLs. Older links have "choose" for the second."""
+_TITLES = {POLL_FORM: gettext_noop("New poll"), FORMAL_VOTE_FORM: gettext_noop("New formal vote")}
+_DESCRIPTIONS = {
+    POLL_FORM: gettext_noop("Find out what people think within a few days. A poll is not binding."),
+    FORMAL_VOTE_FORM: gettext_noop("Ask a yes/no question or offer several options. The result is binding."),
 }
-_FORM = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
+_FORM_LOCATION = re.compile(r"start/(?P<door>ask|decide|choose)|drafts/(?P<draft>\d{1,9})/change")
 
 
 def routes(site: Site) -> list[Route]:
-    async def begin(_: HttpRequest, visit: Visit) -> Response:
-        at = visit.path.strip("/")
-        page = await site.store.read(lambda tx: _build_form_page(tx, at, visit))
+    async def show_form(_: HttpRequest, visit: Visit) -> Response:
+        form_location = visit.path.strip("/")
+        page = await site.store.read(lambda tx: _build_form_page(tx, form_location, visit))
         if page is None:
             return site.redirect("/start")
-        return await site.page(
-            visit, "new_vote_form.html", site.make_renderer(replace(visit, back="/chat"), at=at), page=page
+        return await site.render_response(
+            visit,
+            "new_vote_form.html",
+            site.make_renderer(replace(visit, return_path="/chat"), at=form_location),
+            page=page,
         )
 
     return [
         site.route("/start", "new_vote.html", _build_page),
-        Route("/start/{door}", site.for_members(begin)),
-        Route("/drafts/{number:int}/change", site.for_members(begin)),
+        Route("/start/{door}", site.require_sign_in(show_form)),
+        Route("/drafts/{number:int}/change", site.require_sign_in(show_form)),
     ]
 
 
-def is_form(at: str) -> bool:
-    """Whether `at` is a page with one of these forms."""
-    return _FORM.fullmatch(at) is not None
+def is_vote_form_location(form_location: str) -> bool:
+    """Whether this is the location of a form that starts a vote or changes a draft."""
+    return _FORM_LOCATION.fullmatch(form_location) is not None
 
 
-def find_form(tx: Transaction, at: str, visit: Visit, values: Mapping[str, str] | None = None) -> Form | None:
-    """The form on one of these pages; None on other pages, or if the reader may not fill it in."""
-    address = _FORM.fullmatch(at)
-    if address is None:
+def find_form(
+    tx: Transaction, form_location: str, visit: Visit, values: Mapping[str, str] | None = None
+) -> Form | None:
+    """Returns the form at this location, with `values` filled in if it starts a vote.
+
+    Returns None for other locations, and if the reader may not use the form.
+    """
+    match = _FORM_LOCATION.fullmatch(form_location)
+    if match is None:
         return None
-    if address["door"]:
-        build = new_votes.build_poll_form if address["door"] == ASK else new_votes.build_start_form
+    if match["door"]:
+        build = new_votes.build_poll_form if match["door"] == POLL_FORM else new_votes.build_start_form
         return build(tx, visit.find_asker(tx), values or {}, visit.l10n)
-    vote = tx.votes.get(int(address["draft"]))
+    vote = tx.votes.get(int(match["draft"]))
     if vote is None or not drafting.can_edit_draft(tx, visit.find_asker(tx), vote):
         return None
-    stored = new_votes.build_draft_values(tx, vote, visit.zone)
-    form = new_votes.build_draft_form(tx, vote, stored, visit.l10n)
-    return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, format_seen_digests(stored))))
+    stored_values = new_votes.build_draft_values(tx, vote, visit.zone)
+    form = new_votes.build_draft_form(tx, vote, stored_values, visit.l10n)
+    # The digests of the shown values reveal later whether somebody else has changed the draft.
+    return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, format_seen_digests(stored_values))))
 
 
 def find_draft_number(reply: Reply) -> int:
-    """The number of the draft in an answer; 0 if it contains none."""
+    """Returns the number of the draft that a reply shows, or 0.
+
+    A draft is recognised by its *Discard* button.
+    """
     buttons = reply.view.buttons if isinstance(reply.view, Card) and not reply.refused else ()
     return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
 
 
-def list_doors(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
-    """The groups in which the reader may start a vote, for each form that they may use."""
-    who = visit.find_asker(tx)
+def list_groups_by_form(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
+    """Returns the ids of the groups in which the reader may use each form. Forms without any are left out."""
+    asker = visit.find_asker(tx)
     groups = {
-        ASK: {group.id for group in new_votes.list_pollable_groups(tx, who)},
-        DECIDE: {offer.group.id for offer in new_votes.list_vote_offers(tx, who)},
+        POLL_FORM: {group.id for group in new_votes.list_pollable_groups(tx, asker)},
+        FORMAL_VOTE_FORM: {offer.group.id for offer in new_votes.list_vote_offers(tx, asker)},
     }
-    return {door: offered for door, offered in groups.items() if offered}
+    return {form_name: group_ids for form_name, group_ids in groups.items() if group_ids}
 
 
-def _find_door(vote: Vote) -> str:
-    return ASK if vote.rule.straw else DECIDE
+def _choose_form_name(vote: Vote) -> str:
+    return POLL_FORM if vote.rule.straw else FORMAL_VOTE_FORM
 
 
-def find_repeat_address(tx: Transaction, vote: Vote, open_to: Mapping[str, Container[int]]) -> str:
-    """The address of a form filled in from an earlier vote; empty if the reader may not start one there."""
-    door = _find_door(vote)
-    fits = vote.group_id in open_to.get(door, ()) and new_votes.can_be_repeated(tx, vote)
-    return f"/start/{door}?like={vote.id}" if fits else ""
+def find_repeat_path(tx: Transaction, vote: Vote, groups_by_form: Mapping[str, Container[int]]) -> str:
+    """Returns the path of a form that is filled in from an earlier vote, or "" if the reader cannot repeat
+    it.
+    """
+    form_name = _choose_form_name(vote)
+    can_repeat = vote.group_id in groups_by_form.get(form_name, ()) and new_votes.can_be_repeated(tx, vote)
+    return f"/start/{form_name}?like={vote.id}" if can_repeat else ""
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
-    """Everything that the reader can start, and their drafts. The forms keep the group in the query."""
+    """Builds `/start`. If its URL names a group, the links to the forms pass that on."""
     member = expect(visit.member)
     l10n = visit.l10n
-    open_to = list_doors(tx, visit)
-    decides = DECIDE in open_to
+    groups_by_form = list_groups_by_form(tx, visit)
+    may_start_formal_vote = FORMAL_VOTE_FORM in groups_by_form
     group = visit.query.get("group", "")
-    come_from = f"?{urlencode({'group': group})}" if group else ""
-    closed = tx.votes.list_in_state(states=COUNTED_STATES, limit=LOOKED_AT, latest=True) if open_to else ()
-    leads = () if decides else tuple(_list_leads(tx, member, l10n))
-    past = ((vote, find_repeat_address(tx, vote, open_to)) for vote in closed)
+    group_query = f"?{urlencode({'group': group})}" if group else ""
+    recent_votes = (
+        tx.votes.list_in_state(states=COUNTED_STATES, limit=RECENT_VOTES_SEARCHED, latest=True)
+        if groups_by_form
+        else ()
+    )
+    leads = () if may_start_formal_vote else tuple(_list_leads(tx, member, l10n))
+    repeat_paths = ((vote, find_repeat_path(tx, vote, groups_by_form)) for vote in recent_votes)
     return {
         "doors": [
-            (f"/start/{door}{come_from}", l10n.words(_TITLES[door]), l10n.words(_MEANS[door]))
-            for door in open_to
+            (
+                f"/start/{form_name}{group_query}",
+                l10n.words(_TITLES[form_name]),
+                l10n.words(_DESCRIPTIONS[form_name]),
+            )
+            for form_name in groups_by_form
         ],
-        "who": () if decides else _explain_who_may_start(tx, visit),
+        "who": () if may_start_formal_vote else _explain_who_may_start(tx, visit),
         "leads": (Fields(leads, l10n.language),) if leads else (),
         "drafts": [
-            _list_item(tx, vote, f"/drafts/{vote.id}", l10n)
+            _describe_vote(tx, vote, f"/drafts/{vote.id}", l10n)
             | {"can_be_changed": drafting.can_edit_draft(tx, visit.find_asker(tx), vote)}
             for vote in drafting.list_drafts(tx, visit.find_asker(tx))
         ],
-        "past": [_list_item(tx, vote, address, l10n) for vote, address in past if address][:MOST_PAST],
+        "past": [_describe_vote(tx, vote, path, l10n) for vote, path in repeat_paths if path][
+            :MAX_REPEATABLE_VOTES
+        ],
     }
 
 
-def _list_item(tx: Transaction, vote: Vote, address: str, l10n: Localizer) -> Content:
+def _describe_vote(tx: Transaction, vote: Vote, path: str, l10n: Localizer) -> Content:
     group = tx.groups.get(vote.group_id).title_in(l10n.language)
-    door = _find_door(vote)
+    form_name = _choose_form_name(vote)
     return {
         "number": vote.id,
-        "over": f"{l10n.words(_TITLES[door])} · {group}",
+        "over": f"{l10n.words(_TITLES[form_name])} · {group}",
         "question": describe_question(vote.rule, l10n),
-        "address": address,
+        "address": path,
     }
 
 
@@ -159,52 +189,63 @@ def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
 
 
 def _list_leads(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[tuple[str, Spans]]:
+    """Yields the name of each of the member's groups that has leads, and the names of those leads."""
     for group_id in sorted(tx.memberships.list_group_ids(member.id)):
-        leading = (held.member_id for held in tx.memberships.of_group(group_id) if held.role in LEAD_ROLES)
-        if names := [tx.people.member(lead).name for lead in dict.fromkeys(leading)]:
+        lead_ids = (
+            membership.member_id
+            for membership in tx.memberships.of_group(group_id)
+            if membership.role in LEAD_ROLES
+        )
+        if names := [tx.people.member(lead_id).name for lead_id in dict.fromkeys(lead_ids)]:
             yield tx.groups.get(group_id).name_in(l10n.language), (", ".join(names),)
 
 
-def _build_form_page(tx: Transaction, at: str, visit: Visit) -> Content | None:
-    """The refused form with its errors, or an empty form with the values from the page's address."""
+def _build_form_page(tx: Transaction, form_location: str, visit: Visit) -> Content | None:
+    """Builds the page of a form, or returns None if the reader may not use it.
+
+    With `?answer=`, it is a refused form with its errors. Otherwise it is filled in from `?group=`, or from
+    the earlier vote in `?like=`.
+    """
     answer = stored_answers.find_answer(tx, visit.query.get("answer", ""), visit)
     vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
     values = {"group": visit.query.get("group", "")}
-    if vote and find_repeat_address(tx, vote, list_doors(tx, visit)):
+    if vote and find_repeat_path(tx, vote, list_groups_by_form(tx, visit)):
         values = new_votes.build_repeat_values(tx, vote, visit.l10n)
-    form = answer.form if answer and answer.form else find_form(tx, at, visit, values)
+    form = answer.form if answer and answer.form else find_form(tx, form_location, visit, values)
     if answer and isinstance(answer.reply.view, Form) and answer.reply.view.others:
         form = answer.reply.view  # it shows the version that somebody else has saved
     if form is None:
         return None
-    fault = explain_refusal(form, answer.reply, visit.reader) if answer else Fault({}, ())
-    folded = [field.name for field in form.inputs if is_folded(form, field)]
+    fault = explain_refusal(form, answer.reply, visit.reader) if answer else FormErrors({}, ())
+    collapsed_inputs = [field.name for field in form.inputs if is_folded(form, field)]
     return {
-        "at": at,
-        "form": _fill_pickers(form, tx.now, visit),
+        "at": form_location,
+        "form": _localise_date_pickers(form, tx.now, visit),
         "fault": fault,
         "draft": dict(form.args).get("vote", ""),
+        # Every form except the poll's leads to a draft, which voters do not see yet.
         "stays_private": form.command != "askgroup",
-        "folded": folded,
-        "unfolds": any(name in fault.beside for name in folded),
+        "folded": collapsed_inputs,
+        "unfolds": any(name in fault.by_input for name in collapsed_inputs),
     }
 
 
-def _fill_pickers(form: Form, now: datetime, visit: Visit) -> Form:
-    """Converts times to the reader's zone and to the format of date pickers."""
-    clock = visit.l10n.words("Your time zone: {zone}.", zone=visit.clock)
+def _localise_date_pickers(form: Form, now: datetime, visit: Visit) -> Form:
+    """Converts the form's times to the reader's zone, and to the format of the browser's date pickers."""
+    zone_hint = visit.l10n.words("Your time zone: {zone}.", zone=visit.zone_name)
 
-    def pick(field: Input) -> Input:
+    def localise(field: Input) -> Input:
         if not isinstance(field, Line) or field.holds != "moment":
             return field
-        hint = field.hint if clock in field.hint else f"{clock} {field.hint}".strip()
+        hint = field.hint if zone_hint in field.hint else f"{zone_hint} {field.hint}".strip()
         return replace(field, value=_localise_time(field.value, now, visit.zone), hint=hint)
 
-    return replace(form, inputs=tuple(map(pick, form.inputs)))
+    return replace(form, inputs=tuple(map(localise, form.inputs)))
 
 
-def _localise_time(words: str, now: datetime, zone: str) -> str:
+def _localise_time(text: str, now: datetime, zone: str) -> str:
+    """Converts a typed time to a date picker's value. A text that is not a valid time stays as it is."""
     try:
-        return f"{to_local(parse_instant(words, now, zone), zone):%Y-%m-%dT%H:%M}"
+        return f"{to_local(parse_instant(text, now, zone), zone):%Y-%m-%dT%H:%M}"
     except Refusal:
-        return words
+        return text

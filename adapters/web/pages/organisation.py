@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 
 from starlette.routing import Route
 
-from adapters.web.pages.people import PER_PAGE, describe_person
+from adapters.web.pages.people import ENTRIES_PER_PAGE, describe_person
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.spelling import read_number
@@ -20,13 +20,14 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
+    """Builds the page. Returns None if there is no such organisation, or it only stands for one person."""
     organisation = tx.organisations.find_listed(number)
     if organisation is None or organisation.is_person:
         return None
     start = read_number(visit.query.get("after", ""))
     entry = read_entry(tx, organisation)
     l10n = visit.l10n
-    end = start + PER_PAGE
+    end = start + ENTRIES_PER_PAGE
     return {
         "number": number,
         "name": organisation.name,
@@ -34,5 +35,5 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "people": [describe_person(tx, member, visit) for member in entry.people[start:end]],
         "next": urlencode({"after": end}) if len(entry.people) > end else "",
         "groups": directory.format_group_names(entry.groups, l10n),
-        "buttons": directory.organisation_admin_buttons(organisation, l10n) if visit.runs else (),
+        "buttons": directory.organisation_admin_buttons(organisation, l10n) if visit.can_administer else (),
     }

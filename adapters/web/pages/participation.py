@@ -1,4 +1,7 @@
-"""Charts of who takes part, for a group or an organisation."""
+"""The pages that chart participation, for a group or for an organisation.
+
+Participation determines an organisation's “standing” in a group: active, at risk or inactive.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +25,7 @@ def routes(site: Site) -> list[Route]:
 
 
 def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None:
-    """A group's chart; None if participation does not matter in this group."""
+    """Renders a group's chart. None if there is no such group, or it does not track participation."""
     group = tx.groups.find_by_slug(slug)
     if group is None or visit.member is None or group not in list_groups_with_standing(tx):
         return None
@@ -32,7 +35,7 @@ def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None
 
 
 def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Card | None:
-    """An organisation's chart; None if there is no such organisation."""
+    """Renders an organisation's chart. None if there is no such organisation."""
     organisation = tx.organisations.find_listed(number)
     if organisation is None or organisation.is_person or visit.member is None:
         return None

@@ -1,4 +1,9 @@
-"""The page “People”: the members with a search, and the people who wait to be confirmed."""
+"""The page “People”: a searchable directory, and the newcomers who are waiting to be confirmed.
+
+The directory has one entry per organisation. A member who takes part as an individual is stored as an
+organisation with `is_person`, and is listed as a person. A claim is a newcomer's statement that they work for
+an organisation, which its delegate or the secretariat confirms.
+"""
 
 from __future__ import annotations
 
@@ -22,8 +27,8 @@ from bot.people.delegates import find_delegate
 from bot.ports import Transaction
 from bot.views import plain
 
-PER_PAGE, MOST_CLAIMS, MOST_MATCHES = 60, 5, 5
-LONGEST_SEARCH = 100
+ENTRIES_PER_PAGE, MAX_LISTED_CLAIMS, MAX_NAMED_MATCHES = 60, 5, 5
+MAX_SEARCH_LENGTH = 100
 
 
 def routes(site: Site) -> list[Route]:
@@ -31,17 +36,17 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
-    words = visit.query.get("q", "")[:LONGEST_SEARCH].strip()
+    search_text = visit.query.get("q", "")[:MAX_SEARCH_LENGTH].strip()
     start = read_number(visit.query.get("after", ""))
-    found = search_directory(tx, words, by_email=visit.runs, skip=start)
-    hits = list(islice(found, PER_PAGE))
-    has_more = next(found, None) is not None
-    waiting = _list_claims(tx, visit)
+    all_hits = search_directory(tx, search_text, by_email=visit.can_administer, skip=start)
+    hits = list(islice(all_hits, ENTRIES_PER_PAGE))
+    has_more = next(all_hits, None) is not None
+    open_claims = _list_claims(tx, visit)
     return {
         "count": directory.describe_directory_size(tx, visit.l10n),
-        "words": words,
-        "claims": [_describe_claim(tx, claim, visit) for claim in waiting[:MOST_CLAIMS]],
-        "has_more_claims": len(waiting) > MOST_CLAIMS,
+        "words": search_text,
+        "claims": [_describe_claim(tx, claim, visit) for claim in open_claims[:MAX_LISTED_CLAIMS]],
+        "has_more_claims": len(open_claims) > MAX_LISTED_CLAIMS,
         "has_organisations": has_organisations(tx),
         "rows": [_describe_entry(tx, *hit, visit) for hit in hits if has_organisations(tx)],
         "people": [
@@ -50,15 +55,26 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
             if entry.organisation.is_person
             for member in entry.people
         ],
-        "next": urlencode({"q": words, "after": start + PER_PAGE}) if has_more else "",
+        "next": urlencode({"q": search_text, "after": start + ENTRIES_PER_PAGE}) if has_more else "",
     }
 
 
 def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
-    """The claims that the reader can answer."""
-    mandates = tx.delegations.of_member(expect(visit.member).id)
-    own = {held.organisation_id for held in mandates if held.rank is Rank.DELEGATE and held.group_id is None}
-    return [claim for claim in tx.claims.list_open() if visit.runs or claim.organisation_id in own]
+    """Returns the open claims that the reader can answer.
+
+    The secretariat gets all of them, and a delegate those for their own organisation.
+    """
+    delegations = tx.delegations.of_member(expect(visit.member).id)
+    organisation_ids = {
+        delegation.organisation_id
+        for delegation in delegations
+        if delegation.rank is Rank.DELEGATE and delegation.group_id is None
+    }
+    return [
+        claim
+        for claim in tx.claims.list_open()
+        if visit.can_administer or claim.organisation_id in organisation_ids
+    ]
 
 
 def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
@@ -71,16 +87,20 @@ def _describe_claim(tx: Transaction, claim: Claim, visit: Visit) -> Content:
 
 
 def describe_person(tx: Transaction, member: Member, visit: Visit) -> Content:
-    """A line in a list of people. Only the secretariat sees mail addresses."""
+    """Returns a line for a list of people. Only the secretariat sees email addresses.
+
+    "is_awaited" means that the person has no account on any platform yet.
+    """
     return {
         "number": member.id,
         "name": member.name,
-        "about": directory.describe_person(tx, member, visit.l10n, with_address=visit.runs),
+        "about": directory.describe_person(tx, member, visit.l10n, with_address=visit.can_administer),
         "is_awaited": not tx.accounts.of_member(member.id),
     }
 
 
 def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit: Visit) -> Content:
+    """Returns the line for an organisation. `matches` are those of its people whom the search has found."""
     l10n = visit.l10n
     organisation = entry.organisation
     delegate = find_delegate(tx, organisation)
@@ -93,7 +113,7 @@ def _describe_entry(tx: Transaction, entry: Entry, matches: list[Member], visit:
         "number": organisation.id,
         "name": organisation.name,
         "about": " · ".join(fact for fact in facts if fact),
-        "matches": l10n.join_some([member.name for member in matches[:MOST_MATCHES]], len(matches)),
+        "matches": l10n.join_some([member.name for member in matches[:MAX_NAMED_MATCHES]], len(matches)),
         "delegate": delegate.name if delegate else "",
         "is_awaited": delegate is not None and not tx.accounts.of_member(delegate.id),
         "groups": directory.format_group_names(entry.groups, l10n),

@@ -1,4 +1,4 @@
-"""The page of a quick poll that asks a group or all members."""
+"""The page of a poll that asks a group or all members."""
 
 from __future__ import annotations
 
@@ -18,11 +18,14 @@ def routes(site: Site) -> list[Route]:
 
 
 def _render_poll(tx: Transaction, visit: Visit, number: int) -> Card | None:
-    """Only the people whom it asks, its author and the secretariat can see a poll."""
+    """Renders the poll.
+
+    Returns None unless the reader is asked by it, is its author, or is in the secretariat.
+    """
     poll = tx.quick_polls.get(number)
     if poll is None or poll.group_id is None:
         return None
     member = expect(visit.member)
-    if not (visit.runs or is_in_poll(tx, poll, member)):
+    if not (visit.can_administer or is_in_poll(tx, poll, member)):
         return None
     return render_poll(tx, poll, visit.l10n, member.id)

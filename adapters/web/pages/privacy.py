@@ -9,6 +9,6 @@ from adapters.web.site import Site
 
 def routes(site: Site) -> list[Route]:
     async def privacy(request: HttpRequest) -> Response:
-        return await site.page(await site.visit(request), "privacy.html")
+        return await site.render_response(await site.start_visit(request), "privacy.html")
 
     return [Route("/privacy", privacy)]

@@ -17,10 +17,14 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
-    """The member's profile without its heading, and the names of their groups by address."""
+    """Returns the member's profile without its heading, and the path and name of each of their working
+    groups.
+    """
     member = expect(visit.member)
-    mine = tx.memberships.list_group_ids(member.id)
-    groups = (group for group in tx.groups.all() if group.id in mine and group.kind is GroupKind.WORKING)
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    groups = (
+        group for group in tx.groups.all() if group.id in own_group_ids and group.kind is GroupKind.WORKING
+    )
     return {
         "about": start.render_profile(tx, member, visit.l10n)[1:],
         "groups": [(f"/groups/{group.slug}", group.name_in(visit.l10n.language)) for group in groups],

@@ -1,4 +1,9 @@
-"""Pages to check the record: a result, a member's own ballot, and everything as files."""
+"""The pages and downloads with which members verify results and their own ballots.
+
+The record is the log of everything that happened in votes. Members can download it as signed files, and check
+those with `verify.py`. The page `/votes/12/check` checks one vote in the browser. A receipt is the code with
+which a voter finds their ballot in the record.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +17,7 @@ from starlette.routing import Route
 from adapters.files import write_zip
 from adapters.formats.record import files
 from adapters.formats.record.proofs import prove_receipt
-from adapters.web.downloads import attach_file
+from adapters.web.downloads import build_download_response
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
@@ -25,66 +30,75 @@ from bot.votes.cards import questions, receipts
 
 
 def routes(site: Site) -> list[Route]:
-    return [*_route_downloads(site), *_route_pages(site)]
+    return [*_build_download_routes(site), *_build_page_routes(site)]
 
 
-def _route_pages(site: Site) -> list[Route]:
-    async def record(_: HttpRequest, visit: Visit) -> Response:
-        return await site.page(visit, "record.html", key=site.signer.public_key)
+def _build_page_routes(site: Site) -> list[Route]:
+    async def show_record(_: HttpRequest, visit: Visit) -> Response:
+        return await site.render_response(visit, "record.html", key=site.signer.public_key)
 
-    async def receipt(request: HttpRequest, visit: Visit) -> Response:
+    async def show_receipt(request: HttpRequest, visit: Visit) -> Response:
         code = request.path_params.get("code") or request.query_params.get("code", "")
         page = await site.store.read(lambda tx: _find_receipt(tx, code, visit))
-        return await site.page(visit, "record_receipt.html", status=200 if page["entry"] else 404, page=page)
+        return await site.render_response(
+            visit, "record_receipt.html", status=200 if page["entry"] else 404, page=page
+        )
 
     return [
-        Route("/record", site.for_members(record, confirmed=True)),
+        Route("/record", site.require_sign_in(show_record, confirmed=True)),
         site.route("/votes/{number:int}/check", "record_check.html", _build_check_page, confirmed=True),
-        Route("/receipts", site.for_members(receipt, confirmed=True)),
-        Route("/receipts/{code}", site.for_members(receipt, confirmed=True)),
+        Route("/receipts", site.require_sign_in(show_receipt, confirmed=True)),
+        Route("/receipts/{code}", site.require_sign_in(show_receipt, confirmed=True)),
     ]
 
 
-def _route_downloads(site: Site) -> list[Route]:
-    async def export(of: str, number: int = 0) -> files.Files:
+def _build_download_routes(site: Site) -> list[Route]:
+    async def export(scope_kind: str, number: int = 0) -> files.Files:
+        """Returns the signed files for a scope, such as ("vote", 12) or the whole "community"."""
+
         def write(tx: Transaction) -> files.Files | None:
-            scope = files.find_scope(tx, of, number)
+            scope = files.find_scope(tx, scope_kind, number)
             return files.write_record(tx, scope, site.signer.public_key) if scope else None
 
-        return files.sign_files(await site.find(write), site.signer)
+        return files.sign_files(await site.read_or_404(write), site.signer)
 
-    async def pack(request: HttpRequest, visit: Visit) -> Response:
-        of, number = request.path_params.get("of", "community"), request.path_params.get("number", 0)
-        of = of.removesuffix("s")
-        content = await asyncio.to_thread(write_zip, await export(of, number))
-        await _log_download(site, visit, f"{of}:{number}" if number else FULL_EXPORT_SUBJECT)
-        return attach_file(content, "application/zip", f"{of}-{number}.zip" if number else "record.zip")
+    async def download_zip(request: HttpRequest, visit: Visit) -> Response:
+        scope_kind, number = request.path_params.get("of", "community"), request.path_params.get("number", 0)
+        scope_kind = scope_kind.removesuffix("s")
+        content = await asyncio.to_thread(write_zip, await export(scope_kind, number))
+        await _log_download(site, visit, f"{scope_kind}:{number}" if number else FULL_EXPORT_SUBJECT)
+        return build_download_response(
+            content, "application/zip", f"{scope_kind}-{number}.zip" if number else "record.zip"
+        )
 
-    async def bundle(request: HttpRequest, _: Visit) -> Response:
-        signed = await export("vote", request.path_params["number"])
-        texts = {name: content.decode() for name, content in signed.items()}
+    async def download_json(request: HttpRequest, _: Visit) -> Response:
+        """Returns a vote's signed files as one JSON object, for the script that checks them in the
+        browser.
+        """
+        signed_files = await export("vote", request.path_params["number"])
+        texts = {name: content.decode() for name, content in signed_files.items()}
         return JSONResponse(texts, headers={"cache-control": "no-store"})
 
-    async def receipt(request: HttpRequest, visit: Visit) -> Response:
+    async def download_receipt(request: HttpRequest, visit: Visit) -> Response:
         page = await site.store.read(lambda tx: _find_receipt(tx, request.path_params["code"], visit))
         if page["file"] is None:
             raise NoSuchPage
-        return attach_file(
+        return build_download_response(
             JSONResponse(page["file"]).body, "application/json", f"receipt-{page['code']}.json"
         )
 
-    async def verifier(request: HttpRequest) -> Response:
-        await site.visit(request)
-        return attach_file(
+    async def download_verifier(request: HttpRequest) -> Response:
+        await site.start_visit(request)
+        return build_download_response(
             (resources.files("manifest") / "verify.py").read_bytes(), "text/x-python", "verify.py"
         )
 
     return [
-        Route("/record.zip", site.for_members(pack, confirmed=True)),
-        Route("/{of}/{number:int}/record.zip", site.for_members(pack, confirmed=True)),
-        Route("/votes/{number:int}/record.json", site.for_members(bundle, confirmed=True)),
-        Route("/receipts/{code}.json", site.for_members(receipt, confirmed=True)),
-        Route("/verify.py", verifier),
+        Route("/record.zip", site.require_sign_in(download_zip, confirmed=True)),
+        Route("/{of}/{number:int}/record.zip", site.require_sign_in(download_zip, confirmed=True)),
+        Route("/votes/{number:int}/record.json", site.require_sign_in(download_json, confirmed=True)),
+        Route("/receipts/{code}.json", site.require_sign_in(download_receipt, confirmed=True)),
+        Route("/verify.py", download_verifier),
     ]
 
 
@@ -94,7 +108,7 @@ async def _log_download(site: Site, visit: Visit, subject: str) -> None:
 
 
 def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """A vote whose result can be checked after it has closed."""
+    """Builds the page that checks a vote's result, or returns None if the vote has no record to check."""
     scope = files.find_scope(tx, "vote", number)
     if scope is None:
         return None
@@ -103,13 +117,17 @@ def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | N
         "number": vote.id,
         "title": questions.name_vote_with_group(tx, vote, visit.l10n),
         "question": questions.describe_question(vote.rule, visit.l10n),
+        # The check needs a counted vote, and all of its events must be numbered in the record.
         "over": vote.state in COUNTED_STATES and not tx.record.has_unnumbered_events(Key.VOTE.of(vote.id)),
         "witness": receipts.render_witness(tx, vote.id, visit.l10n),
     }
 
 
 def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
-    """A ballot in the record, if there is one. Only its voter gets the `file`, which names them."""
+    """Returns the ballot with this receipt code. "entry" is empty if there is none.
+
+    "file" is the proof to download. Only the voter gets it, because it names them.
+    """
     ballot = receipts.find_by_receipt(tx, code)
     if ballot is None or visit.member is None:
         return {"code": code, "entry": (), "file": None}

@@ -1,4 +1,8 @@
-"""The page on which a lead finishes the group's report, and how far that report is."""
+"""The page on which a lead writes the group's report for the next meeting.
+
+Other members only see the report's status. The group's own pages show that too, with
+`describe_report_status`.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from starlette.routing import Route
 from adapters.text.times import format_local_short_day
 from adapters.web.refused_forms import refill_form
 from adapters.web.site import Site
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_ATTACHED_FILES
@@ -35,33 +39,35 @@ from bot.ports import Transaction
 from bot.requests import Args
 from bot.views import Form, Style, Text
 
-TONES: Mapping[ReportState | None, str] = {
+BADGE_TONES: Mapping[ReportState | None, str] = {
     ReportState.ON_TRACK: "good",
     ReportState.NEEDS_HELP: "soon",
     ReportState.STALLED: "wrong",
 }
-"""The look of each state's badge."""
-EXCERPT = 400
-"""Characters of the previous report that the page shows."""
-IN_ROW = 100
-"""The same for each update."""
+"""The style of each state's badge."""
+PREVIOUS_REPORT_EXCERPT_LENGTH = 400
+UPDATE_EXCERPT_LENGTH = 100
 
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
         slug = request.path_params["slug"]
-        page = await site.find(lambda tx: _build_page(tx, slug, visit))
+        page = await site.read_or_404(lambda tx: _build_page(tx, slug, visit))
+        # The page only has "facts" if the reader may write the report.
         if "facts" in page:
             page |= await _open_form(site, slug, visit)
-        return await site.page(visit, "report.html", page=page)
+        return await site.render_response(visit, "report.html", page=page)
 
-    return [Route("/groups/{slug}/report", site.for_members(show, confirmed=True))]
+    return [Route("/groups/{slug}/report", site.require_sign_in(show, confirmed=True))]
 
 
 async def _open_form(site: Site, slug: str, visit: Visit) -> Content:
-    """The form that chats show too, and a function that fills it with the fields of a refused one."""
-    opening = replace(visit.request("", "report-from", Args.from_button(slug)), is_link=True)
-    form = (await site.dispatch(opening)).view
+    """Gets the report's form from the command that chats use too. The result is empty if that gives no form.
+
+    "refill" is a function that fills the form with the fields of a refused submission.
+    """
+    form_request = replace(visit.build_request("", "report-from", Args.from_button(slug)), is_link=True)
+    form = (await site.dispatch(form_request)).view
     if not isinstance(form, Form):
         return {}
     warnings = tuple(part for part in form.intro if isinstance(part, Text) and part.style is Style.NOTICE)
@@ -72,29 +78,35 @@ def find_working_group(tx: Transaction, slug: str) -> Group | None:
     return next((g for g in tx.groups.all() if g.slug == slug and g.kind is GroupKind.WORKING), None)
 
 
-def _find_open_meeting(tx: Transaction, group: Group) -> Meeting | None:
+def _find_meeting_to_report_to(tx: Transaction, group: Group) -> Meeting | None:
+    """Returns the next meeting, or None if there is none or the group does not report."""
     return next(iter(list_coming_meetings(tx)), None) if group in list_reporting_groups(tx) else None
 
 
-def describe_progress(tx: Transaction, group: Group, visit: Visit) -> Content | None:
-    """The group's report for the next meeting and the one before; None if there is neither."""
+def describe_report_status(tx: Transaction, group: Group, visit: Visit) -> Content | None:
+    """Describes the group's report for the next meeting, and its previous one. None if there is neither."""
     l10n = visit.l10n
-    meeting = _find_open_meeting(tx, group)
-    past = reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.current_or_last()
-    previous = tx.updates.find_report(group.id, past.id) if past else None
-    earlier = {"previous": previous, "previous_month": _name_month(past, l10n) if past else ""}
+    meeting = _find_meeting_to_report_to(tx, group)
+    previous_meeting = (
+        reports.find_previous_meeting(tx, meeting) if meeting else tx.meetings.current_or_last()
+    )
+    previous_report = tx.updates.find_report(group.id, previous_meeting.id) if previous_meeting else None
+    previous_content = {
+        "previous": previous_report,
+        "previous_month": _name_month(previous_meeting, l10n) if previous_meeting else "",
+    }
     if meeting is None:
-        return earlier if previous else None
+        return previous_content if previous_report else None
     report = tx.updates.find_report(group.id, meeting.id)
-    due = find_report_deadline(tx, meeting)
-    return earlier | {
+    due_at = find_report_deadline(tx, meeting)
+    return previous_content | {
         "month": _name_month(meeting, l10n),
         "sent": report,
         "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MAX_ATTACHED_FILES,
-        "badge": _name_progress(report, l10n),
-        "tone": TONES.get(report.state, "") if report else "",
-        "due": format_local_short_day(due, visit.zone, l10n.language),
-        "is_late": due < tx.now,
+        "badge": _name_status(report, l10n),
+        "tone": BADGE_TONES.get(report.state, "") if report else "",
+        "due": format_local_short_day(due_at, visit.zone, l10n.language),
+        "is_late": due_at < tx.now,
         "writes": visit.member is not None and bool(list_acting_roles(tx, group, visit.member)),
     }
 
@@ -103,7 +115,7 @@ def _name_month(meeting: Meeting, l10n: Localizer) -> str:
     return l10n.month(to_local(meeting.starts_at, meeting.zone))
 
 
-def _name_progress(report: Update | None, l10n: Localizer) -> str:
+def _name_status(report: Update | None, l10n: Localizer) -> str:
     if report is None:
         return l10n.words("In progress")
     if report.state:
@@ -112,25 +124,29 @@ def _name_progress(report: Update | None, l10n: Localizer) -> str:
 
 
 def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
-    """What surrounds the form, for those who may write the report. Others see how far it is."""
+    """Builds the page without its form. Returns None if there is no such working group.
+
+    Readers who may not write the report only get its status.
+    """
     group = find_working_group(tx, slug)
     l10n = visit.l10n
     if group is None:
         return None
-    meeting = _find_open_meeting(tx, group)
-    progress = describe_progress(tx, group, visit)
-    page: Content = {"slug": slug, "name": group.title_in(l10n.language), "report": progress}
-    if meeting is None or progress is None or not progress["writes"]:
+    meeting = _find_meeting_to_report_to(tx, group)
+    status = describe_report_status(tx, group, visit)
+    page: Content = {"slug": slug, "name": group.title_in(l10n.language), "report": status}
+    if meeting is None or status is None or not status["writes"]:
         return page
     facts = reports.collect_group_activity(tx, group, meeting)
-    previous = progress["previous"]
+    previous_report = status["previous"]
+    # The members whom the lead can ask for an update. The silent ones have not posted for some weeks.
     audience = find_request_audience(tx, group, expect(visit.member).id)
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
     updates = reports.list_attachable_updates(tx, group, meeting)
     tx.preload_people(updates)
     return page | {
         "since": cards.name_start_month(tx, facts, l10n),
-        "facts": list(cards.describe_facts(tx, facts, l10n, HERE)),
+        "facts": list(cards.describe_facts(tx, facts, l10n, RELATIVE_BASE_URL)),
         "readers": l10n.say(
             "Members will read this report in the briefing. The status, the summary, your request and your "
             "links will become public with the minutes. Updates are never made public."
@@ -140,14 +156,16 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "silent": describe_silent_count(len(audience.silent), l10n),
         "ask": request_updates_button(group, l10n) if audience.askable else None,
         "asks_again": audience.next_askable_at,
-        "excerpt": l10n.prose(previous.markdown).cut(characters=EXCERPT) if previous else None,
+        "excerpt": l10n.prose(previous_report.markdown).cut(characters=PREVIOUS_REPORT_EXCERPT_LENGTH)
+        if previous_report
+        else None,
         "nothing": cards.nothing_to_report_button(group, l10n),
     }
 
 
 def _describe_update(tx: Transaction, update: Update, draft: SavedReport | None, l10n: Localizer) -> Content:
     return {
-        "excerpt": l10n.prose(update.markdown).excerpt(IN_ROW),
+        "excerpt": l10n.prose(update.markdown).excerpt(UPDATE_EXCERPT_LENGTH),
         "day": cards.format_posting_day(tx, update, l10n),
         "author": cards.name_author(tx, update, l10n),
         "is_new": draft is not None and update.posted_at > draft.at,

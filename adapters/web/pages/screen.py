@@ -1,4 +1,8 @@
-"""The screen in the room: the current item, the time left, a vote or its result, and a QR code."""
+"""The screen in the meeting room: the current item, the time left, a vote or its result, and a QR code.
+
+`build_hall` supplies the state of the running meeting, and returns None before and after it. Live updates
+call `build_page` too, to refresh the screen.
+"""
 
 from __future__ import annotations
 
@@ -11,9 +15,9 @@ from adapters.text.times import format_relative_time
 from adapters.web.parts.hall import (
     build_hall,
     build_topic,
-    describe_gathering,
+    describe_attendance,
     describe_time_left,
-    list_fresh_results,
+    list_recent_results,
 )
 from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
@@ -30,13 +34,19 @@ from bot.views import plain
 from bot.votes.cards.questions import describe_question
 from bot.votes.cards.results import describe_outcome, name_outcome, render_chart
 
-MOST_BARS = 6
-MOST_EARLIER = 2
-"""Fresh results that fit under the item or the vote."""
-REQUEST = 200
-"""Characters of a report's request that fit on the screen."""
-_TONES = {Result.PASSED: "good", Result.AGREED: "good", Result.DECIDED: "good", Result.NOT_PASSED: "wrong"}
-_KINDS = {"no": "against", "abstain": "none"}
+MAX_BARS = 6
+MAX_EARLIER_RESULTS = 2
+"""How many other recent results fit below the item or the vote."""
+REQUEST_EXCERPT_LENGTH = 200
+"""How many characters of a report's request to the meeting fit on the screen."""
+_RESULT_TONES = {
+    Result.PASSED: "good",
+    Result.AGREED: "good",
+    Result.DECIDED: "good",
+    Result.NOT_PASSED: "wrong",
+}
+_BAR_STYLES = {"no": "against", "abstain": "none"}
+"""The styles of a motion's bars, by the key of their option."""
 
 
 def routes(site: Site) -> list[Route]:
@@ -44,43 +54,53 @@ def routes(site: Site) -> list[Route]:
 
 
 def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """Times are in the meeting's own zone."""
+    """Builds the screen, with times in the meeting's own zone. Returns None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
     visit = replace(visit, zone=meeting.zone)
     hall = build_hall(tx, meeting, visit)
-    item, vote, counted = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
-    held = read_vote(tx, vote["number"]) if vote else None
-    if held and not item and has_night_passed(expect(held.opened_at), tx.now, tx.sessions.of_meeting(number)):
-        vote = held = None
-    address = visit.url + (f"/votes/{vote['number']}" if vote else f"/meetings/{meeting.id}")
+    item, panel, counted_vote = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
+    open_vote = read_vote(tx, panel["number"]) if panel else None
+    # Before the day's first item, do not show a vote that has been open since an earlier day.
+    if (
+        open_vote
+        and not item
+        and has_night_passed(expect(open_vote.opened_at), tx.now, tx.sessions.of_meeting(number))
+    ):
+        panel = open_vote = None
+    url = visit.url + (f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}")
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
     topic = build_topic(tx, meeting, item, visit) if item else None
-    in_full = counted if not vote else None
-    fresh = [other for other in list_fresh_results(tx, meeting) if other != in_full]
+    main_result = counted_vote if not panel else None
+    other_results = [other for other in list_recent_results(tx, meeting) if other != main_result]
     return {
         "number": meeting.id,
         "title": visit.l10n.title(meeting),
         "away": format_relative_time(meeting.starts_at, tx.now, visit.l10n.language) if is_coming else "",
         "hall": hall,
-        "panel": vote,
-        "is_welcome": hall and not (item or counted or (held and is_show_of_hands(tx, held))),
-        "room": describe_gathering(tx, meeting, visit.l10n) if hall else None,
+        "panel": panel,
+        "is_welcome": hall and not (item or counted_vote or (open_vote and is_show_of_hands(tx, open_vote))),
+        "room": describe_attendance(tx, meeting, visit.l10n) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
-        "request": visit.l10n.prose(escape_plain_text(topic.request)).excerpt(REQUEST) if topic else "",
-        "result": _build_result(tx, in_full, visit) if in_full else None,
-        "earlier": [_build_result(tx, other, visit) for other in fresh[:MOST_EARLIER]],
+        "request": visit.l10n.prose(escape_plain_text(topic.request)).excerpt(REQUEST_EXCERPT_LENGTH)
+        if topic
+        else "",
+        "result": _build_result(tx, main_result, visit) if main_result else None,
+        "earlier": [_build_result(tx, other, visit) for other in other_results[:MAX_EARLIER_RESULTS]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
-        "address": address.partition("://")[2],
-        "code": draw_qr_code(address),
+        "address": url.partition("://")[2],
+        "code": render_qr_code(url),
     }
 
 
 def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    """A result with the figures that the vote's secrecy allows."""
+    """Describes a result, with the figures that the vote's secrecy allows.
+
+    Each bar is a label, a count, a percentage of the longest bar, and a style.
+    """
     l10n = visit.l10n
     outcome = expect(vote.result)
     figures = find_shown_figures(tx, vote)
@@ -88,7 +108,7 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     result: Content = {
         "question": describe_question(vote.rule, l10n),
         "outcome": plain(name_outcome(outcome, l10n) if figures else describe_outcome(tx, vote, l10n)),
-        "tone": _TONES.get(outcome, ""),
+        "tone": _RESULT_TONES.get(outcome, ""),
         "winners": describe_outcome(tx, vote, l10n) if figures and not is_motion else (),
         "caption": "",
         "bars": (),
@@ -97,15 +117,15 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     if figures is None:
         return result
     chart = render_chart(vote.rule, figures, l10n)
-    most = max(1, *(count for _, count in chart.bars))
-    kinds = [_KINDS.get(option.key, "bar") if is_motion else "bar" for option in vote.rule.options]
+    highest_count = max(1, *(count for _, count in chart.bars))
+    styles = [_BAR_STYLES.get(option.key, "bar") if is_motion else "bar" for option in vote.rule.options]
     bars = [
-        (label, count, 100 * count // most, kind)
-        for (label, count), kind in zip(chart.bars, kinds, strict=False)
+        (label, count, 100 * count // highest_count, style)
+        for (label, count), style in zip(chart.bars, styles, strict=False)
     ]
     return result | {
         "caption": "" if is_motion else chart.title,
-        "bars": bars if len(bars) <= MOST_BARS else sorted(bars, key=lambda bar: -bar[1])[:MOST_BARS],
+        "bars": bars if len(bars) <= MAX_BARS else sorted(bars, key=lambda bar: -bar[1])[:MAX_BARS],
         "turnout": l10n.words(
             "{cast} of {eligible} have voted", cast=figures.cast, eligible=figures.eligible
         ),
@@ -113,8 +133,8 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 
 
 @lru_cache(maxsize=8)
-def draw_qr_code(address: str) -> str:
-    """A QR code as SVG."""
+def render_qr_code(url: str) -> str:
+    """Returns a QR code as inline SVG."""
     import segno  # noqa: PLC0415 - most processes never need it
 
-    return segno.make_qr(address, error="m").svg_inline(omitsize=True, border=3)
+    return segno.make_qr(url, error="m").svg_inline(omitsize=True, border=3)

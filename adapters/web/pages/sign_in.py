@@ -1,4 +1,11 @@
-"""Signing in with a link, a mail address or an invitation, and signing out."""
+"""The pages for signing in, with a code from a link or an invitation, and for signing out.
+
+Opening a link only shows a form with its code, and submitting that form starts the session. People can also
+ask for a link by email.
+
+Two parameters say what happens afterwards: "to" is the path to open, and "press" is the value of a button in
+an email, which the home page then handles.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +24,7 @@ from adapters.chat.rate_limits import RateLimits
 from adapters.web import session, unsent_forms
 from adapters.web.session import Session
 from adapters.web.site import Site
-from adapters.web.visits import own_path
+from adapters.web.visits import sanitise_path
 from bot.domain.people.mail import parse_email_address
 from bot.facts.prompts import list_secretary_ids
 from bot.facts.to_do import list_votes_awaiting_ballot
@@ -29,108 +36,122 @@ from bot.requests import Hints
 from bot.sending.buckets import Rate
 
 _list_zones = cache(available_timezones)
-"""Each call would open some hundred files."""
+"""Cached, because each call would open several hundred files."""
 
 
-LONGEST_CODE, LONGEST_PATH = 100, 1000
-COOKIE, LIFETIME = "plenary-answered", 600
-FILE = re.compile(r"/files/[0-9]{1,9}")
-MAILED_LINKS = Rate(burst=3, per_second=1 / 600)
-"""Limit for links to sign in that go to the same mail address."""
+MAX_CODE_LENGTH, MAX_PATH_LENGTH = 100, 1000
+RESULT_COOKIE, RESULT_COOKIE_SECONDS = "plenary-answered", 600
+FILE_PATH_PATTERN = re.compile(r"/files/[0-9]{1,9}")
+EMAILED_LINK_RATE = Rate(burst=3, per_second=1 / 600)
+"""The limit for sign-in links to the same email address."""
 
 
 def routes(site: Site) -> list[Route]:
-    async def ask(request: HttpRequest) -> Response:
+    async def show_form(request: HttpRequest) -> Response:
         # Chat programs open every link to preview it, so GET must not use up the code.
-        visit, query = await site.visit(request), request.query_params
-        answered = _read_answers(request) if "answered" in query else {}
-        mails = site.mails and await site.store.read(
+        visit, query = await site.start_visit(request), request.query_params
+        last_result = _read_result_cookie(request) if "answered" in query else {}
+        can_send_email = site.can_send_email and await site.store.read(
             lambda tx: EMAIL_CONNECTION not in tx.senders.list_broken()
         )
-        code, press, to = (answered.get(name, query.get(name, "")) for name in ("code", "press", "to"))
-        html = site.make_renderer(visit, forms=True)
-        return await site.page(
+        code, press, destination = (
+            last_result.get(name, query.get(name, "")) for name in ("code", "press", "to")
+        )
+        renderer = site.make_renderer(visit, needs_forms=True)
+        return await site.render_response(
             visit,
             "sign_in.html",
-            html,
-            code=code[:LONGEST_CODE],
+            renderer,
+            code=code[:MAX_CODE_LENGTH],
             press=press,
-            to=own_path(to),
-            failed="failed" in answered,
-            mailed=answered.get("mailed", "") if mails else "",
-            odd=answered.get("odd"),
-            mails=mails,
-            kept=bool(unsent_forms.read_kept_form(request)),
-            is_for_file=bool(FILE.fullmatch(to)),
+            to=sanitise_path(destination),
+            failed="failed" in last_result,
+            mailed=last_result.get("mailed", "") if can_send_email else "",
+            odd=last_result.get("odd"),
+            mails=can_send_email,
+            kept=bool(unsent_forms.read_saved_form(request)),
+            is_for_file=bool(FILE_PATH_PATTERN.fullmatch(destination)),
         )
 
-    async def enter(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+    async def handle_sign_in(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
         form = await site.read_form(request, visit)
-        code = form.get("code", "").strip()[:LONGEST_CODE]
+        code = form.get("code", "").strip()[:MAX_CODE_LENGTH]
         zone = form.get("zone", "")
         hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
         token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
-        press, to = form.get("press", ""), _find_destination(request, form)
+        press, destination = form.get("press", ""), _find_destination(request, form)
         if token is None:
-            return _redirect_with_result(site, code=code, press=press, to=to, failed="yes")
-        if press and not to:
-            to = f"/chat?{urlencode({'press': press})}"
-        if not to and not unsent_forms.read_kept_form(request):
-            to = await site.store.read(lambda tx: _find_first_page(tx, token))
-        response = site.redirect(f"{to}/download" if FILE.fullmatch(to) else to or "/chat")
-        site.cookie.give(response, token)
+            return _redirect_with_result(site, code=code, press=press, to=destination, failed="yes")
+        if press and not destination:
+            destination = f"/chat?{urlencode({'press': press})}"
+        if not destination and not unsent_forms.read_saved_form(request):
+            destination = await site.store.read(lambda tx: _find_first_page(tx, token))
+        response = site.redirect(
+            f"{destination}/download" if FILE_PATH_PATTERN.fullmatch(destination) else destination or "/chat"
+        )
+        site.cookie.set_token(response, token)
         return response
 
-    async def leave(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+    async def handle_sign_out(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
         await site.read_form(request, visit)
         await site.store.run(lambda tx: session.end(tx, visit.token))
         response = site.redirect("/sign-in")
-        site.cookie.drop(response)
+        site.cookie.delete_token(response)
         return response
 
     return [
-        Route("/sign-in", ask),
-        Route("/sign-in", enter, methods=["POST"]),
-        site.route_form("/sign-out", leave, "/chat"),
-        *([_route_mailed_link(site)] if site.mails else []),
+        Route("/sign-in", show_form),
+        Route("/sign-in", handle_sign_in, methods=["POST"]),
+        site.route_form("/sign-out", handle_sign_out, "/chat"),
+        *([_build_email_link_route(site)] if site.can_send_email else []),
     ]
 
 
 def _redirect_with_result(site: Site, **result: str) -> Response:
     """Redirects to the sign-in page, which shows the result of its form.
 
-    `failed` means a wrong code, `mailed` is the address to which a link goes if it is known, and `odd` is not
-    a valid address. The values are in a cookie, because mail addresses must not appear in web addresses.
+    - `failed` means that the code was wrong.
+    - `mailed` is the email address that gets a link, if it is known.
+    - `odd` is a typed text that is not a valid email address.
+
+    The values are passed in a cookie, because email addresses must not appear in URLs.
     """
     response = site.redirect("/sign-in?answered=yes")
-    site.remember(response, COOKIE, urlencode(result), LIFETIME)
+    site.set_cookie(response, RESULT_COOKIE, urlencode(result), RESULT_COOKIE_SECONDS)
     return response
 
 
 def _find_destination(request: HttpRequest, form: Mapping[str, str]) -> str:
-    """The page to which the sign-in leads. A mailed link does not know it, but the browser does."""
-    if form.get("to") or form.get("press") or unsent_forms.read_kept_form(request):
-        return own_path(form.get("to", ""))
-    return own_path(_read_answers(request).get("to", ""))
+    """Returns the path to open after signing in, or "".
+
+    If the form names no destination, as after an emailed link, it comes from the browser's `RESULT_COOKIE`.
+    """
+    if form.get("to") or form.get("press") or unsent_forms.read_saved_form(request):
+        return sanitise_path(form.get("to", ""))
+    return sanitise_path(_read_result_cookie(request).get("to", ""))
 
 
-def _read_answers(request: HttpRequest) -> dict[str, str]:
-    return dict(parse_qsl(request.cookies.get(COOKIE, ""), keep_blank_values=True))
+def _read_result_cookie(request: HttpRequest) -> dict[str, str]:
+    return dict(parse_qsl(request.cookies.get(RESULT_COOKIE, ""), keep_blank_values=True))
 
 
-def _sign_in(tx: Transaction, code: str, hints: Hints, before: str) -> str | None:
-    """Replaces the session `before` and returns the new token; None if the code is invalid."""
+def _sign_in(tx: Transaction, code: str, hints: Hints, old_token: str) -> str | None:
+    """Replaces the browser's session, and returns the new token. Returns None if the code is invalid."""
     identity = sign_in(tx, code, hints)
     if identity is None:
         return None
-    session.end(tx, before)
-    return session.begin(tx, Session.web(identity))
+    session.end(tx, old_token)
+    return session.begin(tx, Session.for_web_account(identity))
 
 
 def _find_first_page(tx: Transaction, token: str) -> str:
-    """The first page for a newcomer, or for the secretary of an empty community."""
+    """Returns the path of the first page after signing in, or "" for the home page.
+
+    A member without groups gets the welcome page, unless they have a pending vote. The secretary of an empty
+    community gets the desk.
+    """
     signed_in = session.find(tx, token)
     account = tx.accounts.get(signed_in.identity) if signed_in else None
     if account is None:
@@ -141,24 +162,29 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed() else ""
 
 
-def _route_mailed_link(site: Site) -> Route:
-    limits = RateLimits(MAILED_LINKS)
+def _build_email_link_route(site: Site) -> Route:
+    limits = RateLimits(EMAILED_LINK_RATE)
 
-    async def ask(request: HttpRequest) -> Response:
-        """Looks for the address after the response, which therefore never reveals who is a member."""
-        visit = await site.visit(request)
+    async def request_link(request: HttpRequest) -> Response:
+        """Looks up the address only after responding, so that the response never reveals who is a member."""
+        visit = await site.start_visit(request)
         form = await site.read_form(request, visit)
-        typed, press = form.get("mail", "").strip(), form.get("press", "")
-        to = own_path(form.get("to") or (f"/chat?{urlencode({'press': press})}" if press else ""))
-        address = parse_email_address(typed)
+        typed_address, press = form.get("mail", "").strip(), form.get("press", "")
+        destination = sanitise_path(
+            form.get("to") or (f"/chat?{urlencode({'press': press})}" if press else "")
+        )
+        address = parse_email_address(typed_address)
         if not address:
-            return _redirect_with_result(site, odd=typed[:LONGEST_CODE], to=to)
-        response = _redirect_with_result(site, mailed=address, to=to)
+            return _redirect_with_result(site, odd=typed_address[:MAX_CODE_LENGTH], to=destination)
+        response = _redirect_with_result(site, mailed=address, to=destination)
+        # `count_request` returns the time to wait, which is 0 within the limit.
         if not limits.count_request(address.casefold(), "mail"):
             response.background = BackgroundTask(
                 site.store.run,
-                lambda tx: send_sign_in_link(tx, address, to if len(to) < LONGEST_PATH else ""),
+                lambda tx: send_sign_in_link(
+                    tx, address, destination if len(destination) < MAX_PATH_LENGTH else ""
+                ),
             )
         return response
 
-    return site.route_form("/sign-in/mail", ask, "/sign-in")
+    return site.route_form("/sign-in/mail", request_link, "/sign-in")

@@ -1,4 +1,8 @@
-"""The pages that install our Slack app in a workspace."""
+"""The pages that install our Slack app in a workspace, with OAuth.
+
+`/slack/install` shows a link to Slack with a single-use `state`. Slack sends the browser back with that state
+and a code, which `InstallationManager` uses to complete the installation.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +18,10 @@ from bot.domain.people.people import Platform
 from bot.domain.spelling import hash_text
 from bot.phrases import gettext_noop
 
-BACK = "/slack/oauth_redirect"
-"""The address to which Slack sends people back. The app's manifest contains it too."""
-_KIND = "installing"
-_WHY = {
+OAUTH_REDIRECT_PATH = "/slack/oauth_redirect"
+"""The path to which Slack sends people back. The app's manifest contains it too."""
+_STATE_CODE_KIND = "installing"
+_FAILURE_MESSAGES = {
     InstallFailure.CANCELLED: gettext_noop("Nothing was installed."),
     InstallFailure.EXPIRED: gettext_noop("The installation link has expired or has already been used."),
     InstallFailure.WHOLE_ORGANISATION: gettext_noop(
@@ -38,44 +42,59 @@ _WHY = {
 
 def routes(site: Site, installing: InstallationManager) -> list[Route]:
     async def begin(request: HttpRequest) -> Response:
-        return await _show_link(site, installing, await site.visit(request))
+        return await _show_link(site, installing, await site.start_visit(request))
 
-    async def back(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+    async def handle_redirect(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
         query = request.query_params
         try:
             if "error" in query:
                 raise NotInstalled(InstallFailure.CANCELLED, query["error"][:60])
             await _check_state(site, query.get("state", ""), visit)
-            await installing.install(Platform.SLACK, query.get("code", ""), site.url + BACK)
-        except NotInstalled as failed:
-            return await _show_link(site, installing, visit, failed.why)
+            await installing.install(Platform.SLACK, query.get("code", ""), site.url + OAUTH_REDIRECT_PATH)
+        except NotInstalled as error:
+            return await _show_link(site, installing, visit, error.why)
         return site.redirect("/slack/installed")
 
     async def finish(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        return await site.page(visit, "slack_install_done.html")
+        visit = await site.start_visit(request)
+        return await site.render_response(visit, "slack_install_done.html")
 
-    return [Route("/slack/install", begin), Route(BACK, back), Route("/slack/installed", finish)]
+    return [
+        Route("/slack/install", begin),
+        Route(OAUTH_REDIRECT_PATH, handle_redirect),
+        Route("/slack/installed", finish),
+    ]
 
 
 async def _show_link(
-    site: Site, installing: InstallationManager, visit: Visit, why: InstallFailure | None = None
+    site: Site, installing: InstallationManager, visit: Visit, failure: InstallFailure | None = None
 ) -> Response:
-    """Shows the link to Slack. It works once, in this browser and for a limited time."""
+    """Shows the link to Slack, which works once, in this browser, and for a limited time.
+
+    `failure` is the reason why the previous attempt failed, if there was one.
+    """
     state = session.new_token()
     await site.store.run(
-        lambda tx: tx.codes.issue(state, _KIND, {"browser": hash_text(visit.token)}, tx.now + CONSENT_TIMEOUT)
+        lambda tx: tx.codes.issue(
+            state, _STATE_CODE_KIND, {"browser": hash_text(visit.token)}, tx.now + CONSENT_TIMEOUT
+        )
     )
-    agree = installing.installers[Platform.SLACK].build_consent_url(state, site.url + BACK)
-    return await site.page(
-        visit, "slack_install.html", site.make_renderer(visit, forms=True), status=400 if why else 200,
-        agree=agree, why=visit.l10n.words(_WHY[why]) if why else "",
-    )  # fmt: skip
+    consent_url = installing.installers[Platform.SLACK].build_consent_url(
+        state, site.url + OAUTH_REDIRECT_PATH
+    )
+    return await site.render_response(
+        visit,
+        "slack_install.html",
+        site.make_renderer(visit, needs_forms=True),
+        status=400 if failure else 200,
+        agree=consent_url,
+        why=visit.l10n.words(_FAILURE_MESSAGES[failure]) if failure else "",
+    )
 
 
 async def _check_state(site: Site, state: str, visit: Visit) -> None:
-    """Refuses links that were made for another browser, used before or have expired."""
-    known = await site.store.run(lambda tx: tx.codes.use(state, _KIND)) if state else None
-    if known is None or known["browser"] != hash_text(visit.token):
+    """Raises `NotInstalled` if the state was made for another browser, has been used, or has expired."""
+    payload = await site.store.run(lambda tx: tx.codes.use(state, _STATE_CODE_KIND)) if state else None
+    if payload is None or payload["browser"] != hash_text(visit.token):
         raise NotInstalled(InstallFailure.EXPIRED)

@@ -12,7 +12,7 @@ from starlette.routing import Route
 from adapters.chat.asgi import RequestRejected
 from adapters.formats.spreadsheets.writer import write_xlsx
 from adapters.uploads.file_types import XLSX
-from adapters.web.downloads import attach_file
+from adapters.web.downloads import build_download_response
 from adapters.web.site import NoSuchPage, Site
 from adapters.web.visits import Visit
 from bot.facts.directory import search_directory
@@ -23,58 +23,68 @@ from bot.ports import Transaction
 MEMBER_COLUMNS = ("name", "organisation", "class", "mail", "group", "role", "language")
 """The columns that the import reads."""
 CLUB_COLUMNS = ("name", "mail", "group", "language")
+"""The columns for a community of individuals, which has no organisations."""
 
 
 def routes(site: Site) -> list[Route]:
-    async def members(_request: HttpRequest, visit: Visit) -> Response:
-        _refuse_others(visit)
+    async def download_members(_request: HttpRequest, visit: Visit) -> Response:
+        _require_secretariat(visit)
         content = await site.store.read(partial(write_members, l10n=visit.l10n))
-        return attach_file(content, XLSX.media_type, "members.xlsx")
+        return build_download_response(content, XLSX.media_type, "members.xlsx")
 
-    async def participants(request: HttpRequest, visit: Visit) -> Response:
-        _refuse_others(visit)
+    async def download_participants(request: HttpRequest, visit: Visit) -> Response:
+        _require_secretariat(visit)
         number = request.path_params["number"]
         content = await site.store.read(partial(_write_participants, number=number, l10n=visit.l10n))
         if content is None:
             raise NoSuchPage
-        return attach_file(content, XLSX.media_type, f"participants-{number}.xlsx")
+        return build_download_response(content, XLSX.media_type, f"participants-{number}.xlsx")
 
     return [
-        Route("/people.xlsx", site.for_members(members)),
-        Route("/meetings/{number:int}/participants.xlsx", site.for_members(participants)),
+        Route("/people.xlsx", site.require_sign_in(download_members)),
+        Route("/meetings/{number:int}/participants.xlsx", site.require_sign_in(download_participants)),
     ]
 
 
-def _refuse_others(visit: Visit) -> None:
-    if not visit.runs:
+def _require_secretariat(visit: Visit) -> None:
+    if not visit.can_administer:
         raise RequestRejected(403, "only the secretariat downloads lists")
 
 
 def write_members(tx: Transaction, l10n: Localizer) -> bytes:
-    """One row for each person, and one for each organisation that has no people."""
-    groups = _name_groups(tx, l10n)
+    """Returns an XLSX file with one row for each person, and one for each organisation without people."""
+    group_names = _list_group_names(tx, l10n)
     tx.delegations.read_all()
     rows: list[dict[str, str]] = []
     for entry, _ in search_directory(tx, "", by_email=False):
         organisation = entry.organisation
-        home = (
+        organisation_cells = (
             {} if organisation.is_person else {"organisation": organisation.name, "class": organisation.kind}
         )
         delegations = [] if organisation.is_person else tx.delegations.of_organisation(organisation.id)
         if not entry.people:
-            rows.append(home)
+            rows.append(organisation_cells)
         for person in entry.people:
             ranks = (
-                one.rank.value for one in delegations if one.member_id == person.id and one.group_id is None
+                delegation.rank.value
+                for delegation in delegations
+                if delegation.member_id == person.id and delegation.group_id is None
             )
-            own = {"name": person.name, "mail": person.mail or "", "language": person.language}
-            rows.append({**home, **own, "group": "; ".join(groups[person.id]), "role": "; ".join(ranks)})
+            person_cells = {"name": person.name, "mail": person.mail or "", "language": person.language}
+            rows.append(
+                {
+                    **organisation_cells,
+                    **person_cells,
+                    "group": "; ".join(group_names[person.id]),
+                    "role": "; ".join(ranks),
+                }
+            )
     columns = CLUB_COLUMNS if tx.community.is_club else MEMBER_COLUMNS
     return write_xlsx(columns, [[row.get(column, "") for column in columns] for row in rows])
 
 
-def _name_groups(tx: Transaction, l10n: Localizer) -> defaultdict[int, list[str]]:
-    """The names of each person's groups."""
+def _list_group_names(tx: Transaction, l10n: Localizer) -> defaultdict[int, list[str]]:
+    """Returns the names of each member's groups, by member id."""
     names: defaultdict[int, list[str]] = defaultdict(list)
     for group in tx.groups.all():
         for member_id in {membership.member_id for membership in tx.memberships.of_group(group.id)}:
@@ -83,6 +93,7 @@ def _name_groups(tx: Transaction, l10n: Localizer) -> defaultdict[int, list[str]
 
 
 def _write_participants(tx: Transaction, number: int, l10n: Localizer) -> bytes | None:
+    """Returns an XLSX file with a meeting's participants, or None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None
@@ -96,7 +107,7 @@ def _write_participants(tx: Transaction, number: int, l10n: Localizer) -> bytes 
     }
     if tx.community.is_club:
         del header["organisation"]
-    rows = (_describe_participant(one, l10n) for one in list_participants(tx, meeting))
+    rows = (_describe_participant(participant, l10n) for participant in list_participants(tx, meeting))
     return write_xlsx(list(header.values()), [[row[column] for column in header] for row in rows])
 
 

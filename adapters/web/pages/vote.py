@@ -1,4 +1,8 @@
-"""The page of a vote: the ballot while it is open, then the result."""
+"""The page of a vote: the ballot and the discussion while it is open, and then the result.
+
+An open vote is shown as a panel; see `adapters.web.parts.vote_panel`. For any other vote, the page takes a
+card and splits it into sections.
+"""
 
 from __future__ import annotations
 
@@ -8,11 +12,11 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.web.pages.new_vote import find_repeat_address, list_doors
-from adapters.web.parts.vote_panel import build_panel
+from adapters.web.pages.new_vote import find_repeat_path, list_groups_by_form
+from adapters.web.parts.vote_panel import build_vote_panel
 from adapters.web.public import has_public_page
 from adapters.web.site import Site
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.expecting import expect
 from bot.domain.policy import Action, is_allowed
@@ -41,19 +45,21 @@ from bot.votes.remarks import build_comment_target
 
 
 def routes(site: Site) -> list[Route]:
-    async def vote(request: HttpRequest) -> Response:
-        visit, number = await site.visit(request), request.path_params["number"]
-        build = _build_page if visit.sees else _build_public_page
+    async def show_vote(request: HttpRequest) -> Response:
+        visit, number = await site.start_visit(request), request.path_params["number"]
+        build = _build_page if visit.is_confirmed else _build_public_page
         page = await site.store.read(lambda tx: build(tx, number, visit))
-        if page is None or not (visit.sees or site.shows_board(visit)):
-            return site.refuse(request, visit)
-        return await site.page(visit, "vote.html", site.make_renderer(visit, at=f"votes/{number}"), page=page)
+        if page is None or not (visit.is_confirmed or site.shows_board(visit)):
+            return site.deny_access(request, visit)
+        return await site.render_response(
+            visit, "vote.html", site.make_renderer(visit, at=f"votes/{number}"), page=page
+        )
 
-    return [Route("/votes/{number:int}", vote)]
+    return [Route("/votes/{number:int}", show_vote)]
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """The page of a vote; None for drafts, which only their movers may see."""
+    """Builds the page for a confirmed member. Returns None for drafts, which only their movers may see."""
     vote = tx.votes.get(number)
     if vote is None or vote.state is VoteState.DRAFT or was_discarded_unseen(tx, vote):
         return None
@@ -61,22 +67,27 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return {
             "number": vote.id,
             "title": questions.name_vote_with_group(tx, vote, visit.l10n),
-            "panel": build_panel(tx, vote, visit),
+            "panel": build_vote_panel(tx, vote, visit),
             "discussion": _build_discussion(tx, vote, visit),
             "remind": offer_lead_reminder(tx, vote, visit.find_asker(tx), visit.l10n),
         }
     is_counted = vote.state in COUNTED_STATES
-    card = (result_sheet.render_result_sheet if is_counted else votes.render_vote)(tx, vote, visit.l10n, HERE)
+    card = (result_sheet.render_result_sheet if is_counted else votes.render_vote)(
+        tx, vote, visit.l10n, RELATIVE_BASE_URL
+    )
     if is_counted and visit.member:
         question, *rest = card.body
-        first = next((at for at, part in enumerate(rest) if _is_heading(part)), len(rest))
+        # Insert the offer to challenge the result before the first heading.
+        first_heading = next((index for index, part in enumerate(rest) if _is_heading(part)), len(rest))
         challenge = build_challenge_actions(tx, vote, visit.member.id, visit.l10n)
-        card = replace(card, body=(question, *rest[:first], *challenge, *rest[first:]))
-    if is_counted and (background := backgrounds.render_full_background(tx, vote, visit.l10n, HERE)):
+        card = replace(card, body=(question, *rest[:first_heading], *challenge, *rest[first_heading:]))
+    if is_counted and (
+        background := backgrounds.render_full_background(tx, vote, visit.l10n, RELATIVE_BASE_URL)
+    ):
         heading = visit.l10n.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
     return _build_closed_page(tx, vote, card, visit) | {
-        "again": find_repeat_address(tx, vote, list_doors(tx, visit))
+        "again": find_repeat_path(tx, vote, list_groups_by_form(tx, visit))
     }
 
 
@@ -85,21 +96,30 @@ def _is_heading(element: Element) -> bool:
 
 
 def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """A final result of the global meeting, without the list of voters and the files of its background."""
+    """Builds the page for visitors, or returns None if the result is not public.
+
+    It shows a final result of the global meeting, without people's names and the files of the background.
+    """
     vote = tx.votes.get(number)
     if vote is None or not has_public_page(tx, vote):
         return None
-    result = channel_message.render_result(tx, vote, visit.l10n, HERE)
-    files = render_files(tx.backgrounds.get(BackgroundSubject.VOTE, vote.id).files, visit.l10n, HERE)
-    body = hide_members_files(tx, vote, result.body, visit.l10n, HERE)
-    public = tuple(element for element in body if element not in files)
-    nameless = hide_persons(anonymise_voters(public, visit.l10n))
-    counted = replace(result, body=(*nameless, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
-    return _build_closed_page(tx, vote, counted, visit)
+    result = channel_message.render_result(tx, vote, visit.l10n, RELATIVE_BASE_URL)
+    files = render_files(
+        tx.backgrounds.get(BackgroundSubject.VOTE, vote.id).files, visit.l10n, RELATIVE_BASE_URL
+    )
+    body = hide_members_files(tx, vote, result.body, visit.l10n, RELATIVE_BASE_URL)
+    public_elements = tuple(element for element in body if element not in files)
+    anonymised_elements = hide_persons(anonymise_voters(public_elements, visit.l10n))
+    card = replace(result, body=(*anonymised_elements, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
+    return _build_closed_page(tx, vote, card, visit)
 
 
 def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) -> Content:
-    """Splits a card at its headings. Its first text is the question, and the result is shown on its own."""
+    """Builds the page from a card, whose first element is the question.
+
+    The rest is split at its headings into "parts", which are (heading, elements) pairs. The line with the
+    result is taken out of those, because the page shows it on its own.
+    """
     figures = facts.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
     result = (
         results.describe_short_result(vote.rule, vote.result, figures, visit.l10n)
@@ -126,7 +146,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
 
 
 def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    """The remarks on a vote, and forms for more if the reader may comment."""
+    """Returns the remarks on a vote, and the forms to add one if the reader may comment."""
     reader = visit.find_asker(tx)
     may_comment = is_allowed(reader, Action.COMMENT, build_comment_target(tx, vote, expect(visit.member)))
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may_comment else ()

@@ -19,35 +19,38 @@ from bot.home.cards.start import explain_plenary
 from bot.ports import Transaction
 from bot.requests import Args
 
-_GROUP = "group-"
+_GROUP_FIELD_PREFIX = "group-"
+"""Each group's checkbox is named with this prefix and the group's slug."""
 
 
 def routes(site: Site) -> list[Route]:
-    async def welcome(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
-        if visit.session is None or not visit.sees:
+    async def show_welcome(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
+        if visit.session is None or not visit.is_confirmed:
             return site.redirect("/chat")
-        return await site.show(visit, "welcome.html", lambda tx: _build_page(tx, visit))
+        return await site.read_and_render(visit, "welcome.html", lambda tx: _build_page(tx, visit))
 
-    async def join(request: HttpRequest) -> Response:
-        visit = await site.visit(request)
+    async def join_groups(request: HttpRequest) -> Response:
+        visit = await site.start_visit(request)
         form = await site.read_form(request, visit)
         if visit.session is None:
             return site.redirect("/sign-in")
-        for slug in (name.removeprefix(_GROUP) for name in form if name.startswith(_GROUP)):
-            once = f"{forms.request_id(form)}:{slug}"
-            reply = await site.dispatch(visit.request(once, "join", Args.from_button(slug)))
+        for slug in (
+            name.removeprefix(_GROUP_FIELD_PREFIX) for name in form if name.startswith(_GROUP_FIELD_PREFIX)
+        ):
+            idempotency_key = f"{forms.build_idempotency_key(form)}:{slug}"
+            reply = await site.dispatch(visit.build_request(idempotency_key, "join", Args.from_button(slug)))
             if reply.refused:
                 return await redirect_to_answer(site, visit, Answer(reply))
         return site.redirect("/chat")
 
-    return [Route("/welcome", welcome), Route("/welcome", join, methods=["POST"])]
+    return [Route("/welcome", show_welcome), Route("/welcome", join_groups, methods=["POST"])]
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
     member = expect(visit.member)
-    mine = tx.memberships.list_group_ids(member.id)
-    groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in mine)
+    own_group_ids = tx.memberships.list_group_ids(member.id)
+    groups = (group for group in tx.groups.all() if can_be_joined(group) and group.id not in own_group_ids)
     return {
         "about": explain_plenary(tx, visit.l10n).spans,
         "who": describe_affiliation(tx, member, visit.l10n) if member.organisation_id else (),

@@ -1,1 +1,1 @@
-"""Parts of pages. Their macros are in `templates/parts/`."""
+"""Builds the content of sections that pages include. Their macros are in `templates/parts/`."""

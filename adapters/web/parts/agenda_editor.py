@@ -1,4 +1,9 @@
-"""The form in which the secretariat changes an agenda: its sessions, their items, and empty rows."""
+"""Builds the form in which the chair and the secretariat edit an agenda: sessions, items and empty rows.
+
+The name of an input is a letter and its row's key: "t7" is the title of item 7, "m7" its duration in minutes,
+and "p7" its new position. A row for a new item has "SESSION_ID-INDEX" as its key. One row at a time can be
+expanded with *More*. `adapters.web.pages.agenda_editor` handles the submitted form.
+"""
 
 from __future__ import annotations
 
@@ -33,66 +38,72 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Spans, join_sentences
 
-EMPTY_ROWS = 24
-"""Shared among the sessions, so that the page stays small."""
-MOST_EMPTY_ROWS = 8
-"""In one session."""
-_TONES = {"on-track": "good", "needs-help": "soon", "stalled": "wrong"}
+TOTAL_EMPTY_ROWS = 24
+"""The rows for new items are divided among the sessions, so that the page stays small."""
+MAX_EMPTY_ROWS_PER_SESSION = 8
+_REPORT_TONES = {"on-track": "good", "needs-help": "soon", "stalled": "wrong"}
 
 
 @dataclass(frozen=True, slots=True)
-class Unsaved:
-    """A form that was not saved. `reason` is shown if no input is at fault."""
+class UnsavedAgenda:
+    """A submitted agenda form that was not saved. `reason` is shown if no single input has an error."""
 
     fields: Mapping[str, str] = field(default_factory=dict)
     reason: str = ""
 
 
 @dataclass(frozen=True, slots=True)
-class State:
-    """The line below an item's title."""
+class ItemStatus:
+    """The line below an item's title: a badge, and optionally a note and a link."""
 
     badge: str
     tone: str = ""
+    """The style of the badge."""
     note: str = ""
     link: str = ""
+    """The label of the link."""
     address: str = ""
+    """The path to which the link leads."""
 
 
-def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsaved | None) -> Content:
+def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: UnsavedAgenda | None) -> Content:
+    """Builds the form. With `unsaved`, it shows what was typed, and the errors next to their inputs."""
     l10n = visit.l10n
-    typed = unsaved.fields if unsaved else {}
-    starts = dict(build_timetable(tx, meeting))
-    items = list(starts)
+    submitted_fields = unsaved.fields if unsaved else {}
+    start_times = dict(build_timetable(tx, meeting))
+    items = list(start_times)
     sessions = tx.sessions.of_meeting(meeting.id)
     titles = {item: format_title_input(tx, item, l10n) for item in items}
-    edits = parse_agenda_edits(tx, items, typed, l10n)
-    faults = {name: _explain(refusal, l10n) for name, refusal in edits.errors.items()}
-    values = {name: typed[name] for name in edits.changed_inputs}
-    opened = next((item.id for item in items if typed.get(f"p{item.id}") or item.id in edits.repeats), None)
-    focus = f"more-{opened}" if opened else visit.query.get("focus", "")
+    edits = parse_agenda_edits(tx, items, submitted_fields, l10n)
+    errors = {name: _describe_refusal(refusal, l10n) for name, refusal in edits.errors.items()}
+    changed_values = {name: submitted_fields[name] for name in edits.changed_inputs}
+    # If the unsaved form changed an input of the expanded row, expand that row again.
+    expanded_item_id = next(
+        (item.id for item in items if submitted_fields.get(f"p{item.id}") or item.id in edits.repeats), None
+    )
+    focus = f"more-{expanded_item_id}" if expanded_item_id else visit.query.get("focus", "")
 
     def build_row(item: Item) -> Content:
-        is_open = focus == f"more-{item.id}"
+        is_expanded = focus == f"more-{item.id}"
         repeats = find_series(tx, item) is not None
         return {
             "key": item.id,
-            "at": _format_hour(at, visit) if (at := starts[item]) else "",
-            "title": values.get(f"t{item.id}", titles[item]),
-            "minutes": values.get(f"m{item.id}", item.minutes or ""),
-            "state": _find_state(tx, meeting, item, visit),
+            "at": _format_hour(at, visit) if (at := start_times[item]) else "",
+            "title": changed_values.get(f"t{item.id}", titles[item]),
+            "minutes": changed_values.get(f"m{item.id}", item.minutes or ""),
+            "state": _find_item_status(tx, meeting, item, visit),
             "is_waiting": item.is_pending,
             "papers": read_background(tx, item).count_papers(),
-            "is_open": is_open,
-            "place": typed.get(f"p{item.id}", ""),
+            "is_open": is_expanded,
+            "place": submitted_fields.get(f"p{item.id}", ""),
             "repeats": repeats,
             "is_ticked": edits.repeats.get(item.id, repeats),
-            "can_repeat": is_open and can_repeat(tx, item),
-            "can_describe": is_open and can_edit_background(tx, visit.find_asker(tx), item),
+            "can_repeat": is_expanded and can_repeat(tx, item),
+            "can_describe": is_expanded and can_edit_background(tx, visit.find_asker(tx), item),
         }
 
-    new_rows = _list_new_rows(sessions, typed)
-    keys = {str(item.id) for item in items} | {key for _, key in list_new_rows(typed)}
+    new_rows = _list_new_rows(sessions, submitted_fields)
+    row_keys = {str(item.id) for item in items} | {key for _, key in list_new_rows(submitted_fields)}
     return {
         "rows": encode_shown_rows(titles),
         "sessions": [
@@ -105,8 +116,9 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
             }
             for session in sessions
         ],
-        "faults": faults,
-        "lost": list(dict.fromkeys(fault for name, fault in faults.items() if name[1:] not in keys)),
+        "faults": errors,
+        # Errors of rows that are not on the agenda any more. The page shows them above the form.
+        "lost": list(dict.fromkeys(error for name, error in errors.items() if name[1:] not in row_keys)),
         "unsaved": unsaved,
         "focus": "" if unsaved else focus,
         "new_minutes": DEFAULT_ITEM_MINUTES,
@@ -114,23 +126,32 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     }
 
 
-def _list_new_rows(sessions: Sequence[Session], typed: Mapping[str, str]) -> dict[int, list[Content]]:
-    """The typed and then the empty rows of each session. Those of a cancelled session join the last one."""
+def _list_new_rows(
+    sessions: Sequence[Session], submitted_fields: Mapping[str, str]
+) -> dict[int, list[Content]]:
+    """Returns the rows for new items by session id: first those that were filled in, and then empty ones.
+
+    Rows that were typed for a cancelled session move to the last session.
+    """
     rows: dict[int, list[Content]] = {session.id: [] for session in sessions}
-    taken = set()
-    for session_id, key in list_new_rows(typed):
-        row = {"key": key, "title": typed[f"t{key}"], "minutes": typed.get(f"m{key}", "")}
+    used_keys = set()
+    for session_id, key in list_new_rows(submitted_fields):
+        row = {
+            "key": key,
+            "title": submitted_fields[f"t{key}"],
+            "minutes": submitted_fields.get(f"m{key}", ""),
+        }
         rows.get(session_id, rows[sessions[-1].id]).append(row)
-        taken.add(key)
-    count = max(min(EMPTY_ROWS // len(sessions), MOST_EMPTY_ROWS), 1)
+        used_keys.add(key)
+    empty_rows_per_session = max(min(TOTAL_EMPTY_ROWS // len(sessions), MAX_EMPTY_ROWS_PER_SESSION), 1)
     for session in sessions:
-        keys = (f"{session.id}-{number}" for number in range(count + len(taken)))
-        free = [key for key in keys if key not in taken][:count]
-        rows[session.id] += [{"key": key, "title": "", "minutes": ""} for key in free]
+        keys = (f"{session.id}-{number}" for number in range(empty_rows_per_session + len(used_keys)))
+        free_keys = [key for key in keys if key not in used_keys][:empty_rows_per_session]
+        rows[session.id] += [{"key": key, "title": "", "minutes": ""} for key in free_keys]
     return rows
 
 
-def _explain(refusal: Refusal, l10n: Localizer) -> Spans:
+def _describe_refusal(refusal: Refusal, l10n: Localizer) -> Spans:
     remedy = l10n.phrase(refusal.remedy) if refusal.remedy else ()
     return join_sentences(l10n.phrase(refusal.phrase), remedy)
 
@@ -149,13 +170,13 @@ def _name_session(session: Session, visit: Visit) -> str:
     return " · ".join(filter(None, (session.sitting.title, when)))
 
 
-def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> State | None:
+def _find_item_status(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> ItemStatus | None:
     l10n = visit.l10n
     if item.is_pending:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
-        return State(l10n.words("Proposed"), "soon", proposer)
+        return ItemStatus(l10n.words("Proposed"), "soon", proposer)
     if find_series(tx, item):
-        return State(l10n.words("Recurring"))
+        return ItemStatus(l10n.words("Recurring"))
     if item.source_kind is SourceKind.GROUP:
         return _describe_report(tx, meeting, expect(item.source).id, visit)
     if item.source_kind is SourceKind.VOTE:
@@ -163,34 +184,35 @@ def _find_state(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> 
     return None
 
 
-def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Visit) -> State | None:
+def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Visit) -> ItemStatus | None:
+    """Returns the status of a group's report. None if it has no report and is not a working group."""
     l10n = visit.l10n
     group = tx.groups.get(group_id)
     report = tx.updates.find_report(group_id, meeting.id)
     if report:
         label = name_report_state(report.state, l10n) if report.state else l10n.words("Submitted")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
-        return State(
-            label, _TONES.get(report.state or "", ""), link=l10n.words("Read report"), address=address
+        return ItemStatus(
+            label, _REPORT_TONES.get(report.state or "", ""), link=l10n.words("Read report"), address=address
         )
     if group.kind is not GroupKind.WORKING:
         return None
-    has_draft = visit.runs and tx.report_drafts.get(group_id, meeting.id) is not None
+    has_draft = visit.can_administer and tx.report_drafts.get(group_id, meeting.id) is not None
     label = l10n.words("Draft") if has_draft else l10n.words("No report yet")
-    if not (visit.runs and is_next_meeting(tx, meeting.starts_at)):
-        return State(label)
-    return State(label, link=l10n.words("Enter report"), address=f"/groups/{group.slug}/report")
+    if not (visit.can_administer and is_next_meeting(tx, meeting.starts_at)):
+        return ItemStatus(label)
+    return ItemStatus(label, link=l10n.words("Enter report"), address=f"/groups/{group.slug}/report")
 
 
-def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> State:
+def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> ItemStatus:
     vote = read_vote(tx, vote_id)
     label = l10n.words("Vote")
     if vote.state not in UNOPENED_STATES:
-        return State(label, "info", link=l10n.words("View vote"), address=f"/votes/{vote.id}")
+        return ItemStatus(label, "info", link=l10n.words("View vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
-        return State(label, "info", l10n.words("opens when the meeting starts"))
+        return ItemStatus(label, "info", l10n.words("opens when the meeting starts"))
     if is_step_automatic(tx, Routine.OPEN, vote.id):
         note = l10n.words("opens when this item starts")
     else:
         note = l10n.words("to be opened by the chair or the secretariat")
-    return State(label, "info", note, l10n.words("View draft"), f"/drafts/{vote.id}")
+    return ItemStatus(label, "info", note, l10n.words("View draft"), f"/drafts/{vote.id}")

@@ -1,4 +1,9 @@
-"""The chair's desk: what the chair and the secretaries see on a meeting's page while it takes place."""
+"""Builds the chair's desk: the page from which the chair and the secretariat run a meeting.
+
+While the meeting takes place, the desk replaces its ordinary page for them. It shows one agenda item with its
+notes, decisions, action items and votes. That is the current item, or the one in `?item=`.
+`adapters.web.pages.chair_desk` handles its form.
+"""
 
 from __future__ import annotations
 
@@ -8,11 +13,11 @@ from datetime import datetime
 from adapters.web.parts.hall import (
     build_hall,
     build_topic,
-    describe_gathering,
+    describe_attendance,
     describe_time_left,
-    list_fresh_results,
+    list_recent_results,
 )
-from adapters.web.parts.vote_panel import build_panel
+from adapters.web.parts.vote_panel import build_vote_panel
 from adapters.web.visits import Content, Visit
 from bot.commands.access import has_right
 from bot.domain.expecting import expect
@@ -44,40 +49,47 @@ from bot.votes.cards.questions import describe_question
 from bot.votes.cards.results import describe_outcome
 from bot.votes.opening import find_opening_obstacle
 
-MOST_OTHER_VOTES = 3
-"""Open votes of other items that the desk shows."""
+MAX_OTHER_VOTES = 3
+"""How many open votes of other items the desk shows."""
 
-Row = tuple[str, str, Element, Button | None]
-"""Something that is recorded under an item: its label, the label's tone, its text, and how to change it."""
+OutcomeRow = tuple[str, str, Element, Button | None]
+"""A decision or an action item: its badge's label and style, its text, and the button to change it."""
 
 
 def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """The desk; None if the meeting is not running, the reader does not lead it, or wants its agenda."""
+    """Builds the desk of the meeting with this number.
+
+    Returns None if the meeting is not running, the reader may not chair it, or they have asked for the
+    agenda.
+    """
     meeting = tx.meetings.get(number)
     if meeting is None or not is_under_way(meeting, tx.now):
         return None
-    if visit.query.get("view") == "agenda" or not visit.leads:
+    if visit.query.get("view") == "agenda" or not visit.can_chair:
         return None
     hall = expect(build_hall(tx, meeting, visit))
     timetable = build_timetable(tx, meeting)
     items = [item for item, _ in timetable]
     progress = read_progress(tx, meeting)
-    item = next((one for one in items if str(one.id) == visit.query.get("item")), progress.current)
+    item = next(
+        (agenda_item for agenda_item in items if str(agenda_item.id) == visit.query.get("item")),
+        progress.current,
+    )
     is_current = item == progress.current
-    name = name_item(tx, item, visit.l10n) if item else ""
+    item_name = name_item(tx, item, visit.l10n) if item else ""
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
-    held = proceedings.votes if item else ()
-    in_room, others = _split_open_votes(tx, meeting, held)
-    taking_part = render_participation(tx, expect(visit.member), meeting, visit.l10n)
+    item_votes = proceedings.votes if item else ()
+    room_votes, other_votes = _split_open_votes(tx, meeting, item_votes)
+    participation = render_participation(tx, expect(visit.member), meeting, visit.l10n)
     return {
         "number": meeting.id,
         "title": visit.l10n.title(meeting),
         "link": meeting.link,
         "hall": hall,
-        "room": describe_gathering(tx, meeting, visit.l10n),
+        "room": describe_attendance(tx, meeting, visit.l10n),
         "item": item,
-        "name": name,
-        "heading": f"{items.index(item) + 1}. {name}" if item else "",
+        "name": item_name,
+        "heading": f"{items.index(item) + 1}. {item_name}" if item else "",
         "is_current": is_current,
         "opens_vote": item and opens_with_item(tx, item),
         "left": describe_time_left(tx, item, visit) if item and is_current else "",
@@ -86,38 +98,47 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         if item and item.source and item.source.kind is SourceKind.ACTIONS
         else (),
         "notes": build_notes(tx, item, visit) if item else None,
-        "rows": _list_rows(tx, proceedings, visit),
+        "rows": _list_outcome_rows(tx, proceedings, visit),
         "draft": _describe_draft(tx, item, visit),
-        "panels": [_build_panel(tx, meeting, vote, visit) for vote in in_room],
-        "other_panels": [_build_panel(tx, meeting, vote, visit) for vote in others[:MOST_OTHER_VOTES]],
+        "panels": [_build_chair_panel(tx, meeting, vote, visit) for vote in room_votes],
+        "other_panels": [
+            _build_chair_panel(tx, meeting, vote, visit) for vote in other_votes[:MAX_OTHER_VOTES]
+        ],
         "results": [
             (vote.id, describe_question(vote.rule, visit.l10n), describe_outcome(tx, vote, visit.l10n))
-            for vote in _list_results(tx, meeting, held)
+            for vote in _list_results(tx, meeting, item_votes)
         ],
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
         "can_ask": is_current and find_show_of_hands_profile(tx) is not None,
-        "previous": _describe_previous(tx, items, progress, visit),
+        "previous": _describe_previous_item(tx, items, progress, visit),
         "next": build_next_buttons(tx, meeting, visit.l10n, shows_title=item is not None)[0],
-        "today": _list_today(tx, meeting, timetable, progress, visit),
-        "own_lines": [part for part in taking_part if not isinstance(part, Actions)],
+        "today": _list_todays_items(tx, meeting, timetable, progress, visit),
+        "own_lines": [part for part in participation if not isinstance(part, Actions)],
         "own_buttons": [
-            button for part in taking_part if isinstance(part, Actions) for button in part.buttons
+            button for part in participation if isinstance(part, Actions) for button in part.buttons
         ],
     }
 
 
-def _describe_previous(
+def _describe_previous_item(
     tx: Transaction, items: Sequence[Item], progress: Progress, visit: Visit
 ) -> tuple[int, str] | None:
-    """The item before the current one; in the morning, the one that the room was at last."""
+    """Returns the id of the item before the current one and the label for going back to it, or None.
+
+    In the morning, before an item has begun, it is the last item of the day before.
+    """
     item = find_progress(items).current
     if progress.current:
+        # This maps each item to the one before it.
         item = dict(zip(items[1:], items, strict=False)).get(progress.current)
     return (item.id, describe_next_item(tx, item, visit.l10n)) if item else None
 
 
 def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
-    """The stored notes on an item, and when they were saved."""
+    """Returns the stored notes on an item, and when they were saved.
+
+    "digest" goes into the name of the text area, so that browsers do not restore an outdated text.
+    """
     notes = tx.decisions.list_notes(item.id)
     text = join_notes(notes)
     saved_at = to_local(notes[0].saved_at, visit.zone) if notes and notes[0].saved_at else None
@@ -128,22 +149,22 @@ def build_notes(tx: Transaction, item: Item, visit: Visit) -> Content:
     }
 
 
-def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[Row]:
+def _list_outcome_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[OutcomeRow]:
     l10n = visit.l10n
 
-    def change(command: str, reference: str) -> Button:
+    def change_button(command: str, reference: str) -> Button:
         return l10n.button("Change", command, reference)
 
-    rows: list[Row] = [
+    rows: list[OutcomeRow] = [
         (
             *build_decision_badge(decision, l10n),
             l10n.paragraph(*describe_decision_with_hands(decision, l10n)),
-            change("decide", decision.reference),
+            change_button("decide", decision.reference),
         )
         for decision in proceedings.decisions
     ]
     for action in proceedings.actions:
-        button = None if action.done_at else change("change-action", str(action.id))
+        button = None if action.done_at else change_button("change-action", str(action.id))
         rows.append(
             (l10n.words("Action item"), "info", render_action(tx, action, l10n, numbered=False), button)
         )
@@ -151,7 +172,9 @@ def _list_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) -> list[
 
 
 def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content | None:
-    """The item's own vote, if somebody still has to open it."""
+    """Describes the item's own vote if it is still a draft, with the reason why it cannot be
+    opened, if any.
+    """
     is_vote = item and item.source and item.source.kind is SourceKind.VOTE
     vote = tx.votes.get(item.source.id) if item and item.source and is_vote else None
     if vote is None or vote.state is not VoteState.DRAFT:
@@ -161,19 +184,23 @@ def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content
 
 
 def _split_open_votes(
-    tx: Transaction, meeting: Meeting, held: Sequence[Vote]
+    tx: Transaction, meeting: Meeting, item_votes: Sequence[Vote]
 ) -> tuple[list[Vote], list[Vote]]:
-    """The open votes that are `held` under the current item or by hands, newest first, and the others."""
-    held_ids = {vote.id for vote in held}
+    """Splits the meeting's open votes into those that concern the room now, and the others.
+
+    The first list has the `item_votes` and all shows of hands, newest first.
+    """
+    item_vote_ids = {vote.id for vote in item_votes}
     votes = [vote for vote in list_open_votes(tx) if vote.meeting_id == meeting.id]
-    in_room = [vote for vote in votes if vote.id in held_ids or is_show_of_hands(tx, vote)]
-    in_room.sort(key=lambda vote: (vote.opened_at, vote.id), reverse=True)
-    return in_room, [vote for vote in votes if vote not in in_room]
+    room_votes = [vote for vote in votes if vote.id in item_vote_ids or is_show_of_hands(tx, vote)]
+    room_votes.sort(key=lambda vote: (vote.opened_at, vote.id), reverse=True)
+    return room_votes, [vote for vote in votes if vote not in room_votes]
 
 
-def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) -> Content:
+def _build_chair_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) -> Content:
+    """Returns a vote's panel, with the chair's controls for entering ballots, latecomers and closing."""
     present = list_present(tx.attendance.of_meeting(meeting.id)) - list_early_leavers(tx, meeting)
-    return build_panel(tx, vote, visit) | {
+    return build_vote_panel(tx, vote, visit) | {
         "entering": build_enter_ballot_buttons(tx, [vote], visit.find_asker(tx), visit.l10n),
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
         "can_close": is_show_of_hands_complete(tx, vote),
@@ -181,20 +208,20 @@ def _build_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Visit) ->
     }
 
 
-def _list_results(tx: Transaction, meeting: Meeting, held: Sequence[Vote]) -> list[Vote]:
-    """The counted votes that were `held` under the current item, then fresh results of other items."""
-    own = [vote for vote in reversed(held) if vote.state in COUNTED_STATES]
-    return [*own, *(vote for vote in list_fresh_results(tx, meeting) if vote not in own)]
+def _list_results(tx: Transaction, meeting: Meeting, item_votes: Sequence[Vote]) -> list[Vote]:
+    """Returns those of the `item_votes` that are counted, followed by the recent results of other items."""
+    item_results = [vote for vote in reversed(item_votes) if vote.state in COUNTED_STATES]
+    return [*item_results, *(vote for vote in list_recent_results(tx, meeting) if vote not in item_results)]
 
 
-def _list_today(
+def _list_todays_items(
     tx: Transaction,
     meeting: Meeting,
     timetable: Sequence[tuple[Item, datetime | None]],
     progress: Progress,
     visit: Visit,
 ) -> list[Content]:
-    """The items that are planned for today or have no time yet, with the current and the next one."""
+    """Returns today's items, the current and the next item, and unfinished ones that have no time yet."""
     today = to_local(tx.now, meeting.zone).date()
 
     def is_today(at: datetime | None) -> bool:

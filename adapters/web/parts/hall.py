@@ -1,4 +1,10 @@
-"""A meeting while it takes place: its item, its votes, and who is there."""
+"""Describes a running meeting, called the “hall”: its current item, its votes, and who is present.
+
+The meeting's page, the chair's desk and the screen in the room all use it. Live updates rebuild these for
+every open browser, so `build_once` shares the parts that do not depend on the reader.
+
+A show of hands is a short vote among those who are present. Other votes can stay open for days.
+"""
 
 from __future__ import annotations
 
@@ -6,9 +12,9 @@ from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from math import ceil
 
-from adapters.web.parts.vote_panel import build_panel
-from adapters.web.sharing import share
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.parts.vote_panel import build_vote_panel
+from adapters.web.snapshot_cache import build_once
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.instants import to_local
 from bot.domain.meetings.agenda import Item, Source, SourceKind, is_under_way
 from bot.domain.meetings.decisions import Entry
@@ -34,152 +40,168 @@ from bot.views import Spans
 from bot.votes.cards.questions import describe_question
 from bot.votes.cards.results import name_result_badge
 
-MOST_VOTES = 3
-"""Number of open votes on the page. The others are on the reader's home page."""
+MAX_SHOWN_VOTES = 3
+"""How many open votes the page shows. The others are on the reader's home page."""
 MINUTE = timedelta(minutes=1)
 HOUR = timedelta(hours=1)
-FRESH = timedelta(minutes=5)
-"""How long the result of a show of hands stays in sight after the meeting has gone on."""
+RECENT_RESULT_WINDOW = timedelta(minutes=5)
+"""How long the result of a show of hands stays visible, even if the meeting has moved on."""
 
 
-Decided = tuple[Spans, Spans, int]
-"""A decision: how it was taken, the question, and the vote; 0 if the room decided without one."""
+DecisionRow = tuple[Spans, Spans, int]
+"""A decision's outcome, its question, and its vote's id. The id is 0 if the room decided without a vote."""
 
 
-def list_decided(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Decided]:
-    """The decisions of a meeting so far: first by vote, then in the room."""
+def list_decision_rows(tx: Transaction, meeting: Meeting, visit: Visit) -> list[DecisionRow]:
+    """Returns the meeting's decisions so far: first the results of votes, then those made in the room."""
     return [
-        *(_describe_result(tx, vote, visit) for vote in _list_counted(tx, meeting)),
+        *(_describe_result(tx, vote, visit) for vote in _list_counted_votes(tx, meeting)),
         *(_describe_decision(entry, visit) for entry in list_decisions(tx, meeting)),
     ]
 
 
-def _describe_decision(decision: Entry, visit: Visit) -> Decided:
+def _describe_decision(decision: Entry, visit: Visit) -> DecisionRow:
     if decision.count or decision.lacks_quorum:
         return describe_decision_result(decision, visit.l10n), (decision.text,), 0
     return visit.l10n.say("Decided in the room, without a vote"), (decision.text,), 0
 
 
-def _list_counted(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
+def _list_counted_votes(tx: Transaction, meeting: Meeting) -> Iterator[Vote]:
     return (vote for vote in list_votes_held(tx, meeting) if vote.state in COUNTED_STATES and vote.result)
 
 
-def _describe_result(tx: Transaction, vote: Vote, visit: Visit) -> Decided:
+def _describe_result(tx: Transaction, vote: Vote, visit: Visit) -> DecisionRow:
     return name_result_badge(tx, vote, visit.l10n), describe_question(vote.rule, visit.l10n), vote.id
 
 
 def build_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content | None:
-    """Describes a running meeting; None if it is not running."""
+    """Describes a running meeting for one reader. Returns None if it is not running.
+
+    "vote" is the panel of the open vote that the room is dealing with, and "votes" are those of other open
+    votes. "counted" is the vote that ended last under the current item, if that was within the past hour.
+    """
     if not is_under_way(meeting, tx.now):
         return None
-    hall = share(tx, _describe_hall, meeting, visit.anonymous)
+    hall = build_once(tx, _describe_hall, meeting, visit.anonymous)
     return hall | {
-        "vote": build_panel(tx, hall["vote"], visit) if hall["vote"] else None,
-        "votes": [build_panel(tx, vote, visit) for vote in hall["votes"]],
+        "vote": build_vote_panel(tx, hall["vote"], visit) if hall["vote"] else None,
+        "votes": [build_vote_panel(tx, vote, visit) for vote in hall["votes"]],
     }
 
 
 def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
-    """The part that is the same for all readers. It has votes in place of their panels."""
+    """Builds the part that is the same for all readers. It has votes in place of their panels."""
     l10n = visit.l10n
-    progress = share(tx, read_progress, meeting)
-    running = [
+    progress = build_once(tx, read_progress, meeting)
+    running_sessions = [
         (number, session)
         for number, session in number_sessions(tx, meeting)
         if session.is_open_for_check_in(tx.now)
     ]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
-    current = _find_current_vote(tx, votes, progress.current)
+    current_vote = _find_current_vote(tx, votes, progress.current)
     results = [
-        v for v in _list_counted(tx, meeting) if _is_under(v, progress.current) and v.ended_at > tx.now - HOUR
+        v
+        for v in _list_counted_votes(tx, meeting)
+        if _was_opened_during(v, progress.current) and v.ended_at > tx.now - HOUR
     ]
-    counted = max(results, key=lambda vote: vote.ended_at, default=None)
+    counted_vote = max(results, key=lambda vote: vote.ended_at, default=None)
     if (
-        current
-        and counted
-        and counted.opened_at
-        and current.opened_at
-        and current.opened_at < counted.opened_at
+        current_vote
+        and counted_vote
+        and counted_vote.opened_at
+        and current_vote.opened_at
+        and current_vote.opened_at < counted_vote.opened_at
     ):
-        current = None  # a vote that is open for days does not hide the result of a show of hands
-    others = [vote for vote in votes if vote != current]
-    gathering = share(tx, count_present, meeting)
+        current_vote = None  # a vote that is open for days does not hide the result of a show of hands
+    other_votes = [vote for vote in votes if vote != current_vote]
+    gathering = build_once(tx, count_present, meeting)
     return {
         "session": " · ".join(
-            sessions.format_session_name(tx, session, number, l10n) for number, session in running
+            sessions.format_session_name(tx, session, number, l10n) for number, session in running_sessions
         ),
         "now": name_item(tx, progress.current, l10n) if progress.current else "",
         "since": f"{to_local(progress.current.begun_at, visit.zone):%H:%M}"
         if progress.current and progress.current.begun_at
         else "",
         "next": name_item(tx, progress.next, l10n) if progress.next else "",
-        "vote": current,
-        "votes": others[: MOST_VOTES - 1],
-        "has_more": len(others) >= MOST_VOTES,
+        "vote": current_vote,
+        "votes": other_votes[: MAX_SHOWN_VOTES - 1],
+        "has_more": len(other_votes) >= MAX_SHOWN_VOTES,
         "item": progress.current,
-        "counted": counted,
+        "counted": counted_vote,
         "has_quorum_rule": bool(gathering.needed),
     }
 
 
 def _find_current_vote(tx: Transaction, votes: Sequence[Vote], item: Item | None) -> Vote | None:
-    """The newest of the open votes that concern the room: those of the current item, and shows of hands."""
+    """Returns the newest open vote that concerns the room: one of the current item, or a show of hands."""
     in_room = (
         vote
         for vote in votes
-        if _is_under(vote, item)
+        if _was_opened_during(vote, item)
         or is_show_of_hands(tx, vote)
         or (item and item.source == Source(SourceKind.VOTE, vote.id))
     )
     return max(in_room, key=lambda vote: (vote.opened_at, vote.id), default=None)
 
 
-def _is_under(vote: Vote, item: Item | None) -> bool:
-    begun = item.begun_at if item else None
-    return begun is None or (vote.opened_at is not None and vote.opened_at >= begun)
+def _was_opened_during(vote: Vote, item: Item | None) -> bool:
+    """Whether the vote was opened since the item began. It is always true if no item has begun."""
+    begun_at = item.begun_at if item else None
+    return begun_at is None or (vote.opened_at is not None and vote.opened_at >= begun_at)
 
 
-def list_fresh_results(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """The shows of hands that have just closed, under whichever item. The latest is first."""
-    fresh = (vote for vote in tx.votes.of_meeting(meeting.id) if _is_fresh(tx, vote))
-    return sorted(fresh, key=lambda vote: (vote.ended_at, vote.id), reverse=True)
+def list_recent_results(tx: Transaction, meeting: Meeting) -> list[Vote]:
+    """Returns the shows of hands that have just closed, under any item, latest first."""
+    recent_votes = (vote for vote in tx.votes.of_meeting(meeting.id) if _is_recent_result(tx, vote))
+    return sorted(recent_votes, key=lambda vote: (vote.ended_at, vote.id), reverse=True)
 
 
-def _is_fresh(tx: Transaction, vote: Vote) -> bool:
+def _is_recent_result(tx: Transaction, vote: Vote) -> bool:
     if vote.state not in COUNTED_STATES or vote.closed_at is None:
         return False
-    return vote.closed_at > tx.now - FRESH and is_show_of_hands(tx, vote)
+    return vote.closed_at > tx.now - RECENT_RESULT_WINDOW and is_show_of_hands(tx, vote)
 
 
 def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
+    """Says how many minutes an item has left or is over time.
+
+    Returns "" if the item has no duration, has not begun, or began before a night's break.
+    """
     if item.minutes is None or item.begun_at is None:
         return ""
     spent = measure_time_spent(item.begun_at, tx.now, tx.sessions.of_meeting(item.meeting_id))
     if spent is None:
         return ""
-    left = ceil(item.minutes - spent / MINUTE)
-    if left > 0:
-        return visit.l10n.count_words("{count} minute left", "{count} minutes left", left)
-    return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", 1 - left)
+    minutes_left = ceil(item.minutes - spent / MINUTE)
+    if minutes_left > 0:
+        return visit.l10n.count_words("{count} minute left", "{count} minutes left", minutes_left)
+    return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", 1 - minutes_left)
 
 
 def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> BriefingTopic:
-    """The report that an item is about; otherwise the item's background."""
+    """Returns the group report that an item is about, or otherwise the item's background."""
     is_group = item.source and item.source.kind is SourceKind.GROUP
     report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
     if report and report.is_report:
-        return build_report_topic(tx, report, meeting, visit.l10n, HERE)
+        return build_report_topic(tx, report, meeting, visit.l10n, RELATIVE_BASE_URL)
     return BriefingTopic("", "", background=read_background(tx, item))
 
 
 def has_few_members(tx: Transaction) -> bool:
-    """Whether the list of participants is short enough to be unfolded, and to follow each check-in."""
+    """Whether the list of participants is short enough to be shown expanded, and refreshed at each
+    check-in.
+    """
     return len(tx.organisations.all_listed()) <= MAX_INLINE_PARTICIPANTS
 
 
-def describe_gathering(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:
-    """Who is there, in words. It is separate from the hall, because each check-in changes it."""
-    gathering = share(tx, count_present, meeting)
+def describe_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Content:
+    """Returns the texts about who is present ("here") and about the quorum ("enough").
+
+    They are separate from the hall, because each check-in changes them.
+    """
+    gathering = build_once(tx, count_present, meeting)
     return {"here": _describe_presence(gathering, l10n), "enough": _describe_quorum(gathering, l10n)}
 
 

@@ -1,4 +1,7 @@
-"""The editors on the page of the minutes. They have the same boxes as the forms in a chat."""
+"""Builds the editors on the page of the minutes. They have the same inputs as the forms in a chat.
+
+The minutes consist of passages, such as the text for one agenda item. Each passage has one editor.
+"""
 
 from __future__ import annotations
 
@@ -18,36 +21,46 @@ from bot.views import Button, Element, Line, Paragraph
 
 
 @dataclass(frozen=True, slots=True)
-class Editor:
+class PassageEditor:
     passage: Passage
     title: str
     boxes: list[Line | Paragraph]
+    """The inputs for the passage's own texts."""
     submit: str
+    """The label of the button that saves them."""
     outcomes: list[editors.EditorRow]
+    """The passage's decisions and action items, which have their own forms."""
     additions: list[Button]
+    """The buttons that add something to the passage."""
     languages: list[editors.EditorRow]
+    """The rows about its translations."""
     public: list[Element]
-    """the discussion, decisions and actions as visitors read them"""
+    """The discussion, decisions and action items as the public edition shows them."""
 
     @property
     def seen(self) -> str:
+        """Digests of the texts in the inputs, which reveal on saving whether somebody else has
+        changed them.
+        """
         return format_seen_digests({box.name: box.value for box in self.boxes})
 
 
-def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, l10n: Localizer) -> list[Editor]:
+def list_editors(
+    tx: Transaction, meeting: Meeting, minutes: Minutes | None, l10n: Localizer
+) -> list[PassageEditor]:
     texts = read_minutes_texts(tx, meeting.id, minutes, l10n)
     passages = list_passages(tx, meeting, texts, l10n)
-    notes = [
-        one
+    originals = [
+        source
         for passage in passages
-        for one in passage.editable_texts
-        if one.kind is TextKind.DISCUSSION and one.text
+        for source in passage.editable_texts
+        if source.kind is TextKind.DISCUSSION and source.text
     ]
-    notes += (outcome for passage in passages for outcome in passage.outcomes)
-    shown = render_for_visitors(tx, meeting.id, (one.text for one in notes), l10n)
-    public = dict(zip(notes, shown, strict=True))
+    originals += (outcome for passage in passages for outcome in passage.outcomes)
+    public_elements = render_for_visitors(tx, meeting.id, (source.text for source in originals), l10n)
+    public_by_original = dict(zip(originals, public_elements, strict=True))
     return [
-        Editor(
+        PassageEditor(
             passage,
             editors.format_editor_title(passage, l10n),
             [editors.build_text_field(original, original.text, l10n) for original in passage.editable_texts],
@@ -56,9 +69,9 @@ def list_editors(tx: Transaction, meeting: Meeting, minutes: Minutes | None, l10
             editors.build_adding_buttons(passage, l10n),
             [*editors.list_language_rows(tx, meeting.id, passage, texts, l10n)],
             [
-                public[original]
+                public_by_original[original]
                 for original in (*passage.editable_texts, *passage.outcomes)
-                if original in public
+                if original in public_by_original
             ],
         )
         for passage in passages

@@ -1,4 +1,9 @@
-"""The page of the minutes: one sheet, on which the secretariat also edits them."""
+"""Builds the page of the minutes: one sheet of text, on which the secretariat also edits them.
+
+Minutes have numbered versions, and two editions: one for members, and a public one without people's names.
+`adapters.web.pages.minutes` selects what the reader gets. This module renders that as a card, and splits the
+card into sections, so that each agenda item can be followed by its editor.
+"""
 
 from __future__ import annotations
 
@@ -27,45 +32,57 @@ from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Divider, Element, Spans, Style, Text, plain
 
-_STATES = {
+_STATE_BADGES = {
     MinutesState.DRAFT: (gettext_noop("Draft"), "soon"),
     MinutesState.CIRCULATED: (gettext_noop("Under review"), "info"),
     MinutesState.AGREED: (gettext_noop("Agreed"), "good"),
     MinutesState.PUBLISHED: (gettext_noop("Published"), "good"),
 }
+"""The label and style of each state's badge."""
 
-_read_stored = lru_cache(1)(minutes_versions.parse_content)
-"""All languages and editions begin with the same text. It is the key, so an erasure in it counts at once."""
+_parse_stored_content = lru_cache(1)(minutes_versions.parse_content)
+"""Parses a version's stored text, and caches the last result, which all languages and editions share.
+
+The text itself is the cache key, so erasing somebody from it takes effect at once.
+"""
 
 
 @dataclass(frozen=True, slots=True)
-class MinutesPage:
-    """The minutes that an address names, as far as the reader may have them."""
+class MinutesSelection:
+    """The version of the minutes that a URL names, and what the reader may see of it."""
 
     meeting: Meeting
     minutes: Minutes
     state: MinutesState
     version: MinutesVersion | None
-    """None for a draft, which follows the facts"""
+    """None for a draft, which is generated from the current data."""
     editions: tuple[Edition, ...]
+    """The editions that the reader may see. The page shows the first."""
     reads_drafts: bool = False
+    """Whether the reader may see drafts, as the chair and the secretariat do."""
 
     @property
-    def address(self) -> str:
+    def path(self) -> str:
         return f"/notes/{self.meeting.id}" + (f"/{self.version.number}" if self.version else "")
 
-    def choose_public_edition(self) -> MinutesPage:
-        """The secretariat reads what would be published, with its unsent corrections."""
+    def choose_public_edition(self) -> MinutesSelection:
+        """Returns the same minutes in the public edition.
+
+        Before publication, the secretariat gets what would be published, including its unsent corrections.
+        """
         version = None if self.reads_drafts and not self.minutes.number else self.version
         return replace(self, version=version, editions=(Edition.PUBLIC,))
 
     def read_content(self, tx: Transaction, l10n: Localizer) -> minutes_versions.Content:
         if self.version:
-            return _read_stored(self.version.content)
+            return _parse_stored_content(self.version.content)
         return preview_content(tx, self.meeting, l10n)
 
-    def gives_content(self, tx: Transaction, l10n: Localizer) -> bool:
-        """Whether the reader may have the bytes that are hashed. Those may say more than the edition."""
+    def can_download_content(self, tx: Transaction, l10n: Localizer) -> bool:
+        """Whether the reader may download the stored text from which the fingerprint is calculated.
+
+        That text can reveal more than the reader's edition does.
+        """
         if self.version is None:
             return False
         content = self.read_content(tx, l10n)
@@ -73,7 +90,7 @@ class MinutesPage:
             return False
         is_published = self.minutes.number and self.version == self.minutes.latest
         if content.corrections and not (self.reads_drafts or is_published):
-            return False  # the drafted words are stored next to their correction
+            return False  # the original text is stored next to its correction
         return select_edition(tx, self.meeting.id, content, self.editions[0], l10n) == content
 
 
@@ -83,75 +100,88 @@ class Section:
 
     heading: Spans = ()
     badge: tuple[str, str] | None = None
+    """The label and style of a badge after the heading."""
     body: list[Element] = field(default_factory=list)
 
     @property
     def item(self) -> str:
+        """The number of the agenda item in the heading, or "" if it has none."""
         return read_item_number(self.heading)
 
 
-def build_sheet(tx: Transaction, wanted: MinutesPage, visit: Audience, url: str) -> Content:
-    """The page is kept for later readers, so it does not hold the texts of the other versions."""
-    l10n = visit.l10n
-    minutes = wanted.minutes
-    edition = wanted.editions[0]
-    content = wanted.read_content(tx, l10n)
-    card = cards.render_edition(tx, minutes, content, wanted.version, edition, l10n, url=url)
+def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience, url: str) -> Content:
+    """Builds the page's content.
+
+    The result is cached for later readers, so it must not hold the texts of the other versions.
+    """
+    l10n = audience.l10n
+    minutes = selection.minutes
+    edition = selection.editions[0]
+    content = selection.read_content(tx, l10n)
+    card = cards.render_edition(tx, minutes, content, selection.version, edition, l10n, url=url)
     sections = list(_split_sections(card.body, l10n))
-    is_present = wanted.version is None or (
-        wanted.version is minutes.latest and wanted.state is not MinutesState.DRAFT
+    is_current = selection.version is None or (
+        selection.version is minutes.latest and selection.state is not MinutesState.DRAFT
     )
-    is_preview = visit.sees and edition is Edition.PUBLIC
-    runs = visit.runs and is_present and not is_preview
-    edits = runs and wanted.meeting.has_begun(tx.now) and can_be_corrected(tx, minutes)
-    editors = list_editors(tx, wanted.meeting, minutes if minutes.versions else None, l10n) if edits else []
-    printed = {section.item for section in sections}
-    has_call = visit.sees and not is_preview and wanted.state is MinutesState.CIRCULATED
-    word, tone = _STATES[wanted.state] if is_present else (gettext_noop("Earlier version"), "")
-    if wanted.version is None and not is_preview:
-        word, tone = _STATES[MinutesState.DRAFT]
+    is_preview = audience.is_confirmed and edition is Edition.PUBLIC
+    can_manage = audience.can_administer and is_current and not is_preview
+    can_edit = can_manage and selection.meeting.has_begun(tx.now) and can_be_corrected(tx, minutes)
+    editors = (
+        list_editors(tx, selection.meeting, minutes if minutes.versions else None, l10n) if can_edit else []
+    )
+    item_numbers = {section.item for section in sections}
+    is_under_review = audience.is_confirmed and not is_preview and selection.state is MinutesState.CIRCULATED
+    badge_label, tone = (
+        _STATE_BADGES[selection.state] if is_current else (gettext_noop("Earlier version"), "")
+    )
+    if selection.version is None and not is_preview:
+        badge_label, tone = _STATE_BADGES[MinutesState.DRAFT]
     return {
-        "meeting": wanted.meeting,
-        "address": wanted.address,
-        "version": wanted.version,
-        "fingerprint": wanted.version and wanted.version.hash,
+        "meeting": selection.meeting,
+        "address": selection.path,
+        "version": selection.version,
+        "fingerprint": selection.version and selection.version.hash,
         "is_published": bool(minutes.number),
         "title": card.title,
         "heading": cards.format_minutes_title(tx, minutes, l10n, has_number=False),
         "number": cards.format_minutes_number(tx, minutes),
         "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(l10n.language))),
-        "badge": (l10n.words(word), tone),
+        "badge": (l10n.words(badge_label), tone),
         "sections": sections,
+        # The template caches its HTML here, for the other readers.
         "rendered": {},
-        "editors": {str(one.passage.number): one for one in editors},
-        "other_editors": [one for one in editors if str(one.passage.number) not in printed],
-        "replaced": render_replaced_part_warnings(content, l10n) if edits else (),
-        "step": find_next_minutes_step(tx, wanted.meeting, l10n) if runs else None,
-        "is_sent": wanted.state is not MinutesState.DRAFT,
-        "comments": cards.render_comments(tx, minutes, l10n) if visit.sees and not is_preview else (),
+        "editors": {str(editor.passage.number): editor for editor in editors},
+        "other_editors": [editor for editor in editors if str(editor.passage.number) not in item_numbers],
+        "replaced": render_replaced_part_warnings(content, l10n) if can_edit else (),
+        "step": find_next_minutes_step(tx, selection.meeting, l10n) if can_manage else None,
+        "is_sent": selection.state is not MinutesState.DRAFT,
+        "comments": cards.render_comments(tx, minutes, l10n)
+        if audience.is_confirmed and not is_preview
+        else (),
         "is_preview": is_preview,
         "shows_codes": shows_verification_codes(tx),
-        "possible_names": list_possible_names(tx, wanted.meeting.id, card.body) if is_preview else (),
-        "call": minutes.calls[-1] if has_call else None,
-        "files": f"{wanted.address}/{edition}.{_choose_language(visit)}",
+        "possible_names": list_possible_names(tx, selection.meeting.id, card.body) if is_preview else (),
+        # The id of the consensus call in which members review the minutes.
+        "call": minutes.calls[-1] if is_under_review else None,
+        "files": f"{selection.path}/{edition}.{_choose_language(audience)}",
     }
 
 
-def _choose_language(visit: Audience) -> str:
-    return visit.l10n.language if visit.l10n.language in visit.languages else visit.languages[0]
+def _choose_language(audience: Audience) -> str:
+    return audience.l10n.language if audience.l10n.language in audience.languages else audience.languages[0]
 
 
 def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Section]:
-    tones = {
-        name_report_state(one, l10n.minutes): "good" if one is ReportState.ON_TRACK else "soon"
-        for one in ReportState
+    tones_by_label = {
+        name_report_state(state, l10n.minutes): "good" if state is ReportState.ON_TRACK else "soon"
+        for state in ReportState
     }
     section = Section()
     for element in body:
         if isinstance(element, Text) and element.style is Style.HEADING:
             yield section
-            section = _begin_section(element.spans, tones)
-        elif isinstance(element, Divider):  # a day begins, after the buttons of the last item
+            section = _begin_section(element.spans, tones_by_label)
+        elif isinstance(element, Divider):  # a new day begins, after the previous item's buttons
             yield section
             section = Section(body=[element])
         else:
@@ -159,7 +189,14 @@ def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Sectio
     yield section
 
 
-def _begin_section(heading: Spans, tones: Mapping[str, str]) -> Section:
-    """The state of a group at the end of a heading becomes a badge."""
+def _begin_section(heading: Spans, tones_by_label: Mapping[str, str]) -> Section:
+    """Starts a section.
+
+    If its heading ends in a report's state, such as “ — On track”, that becomes a badge.
+    """
     title, dash, state = plain(heading).rpartition(" — ")
-    return Section((title,), (state, tones[state])) if dash and state in tones else Section(heading)
+    return (
+        Section((title,), (state, tones_by_label[state]))
+        if dash and state in tones_by_label
+        else Section(heading)
+    )

@@ -1,4 +1,8 @@
-"""Updates with their replies, as the home page, a group's page and an update's own page show them."""
+"""Builds updates with their replies, for the home page, a group's page and an update's own page.
+
+A post is an update as a page shows it. Pages must stay small, so lists are paginated by the estimated size of
+their HTML, which is called the weight. `?before=` in the URL shows only entries with a lower id.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +11,7 @@ from datetime import datetime, timedelta
 
 from adapters.text.times import format_local_day, format_relative_time
 from adapters.web.render import render_prose
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.files import MAX_ATTACHED_FILES
 from bot.domain.groups.updates import Update
@@ -23,66 +27,84 @@ from bot.ports import Transaction
 from bot.views import Element, Link, Prose, Text, plain
 from bot.votes.cards.remarks import render_remark_buttons, render_remark_text
 
-PAGE = 6
-"""Most updates on a page."""
-ROOM = 20_000
-"""Bytes of HTML for the updates of a page, which must stay under 50 KB."""
-AROUND_POST = 2000
-AROUND_REPLY = 350
-"""Bytes for an update's author and buttons, and for a reply's author or one of its buttons."""
-MARKUP = 60
-"""Bytes for the tags of a paragraph, a link or a picture."""
-LATEST_REPLIES = 3
-REPLY_ROOM = 1500
-"""How many replies a list shows below an update, and the bytes of each."""
-RECENT = timedelta(days=7)
-"""Newer posts say how long ago they were written, older ones on which day."""
+MAX_POSTS_PER_PAGE = 6
+MAX_POSTS_BYTES = 20_000
+"""Bytes of HTML for the updates on a page. The whole page must stay under 50 KB."""
+POST_OVERHEAD_BYTES = 2000
+"""For an update's author and buttons."""
+REPLY_OVERHEAD_BYTES = 350
+"""For a reply's author, and again for each of its buttons."""
+MARKUP_BYTES = 60
+"""For the tags of a paragraph, a link or a picture."""
+MAX_LISTED_REPLIES = 3
+"""How many of the latest replies a list shows below an update."""
+MAX_LISTED_REPLY_BYTES = 1500
+RELATIVE_TIME_LIMIT = timedelta(days=7)
+"""Newer posts say how long ago they were written. Older ones show their date."""
 
 
-def read_before(visit: Visit) -> int | None:
-    """The number that the page's address gives; it shows only older things."""
+def read_before_id(visit: Visit) -> int | None:
+    """Returns the id in the URL's `?before=`, or None on the first page."""
     return read_number(visit.query.get("before", "")) or None
 
 
-def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, names_group: bool) -> Content:
-    """The first of `PAGE + 1` updates that fit whole, and the number with which the older ones are found."""
-    updates = [update for update in latest[:PAGE] if update.hidden or update.withdrawn_at is None]
+def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, shows_group: bool) -> Content:
+    """Returns as many of the `latest` updates as fit on a page. Only the first one may be cut.
+
+    Pass one update more than `MAX_POSTS_PER_PAGE`, to show whether there are older ones. "older" is the value
+    of `?before=` for the next page, or 0 if there is none. With `shows_group`, each post names its group.
+    """
+    # A withdrawn update is only listed if it was hidden.
+    updates = [
+        update for update in latest[:MAX_POSTS_PER_PAGE] if update.hidden or update.withdrawn_at is None
+    ]
     replies = tx.remarks.of_updates([update.id for update in updates])
     actor = visit.find_asker(tx)
     posts: list[Content] = []
-    room = ROOM
+    remaining_bytes = MAX_POSTS_BYTES
     for update in updates:
-        content = cards.render_list_entry(tx, update, visit.l10n, HERE)
-        standing = [reply for reply in replies[update.id] if reply.is_visible and update.withdrawn_at is None]
-        below = [
-            describe_reply(tx, update, r, visit, actor, is_listed=True) for r in standing[-LATEST_REPLIES:]
+        content = cards.render_list_entry(tx, update, visit.l10n, RELATIVE_BASE_URL)
+        visible_replies = [
+            reply for reply in replies[update.id] if reply.is_visible and update.withdrawn_at is None
         ]
-        room -= AROUND_POST + sum(reply["weight"] for reply in below)
-        if posts and weigh_html(content) > room:
+        listed_replies = [
+            describe_reply(tx, update, r, visit, actor, is_listed=True)
+            for r in visible_replies[-MAX_LISTED_REPLIES:]
+        ]
+        remaining_bytes -= POST_OVERHEAD_BYTES + sum(reply["weight"] for reply in listed_replies)
+        if posts and estimate_html_bytes(content) > remaining_bytes:
             return {"posts": posts, "older": update.id + 1}
-        shown = fit_content(content, room, weigh_html)
-        room -= weigh_html(content)
-        has_more = update.withdrawn_at is None and (shown != content or update.is_report)
-        post = describe_post(tx, update, visit, actor, names_group=names_group)
-        counted = len(standing) if len(standing) > len(below) else 0
-        posts.append(post | {"content": shown, "has_more": has_more, "replies": below, "count": counted})
-    return {"posts": posts, "older": latest[PAGE].id + 1 if latest[PAGE:] else 0}
+        fitting_content = fit_content(content, remaining_bytes, estimate_html_bytes)
+        remaining_bytes -= estimate_html_bytes(content)
+        has_more = update.withdrawn_at is None and (fitting_content != content or update.is_report)
+        post = describe_post(tx, update, visit, actor, shows_group=shows_group)
+        total_replies = len(visible_replies) if len(visible_replies) > len(listed_replies) else 0
+        posts.append(
+            post
+            | {
+                "content": fitting_content,
+                "has_more": has_more,
+                "replies": listed_replies,
+                "count": total_replies,
+            }
+        )
+    return {"posts": posts, "older": latest[MAX_POSTS_PER_PAGE].id + 1 if latest[MAX_POSTS_PER_PAGE:] else 0}
 
 
 def describe_post(
-    tx: Transaction, update: Update, visit: Visit, actor: Actor, *, names_group: bool
+    tx: Transaction, update: Update, visit: Visit, actor: Actor, *, shows_group: bool
 ) -> Content:
-    """Who has written an update and when, and what the reader can do with it."""
+    """Returns who wrote an update and when, and what the reader can do with it."""
     l10n = visit.l10n
     is_shown = update.withdrawn_at is None
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
-    runs_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
-    is_full = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
-    about = (
+    can_manage_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
+    has_max_files = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
+    details = (
         describe_via(update.via, l10n),
         cards.name_source(tx, update, l10n),
         tx.groups.get(update.group_id).name_in(l10n.language)
-        if names_group and not update.is_announcement
+        if shows_group and not update.is_announcement
         else "",
         format_age(update.posted_at, tx.now, visit),
         l10n.words("edited") if update.version > 1 else "",
@@ -91,46 +113,51 @@ def describe_post(
         "at": update.posted_at,
         "number": update.id,
         "author": tx.people.member(update.member_id).name,
-        "about": " · ".join(filter(None, about)),
+        "about": " · ".join(filter(None, details)),
         "is_shown": is_shown,
         "is_own": is_own and not update.is_publication,
-        "is_full": is_full,
-        "removes_files": is_full,
-        "hides": runs_group and not (is_own or update.is_publication),
+        "is_full": has_max_files,
+        "removes_files": has_max_files,
+        "hides": can_manage_group and not (is_own or update.is_publication),
     }
 
 
 def describe_reply(
     tx: Transaction, update: Update, reply: Remark, visit: Visit, actor: Actor, *, is_listed: bool
 ) -> Content:
-    """A list cuts a long reply, and only has buttons for its author."""
+    """Describes one reply, including its "weight" in bytes.
+
+    `is_listed` is for a list of updates, where a long reply is cut and only its author gets buttons.
+    """
     l10n = visit.l10n
     content: list[Element] = [render_remark_text(reply, l10n)]
-    shown = fit_content(content, REPLY_ROOM, weigh_html) if is_listed else content
+    fitting_content = (
+        fit_content(content, MAX_LISTED_REPLY_BYTES, estimate_html_bytes) if is_listed else content
+    )
     has_buttons = not is_listed or reply.member_id == expect(visit.member).id
     rows = render_remark_buttons(reply, l10n, actor, update.group_id) if has_buttons else ()
     buttons = [button for row in rows for button in row.buttons]
-    about = (format_age(reply.at, tx.now, visit), l10n.words("edited") if reply.edited_at else "")
+    details = (format_age(reply.at, tx.now, visit), l10n.words("edited") if reply.edited_at else "")
     return {
         "author": tx.people.member(reply.member_id).name,
-        "about": " · ".join(filter(None, about)),
-        "content": shown,
-        "is_cut": shown != content,
+        "about": " · ".join(filter(None, details)),
+        "content": fitting_content,
+        "is_cut": fitting_content != content,
         "buttons": buttons,
-        "weight": AROUND_REPLY * (1 + len(buttons)) + weigh_html(shown),
+        "weight": REPLY_OVERHEAD_BYTES * (1 + len(buttons)) + estimate_html_bytes(fitting_content),
     }
 
 
-def weigh_html(content: Iterable[Element]) -> int:
-    """About how many bytes a page needs for the texts among these elements."""
-    return sum(_weigh_text(part) for part in content if isinstance(part, Prose | Text))
+def estimate_html_bytes(content: Iterable[Element]) -> int:
+    """Estimates the bytes of HTML for the texts among these elements."""
+    return sum(_estimate_text_bytes(part) for part in content if isinstance(part, Prose | Text))
 
 
-def _weigh_text(text: Prose | Text) -> int:
+def _estimate_text_bytes(text: Prose | Text) -> int:
     if isinstance(text, Prose):
-        return MARKUP + len(render_prose(text).encode())
-    links = sum(MARKUP + len(span.url) for span in text.spans if isinstance(span, Link))
-    return MARKUP + links + len(plain(text.spans).encode())
+        return MARKUP_BYTES + len(render_prose(text).encode())
+    links = sum(MARKUP_BYTES + len(span.url) for span in text.spans if isinstance(span, Link))
+    return MARKUP_BYTES + links + len(plain(text.spans).encode())
 
 
 def format_age(at: datetime, now: datetime, visit: Visit) -> str:
@@ -139,6 +166,6 @@ def format_age(at: datetime, now: datetime, visit: Visit) -> str:
         return visit.l10n.words("just now")
     return (
         format_relative_time(at, now, language)
-        if now - at < RECENT
+        if now - at < RELATIVE_TIME_LIMIT
         else format_local_day(at, visit.zone, language)
     )

@@ -1,4 +1,8 @@
-"""An open vote as pages show it: the question, the ballot, the turnout and the rules."""
+"""Builds the panel, the content with which pages show an open vote: question, ballot, turnout and rules.
+
+A unit is an entry on a vote's list of voters, usually an organisation. A member votes for a unit with a rank,
+such as delegate or alternate; `voting_as` is that pair. A consensus call has no ballots, only objections.
+"""
 
 from __future__ import annotations
 
@@ -8,8 +12,8 @@ from datetime import timedelta
 from functools import partial
 from itertools import accumulate
 
-from adapters.web.sharing import share
-from adapters.web.visits import HERE, Content, Visit
+from adapters.web.snapshot_cache import build_once
+from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.people.delegations import Rank
 from bot.domain.profiles import Kind
 from bot.domain.votes.drafts import is_secret
@@ -48,57 +52,62 @@ from bot.votes.cards.version_files import render_file_hashes
 from bot.votes.cards.votes import describe_missing_votes
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
 
-SOON = timedelta(days=2)
+URGENCY_WINDOW = timedelta(days=2)
 """A vote is urgent if it closes within this time."""
 
-BALLOT, ROOM = 180, 780
-"""Heights in characters: everything around a question with its buttons, and two screens of a phone."""
+PANEL_BASE_HEIGHT, MAX_PANELS_HEIGHT = 180, 780
+"""Heights, measured in characters: of a panel without its texts, and of two screens of a phone."""
 
 
-def list_panels(tx: Transaction, visit: Visit, most: int | None = None) -> list[Content]:
-    """The open votes, in the order in which they close."""
-    votes = facts.list_open_votes(tx)[:most]
-    panels = (render_or_default(partial(build_panel, tx, vote, visit), None) for vote in votes)
+def list_vote_panels(tx: Transaction, visit: Visit, limit: int | None = None) -> list[Content]:
+    """Returns the panels of the open votes, in the order in which they close. One that fails is left out."""
+    votes = facts.list_open_votes(tx)[:limit]
+    panels = (render_or_default(partial(build_vote_panel, tx, vote, visit), None) for vote in votes)
     return [panel for panel in panels if panel]
 
 
-def build_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    """An open vote for one reader.
+def build_vote_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    """Builds the panel of an open vote for one reader.
 
-    `waiting` means that they still have to vote. `buttons` are their answers, or `form` if a ballot needs
-    more; `fill` is the label of a link to that form. `unit` is the organisation for which they vote, and
-    `stand` its ballot so far.
+    - "waiting" is true if they still have to vote, and "cast" if they have voted.
+    - "buttons" are their possible answers. If a ballot needs more than a button, "form" is its form, and
+      "fill" is the label of a link to it.
+    - "stands" are the elements about their own ballot. "unit" is the first line of these, which says for whom
+      they vote. "stand" is the second, with the ballot so far, or the first if there is only one.
     """
     is_consensus = vote.rule.kind is Kind.CONSENSUS
-    acting = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
-    status = _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, acting, visit)
-    if acting and facts.is_unit_recused(tx, vote, acting[0]):
-        acting = None
-    has_cast = acting is not None and facts.find_own_ballot(tx, vote, *acting) is not None
-    buttons = _list_buttons(tx, vote, visit, has_vote=acting is not None)
-    fill = next((button.label for button in buttons if button.command == "fill"), "")
-    lines = [part.spans for part in status if isinstance(part, Text)] or [()]
-    return share(tx, _describe_vote, vote, visit.anonymous) | {
+    voting_as = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
+    status = (
+        _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, voting_as, visit)
+    )
+    # A unit that has recused itself gets no ballot.
+    if voting_as and facts.is_unit_recused(tx, vote, voting_as[0]):
+        voting_as = None
+    has_cast = voting_as is not None and facts.find_own_ballot(tx, vote, *voting_as) is not None
+    buttons = _list_buttons(tx, vote, visit, can_vote=voting_as is not None)
+    form_link_label = next((button.label for button in buttons if button.command == "fill"), "")
+    status_lines = [part.spans for part in status if isinstance(part, Text)] or [()]
+    return build_once(tx, _describe_vote, vote, visit.anonymous) | {
         "stands": status,
-        "unit": lines[0],
-        "stand": lines[:2][-1],
+        "unit": status_lines[0],
+        "stand": status_lines[:2][-1],
         "buttons": tuple(button for button in buttons if button.command != "fill"),
-        "fill": fill,
-        "form": _build_form(tx, vote, acting, visit) if acting and fill else None,
-        "reason": build_reason_field(visit.l10n) if acting and takes_reasons(vote.rule) else None,
-        "waiting": acting is not None and not has_cast,
+        "fill": form_link_label,
+        "form": _build_form(tx, vote, voting_as, visit) if voting_as and form_link_label else None,
+        "reason": build_reason_field(visit.l10n) if voting_as and takes_reasons(vote.rule) else None,
+        "waiting": voting_as is not None and not has_cast,
         "cast": has_cast,
     }
 
 
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
-    """The part of a panel that is the same for all readers."""
+    """Builds the part of a panel that is the same for all readers."""
     l10n = visit.l10n
-    ends = facts.read_consensus_call(tx, vote).ends_at
+    ends_at = facts.read_consensus_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.count_turnout(vote.id)
-    counts = describe_turnout(tx, vote, l10n)
-    time_left = visit.describe_time_left(ends, tx.now)
+    turnout_texts = describe_turnout(tx, vote, l10n)
+    time_left = visit.describe_time_left(ends_at, tx.now)
     return {
         "number": vote.id,
         "name": name_vote(vote, l10n),
@@ -107,8 +116,8 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "cautions": render_version_warnings(tx, vote, l10n),
         "about": (
             *render_seat_count(tx, vote, l10n),
-            *render_subject(tx, vote, l10n, HERE),
-            *backgrounds.render_full_background(tx, vote, l10n, HERE),
+            *render_subject(tx, vote, l10n, RELATIVE_BASE_URL),
+            *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
             *render_doubts(tx, vote, l10n),
             *render_withdrawn(tx, vote, l10n),
             *render_meeting_close_warning(tx, vote, l10n),
@@ -117,60 +126,63 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "means": join_sentences(describe_voters(tx, vote, l10n), describe_effect(vote.rule, group, l10n)),
         "is_secret": is_secret(vote.rule),
         "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
-        "said": counts["said"],
+        "said": turnout_texts["said"],
         "tally": render_running_tally(tx, vote, l10n),
-        "missing": counts["missing"],
+        "missing": turnout_texts["missing"],
         "until": describe_deadline(vote, l10n, time_left) if closes_when_all_voted(tx, vote) else time_left,
-        "is_ending": ends - tx.now <= CLOSING_NOTICE_PERIOD,
-        "soon": ends - tx.now < SOON,
+        "is_ending": ends_at - tx.now <= CLOSING_NOTICE_PERIOD,
+        "soon": ends_at - tx.now < URGENCY_WINDOW,
         "secrecy": describe_secrecy(vote.rule, l10n),
         "rules": (*_render_rules(vote, turnout, visit), *render_file_hashes(tx, vote, l10n)),
         "typed": format_example_command(vote, l10n),
     }
 
 
-def _build_form(tx: Transaction, vote: Vote, acting: tuple[Unit, Rank], visit: Visit) -> Form:
-    """The form of a ballot, without the introduction that is already on the page."""
-    return replace(ballot_forms.build_ballot_form(tx, [(vote, *acting)], visit.l10n, HERE), intro=())
-
-
-def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
-    """The objections to a consensus call, and the organisation for which the reader may object."""
-    own = consensus.render_right_to_object(tx, vote, visit.member, visit.l10n) if visit.member else ()
-    return (
-        *render_outage_note(tx, vote, visit.l10n),
-        *consensus.render_objections(tx, vote, visit.l10n),
-        *own,
+def _build_form(tx: Transaction, vote: Vote, voting_as: tuple[Unit, Rank], visit: Visit) -> Form:
+    """Builds the ballot's form without its introduction, which is already on the page."""
+    return replace(
+        ballot_forms.build_ballot_form(tx, [(vote, *voting_as)], visit.l10n, RELATIVE_BASE_URL), intro=()
     )
 
 
-def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, has_vote: bool) -> tuple[Button, ...]:
-    """What the reader can do. If that is nothing, a button explains why."""
-    if has_vote:
+def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
+    """Renders the objections to a consensus call, and the organisation for which the reader may object."""
+    own_status = consensus.render_right_to_object(tx, vote, visit.member, visit.l10n) if visit.member else ()
+    return (
+        *render_outage_note(tx, vote, visit.l10n),
+        *consensus.render_objections(tx, vote, visit.l10n),
+        *own_status,
+    )
+
+
+def _list_buttons(tx: Transaction, vote: Vote, visit: Visit, *, can_vote: bool) -> tuple[Button, ...]:
+    """Returns the buttons for what the reader can do. If they can do nothing, one button explains why."""
+    if can_vote:
         return build_ballot_buttons(tx, vote, visit.l10n).buttons
-    why = (visit.l10n.button("Why?", "why", str(vote.id)),)
+    why_button = (visit.l10n.button("Why?", "why", str(vote.id)),)
     if vote.rule.kind is Kind.CONSENSUS and visit.member:
-        return consensus.build_reader_buttons(tx, vote, visit.member, visit.l10n) or why
-    return why
+        return consensus.build_reader_buttons(tx, vote, visit.member, visit.l10n) or why_button
+    return why_button
 
 
 def describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Content:
+    """Returns the turnout as numbers and as a text ("said"). "missing" is a text about the quorum, or ""."""
     turnout = tx.ballots.count_turnout(vote.id)
-    said = l10n.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
+    summary = l10n.words("{cast} of {eligible} have voted", cast=turnout.cast, eligible=turnout.eligible)
     return {
         "cast": turnout.cast,
         "eligible": turnout.eligible,
-        "said": said if turnout.cast else l10n.words("Nobody has voted yet"),
+        "said": summary if turnout.cast else l10n.words("Nobody has voted yet"),
         "missing": plain(describe_missing_votes(vote, turnout, l10n)),
     }
 
 
 def _render_status(
-    tx: Transaction, vote: Vote, acting: tuple[Unit, Rank] | None, visit: Visit
+    tx: Transaction, vote: Vote, voting_as: tuple[Unit, Rank] | None, visit: Visit
 ) -> tuple[Element, ...]:
-    if acting is None or visit.member is None:
+    if voting_as is None or visit.member is None:
         return (visit.l10n.text("You are not on the voter list for this vote.", Style.MUTED),)
-    return render_own_ballot(tx, vote, *acting, visit.member, visit.l10n)
+    return render_own_ballot(tx, vote, *voting_as, visit.member, visit.l10n)
 
 
 def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, ...]:
@@ -182,25 +194,30 @@ def _render_rules(vote: Vote, turnout: Turnout, visit: Visit) -> tuple[Element, 
     )
 
 
-def select_waiting(panels: Sequence[Content], l10n: Localizer) -> Content:
-    """The votes that wait for the reader, and examples to type. `folded` are those that do not fit."""
-    waiting = [panel for panel in panels if panel["waiting"]]
-    room, units = _count_fitting(waiting), {panel["unit"] for panel in waiting}
+def select_pending_votes(panels: Sequence[Content], l10n: Localizer) -> Content:
+    """Returns the panels of the votes in which the reader still has to vote.
+
+    "waiting" are those that fit on the page, and "folded" the rest. "unit" says for whom the reader votes, if
+    that is the same in all of them. "typed" are examples of commands to type.
+    """
+    pending = [panel for panel in panels if panel["waiting"]]
+    fitting_count, units = _count_fitting(pending), {panel["unit"] for panel in pending}
     return {
         "unit": units.pop() if len(units) == 1 else (),
-        "waiting": waiting[:room],
-        "folded": waiting[room:],
+        "waiting": pending[:fitting_count],
+        "folded": pending[fitting_count:],
         "typed": (*(panel["typed"] for panel in panels[:1]), l10n.name("verb", "help")),
     }
 
 
-def _count_fitting(waiting: Sequence[Content]) -> int:
-    """How many ballots fit on the page, at least one."""
+def _count_fitting(panels: Sequence[Content]) -> int:
+    """Returns how many of the panels fit on the page, at least one."""
     heights = accumulate(
-        BALLOT + len(plain(panel["question"])) + _count_characters(panel["about"]) for panel in waiting
+        PANEL_BASE_HEIGHT + len(plain(panel["question"])) + _count_characters(panel["about"])
+        for panel in panels
     )
-    return max(1, sum(height <= ROOM for height in heights))
+    return max(1, sum(height <= MAX_PANELS_HEIGHT for height in heights))
 
 
-def _count_characters(about: Iterable[Element]) -> int:
-    return sum(len(plain(part.spans)) for part in about if isinstance(part, Text))
+def _count_characters(elements: Iterable[Element]) -> int:
+    return sum(len(plain(part.spans)) for part in elements if isinstance(part, Text))

@@ -16,7 +16,7 @@ from adapters.program.doctor import diagnose
 from adapters.program.library_checks import LAZY_LIBRARIES
 from adapters.program.settings import Settings
 from adapters.text import prose
-from adapters.web.pages.screen import draw_qr_code
+from adapters.web.pages.screen import render_qr_code
 from tests.rigs.server import INHERITED, ROOT
 
 ENTRY_POINTS = {
@@ -43,7 +43,7 @@ def test_a_library_whose_interface_has_changed_is_named(
     def reject(*arguments: object, **keywords: object) -> None:
         raise TypeError("unexpected argument")
 
-    for cached in (prose._load_linkify, draw_qr_code):
+    for cached in (prose._load_linkify, render_qr_code):
         cached.cache_clear()
     monkeypatch.setattr(ENTRY_POINTS[library], reject)
 

@@ -73,8 +73,8 @@ def prepared_site(request: pytest.FixtureRequest, story: Path) -> Iterator[Websi
 def api_site(request: pytest.FixtureRequest) -> Iterator[Website]:
     """The prepared site, without rate limits for its API."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(routes, "TOKEN", UNLIMITED)
-        patch.setattr(routes, "ADDRESS", UNLIMITED)
+        patch.setattr(routes, "TOKEN_RATE_LIMIT", UNLIMITED)
+        patch.setattr(routes, "IP_RATE_LIMIT", UNLIMITED)
         yield request.getfixturevalue("prepared_site")  # a site reads the limits when it starts
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from adapters.text.catalogues import load_localizers
-from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.render import HiddenFields, Reader, Renderer
 from adapters.web.templating import make_environment
 from bot.views import Card, Element, Form
 from tests.adapters.web.rig import Elements
@@ -17,7 +17,7 @@ CLOSES = datetime(2027, 5, 14, 15, 0, tzinfo=UTC)
 
 def written(view: Card | Form, zone: str = "America/Panama", root: str = "") -> Elements:
     renderer = Renderer(
-        ENVIRONMENT, Reader(ENGLISH, zone, CLOSES), Keys("the-token", "0123456789abcdef"), root
+        ENVIRONMENT, Reader(ENGLISH, zone, CLOSES), HiddenFields("the-token", "0123456789abcdef"), root
     )
     return Elements(renderer.view(view))
 

@@ -284,7 +284,7 @@ def test_reading_writes_nothing_but_the_day_of_a_tokens_last_use(site: Website) 
 
 
 def test_too_many_questions_are_told_when_to_come_back(story: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(routes, "TOKEN", Rate(burst=3, per_second=0.01))
+    monkeypatch.setattr(routes, "TOKEN_RATE_LIMIT", Rate(burst=3, per_second=0.01))
     with website(story) as site:
         site.run(prepare_site)
         assert [get(site, "groups").status for _ in range(4)] == [200, 200, 200, 429]

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser
 
-from adapters.web.pages.decisions import AT_ONCE
+from adapters.web.pages.decisions import RESULTS_PER_PAGE
 from bot.domain.meetings.decisions import EntryKind
 from bot.ports import Transaction
 from tests.adapters.web.browsers import context, signed_in
@@ -84,7 +84,7 @@ def test_older_ones_are_a_press_away(prepared_site: Website) -> None:
     (older,) = [a["href"] for a in first.elements.of("a") if "page=2" in a["href"]]
     second = ana.get(older)
 
-    assert len(links(first)) >= AT_ONCE
+    assert len(links(first)) >= RESULTS_PER_PAGE
     assert not {*links(first)} & {*links(second)} - {"/votes/1"}
     assert "Older" in second.text
     assert "Older" not in ana.get("/decisions?when=2026&page=4").text

@@ -206,8 +206,8 @@ def test_who_is_recorded_is_told_so_though_the_rest_of_the_page_fails(
     def fail(*_: object) -> None:
         raise error
 
-    monkeypatch.setattr("adapters.web.retrying.LONGEST", 0)
-    monkeypatch.setattr("adapters.web.pages.answer.list_panels", fail)
+    monkeypatch.setattr("adapters.web.retrying.RETRY_TIMEOUT_SECONDS", 0)
+    monkeypatch.setattr("adapters.web.pages.answer.list_vote_panels", fail)
     page = ana.post("/chat", fields)
 
     assert page.status == 200
@@ -229,7 +229,7 @@ def test_a_page_waits_for_a_busy_moment_and_asks_to_come_again_after_a_long_one(
 
     monkeypatch.setattr("bot.service.dispatch.Dispatcher.__call__", answered)
     with monkeypatch.context() as patched:
-        patched.setattr("adapters.web.retrying.LONGEST", 0)
+        patched.setattr("adapters.web.retrying.RETRY_TIMEOUT_SECONDS", 0)
         refused = ana.post("/chat", fields)
     busy += [Overloaded, Overloaded]
     page = ana.post("/chat", fields)

@@ -8,14 +8,14 @@ import pytest
 from starlette.requests import Request
 
 from adapters.web.site import Site
-from adapters.web.visits import own_path
+from adapters.web.visits import sanitise_path
 
 
 class Elsewhere:
     """All that a redirect needs of a site."""
 
     root = "/plenary"
-    path = Site.path
+    get_path = Site.get_path
     redirect = Site.redirect
 
 
@@ -38,4 +38,4 @@ def test_a_link_that_is_opened_while_signed_out_is_remembered() -> None:
 
 @pytest.mark.parametrize("path", ["//evil.test", "https://evil.test", "/\\evil.test", "/a b", "/a#b", "a"])
 def test_no_link_leads_to_another_site(path: str) -> None:
-    assert own_path(path) == ""
+    assert sanitise_path(path) == ""

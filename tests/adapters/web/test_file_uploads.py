@@ -143,7 +143,9 @@ def test_a_file_that_is_sent_again_is_attached_once(file_site: Website, author: 
     body = write_form(author, {"guide.pdf": make_pdf(), "copy.pdf": make_pdf(), "tents.jpg": make_jpeg()})
 
     with ThreadPoolExecutor() as pool:
-        pages = list(pool.map(lambda _: send_form(author, "update-8", body), range(uploads.AT_ONCE)))
+        pages = list(
+            pool.map(lambda _: send_form(author, "update-8", body), range(uploads.MAX_UPLOADS_PER_MEMBER))
+        )
     pages.append(send_form(author, "update-8", body))
 
     (first,) = [page for page in pages if "2 files added Files saved: guide.pdf, tents.jpg." in page.text]
@@ -230,7 +232,7 @@ def test_a_form_from_elsewhere_is_refused(file_site: Website, author: Browser) -
 
 def test_a_malformed_form_gets_a_message_and_leaves_nothing(file_site: Website, author: Browser) -> None:
     body = write_form(author, {"guide.pdf": make_pdf(), "second.pdf": make_pdf("Second")})
-    many = write_form(author, {f"{n}.mp4": b"" for n in range(multipart_body.MOST_PARTS)})
+    many = write_form(author, {f"{n}.mp4": b"" for n in range(multipart_body.MAX_PARTS)})
 
     for broken in (body[:-40], body.replace(b'Disposition: form-data; name="file"', b"\0"), many, b""):
         assert send_form(author, "update-8", broken).status == 400
@@ -287,9 +289,9 @@ def test_a_refusal_at_the_end_of_an_upload_names_the_files_and_leaves_nothing(
 def test_a_member_has_only_a_few_uploads_in_progress(file_site: Website, author: Browser) -> None:
     body = write_form(author, {"guide.pdf": make_pdf(size=100 * KILOBYTE)})
     with ExitStack() as stack:
-        for _ in range(uploads.AT_ONCE):
+        for _ in range(uploads.MAX_UPLOADS_PER_MEMBER):
             stack.enter_context(begin_upload(author, "update-8", len(body))).send(body[:-1000])
-        until(lambda: len(list_names(file_site)) == uploads.AT_ONCE)
+        until(lambda: len(list_names(file_site)) == uploads.MAX_UPLOADS_PER_MEMBER)
 
         assert "too many uploads in progress" in send_form(author, "update-8", body).text
         assert (

@@ -9,14 +9,14 @@ from hypothesis import strategies as st
 from adapters.chat.asgi import RequestRejected
 from adapters.text.catalogues import load_localizers
 from adapters.web.forms import parse_form
-from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.render import HiddenFields, Reader, Renderer
 from adapters.web.templating import make_environment
 from bot.requests import Args
 from bot.views import Form, Ranking, Several
 from tests.scenarios.pages import Page
 
 PAGE = Renderer(
-    make_environment(), Reader(load_localizers()("en"), "UTC"), Keys("token", "0123456789abcdef"), ""
+    make_environment(), Reader(load_localizers()("en"), "UTC"), HiddenFields("token", "0123456789abcdef"), ""
 )
 VALUES = st.lists(
     st.text(st.characters(exclude_categories=["C"], exclude_characters=","), min_size=1, max_size=6),

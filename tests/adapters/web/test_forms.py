@@ -166,7 +166,7 @@ def test_what_was_written_when_the_session_had_ended_comes_back(site: Website) -
     assert 'value="training" selected' in page.html
     sent_at_last = other.post(again.action, again.fields | {"field-group": "training"})
     assert "Posted to" in sent_at_last.text
-    assert unsent_forms.COOKIE not in other.cookies
+    assert unsent_forms.COOKIE_NAME not in other.cookies
     assert site.run(lambda tx: tx.updates.list_latest(None, 1)[0].text) == text
 
 
@@ -233,7 +233,7 @@ def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None
     text = "".join(chr(0x4E00 + (7919 * at) % 20000) for at in range(3000))
     visitor.post("/chat", {"text": text})
 
-    assert len(visitor.cookies[unsent_forms.COOKIE]) <= unsent_forms.LARGEST
+    assert len(visitor.cookies[unsent_forms.COOKIE_NAME]) <= unsent_forms.MAX_COOKIE_LENGTH
     enter = visitor.get(f"/sign-in?code={site.code('Ana Reyes')}").form("code")
     page = visitor.post(enter.action, enter.fields)
     kept = page.form("text").fields["text"]
@@ -248,7 +248,7 @@ def test_a_made_up_draft_is_nothing(site: Website) -> None:
     ]
     for made_up in ("x", "e30=", "eJwDAAAAAAE=", "a" * 3000, *packed):
         ana = site.member("Ana Reyes")
-        ana.cookies[unsent_forms.COOKIE] = made_up
+        ana.cookies[unsent_forms.COOKIE_NAME] = made_up
         assert "to do" in ana.get("/chat").text
 
 
@@ -296,10 +296,12 @@ def test_an_overtaken_form_keeps_its_text_and_offers_the_other_version(
 
     ingrid = site.member("Ingrid Solberg")
     first = ingrid.says("action")
-    carry_out = submissions.carry_out
+    carry_out = submissions.run_and_respond
     with monkeypatch.context() as patch:
         patch.setattr(
-            submissions, "carry_out", lambda ours, *rest: carry_out(replace(ours, dispatch=overtake), *rest)
+            submissions,
+            "run_and_respond",
+            lambda ours, *rest: carry_out(replace(ours, dispatch=overtake), *rest),
         )
         page = ingrid.fills(first, "text", text="Mine")
 

@@ -130,7 +130,7 @@ def test_everybody_gets_the_page_that_they_would_get_alone(
 ) -> None:
     built: dict[object, Any] = {}
     seen_keys: set[str] = set()
-    build_page = briefing._build_page
+    build_page = briefing._build_shared_content
 
     def build_as_if_at_once(tx: Transaction, *args: Any) -> Any:
         return built.setdefault(args, build_page(tx, *args))
@@ -146,7 +146,7 @@ def test_everybody_gets_the_page_that_they_would_get_alone(
         seen_keys.update(keys)
         return KEY.sub("", html)
 
-    monkeypatch.setattr(briefing, "_build_page", build_as_if_at_once)
+    monkeypatch.setattr(briefing, "_build_shared_content", build_as_if_at_once)
     meeting, _ = site.run(add_meeting)
     site.run(add_readers)
     if is_published:
@@ -160,6 +160,6 @@ def test_everybody_gets_the_page_that_they_would_get_alone(
 
     for browser, path, page in together:
         built.clear()
-        minutes_sheet._read_stored.cache_clear()
+        minutes_sheet._parse_stored_content.cache_clear()
         site.run(lambda tx: tx.log.append("noted", "meeting:1", {}))
         assert show(browser, path) == page

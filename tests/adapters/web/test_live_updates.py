@@ -17,7 +17,7 @@ import pytest
 
 from adapters.chat.asgi import RequestRejected
 from adapters.web import live_updates, session
-from adapters.web.live_updates import MOST_EACH, Hub
+from adapters.web.live_updates import MAX_OPEN_PAGES_PER_PERSON, PageHub
 from adapters.web.pages import meeting
 from tests.adapters.web.rig import NUMBER, PAGE, SECRETARY, Browser, Elements, Page, Website, events
 from tests.rigs.finding import find_in
@@ -77,8 +77,8 @@ Follow = Callable[[Browser, str], Stream]
 @pytest.fixture
 def follow(hall: Website, monkeypatch: pytest.MonkeyPatch) -> Iterator[Follow]:
     """Opens a page and its stream, and reads the first update. Only an event starts a round."""
-    monkeypatch.setattr(live_updates, "PAUSE", 0.01)
-    monkeypatch.setattr(live_updates, "HEARTBEAT", 3600)
+    monkeypatch.setattr(live_updates, "MIN_PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr(live_updates, "HEARTBEAT_SECONDS", 3600)
     begin_minute(hall)
     hall.member(CHAIR).says("item 1 now")
     hall.wait(hall.jobs.tick())
@@ -249,17 +249,17 @@ def _open_pages(site: Website, many: int) -> None:
 
 
 def test_one_person_may_open_so_many_pages() -> None:
-    hub = Hub(most=MOST_EACH + 1)
-    with _opened(hub, "ana", MOST_EACH):
+    hub = PageHub(max_pages=MAX_OPEN_PAGES_PER_PERSON + 1)
+    with _opened(hub, "ana", MAX_OPEN_PAGES_PER_PERSON):
         with pytest.raises(RequestRejected):
-            hub.admit("ana")
-        hub.admit("grace")
+            hub.check_capacity("ana")
+        hub.check_capacity("grace")
         with hub.register("grace"), pytest.raises(RequestRejected):
-            hub.admit("peter")
-    hub.admit("ana")
+            hub.check_capacity("peter")
+    hub.check_capacity("ana")
 
 
-def _opened(hub: Hub, person: str, many: int) -> ExitStack:
+def _opened(hub: PageHub, person: str, many: int) -> ExitStack:
     stack = ExitStack()
     for _ in range(many):
         stack.enter_context(hub.register(person))

@@ -18,8 +18,8 @@ import pytest
 
 from adapters.formats.documents import Document, workshop, write_document
 from adapters.formats.documents.workshop import NotReady, Order, Workshop, make_order
-from adapters.web.parts.minutes_sheet import MinutesPage
-from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.parts.minutes_sheet import MinutesSelection
+from adapters.web.render import HiddenFields, Reader, Renderer
 from adapters.web.slow_lane import SlowLane
 from adapters.web.templating import make_environment
 from bot.domain.expecting import expect
@@ -201,7 +201,7 @@ def test_a_process_that_fails_or_hangs_leads_to_a_page_that_says_so(site: Websit
 
 def test_a_page_leaves_the_memory_without_a_garbage_collection(site: Website) -> None:
     def list_kept() -> list[object]:
-        return [one for one in gc.get_objects() if type(one) in (Briefing, MinutesPage)]
+        return [one for one in gc.get_objects() if type(one) in (Briefing, MinutesSelection)]
 
     address, _, _ = add_draft(site)
     secretary = site.member(SECRETARY)
@@ -223,8 +223,8 @@ def test_readers_share_a_text_only_within_their_time_zone_and_without_buttons() 
     rendered: dict[Hashable, str] = {}
 
     def share(zone: str, token: str) -> str:
-        html = Renderer(make_environment(), Reader(l10n, zone), Keys(token, "n"), "")
-        return html.share(rendered, "text", lambda: html.elements(body))
+        html = Renderer(make_environment(), Reader(l10n, zone), HiddenFields(token, "n"), "")
+        return html.render_once(rendered, "text", lambda: html.elements(body))
 
     first = share("Asia/Bangkok", "first-token")
 
@@ -240,11 +240,11 @@ def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
     rendered: dict[Hashable, str] = {}
     for zone, hour in (("Asia/Bangkok", "17:00"), ("America/Panama", "05:00")):
         html = Renderer(make_environment(), Reader(l10n, zone), None, "")
-        inner = partial(html.share, rendered, "inner", partial(html.elements, (text,)))
+        inner = partial(html.render_once, rendered, "inner", partial(html.elements, (text,)))
         inner()
 
-        assert hour in html.share(rendered, "outer", inner)
-        assert html.share(rendered, "timeless", partial(str, zone)) == "Asia/Bangkok"
+        assert hour in html.render_once(rendered, "outer", inner)
+        assert html.render_once(rendered, "timeless", partial(str, zone)) == "Asia/Bangkok"
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")

@@ -12,7 +12,7 @@ from urllib.parse import unquote
 import docx
 import pytest
 
-from adapters.web.downloads import attach_file, name_file
+from adapters.web.downloads import build_download_response, build_file_name
 from bot.domain.expecting import expect
 from bot.domain.meetings.agenda import ItemKind
 from bot.domain.meetings.decisions import EntryKind
@@ -93,7 +93,9 @@ def test_members_read_the_note_with_names_and_download_both_editions(site: Websi
     ],
 )
 def test_any_title_gives_a_safe_name_for_a_file(title: str, simple: str, whole: str) -> None:
-    header = attach_file(b"", "application/pdf", name_file(title, "v1.pdf")).headers["content-disposition"]
+    header = build_download_response(b"", "application/pdf", build_file_name(title, "v1.pdf")).headers[
+        "content-disposition"
+    ]
 
     first, _, second = header.partition("; filename*=UTF-8''")
     assert (first, unquote(second)) == (f'attachment; filename="{simple}"', whole)

@@ -8,7 +8,7 @@ import pytest
 
 import store.organisations
 import store.people
-from adapters.web.pages.people import PER_PAGE
+from adapters.web.pages.people import ENTRIES_PER_PAGE
 from bot.domain.community import OrganisationRow
 from bot.domain.people.organisations import Organisation, UnlistedReason
 from bot.domain.people.people import Member
@@ -67,8 +67,8 @@ def test_a_long_list_has_pages_that_stay_small(site: Website) -> None:
     following = next(link["href"] for link in first.elements.of("a") if "after=" in link["href"])
 
     assert len(first.html.encode()) < 50_000
-    assert f"Zebra {PER_PAGE:03}" not in first.text
-    assert f"Zebra {PER_PAGE:03}" in member.get(following).text
+    assert f"Zebra {ENTRIES_PER_PAGE:03}" not in first.text
+    assert f"Zebra {ENTRIES_PER_PAGE:03}" in member.get(following).text
     assert member.get("/people?after=x&q=%00").status == 200
 
 
@@ -84,7 +84,7 @@ def test_a_page_reads_about_as_many_rows_as_it_shows(
         monkeypatch.setattr(module, kind.__name__, partial(_count_and_build, built, kind))
 
     assert "Zebra" in member.get(path).text
-    assert 0 < len(built) < 4 * PER_PAGE
+    assert 0 < len(built) < 4 * ENTRIES_PER_PAGE
 
 
 def _count_and_build(built: list[object], kind: type, *values: object, **named: object) -> object:

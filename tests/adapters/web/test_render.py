@@ -10,7 +10,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from adapters.text.times import format_local_time
-from adapters.web.render import Keys, Reader, Renderer
+from adapters.web.render import HiddenFields, Reader, Renderer
 from bot.views import (
     Actions,
     Button,
@@ -181,8 +181,10 @@ def test_rare_inputs_are_folded_until_one_is_wrong(
     folded: tuple[str, ...], wrong: dict[str, str], folds: list[dict[str, str]]
 ) -> None:
     inputs = (Line("a", "Title"), *(Line(f"b{n}", f"Detail {n}", optional=True) for n in range(3)))
-    renderer = Renderer(ENVIRONMENT, Reader(ENGLISH, "UTC"), Keys("the-token", "once"), "")
-    page = Elements(renderer.form(Form("Plan", "meeting", inputs, "Send", "en", folded=folded), wrong=wrong))
+    renderer = Renderer(ENVIRONMENT, Reader(ENGLISH, "UTC"), HiddenFields("the-token", "once"), "")
+    page = Elements(
+        renderer.form(Form("Plan", "meeting", inputs, "Send", "en", folded=folded), input_errors=wrong)
+    )
 
     assert page.of("details") == folds
 

@@ -1,0 +1,29 @@
+"""Caches values per database snapshot, so that pages rendered from the same snapshot share the work.
+
+A snapshot is a read-only transaction. One round of live updates renders all open pages from a single one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Hashable
+from typing import Any, Concatenate, ParamSpec, TypeVar
+from weakref import WeakKeyDictionary
+
+from bot.ports import Transaction
+
+P = ParamSpec("P")
+T = TypeVar("T")
+
+_CACHES: WeakKeyDictionary[Transaction, dict[Hashable, Any]] = WeakKeyDictionary()
+
+
+def build_once(
+    tx: Transaction, build: Callable[Concatenate[Transaction, P], T], *args: P.args, **kwargs: P.kwargs
+) -> T:
+    """Returns `build(tx, …)`. On a snapshot, it is built once for equal arguments, so do not mutate it."""
+    cache = _CACHES.setdefault(tx, {}) if tx.is_snapshot else {}
+    key = (build, args, *kwargs.items())
+    if key not in cache:
+        cache[key] = build(tx, *args, **kwargs)
+    value: T = cache[key]
+    return value
