@@ -1,4 +1,9 @@
-"""Cards as mail, in plain text and HTML. Buttons become links to a page that asks for confirmation."""
+"""Renders a card as an email, in plain text and in HTML.
+
+Buttons become links to a web page that asks for confirmation. A card's body consists of elements, such as
+paragraphs and tables, and their text consists of spans, such as links and times. The HTML comes from the
+macros in the template `mail.html`.
+"""
 
 from __future__ import annotations
 
@@ -23,12 +28,12 @@ from bot import views
 from bot.phrases import Localizers
 from bot.ports.messenger import Envelope
 
-LONGEST_SUBJECT = 200
-_IN_FOOTER = ("why", "fewer")
-"""Buttons whose job the footer of every mail does."""
-_PLAIN = Envelope()
-_ADDRESS = re.compile(r"https?://[^\s<>\"\\]+")
-_PROSE = HtmlAttributes(
+MAX_SUBJECT_LENGTH = 200
+_FOOTER_COMMANDS = ("why", "fewer")
+"""The commands of buttons that are left out, because the footer of every email does their job."""
+_EMPTY_ENVELOPE = Envelope()
+_WEB_URL = re.compile(r"https?://[^\s<>\"\\]+")
+_PROSE_ATTRIBUTES = HtmlAttributes(
     heading=' style="margin-bottom:4px"',
     box=' style="list-style-type:none;margin-left:-1.15em"',
     frame=' style="margin:12px 0;overflow-x:auto;overflow-wrap:normal"',
@@ -36,111 +41,129 @@ _PROSE = HtmlAttributes(
     cell=' align="left"',
     figure=' align="right"',
 )
+"""The inline styles for a member's formatted text."""
 
 
 @dataclass(frozen=True, slots=True)
-class Mail:
+class RenderedEmail:
     subject: str
     text: str
     html: str
 
 
 @dataclass(frozen=True, slots=True)
-class Writer:
-    """Writes cards for readers in a time zone. `url` is the address of our web pages."""
+class EmailRenderer:
+    """Renders cards for a reader in the time zone `zone`. `url` is the base URL of Plenary's web pages."""
 
     localizers: Localizers
     url: str
     zone: str
     proof: str = ""
-    """lets the reader ask for fewer mails or none without signing in"""
+    """A signed token that lets the reader ask for fewer emails or none without signing in; may be empty."""
 
-    def write_mail(self, card: views.Card, envelope: Envelope = _PLAIN) -> Mail:
-        """Writes a card. The footer says why it came, and has the buttons that few people need."""
+    def render_email(self, card: views.Card, envelope: Envelope = _EMPTY_ENVELOPE) -> RenderedEmail:
+        """Renders a card.
+
+        The footer says why the email was sent, and has the buttons that few people need.
+        """
         l10n = self.localizers(card.language)
-        body = [part for part in map(_keep_usual_buttons, card.body) if part]
-        rare = [button for button in card.buttons if _is_rare(button) and button.command not in _IN_FOOTER]
-        links = [(button.label, self._write_link(button)) for button in rare]
+        body = [part for part in map(_drop_rare_buttons, card.body) if part]
+        rare_buttons = [
+            button
+            for button in card.buttons
+            if _is_rarely_used(button) and button.command not in _FOOTER_COMMANDS
+        ]
+        links = [(button.label, self._build_button_url(button)) for button in rare_buttons]
         if not envelope.is_private:
-            links.append((l10n.words("Receive fewer emails"), self._fewer_link))
+            links.append((l10n.words("Receive fewer emails"), self._fewer_emails_url))
             links.append((l10n.words("All messages"), f"{self.url}/messages"))
         if self.proof:
-            links.append((l10n.words("Stop all emails"), self.stop_link))
-        reasons = [self._write_plain(reason.spans, reason.language) for reason in envelope.reasons]
+            links.append((l10n.words("Stop all emails"), self.unsubscribe_url))
+        reasons = [self._format_spans(reason.spans, reason.language) for reason in envelope.reasons]
         colon = l10n.words(": ")
-        foot = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
-        is_headed = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
-        blocks = (block for element in body for block in self._write_text(element))
-        text = "\n\n".join(filter(None, ("" if is_headed else isolate_rtl_names(card.title), *blocks, foot)))
+        footer = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
+        # A card that begins with a heading uses its title only as the subject.
+        has_heading = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
+        blocks = (block for element in body for block in self._render_text(element))
+        text = "\n\n".join(
+            filter(None, ("" if has_heading else isolate_rtl_names(card.title), *blocks, footer))
+        )
         html = _load_macros().mail(
             title=card.title,
-            is_headed=is_headed,
+            is_headed=has_heading,
             lang=card.language,
             community=envelope.community,
-            body=[self._write_html(element) for element in body],
+            body=[self._render_html(element) for element in body],
             reasons=[self._render_spans(reason.spans, reason.language) for reason in envelope.reasons],
             links=links,
         )
-        return Mail(self._write_subject(card, envelope), f"{text}\n", html)
+        return RenderedEmail(self._format_subject(card, envelope), f"{text}\n", html)
 
-    def _write_subject(self, card: views.Card, envelope: Envelope) -> str:
-        """The title. A mail with several parts also names the second one, and counts the others.
+    def _format_subject(self, card: views.Card, envelope: Envelope) -> str:
+        """Returns the card's title. An email with several parts also names the second, and counts the others.
 
-        Outlook names an appointment after the subject of its invitation, and again with every update.
+        An invitation gets the title of its event instead, because Outlook names the appointment after the
+        subject, and does so again with every update.
         """
         if envelope.invitation and not envelope.invitation.event.cancelled:
-            return shorten_title(envelope.invitation.event.title, LONGEST_SUBJECT)
-        parts = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
-        named = (*parts[:1], *self.localizers(card.language).count_more(len(parts) - 1))
-        titles = [card.title, *(views.plain(part.spans) for part in named)]
-        return " · ".join(shorten_title(title, LONGEST_SUBJECT // len(titles)) for title in titles)
+            return shorten_title(envelope.invitation.event.title, MAX_SUBJECT_LENGTH)
+        # Each part after the first begins with a divider and a heading.
+        headings = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
+        additions = (*headings[:1], *self.localizers(card.language).count_more(len(headings) - 1))
+        titles = [card.title, *(views.plain(part.spans) for part in additions)]
+        return " · ".join(shorten_title(title, MAX_SUBJECT_LENGTH // len(titles)) for title in titles)
 
     @property
-    def _fewer_link(self) -> str:
+    def _fewer_emails_url(self) -> str:
         return f"{self.url}/chat?fewer={self.proof or 'mails'}"
 
     @property
-    def stop_link(self) -> str:
-        return f"{self.url}/mails?reader={self.proof}" if self.proof else self._fewer_link
+    def unsubscribe_url(self) -> str:
+        """The page that stops all emails. Without a `proof`, it is the page for receiving fewer."""
+        return f"{self.url}/mails?reader={self.proof}" if self.proof else self._fewer_emails_url
 
-    def _write_text(self, element: views.Element) -> Iterator[str]:
+    def _render_text(self, element: views.Element) -> Iterator[str]:
+        """Yields the plain-text paragraphs of an element."""
         match element:
             case views.Text(spans=spans, language=language):
-                yield self._write_plain(spans, language)
+                yield self._format_spans(spans, language)
             case views.Prose():
                 yield format_plain_text(element.lines)
             case views.Fields(pairs=pairs, language=language):
                 colon = self._get_colon(language)
-                yield "\n".join(self._write_plain((label, colon, *value), language) for label, value in pairs)
+                yield "\n".join(
+                    self._format_spans((label, colon, *value), language) for label, value in pairs
+                )
             case views.Table(header=header, rows=rows, language=language):
                 lines = ([span for cell in row for span in (" · ", *cell)] for row in rows)
-                written = (self._write_plain(tuple(line[1:]), language) for line in lines)
-                yield "\n".join((" · ".join(header), *written))
+                row_texts = (self._format_spans(tuple(line[1:]), language) for line in lines)
+                yield "\n".join((" · ".join(header), *row_texts))
             case views.Chart(title=title, bars=bars, language=language):
                 colon = self._get_colon(language)
                 yield "\n".join(
-                    (title, *(self._write_plain((label, f"{colon}{n}"), "") for label, n in bars))
+                    (title, *(self._format_spans((label, f"{colon}{n}"), "") for label, n in bars))
                 )
             case views.OptionRows():
-                for part in self._simplify(element):
-                    yield from self._write_text(part)
+                for part in self._expand_options(element):
+                    yield from self._render_text(part)
             case views.Divider():
                 yield "* * *"
             case views.Actions(buttons=buttons):
                 yield "\n".join(
-                    f"{b.label} <{b.url}>" if b.url else f"{b.label}:\n{self._write_link(b)}" for b in buttons
+                    f"{b.label} <{b.url}>" if b.url else f"{b.label}:\n{self._build_button_url(b)}"
+                    for b in buttons
                 )
             case _:
                 assert_never(element)
 
-    def _write_html(self, element: views.Element) -> str:
+    def _render_html(self, element: views.Element) -> str:
         macros: Any = _load_macros()
         match element:
             case views.Text(spans=spans, language=language, style=style):
-                name = macros.heading if style is views.Style.HEADING else macros.paragraph
-                return str(name(self._render_spans(spans, language), style.value, language))
+                macro = macros.heading if style is views.Style.HEADING else macros.paragraph
+                return str(macro(self._render_spans(spans, language), style.value, language))
             case views.Prose():
-                return render_prose_html(element.lines, _PROSE)
+                return render_prose_html(element.lines, _PROSE_ATTRIBUTES)
             case views.Fields(pairs=pairs, language=language):
                 rows = [(label, self._render_spans(value, language)) for label, value in pairs]
                 return str(macros.fields(rows, language))
@@ -150,17 +173,22 @@ class Writer:
             case views.Chart(title=title, bars=bars, language=language):
                 return str(macros.chart(title, bars, language, self._get_colon(language)))
             case views.OptionRows():
-                return "".join(map(self._write_html, self._simplify(element)))
+                return "".join(map(self._render_html, self._expand_options(element)))
             case views.Divider():
                 return str(macros.divider())
             case views.Actions(buttons=buttons):
-                links = [(b.label, self._write_link(b), b.style is views.Style.PRIMARY) for b in buttons]
+                links = [
+                    (b.label, self._build_button_url(b), b.style is views.Style.PRIMARY) for b in buttons
+                ]
                 return str(macros.actions(links))
             case _:
                 assert_never(element)
 
-    def _simplify(self, options: views.OptionRows) -> Iterator[views.Element]:
-        """A line for each option, and then the links. A link that names its option needs no line."""
+    def _expand_options(self, options: views.OptionRows) -> Iterator[views.Element]:
+        """Yields a line for each option, and then the buttons.
+
+        An option without figures needs no line if it has a button, because the button names it.
+        """
         colon = self._get_colon(options.language)
         for row in options.rows:
             if row.figures or not row.button:
@@ -168,8 +196,8 @@ class Writer:
         if options.buttons:
             yield views.Actions(options.buttons)
 
-    def _write_link(self, button: views.Button) -> str:
-        """The page that a button opens, or the one that shows what it would do and asks for confirmation."""
+    def _build_button_url(self, button: views.Button) -> str:
+        """Returns the URL that a button opens, or that of the page that asks to confirm its command."""
         if button.url:
             return button.url
         if button.page:
@@ -180,10 +208,10 @@ class Writer:
     def _get_colon(self, language: views.Language) -> str:
         return self.localizers(language).words(": ")
 
-    def _write_plain(self, spans: views.Spans, language: views.Language) -> str:
-        return "".join(self._write_word(span, language) for span in prepare_paragraph(spans))
+    def _format_spans(self, spans: views.Spans, language: views.Language) -> str:
+        return "".join(self._format_span(span, language) for span in prepare_paragraph(spans))
 
-    def _write_word(self, span: views.Span, language: views.Language) -> str:
+    def _format_span(self, span: views.Span, language: views.Language) -> str:
         match span:
             case views.Moment(at=at):
                 return format_moment(at, self.zone, language)
@@ -193,10 +221,13 @@ class Writer:
                 return views.plain((span,))
 
     def _render_spans(self, spans: views.Spans, language: views.Language) -> list[Any]:
-        """The parts of a paragraph. The template escapes plain text."""
+        """Returns the pieces of a paragraph for the HTML template, which escapes those that are
+        plain text.
+        """
         return [self._render_span(span, language) for span in prepare_paragraph(spans)]
 
-    def _render_span(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401 - text, or markup that a macro macros
+    # Returns plain text, or the markup from a macro.
+    def _render_span(self, span: views.Span, language: views.Language) -> Any:  # noqa: ANN401
         macros: Any = _load_macros()
         match span:
             case str():
@@ -210,19 +241,21 @@ class Writer:
             case views.Moment(at=at):
                 return format_moment(at, self.zone, language)
             case views.Link(text=text, url=url):
-                return macros.link(text or url, url) if _ADDRESS.fullmatch(url) else text
+                return macros.link(text or url, url) if _WEB_URL.fullmatch(url) else text
             case _:
                 assert_never(span)
 
 
-def _is_rare(button: views.Button) -> bool:
+def _is_rarely_used(button: views.Button) -> bool:
+    """Whether the button belongs in the footer instead of the body."""
     return button.style is views.Style.MUTED or button.command == "fewer"
 
 
-def _keep_usual_buttons(element: views.Element) -> views.Element | None:
+def _drop_rare_buttons(element: views.Element) -> views.Element | None:
+    """Returns the element without its rarely used buttons; None if nothing remains."""
     if not isinstance(element, views.Actions):
         return element
-    usual = tuple(button for button in element.buttons if not _is_rare(button))
+    usual = tuple(button for button in element.buttons if not _is_rarely_used(button))
     return views.Actions(usual) if usual else None
 
 
@@ -231,13 +264,12 @@ def _is_text(element: views.Element) -> bool:
 
 
 def _is_heading(element: views.Element) -> TypeGuard[views.Text]:
-    """A card that begins with a heading uses its title only as the subject."""
     return isinstance(element, views.Text) and element.style is views.Style.HEADING
 
 
 @lru_cache(maxsize=1)
 def _load_macros() -> ModuleType:
-    """The template's macros. They escape everything except their own markup."""
+    """Returns the template's macros. They escape everything except their own markup."""
     environment = Environment(
         loader=PackageLoader("adapters.mail"), autoescape=True, undefined=StrictUndefined,
         trim_blocks=True, lstrip_blocks=True,

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.mail.render import Mail, Writer
+from adapters.mail.render import EmailRenderer, RenderedEmail
 from bot.domain.backgrounds import Background, BackgroundSubject, Paper, parse_papers
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
@@ -57,12 +57,12 @@ def test_the_mail_has_the_agenda_and_keeps_lists(room: Room) -> None:
     report(room, "training", "We need:\n\n- tents\n- fuel", ReportState.ON_TRACK)
     l10n = WORDS("en")
 
-    def write(tx: Transaction) -> Mail:
+    def write(tx: Transaction) -> RenderedEmail:
         (reader,) = tx.people.find_by_name("lead")
         card = adapt_briefing_for_email(
             tx, expect(tx.meetings.get(room.first.id)), reader, l10n.card("Briefing"), l10n
         )
-        return Writer(WORDS, "https://x.test", "UTC").write_mail(card)
+        return EmailRenderer(WORDS, "https://x.test", "UTC").render_email(card)
 
     mail = room.office.do(write)
 

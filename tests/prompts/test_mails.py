@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
-from adapters.mail.render import Mail, Writer
+from adapters.mail.render import EmailRenderer, RenderedEmail
 from bot.domain.expecting import expect
 from bot.domain.prompts.prompts import Prompt
 from bot.notifications.notification import RenderContext
@@ -20,14 +20,14 @@ def render(tx: Transaction, prompt: Prompt, reader: int) -> Card | None:
     return load_notification(prompt).render(ctx)
 
 
-def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> Mail:
+def write_mail(bot: Prompted, reader: int, *about: tuple[str, int]) -> RenderedEmail:
     """One mail with a part for each kind and subject."""
     cards: list[tuple[Prompt, Card]] = []
     for kind, subject in about:
         prompt = Prompt("", kind, subject, bot.now, bot.now, "", reader)
         card = bot.do(partial(render, prompt=prompt, reader=reader))
         cards.append((prompt, card or WORDS("en").card("Training this week")))
-    return Writer(WORDS, "https://wg.test", "UTC").write_mail(join_cards(cards, WORDS("en")))
+    return EmailRenderer(WORDS, "https://wg.test", "UTC").render_email(join_cards(cards, WORDS("en")))
 
 
 def test_two_equal_results_are_complete_and_come_before_the_news_in_the_subject(bot: Prompted) -> None:

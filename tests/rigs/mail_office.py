@@ -71,7 +71,7 @@ class MailOffice(Office):
         self.connect(messengers, lambda: self.now.timestamp())  # type: ignore[arg-type]  # noqa: PLW0108
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
-        written = self._writer.message(address, card, mark, repeat=repeat).as_bytes()
+        written = self._writer.build_message(address, card, mark, repeat=repeat).as_bytes()
         self.letters.append(Letter(message_from_bytes(written, policy=policy.default)))
         return mark
 

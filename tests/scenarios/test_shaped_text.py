@@ -12,7 +12,7 @@ import docx
 import pytest
 
 from adapters.formats.documents import Document, write_document
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.text.catalogues import load_localizers
 from tests.rigs.waiting import until
 from tests.scenarios.authors import Authors
@@ -114,7 +114,7 @@ def test_an_update_with_lists_bold_words_and_awkward_links_looks_the_same_everyw
 
     l10n = load_localizers()("en")
     card = l10n.card("Training", l10n.prose(update.text))
-    letter = Writer(load_localizers(), "https://plenary.example", "UTC").write_mail(card)
+    letter = EmailRenderer(load_localizers(), "https://plenary.example", "UTC").render_email(card)
     assert f"• Next: Goma\n1. Read Final report <{REPORT}>\n" in letter.text
     assert "<li>24 people, <em>all new</em></li>" in letter.html
     assert re.findall(r'href="(https://example.org[^"]*)"', html.unescape(letter.html)) == [

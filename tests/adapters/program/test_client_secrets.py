@@ -12,7 +12,7 @@ from unittest.mock import Mock
 import pytest
 from prometheus_client import REGISTRY
 
-from adapters.mail import MICROSOFT
+from adapters.mail import MICROSOFT_SMTP_HOSTS
 from adapters.program.client_secrets import check_logins, find_expiring_secrets, list_secrets
 from adapters.program.connections import open_platforms
 from adapters.program.settings import Settings, SettingsErrors, read_settings
@@ -117,7 +117,7 @@ def test_a_refused_secret_for_mail_is_reported_in_the_same_way(
             await check_logins(office.store, platforms.logins)
 
     with FakeTeams() as entra:
-        monkeypatch.setitem(MICROSOFT, "127.0.0.1", (entra.login_url, "mail"))
+        monkeypatch.setitem(MICROSOFT_SMTP_HOSTS, "127.0.0.1", (entra.login_url, "mail"))
         url = f"smtp+starttls://b@x.test:old@127.0.0.1?tenant={entra.tenant}&app={entra.app.id}"
         office._runner.run(check(read_settings({**MAIL, "PLENARY_SMTP_URL": url})))
 

@@ -68,7 +68,11 @@ MAIL = {
 def test_mail_needs_a_server_a_sender_and_where_its_links_lead() -> None:
     server = read_settings(MAIL).mail_server
     assert server is not None
-    assert (server.host, server.port, server.address) == ("mail.example.org", 465, "plenary@example.org")
+    assert (server.host, server.port, server.sender_address) == (
+        "mail.example.org",
+        465,
+        "plenary@example.org",
+    )
     assert read_settings({}).mail_server is None
     for left_out, said in (("PLENARY_URL", "PLENARY_SMTP_URL"), ("PLENARY_MAIL_FROM", "PLENARY_MAIL_FROM")):
         (problem,) = problems({name: value for name, value in MAIL.items() if name != left_out})

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.slack.render import render_message
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
@@ -61,7 +61,7 @@ def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> 
 def test_every_platform_shows_a_result_so() -> None:
     card = Card(f"Passed: {CRESCENT}", RESULT, "en")
     slack = render_message(card, RenderTarget("T1", WORDS), allows_table=False)
-    letter = Writer(WORDS, "https://plenary.example.org", "UTC").write_mail(card)
+    letter = EmailRenderer(WORDS, "https://plenary.example.org", "UTC").render_email(card)
     texts = {
         "slack": json.dumps(slack["blocks"], ensure_ascii=False),
         "notification": slack["text"],

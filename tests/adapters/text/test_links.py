@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.slack.render import render_message
 from adapters.slack.spans import RenderTarget
 from adapters.teams.render import render_view
@@ -46,7 +46,7 @@ def test_slack_and_teams_show_it_as_a_link(style: Style) -> None:
 
 def test_pages_and_letters_show_it_as_a_link_too() -> None:
     said = Text((f"See {PAPER}.",), "en")
-    letter = Writer(load_localizers(), "https://plenary.example.org", "UTC").write_mail(
+    letter = EmailRenderer(load_localizers(), "https://plenary.example.org", "UTC").render_email(
         Card("Update", (said,), "en")
     )
 

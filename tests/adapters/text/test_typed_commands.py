@@ -8,7 +8,7 @@ from importlib.resources import files
 import pytest
 import yaml
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.slack import DEFAULT_SLASH_COMMAND
 from adapters.teams import DEFAULT_APP_NAME
 from adapters.text.catalogues import load_localizers
@@ -64,7 +64,7 @@ def test_what_teams_gets_later_shows_the_command_for_where_it_stands() -> None:
 
 
 def test_the_web_and_mail_show_the_bare_command() -> None:
-    letter = Writer(WORDS, "https://plenary.example.org", "UTC").write_mail(CARD)
+    letter = EmailRenderer(WORDS, "https://plenary.example.org", "UTC").render_email(CARD)
 
     assert "Or type vote 12 yes." in letter.text
     assert "vote 12 yes</code>." in letter.html

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.program.logs import JsonLines
 from adapters.uploads.storage import CHUNK
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
@@ -259,7 +259,7 @@ def test_an_email_links_to_a_picture_and_has_no_secret(site: Website) -> None:
     picture = store_file(site, "update:5", "tents.png", make_png())
     card = ENGLISH.card("Update", *render_files([picture], ENGLISH, "https://x.test"))
 
-    mail = Writer(WORDS, "https://x.test", "UTC").write_mail(card)
+    mail = EmailRenderer(WORDS, "https://x.test", "UTC").render_email(card)
 
     assert "tents.png <https://x.test/files/1>" in mail.text
     assert 'href="https://x.test/files/1"' in mail.html

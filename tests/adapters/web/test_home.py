@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from pathlib import Path
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from bot.facts.prompts import replan_prompts
 from bot.people.cards.own_entries import TABLE_LABELS
 from bot.ports import Transaction
@@ -234,7 +234,7 @@ def test_the_fingerprint_ignores_a_notice_and_changes_with_a_question(site: Webs
 
 
 def test_the_link_to_all_messages_in_a_mail_leads_to_the_readers_messages(site: Website) -> None:
-    mail = Writer(WORDS, site.url, "UTC").write_mail(WORDS("en").card("News"))
+    mail = EmailRenderer(WORDS, site.url, "UTC").render_email(WORDS("en").card("News"))
     link = find_in(mail.text, r"All messages: (\S+)")
 
     page = site.member("Ana Reyes").get(link.removeprefix(site.url))

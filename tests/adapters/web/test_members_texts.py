@@ -8,7 +8,7 @@ from importlib.resources import files
 import pytest
 from playwright.sync_api import Browser
 
-from adapters.mail.render import Writer
+from adapters.mail.render import EmailRenderer
 from adapters.web.render import render_prose
 from tests.adapters.web.browsers import context
 from tests.rigs.office import WORDS
@@ -24,7 +24,9 @@ def write_page(text: str) -> str:
 
 def write_mail(text: str) -> str:
     l10n = WORDS("en")
-    return Writer(WORDS, "https://x.test", "UTC").write_mail(l10n.card("News", l10n.prose(text))).html
+    return (
+        EmailRenderer(WORDS, "https://x.test", "UTC").render_email(l10n.card("News", l10n.prose(text))).html
+    )
 
 
 @pytest.mark.parametrize("write", [write_page, write_mail])
