@@ -45,7 +45,7 @@ class DecodedFile:
 def read_all_sheets(source: bytes) -> DecodedFile:
     """Like `read_table_text`, but also appends a spreadsheet's later sheets that have the same headings."""
     decoded = read_table_text(source)
-    if not source.startswith(spreadsheets.ZIP):
+    if not source.startswith(spreadsheets.ZIP_SIGNATURE):
         return decoded
     sheets = spreadsheets.find_sheets_like(source, decoded.text)
     if not sheets:
@@ -60,13 +60,13 @@ def read_table_text(source: bytes) -> DecodedFile:
 
     Raises ListRefused if it is another kind of file, or if its encoding is unclear.
     """
-    if source.startswith(spreadsheets.ZIP):
+    if source.startswith(spreadsheets.ZIP_SIGNATURE):
         return DecodedFile(*spreadsheets.read_spreadsheet(source))
     if source.startswith(b"{") and b'"doc_id"' in source:
         remedy = phrase("in Google Sheets, choose File > Download > {kind}", kind="`CSV`")
         raise _refuse_file(0, phrase("this is only a link to a Google spreadsheet"), remedy)
     if wrong_format := _describe_wrong_format(source):
-        raise _refuse_file(0, wrong_format, spreadsheets.SAVE_AS)
+        raise _refuse_file(0, wrong_format, spreadsheets.SAVE_AS_CSV_REMEDY)
     decoded = _decode_or_guess(source)
     before, nul, _ = decoded.text.partition("\0")
     if nul:
@@ -80,7 +80,7 @@ def _describe_wrong_format(source: bytes) -> Phrase | None:
     """
     if source.startswith(_OLD_OFFICE_SIGNATURE):
         return (
-            spreadsheets.LOCKED
+            spreadsheets.PASSWORD_PROTECTED
             if _ENCRYPTION_MARKER in source
             else phrase("this is an old Excel file (.xls)")
         )

@@ -19,7 +19,7 @@ from tests.rigs.office import Office
 
 
 def test_a_community_that_an_operator_loads_stays_until_the_settings_name_another(office: Office) -> None:
-    shipped, _ = community.find("logistics")
+    shipped, _ = community.load_community_text("logistics")
     loaded = f"{shipped}\n# with a remark of ours\n"
     settings = Settings(community="logistics")
     assert find_replaced_setting(settings, shipped) == ""
@@ -43,7 +43,7 @@ def test_a_file_from_before_who_votes_starts_until_it_is_edited(tmp_path: Path) 
     with Office(tmp_path, str(file)) as office:
         old += "seats: {councillor: {body: all, name: Councillor, count: 7}}\n"
         file.write_text(old, "utf-8")
-        office.do(lambda tx: founding.load_community(tx, community.read_stored(old), old))
+        office.do(lambda tx: founding.load_community(tx, community.read_stored_community(old), old))
 
         office.do(lambda tx: load_named_community(tx, settings))
 

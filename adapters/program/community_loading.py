@@ -28,8 +28,8 @@ def load_named_community(tx: Transaction, settings: Settings) -> None:
             "PLENARY_COMMUNITY is set to %s; keeping the community that was loaded later", settings.community
         )
         return
-    source, label = community.find(settings.community)
-    file = community.read_community(source, label, may_be_unclear=tx.has_loaded(source))
+    source, label = community.load_community_text(settings.community)
+    file = community.read_community(source, label, allow_unclear_voters=tx.has_loaded(source))
     if "community" in settings.model_fields_set or founding.is_same_community(tx, file):
         founding.load_community(tx, file, source)
 

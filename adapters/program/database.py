@@ -40,7 +40,7 @@ async def open_checked_store(
     """
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
     store = open_store(
-        settings.database, parse=community.read_stored, clock=clock.apply_offset, inline=staged
+        settings.database, parse=community.read_stored_community, clock=clock.apply_offset, inline=staged
     )
     try:
         if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not restoring:
@@ -66,7 +66,7 @@ async def run_in_store(settings: Settings, work: Callable[[Transaction], T]) -> 
 async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
     """Reads something while the bot may be running."""
     store = open_store(
-        settings.database, parse=community.read_stored, clock=Clock().apply_offset, read_only=True
+        settings.database, parse=community.read_stored_community, clock=Clock().apply_offset, read_only=True
     )
     try:
         return await store.read(work)

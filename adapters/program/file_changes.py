@@ -7,7 +7,7 @@ from textwrap import shorten
 from typing import Any
 
 from adapters.clock import list_occurrences
-from adapters.formats.community.writing import build_tree
+from adapters.formats.community.writing import build_community_tree
 from bot.domain.community import Community, EntryChanges, GroupKind
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
@@ -46,8 +46,8 @@ def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]
 def describe_changes(tx: Transaction, file: Community) -> list[str]:
     """One line per change. Raises FileRefused if the file cannot be loaded."""
     groups, seats = tx.preview_community_changes(file)
-    before = build_tree(tx.community)
-    after = build_tree(file)
+    before = build_community_tree(tx.community)
+    after = build_community_tree(file)
     for section, succession in (("groups", groups), ("seats", seats)):
         before[section] = {succession.renamed.get(slug, slug): one for slug, one in before[section].items()}
     lines = [

@@ -8,7 +8,7 @@ from pathlib import Path
 from adapters.clock import Clock, list_occurrences
 from adapters.encryption.key_folder import KeyFolder
 from adapters.formats import community
-from adapters.formats.record.files import Files, find_scope, sign_files, write_record
+from adapters.formats.record.files import Files, find_export_scope, sign_files, write_record
 from adapters.program import highwater
 from adapters.program.backup_rotation import delete_old_backups, name_backup
 from adapters.program.counts import summarise_community
@@ -153,7 +153,7 @@ class Maintenance:
         signer = KeyFolder(settings.keys_folder).signer
 
         def write(tx: Transaction) -> Files | None:
-            scope = find_scope(tx, what, number)
+            scope = find_export_scope(tx, what, number)
             return write_record(tx, scope, signer.public_key) if scope else None
 
         content = run(read_from_store(settings, write))
@@ -174,14 +174,14 @@ def _require_community(tx: Transaction, settings: Settings) -> None:
 
 
 def _load_community(tx: Transaction, settings: Settings) -> None:
-    source, label = community.find(settings.community)
+    source, label = community.load_community_text(settings.community)
     founding.load_community(tx, community.read_community(source, label), source)
 
 
 def find_replaced_setting(settings: Settings, source: str) -> str:
     """The community in the settings, if `source` is another file."""
     try:
-        named, _ = community.find(settings.community)
+        named, _ = community.load_community_text(settings.community)
     except community.CommunityErrors:
         return settings.community
     return "" if named == source else settings.community

@@ -56,7 +56,7 @@ async def found_community(settings: Settings) -> str:
     """Loads the community and names the secretaries in the settings. Returns the link for a new one."""
 
     def found(tx: Transaction) -> str:
-        source, label = community.find(settings.community)
+        source, label = community.load_community_text(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
         link = ""
         for member in founding.appoint_first_secretaries(tx, settings.secretary_keys(), load_localizers()):

@@ -13,7 +13,7 @@ from bot.domain.community import CalendarRule, Community
 from bot.domain.meetings.sessions import Occurrence
 from tests.domain.clocks import read_by_hand
 
-STANDARDS = community.read_community(*community.find("standards"))
+STANDARDS = community.read_community(*community.load_community_text("standards"))
 NEW_YEAR = datetime(2026, 1, 1, tzinfo=UTC)
 
 

@@ -16,7 +16,7 @@ from unittest.mock import patch
 from icalendar import Calendar
 
 from adapters.formats.documents import write_document
-from adapters.formats.documents.workshop import Order
+from adapters.formats.documents.document_writer import DocumentJob
 from adapters.web import session as web_session
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.counting.figures import Contest
@@ -124,14 +124,16 @@ def _ask(world: World, kind: str, number: int) -> Answers:
 def _rehearse(world: World) -> Iterator[None]:
     """Rolls everything back, and keeps the crowd's random numbers and the real clock out of it."""
 
-    async def write_file(order: Order) -> bytes:
+    async def write_file(order: DocumentJob) -> bytes:
         return write_document(*pickle.loads(order.pickled))
 
     connection = world.store._connection
     with (
         seed_secrets() as secrets,
         patch("adapters.web.api.routes.RateLimits.count_request", lambda *_: 0),
-        patch("adapters.formats.documents.workshop.write_file", write_file),  # a process takes too long
+        patch(
+            "adapters.formats.documents.document_writer.write_file", write_file
+        ),  # a process takes too long
         connection.begin() as transaction,
         patch.object(connection, "begin", connection.begin_nested),
     ):

@@ -103,7 +103,7 @@ def _start_club(secretary: Sitting) -> tuple[str, str]:
 
 def _start_cluster(secretary: Sitting) -> tuple[str, str]:
     world, person = secretary.crowd.world, secretary.person
-    source = editing.vary(community.find("logistics")[0], secretary.dice, world.now)
+    source = editing.vary(community.load_community_text("logistics")[0], secretary.dice, world.now)
     account = f"slack:{person.tenant}/{person.user}"
     if secretary.dice.random() < 0.4:
         with patch.object(Settings, "mail_server", SERVER):

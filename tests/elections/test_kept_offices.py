@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored, write_community
+from adapters.formats.community import read_stored_community, write_community
 from adapters.program.file_changes import describe_changes
 from bot.people.enrolment import enrol
 from bot.ports import Transaction
@@ -53,21 +53,21 @@ def test_it_is_in_a_backup(club: Makers, tmp_path: Path) -> None:
         pass
     club._runner.run(club.store.close())
 
-    club.store = open_store(url, parse=read_stored, clock=club.clock)
+    club.store = open_store(url, parse=read_stored_community, clock=club.clock)
 
     assert club.read_offices() == {"Treasurer": "Ana"}
 
 
 def test_it_stays_when_the_exported_file_is_loaded(club: Makers) -> None:
-    exported = write_community(read_stored(FILE))
+    exported = write_community(read_stored_community(FILE))
 
-    club.do(lambda tx: tx.load_community(read_stored(exported), exported))
+    club.do(lambda tx: tx.load_community(read_stored_community(exported), exported))
 
     assert club.read_offices() == {"Treasurer": "Ana"}
 
 
 def test_the_check_says_that_a_file_takes_it_over(club: Makers) -> None:
-    file = read_stored(
+    file = read_stored_community(
         FILE + "  treasurer: {body: meeting, name: {en: Treasurer, fr: Trésor, es: Tesorería}}\n"
     )
 

@@ -46,7 +46,7 @@ def check_record(harbour: Harbour) -> str:
     """Returns what `verify.py` has found, after it has accepted the record."""
 
     def write(tx: Transaction) -> files.Files:
-        return files.write_record(tx, expect(files.find_scope(tx, "community")), SIGNER.public_key)
+        return files.write_record(tx, expect(files.find_export_scope(tx, "community")), SIGNER.public_key)
 
     harbour.do(lambda tx: tx.log.number_events(1000))
     record, votes = verify.check(dict(files.sign_files(harbour.do(write), SIGNER)))

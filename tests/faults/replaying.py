@@ -190,7 +190,7 @@ def _opened(file: Path) -> list[str]:
 async def _healthy(file: Path) -> None:
     store = open_store(
         f"sqlite:///{file}",
-        parse=community.read_stored,
+        parse=community.read_stored_community,
         clock=lambda at: at,
     )
     try:

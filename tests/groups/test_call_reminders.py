@@ -74,7 +74,7 @@ def test_only_a_single_or_moved_call_brings_two_messages(
 def test_a_communitys_own_times_apply_and_a_regular_call_gets_the_first(
     group: Timely, line: str, repeats: bool
 ) -> None:
-    source = community.find("logistics")[0]
+    source = community.load_community_text("logistics")[0]
     source = source.replace("\nprompts:\n", "\nprompts:\n  own: {about: call, before: [3 days, 3h]}\n")
     group.do(lambda tx: tx.load_community(community.read_community(source, "own"), source))
     group.does("ana", line)

@@ -152,7 +152,7 @@ def test_the_record_verifies_after_a_voter_has_become_an_observer(club: Club) ->
 
     signer = club.seals.signer
     written = club.do(
-        lambda tx: files.write_record(tx, expect(files.find_scope(tx, "community")), signer.public_key)
+        lambda tx: files.write_record(tx, expect(files.find_export_scope(tx, "community")), signer.public_key)
     )
     record, votes = verify.check(files.sign_files(written, signer))
     assert (record.wrong, len(votes)) == ([], 1)

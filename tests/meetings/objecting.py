@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 from adapters.clock import list_occurrences
-from adapters.formats.community import read_stored
+from adapters.formats.community import read_stored_community
 from adapters.program.setup_community import NewCommunity
 from bot.domain.people.people import Platform
 from bot.domain.votes.consensus import ConsensusCall
@@ -36,7 +36,7 @@ class ReviewingClub(ChatClub):
     def __init__(self, folder: Path) -> None:
         (folder / "community.yaml").write_text(FILE, "utf-8")
         super().__init__(folder, str(folder / "community.yaml"))
-        self.do(lambda tx: load_community(tx, read_stored(FILE), FILE))
+        self.do(lambda tx: load_community(tx, read_stored_community(FILE), FILE))
         self.do(lambda tx: plan_calendar(tx, list_occurrences))
         self.now = self.do(lambda tx: tx.meetings.upcoming()[0]).starts_at
         for line in ("item 1 now", "attendance 1 Sam, Jo, Kim in", "meeting close"):

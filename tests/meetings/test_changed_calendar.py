@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.formats.community import find, read_community
+from adapters.formats.community import load_community_text, read_community
 from adapters.program.file_changes import describe_changes
 from adapters.program.setup_community import NewCommunity
 from bot.domain.expecting import expect
@@ -194,7 +194,7 @@ def test_a_vote_moves_with_its_meeting_and_keeps_it_without_a_calendar(tmp_path:
         office.member("clerk", "secretary")
         office.does("clerk", "motion plenary “Endorse it?” as endorsement on training")
         (vote,) = office.do(lambda tx: tx.votes.of_meeting(1))
-        file = find("logistics")[0]
+        file = load_community_text("logistics")[0]
 
         restart(office, file.replace("at: 14:00", "at: 16:00"))
 

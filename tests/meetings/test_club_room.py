@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored, write_community
+from adapters.formats.community import read_stored_community, write_community
 from adapters.web.parts.hall import describe_attendance
 from bot.domain.profiles import Roll, Secrecy
 from bot.domain.votes.votes import Result, Vote, VoteState
@@ -300,9 +300,9 @@ def test_opening_a_vote_before_its_item_warns_if_later_arrivals_cannot_vote(
 
 
 def test_an_export_does_not_make_the_usual_shortest_the_files_own() -> None:
-    community = read_stored(FILE)
+    community = read_stored_community(FILE)
 
-    assert read_stored(write_community(community)).profiles == community.profiles
+    assert read_stored_community(write_community(community)).profiles == community.profiles
 
 
 def test_the_preview_names_those_in_the_room_who_get_no_ballot(club: Makers) -> None:

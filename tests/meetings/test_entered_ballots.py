@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored, write_community
+from adapters.formats.community import read_stored_community, write_community
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
 from bot.domain.votes.votes import Result, Vote, VoteState
@@ -309,7 +309,10 @@ def test_a_files_own_profiles_keep_their_rules(
     answer = club.reads("Sam", "ballot 1 Maud yes")
 
     assert ("Ballot entered for Maud" if is_taken else "cannot record ballots") in answer
-    assert read_stored(write_community(read_stored(text))).profiles == read_stored(text).profiles
+    assert (
+        read_stored_community(write_community(read_stored_community(text))).profiles
+        == read_stored_community(text).profiles
+    )
 
 
 def test_an_open_vote_keeps_its_rule_and_a_draft_gets_the_new_one(club: Makers) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored
+from adapters.formats.community import read_stored_community
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.sessions import Sitting
@@ -130,7 +130,7 @@ def test_the_quorum_is_that_of_the_day(evening: Evening, names: tuple[str, ...],
     evening.reach(1)
     evening.mark(*names)
     source = Path(CLUB).read_text("utf-8") + "votes: {quorum: at least 1/5}\n"
-    evening.do(lambda tx: load_community(tx, read_stored(source), source))
+    evening.do(lambda tx: load_community(tx, read_stored_community(source), source))
     evening.reach(24 * 60)
     evening.members("Lea", "Max")
     evening.confirms("Sam", "left Ana")

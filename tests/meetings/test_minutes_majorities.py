@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored
+from adapters.formats.community import read_stored_community
 from bot.domain.profiles import MAJORITY, Base, Share, Threshold
 from bot.domain.votes.rule import draft_rule
 from bot.minutes.cards.quorum import describe_required_majority
@@ -41,7 +41,7 @@ SIMPLE = "Required majority: more than 1/2 of the votes for and against."
     ],
 )
 def test_a_majority_is_named_with_all_its_conditions(threshold: Threshold, words: str) -> None:
-    usual = read_stored(Path(CLUB).read_text("utf-8")).plenary_profiles[0]
+    usual = read_stored_community(Path(CLUB).read_text("utf-8")).plenary_profiles[0]
     rule = replace(draft_rule(usual, (("en", "Change rule 4?"),), ()), threshold=threshold)
 
     assert plain(describe_required_majority(rule, WORDS("en").minutes)) == words

@@ -34,7 +34,9 @@ ENDORSEMENT = "“Endorse it?” as endorsement on training"
 
 
 def switch(held: HeldMeeting, answer: str) -> None:
-    source = re.sub(r"runs_itself: \w+", f"runs_itself: {answer}", community.find("logistics")[0])
+    source = re.sub(
+        r"runs_itself: \w+", f"runs_itself: {answer}", community.load_community_text("logistics")[0]
+    )
     held.office.do(lambda tx: load_community(tx, described(source), source))
     held.passes()
 

@@ -76,7 +76,7 @@ def test_the_record_has_the_new_close(hall: HeldMeeting) -> None:
     office.do(lambda tx: tx.log.number_events(1000))
 
     written = office.do(
-        lambda tx: files.write_record(tx, expect(files.find_scope(tx, "vote", 1)), signer.public_key)
+        lambda tx: files.write_record(tx, expect(files.find_export_scope(tx, "vote", 1)), signer.public_key)
     )
     record, (vote,) = verify.check(files.sign_files(written, signer))
 

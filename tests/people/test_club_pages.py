@@ -183,7 +183,7 @@ def test_visitors_and_other_tools_get_no_names(club: LivelyClub) -> None:
 def export_record(club: LivelyClub) -> files.Files:
     signer = club.seals.signer
     record = club.do(
-        lambda tx: files.write_record(tx, expect(files.find_scope(tx, "community")), signer.public_key)
+        lambda tx: files.write_record(tx, expect(files.find_export_scope(tx, "community")), signer.public_key)
     )
     return files.sign_files(record, signer)
 

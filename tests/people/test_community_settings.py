@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from adapters.clock import list_occurrences
-from adapters.formats.community import read_stored
+from adapters.formats.community import read_stored_community
 from adapters.program.file_changes import describe_loading
 from adapters.program.setup_community import NewCommunity
 from bot.domain.community import Setting
@@ -47,7 +47,7 @@ def club(tmp_path: Path, file: str) -> Iterator[ChatClub]:
 
 
 def restart(club: ChatClub, source: str = FILE) -> None:
-    club.do(lambda tx: load_community(tx, read_stored(source), source))
+    club.do(lambda tx: load_community(tx, read_stored_community(source), source))
     club.do(lambda tx: plan_calendar(tx, list_occurrences))
     wait(club)
 
@@ -274,7 +274,7 @@ def test_a_value_holds_until_the_file_changes_its_key(club: ChatClub) -> None:
     assert not club.find_sent("has overridden")
 
     edited = FILE.replace('"18:00"', '"17:00"')
-    lines = club.do(lambda tx: describe_loading(tx, read_stored(edited), edited))
+    lines = club.do(lambda tx: describe_loading(tx, read_stored_community(edited), edited))
     restart(club, edited)
 
     assert "calendar.at: 19:30 was set in chat, and will be replaced by the value in this file." in lines

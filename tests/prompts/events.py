@@ -167,7 +167,7 @@ class World:
         return self.vote(VoteState.CLOSED, *steps, result=Result.PASSED, **rule)
 
     def announced(self, routine: Routine, subject_id: int) -> tuple[int, str]:
-        source = community.find("logistics")[0]
+        source = community.load_community_text("logistics")[0]
         self.tx.load_community(described(source), source)
         self.tx.routine.save_notice(routine, subject_id, subject_id)
         return subject_id, str(subject_id)

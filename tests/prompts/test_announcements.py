@@ -159,7 +159,7 @@ def test_plans_made_while_the_clock_was_ahead_are_made_again(coming: Coming, ahe
 
 
 def test_a_file_with_its_own_prompts_gets_the_later_kinds_unless_it_switches_them_off() -> None:
-    source = community.find("steering")[0] + (
+    source = community.load_community_text("steering")[0] + (
         "prompts:\n  briefing: {about: missing, before: [1 day]}\n  quiet: {about: eve, sent: no}\n"
     )
 

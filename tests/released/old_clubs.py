@@ -7,7 +7,7 @@ from datetime import datetime
 from pathlib import Path
 
 from adapters.clock import list_occurrences
-from adapters.formats.community import read_stored
+from adapters.formats.community import read_stored_community
 from bot.domain.people.people import Platform
 from bot.meetings.calendar import plan_calendar
 from bot.people.founding import load_community
@@ -43,7 +43,7 @@ class OldClub(Timely):
         self.now = self._stopped_at
 
     def _start(self, tx: Transaction) -> None:
-        load_community(tx, read_stored(self.source), self.source)
+        load_community(tx, read_stored_community(self.source), self.source)
         plan_calendar(tx, list_occurrences)
 
     def _read_seconds(self) -> float:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import read_stored, write_community
+from adapters.formats.community import read_stored_community, write_community
 from adapters.program.file_changes import describe_changes
 from adapters.program.maintenance import Maintenance
 from bot.domain.expecting import expect
@@ -24,7 +24,7 @@ def test_the_upgrade_sends_nothing_and_the_export_means_the_same(tmp_path: Path,
     with OldClub(tmp_path, name) as club:
         club.redraw()
         club.ticks()
-        exported = read_stored(write_community(read_stored(club.source)))
+        exported = read_stored_community(write_community(read_stored_community(club.source)))
 
         assert (club.platform.sent, club.platform.edited) == ([], {})
         assert club.do(lambda tx: describe_changes(tx, exported)) == [

@@ -10,7 +10,7 @@ from bot.domain.settings import Settings
 
 
 def described(source: str, settings: Settings | None = None) -> Community:
-    return community.read_stored(source, settings) if settings else _read_file(source)
+    return community.read_stored_community(source, settings) if settings else _read_file(source)
 
 
 @cache
@@ -20,4 +20,4 @@ def _read_file(source: str) -> Community:
 
 def read_by_hand(name: str = "logistics") -> str:
     """A community's file, changed so that people take the routine steps."""
-    return community.find(name)[0].replace("runs_itself: yes", "runs_itself: no")
+    return community.load_community_text(name)[0].replace("runs_itself: yes", "runs_itself: no")

@@ -193,7 +193,7 @@ def runs_alone(image: Stage, check: Sequence[str]) -> None:
 
 def check_fonts(image: Stage) -> None:
     """The image's PDFs can show emoji, Chinese and Amharic."""
-    code = f"from adapters.formats.documents.pdf import can_write; assert can_write({'🚚仓ስ'!a})"
+    code = f"from adapters.formats.documents.pdf import has_fonts_for; assert has_fonts_for({'🚚仓ስ'!a})"
     python = Path(image.entrypoint[0]).with_name("python")
     assert image.started([str(python), "-c", code], {}).wait() == 0, "a font is missing"
 

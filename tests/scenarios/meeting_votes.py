@@ -14,7 +14,7 @@ from tests.scenarios.town import Town
 
 def find_time_until_meeting(stage: Town) -> timedelta:
     """The time until the next global meeting."""
-    read = community.read_community(*community.find("logistics"))
+    read = community.read_community(*community.load_community_text("logistics"))
     now = stage.now
     coming = (o.sittings[0].starts_at for o in clock.list_occurrences(read, now))
     return next(at for at in coming if at > now) - now

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from adapters.formats.community import find
+from adapters.formats.community import load_community_text
 from tests.rigs.databases import libpq_url
 from tests.rigs.finding import code_in
 from tests.rigs.server import Server
@@ -107,7 +107,9 @@ def test_the_same_request_at_both_is_carried_out_once(replicas: tuple[Town, Serv
 def test_what_is_loaded_beside_them_is_known_to_both_at_once(replicas: tuple[Town, Server]) -> None:
     town, other = replicas
     file = town.server.folder / "renamed.yaml"
-    file.write_text(find("logistics")[0].replace("{en: Training,", "{en: Training together,"), "utf-8")
+    file.write_text(
+        load_community_text("logistics")[0].replace("{en: Training,", "{en: Training together,"), "utf-8"
+    )
 
     town.server.cli("community", "load", str(file))
 

@@ -58,7 +58,7 @@ def _ballot(voter: Person, vote: int, order: str, *, form: bool) -> None:
 
 def _before_a_meeting(stage: Town) -> datetime:
     """Moves to a week before the next meeting that is far enough away; returns its start."""
-    file = community.read_community(*community.find("logistics"))
+    file = community.read_community(*community.load_community_text("logistics"))
     now = stage.now
     begins = next(at for o in list_occurrences(file, now) if (at := o.sittings[0].starts_at) > now + WEEK)
     _go(stage, begins - WEEK)

@@ -104,7 +104,7 @@ def test_a_vote_is_open_for_the_time_of_its_rules_whatever_changed_after_the_dra
     usual = drafted(office, "motion training “Adopt the list?”")
     chosen = drafted(office, "motion training “Adopt the map?” closes in 5d")
     begun = office.now
-    source, _ = community.find("logistics")
+    source, _ = community.load_community_text("logistics")
     other = source.replace("window: 5d", "window: 4d", 1)  # of group decisions
     office.do(lambda tx: tx.load_community(described(other), other))
     office.now += timedelta(days=1)

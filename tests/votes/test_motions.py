@@ -46,7 +46,7 @@ def test_without_a_group_it_offers_the_rules_of_this_community_and_of_no_other(w
         profile.slug
         for name in list_communities()
         if name != "logistics"
-        for profile in community.read_community(*community.find(name)).profiles
+        for profile in community.read_community(*community.load_community_text(name)).profiles
     }
 
     found = offered(with_clerk, "motion")

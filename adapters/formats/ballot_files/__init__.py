@@ -1,4 +1,4 @@
-"""Reads ballots from files of other programs (BLT and CSV)."""
+"""Reads ballots from the files of other programs (BLT, CSV and spreadsheets), for `plenary count`."""
 
 from __future__ import annotations
 
@@ -13,25 +13,25 @@ from bot.domain.tables import ListRefused
 
 __all__ = ["BallotErrors", "BallotFile", "read_ballots"]
 
-LARGEST = 50_000_000
-"""Bytes that a file may have, enough for half a million ballots."""
+MAX_FILE_BYTES = 50_000_000
+"""Enough for half a million ballots."""
 
 
 def read_ballots(file: Path) -> BallotFile:
-    """Reads a BLT file or a table; raises BallotErrors with all errors."""
+    """Reads a BLT file or a table of ballots. Raises `BallotErrors` with the problems that it finds."""
     try:
-        with file.open("rb") as opened:
-            source = opened.read(LARGEST + 1)
+        with file.open("rb") as stream:
+            source = stream.read(MAX_FILE_BYTES + 1)
     except OSError as error:
         what = f"cannot be read ({error.strerror})"
         raise BallotErrors([Problem(str(file), 0, what, "check the file name and its permissions")]) from None
-    if len(source) > LARGEST:
+    if len(source) > MAX_FILE_BYTES:
         remedy = "list identical ballots only once, as the .blt format does"
         raise BallotErrors([Problem(str(file), 0, "the file is larger than 50 MB", remedy)])
     try:
-        saved = read_table_text(source)
-        is_blt = file.suffix.casefold() == ".blt" and not source.startswith(spreadsheets.ZIP)
-        reader = blt.read_blt if is_blt or blt.is_blt(saved.text) else table.read_table
-        return reader(saved.text, str(file), saved.note)
-    except ListRefused as refused:
-        raise BallotErrors(to_file_problem(str(file), problem) for problem in refused.problems) from None
+        decoded = read_table_text(source)
+        is_blt = file.suffix.casefold() == ".blt" and not source.startswith(spreadsheets.ZIP_SIGNATURE)
+        reader = blt.read_blt if is_blt or blt.is_blt(decoded.text) else table.read_table
+        return reader(decoded.text, str(file), decoded.note)
+    except ListRefused as refusal:
+        raise BallotErrors(to_file_problem(str(file), problem) for problem in refusal.problems) from None

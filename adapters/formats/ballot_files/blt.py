@@ -1,10 +1,14 @@
 """Reads BLT, the format of most programs that count STV (Hill, Wichmann and Woodall 1987, extended later).
 
-The lines are: the numbers of candidates and seats; withdrawn candidates as negative numbers; the ballots; 0;
-the candidates' names; the title.
-
-A ballot starts with the number of people who voted this way. Then follow the candidates' numbers in order of
-preference, with `=` between equals, and 0.
+    3 1            the numbers of candidates and of seats
+    -2             optional: withdrawn candidates, as negative numbers
+    4 1 3 0        a ballot: 4 people ranked candidate 1 first and candidate 3 second
+    2 3=1 0        `=` joins candidates of equal rank, who share one "place"
+    0              the end of the ballots
+    "Ana"          the candidates' names
+    "Ben"
+    "Cem"
+    "Board 2026"   the title
 
 Options in brackets may follow the first line: `[nick a b c]` gives the candidates short names, and
 `[withdrawn a]` lists those who have withdrawn.
@@ -18,7 +22,7 @@ from io import StringIO
 
 from adapters.file_problems import Problem
 from adapters.formats.ballot_files.content import (
-    MOST_ERRORS,
+    MAX_ERRORS,
     BallotErrors,
     BallotFile,
     check_names,
@@ -28,20 +32,24 @@ from bot.domain.counting.count import Ranking, gather_ballots
 from bot.domain.spelling import quote_text
 
 Line = tuple[int, str]
+"""A line's number, counted from 1, and its text."""
 
 _HEADER = re.compile(r"([1-9]\d{0,8})\s+(\d{1,9})")
 _OPTION = re.compile(r"\[\s*([^\s\]]+)([^\]]*)\]")
 _WITHDRAWN = re.compile(r"-\d{1,9}(\s+-\d{1,9})*")
-# A ballot may start with its number in parentheses, and contain `-` for a missing preference.
+# Group 1 is the number of people who cast the ballot, and group 2 their preferences. A ballot may start with
+# its number in parentheses, and contain `-` for a missing preference.
 _BALLOT = re.compile(r"(?:\([^)]*\)\s*)?(\d{1,9})(?:\.0+)?((?:\s+(?:-|\d{1,9}(?:=\d{1,9})*))*)\s+0")
 _EQUALS = re.compile(r"\s*=\s*")
 _QUOTED = re.compile(r'"((?:[^"\\]|\\.|"")*)"')
 _ESCAPED = re.compile(r'\\(.)|"(")')
+"""An escape inside quotation marks: a backslash with the next character, or a doubled quotation mark."""
 _COMMENT = re.compile(r"(?:#|//|;|%).*")
 """Comments as different programs write them."""
-_AFTER_UNQUOTED = re.compile(r"(?:\s#(?!\s?\d+\b)|(?<!:)//|\s;|(?<![\d\s])\s+%).*")
+_COMMENT_AFTER_UNQUOTED = re.compile(r"(?:\s#(?!\s?\d+\b)|(?<!:)//|\s;|(?<![\d\s])\s+%).*")
 """A comment after a name without quotation marks. “List #2” and “Raise by 5 %” have none."""
 _AFTER_NAMES = re.compile(rf"\s*(?:{_COMMENT.pattern})?")
+"""What may remain of a line once its quoted names are removed: spaces and a comment."""
 
 
 def is_blt(text: str) -> bool:
@@ -51,89 +59,97 @@ def is_blt(text: str) -> bool:
 
 
 def read_blt(text: str, file: str, note: str) -> BallotFile:
-    """Reads the ballots; raises BallotErrors with all errors."""
-    reading = _Reading(file)
-    ballots = reading.read_file(_number_lines(text), note)
-    if ballots is None or reading.problems:
-        raise BallotErrors(reading.problems)
+    """Parses the text of a BLT file. Raises `BallotErrors` with the problems that it finds.
+
+    `file` is the name for error messages. `note` says how the file was decoded, and becomes part of the
+    result's note.
+    """
+    parser = _Parser(file)
+    ballots = parser.read_file(_number_lines(text), note)
+    if ballots is None or parser.problems:
+        raise BallotErrors(parser.problems)
     return ballots
 
 
 @dataclass
-class _Reading:
+class _Parser:
     """Reads the parts of a file one after the other and collects errors in `problems`."""
 
     file: str
     problems: list[Problem] = field(default_factory=list)
     names: dict[str, str] = field(default_factory=dict)
-    """by the number that ballots use"""
+    """The candidates' names, by the number that ballots use."""
     withdrawn: set[str] = field(default_factory=set)
-    known: dict[str, Ranking] = field(default_factory=dict)
-    """parsed rankings by their text, because many ballots in a large file are equal"""
-    places: dict[str, tuple[list[str], tuple[str, ...]]] = field(default_factory=lambda: {"-": ([], ())})
-    """parsed places by their text"""
-    nicks: dict[str, str] = field(default_factory=dict)
-    """numbers of candidates by short name"""
+    """The numbers of the candidates who have withdrawn."""
+    ranking_cache: dict[str, Ranking] = field(default_factory=dict)
+    """Parsed rankings by their text, because many ballots in a large file are equal."""
+    place_cache: dict[str, tuple[list[str], tuple[str, ...]]] = field(default_factory=lambda: {"-": ([], ())})
+    """The results of `_read_place`, by the text of the place."""
+    numbers_by_nick: dict[str, str] = field(default_factory=dict)
+    """The candidates' numbers, by the short names from the option `[nick …]`."""
     notes: list[str] = field(default_factory=list)
-    """guesses, and options that were ignored"""
+    """Remarks for the user: what was guessed, and which options were ignored."""
 
-    def note(self, line: int, what: str, remedy: str) -> None:
+    def add_problem(self, line: int, what: str, remedy: str) -> None:
         self.problems.append(Problem(self.file, line, what, remedy))
 
     def read_file(self, lines: list[Line], note: str) -> BallotFile | None:
-        """Reads the whole file; None if one of its parts is missing."""
-        numbers = [(n, stripped) for n, line in lines if (stripped := _COMMENT.sub("", line).strip())]
-        start, first = numbers[0] if numbers else (1, "")
-        header = _HEADER.fullmatch(first)
-        # The 0 may be missing if the names are in quotation marks, because no ballot looks like that.
-        end = next((n - (line != "0") for n, line in numbers if line == "0" or line[0] == '"'), 0)
+        """Parses the whole file. Returns None if it has problems, which are then in `problems`."""
+        content_lines = [(n, stripped) for n, line in lines if (stripped := _COMMENT.sub("", line).strip())]
+        start, first_line = content_lines[0] if content_lines else (1, "")
+        header = _HEADER.fullmatch(first_line)
+        # `end` is the number of the line that ends the ballots. The 0 may be missing if the names are in
+        # quotation marks, because no ballot looks like that. `end` is then the line before the first name.
+        end = next((n - (line != "0") for n, line in content_lines if line == "0" or line[0] == '"'), 0)
         if not header:
-            self.note(
+            self.add_problem(
                 start,
                 "this is not the first line of a BLT file",
                 "start with the number of candidates and the number of seats",
             )
         elif not end:
-            self.note(
+            self.add_problem(
                 len(lines),
                 "the end of the ballots is not marked",
                 "add a line with 0 between the ballots and the names",
             )
         else:
-            title = self.take_names(int(header[1]), lines[end:])
-            ballots = self.take_options([(n, line) for n, line in numbers[1:] if n <= end and line != "0"])
+            title = self.read_names(int(header[1]), lines[end:])
+            ballots = self.read_options(
+                [(n, line) for n, line in content_lines[1:] if n <= end and line != "0"]
+            )
             rankings = [] if self.problems else self.read_rankings(ballots)
             if not self.problems:
-                standing = [name for number, name in self.names.items() if number not in self.withdrawn]
+                candidates = [name for number, name in self.names.items() if number not in self.withdrawn]
                 notes = "; ".join(filter(None, (note, *self.notes)))
-                return BallotFile(title, int(header[2]) or None, gather_ballots(standing, rankings), notes)
+                return BallotFile(title, int(header[2]) or None, gather_ballots(candidates, rankings), notes)
         return None
 
-    def take_options(self, lines: list[Line]) -> list[Line]:
+    def read_options(self, lines: list[Line]) -> list[Line]:
         """Processes options in brackets; returns the other lines, with numbers instead of short names."""
         ballots: list[Line] = []
         for number, line in lines:
             if line[0] == "[" and (option := _OPTION.fullmatch(line)):
-                self._option(number, option[1].casefold(), option[2].split())
+                self._apply_option(number, option[1].casefold(), option[2].split())
             else:
-                ballots.append((number, self._number_candidates(line) if self.nicks else line))
+                ballots.append((number, self._number_candidates(line) if self.numbers_by_nick else line))
         return ballots
 
-    def _option(self, line: int, option: str, words: list[str]) -> None:
+    def _apply_option(self, line: int, option: str, words: list[str]) -> None:
         match option:
             case "nick" if len(words) == len(set(words)) == len(self.names):
                 pairs = zip(words, self.names, strict=True)
-                self.nicks = {word: number for word, number in pairs if not word.isdecimal()}
+                self.numbers_by_nick = {word: number for word, number in pairs if not word.isdecimal()}
             case "nick":
-                self.note(
+                self.add_problem(
                     line, f"found {len(words)} short names", f"list {len(self.names)} different short names"
                 )
             case "withdrawn":
-                self._withdraw(line, [self.nicks.get(word, word) for word in words])
+                self._withdraw(line, [self.numbers_by_nick.get(word, word) for word in words])
             case "tie" | "droop":
                 self.notes.append(f"`[{option} …]` is ignored")
             case _:
-                self.note(
+                self.add_problem(
                     line,
                     f"{quote_text(option)} is not a known option",
                     "use `nick` or `withdrawn`, or remove it",
@@ -141,53 +157,58 @@ class _Reading:
 
     def _number_candidates(self, line: str) -> str:
         """Replaces short names in a ballot by the candidates' numbers."""
-        many, *places = _EQUALS.sub("=", line).split()
-        return " ".join([many, *("=".join(self.nicks.get(n, n) for n in p.split("=")) for p in places)])
+        weight, *places = _EQUALS.sub("=", line).split()
+        return " ".join(
+            [weight, *("=".join(self.numbers_by_nick.get(n, n) for n in p.split("=")) for p in places)]
+        )
 
-    def take_names(self, count: int, lines: list[Line]) -> str:
-        """Reads the candidates' names and returns the title after them.
+    def read_names(self, count: int, lines: list[Line]) -> str:
+        """Stores the names of the `count` candidates, and returns the title after them, or "".
 
         If every candidate has a line, other texts on it are parties or remarks. Otherwise, lines may contain
         several names.
         """
         name_lines = [(number, line) for number, line in lines if line and not _COMMENT.match(line)]
         rows = [(number, self._read_strings(number, line)) for number, line in name_lines]
-        flat = [(number, [string]) for number, strings in rows for string in strings]
-        if len(rows) < count or (len(flat) <= count + 1 and len(rows[0][1]) >= count):
+        single_strings = [(number, [string]) for number, strings in rows for string in strings]
+        # Each string is a name if there are fewer lines than candidates, or if the first line has all the
+        # names and at most a title follows them.
+        if len(rows) < count or (len(single_strings) <= count + 1 and len(rows[0][1]) >= count):
             if 1 < len(rows) == count:
-                last = quote_text(flat[-1][1][0])
+                last = quote_text(single_strings[-1][1][0])
                 self.notes.append(
                     f"{last} is read as the title; if it is a candidate, add a title at the end"
                 )
-            rows = flat
+            rows = single_strings
         names = [(number, make_printable(strings[0])) for number, strings in rows]
         if len(names) < count:
             end = lines[-1][0] if lines else 0
             remedy = "list every candidate, including those who withdrew, followed by the title"
-            self.note(end, f"{len(names)} names for {count} candidates", remedy)
+            self.add_problem(end, f"{len(names)} names for {count} candidates", remedy)
         self.problems += check_names(self.file, names[:count])
-        self.names = {str(at): name for at, (_, name) in enumerate(names[:count], 1)}
+        self.names = {str(index): name for index, (_, name) in enumerate(names[:count], 1)}
         return names[count][1] if len(names) > count else ""
 
     def _read_strings(self, number: int, line: str) -> list[str]:
         """Returns the quoted texts in a line, or the line without its comment if there are none."""
         if not line.startswith('"'):
-            return [_AFTER_UNQUOTED.sub("", line).strip()]
+            return [_COMMENT_AFTER_UNQUOTED.sub("", line).strip()]
         if not _AFTER_NAMES.fullmatch(_QUOTED.sub("", line)):
-            self.note(
+            self.add_problem(
                 number,
                 f"{quote_text(line)} is only partly in quotation marks",
                 "put the whole name in quotation marks",
             )
             return [line]
         strings = [_ESCAPED.sub(r"\1\2", string).strip() for string in _QUOTED.findall(line)]
+        # A text that has further quotation marks inside its own is unquoted again.
         return self._read_strings(number, strings[0]) if strings[0].startswith('"') else strings
 
     def read_rankings(self, lines: list[Line]) -> list[tuple[Ranking, int]]:
         """Reads withdrawn candidates and then the ballots, each with the number of people who cast it."""
         rankings: list[tuple[Ranking, int]] = []
         for number, line in lines:
-            if len(self.problems) >= MOST_ERRORS:
+            if len(self.problems) >= MAX_ERRORS:
                 break
             text = _EQUALS.sub("=", line) if "=" in line else line
             if not rankings and _WITHDRAWN.fullmatch(text):
@@ -195,63 +216,76 @@ class _Reading:
             elif (ballot := _BALLOT.fullmatch(text)) and int(ballot[1]):
                 rankings.append((self._read_ranking(number, ballot[2]), int(ballot[1])))
             else:
-                self.note(number, *_explain_line(text))
+                self.add_problem(number, *_explain_line(text))
         if not rankings and not self.problems:
-            self.note(lines[0][0] if lines else 0, "no ballots", "add one line per ballot, ending in 0")
+            self.add_problem(
+                lines[0][0] if lines else 0, "no ballots", "add one line per ballot, ending in 0"
+            )
         return rankings
 
     def _withdraw(self, line: int, numbers: list[str]) -> None:
         self.withdrawn |= {number.lstrip("0") or "0" for number in numbers}
         for number in sorted(self.withdrawn - self.names.keys()):
-            self.note(line, f"there is no candidate {number} to withdraw", self._number_remedy())
+            self.add_problem(
+                line, f"there is no candidate {number} to withdraw", self._describe_valid_numbers()
+            )
         if not self.names.keys() - self.withdrawn:
-            self.note(
+            self.add_problem(
                 line,
                 "every candidate has withdrawn",
                 "remove the candidates who are still standing from this line",
             )
 
-    def _number_remedy(self) -> str:
+    def _describe_valid_numbers(self) -> str:
         return f"use a number from 1 to {len(self.names)}"
 
     def _read_ranking(self, line: int, preferences: str) -> Ranking:
         """Parses preferences and leaves out withdrawn candidates."""
-        ranking = self.known.get(preferences)
+        ranking = self.ranking_cache.get(preferences)
         if ranking is None:
-            places = [self.places.get(place) or self._read_place(place) for place in preferences.split()]
+            places = [self.place_cache.get(place) or self._read_place(place) for place in preferences.split()]
             self._check_numbers(line, [number for numbers, _ in places for number in numbers])
-            ranking = Ranking(tuple(standing for _, standing in places if standing))
+            ranking = Ranking(tuple(names for _, names in places if names))
             if not self.problems:
-                self.known[preferences] = ranking
+                self.ranking_cache[preferences] = ranking
         return ranking
 
     def _read_place(self, text: str) -> tuple[list[str], tuple[str, ...]]:
-        """Returns the numbers in a place, and the names of those who have not withdrawn."""
+        """Parses one place of a ballot, such as `2` or `1=3`, and caches the result.
+
+        Returns the candidates' numbers, and the names of those among them who have not withdrawn.
+        """
         numbers = [str(int(number)) for number in text.split("=")]
-        standing = self.names.keys() - self.withdrawn
-        self.places[text] = numbers, tuple(sorted(self.names[n] for n in numbers if n in standing))
-        return self.places[text]
+        remaining_numbers = self.names.keys() - self.withdrawn
+        self.place_cache[text] = (
+            numbers,
+            tuple(sorted(self.names[n] for n in numbers if n in remaining_numbers)),
+        )
+        return self.place_cache[text]
 
     def _check_numbers(self, line: int, numbers: list[str]) -> None:
+        """Adds a problem for each candidate on a ballot who does not exist or appears twice."""
         distinct = set(numbers)
         if len(distinct) == len(numbers) and distinct <= self.names.keys():
             return
         for number in dict.fromkeys(numbers):
             if number not in self.names:
-                self.note(line, f"there is no candidate {number}", self._number_remedy())
+                self.add_problem(line, f"there is no candidate {number}", self._describe_valid_numbers())
             elif numbers.count(number) > 1:
-                self.note(line, f"candidate {number} appears twice on this ballot", "keep only the first")
+                self.add_problem(
+                    line, f"candidate {number} appears twice on this ballot", "keep only the first"
+                )
 
 
 def _explain_line(ballot: str) -> tuple[str, str]:
-    """Says why a line is not a ballot, and what to do."""
+    """Returns why a line is not a valid ballot, and the remedy."""
     words = ballot.split()
     if words[-1] != "0":
         return "this ballot does not end in 0", "put each ballot on its own line, with 0 at the end"
-    wrong = next((w for w in words[1:] if not re.fullmatch(r"-|\d{1,9}(=\d{1,9})*", w)), None)
-    if wrong:
+    invalid_word = next((w for w in words[1:] if not re.fullmatch(r"-|\d{1,9}(=\d{1,9})*", w)), None)
+    if invalid_word:
         return (
-            f"{quote_text(wrong)} is not a candidate number",
+            f"{quote_text(invalid_word)} is not a candidate number",
             "use numbers, with `=` between candidates of equal rank",
         )
     return (

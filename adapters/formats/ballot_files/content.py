@@ -10,9 +10,9 @@ from adapters.file_problems import InvalidFile, Problem
 from bot.domain.counting.count import Ballots
 from bot.domain.spelling import quote_text
 
-MOST_ERRORS = 20
+MAX_ERRORS = 20
 """Number of errors that are shown for a file."""
-MOST_CANDIDATES = 500
+MAX_CANDIDATES = 500
 """More than any election has, and few enough for every counting method."""
 
 
@@ -20,7 +20,7 @@ class BallotErrors(InvalidFile):
     """A file of ballots was refused. Contains only the first errors."""
 
     def __init__(self, problems: Iterable[Problem]) -> None:
-        super().__init__(islice(problems, MOST_ERRORS))
+        super().__init__(islice(problems, MAX_ERRORS))
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,10 +29,13 @@ class BallotFile:
 
     title: str
     seats: int | None
-    """None if the format does not contain the number"""
+    """The number of seats to fill, or None if the file does not say."""
     ballots: Ballots
     note: str
-    """how the file was read, if that was a guess"""
+    """What was guessed or left out while the file was read, for the user.
+
+    Empty if there is nothing to say.
+    """
 
 
 def make_printable(text: str) -> str:
@@ -41,14 +44,18 @@ def make_printable(text: str) -> str:
 
 
 def check_names(file: str, names: list[tuple[int, str]]) -> Iterator[Problem]:
-    """Finds missing and equal names of candidates, because results only contain names."""
-    first: dict[str, int] = {}
-    if len(names) > MOST_CANDIDATES:
-        yield Problem(file, names[0][0], f"{len(names)} candidates", f"the maximum is {MOST_CANDIDATES}")
+    """Yields a problem for too many candidates, and for each missing or duplicate name.
+
+    `names` has (line number, name) pairs. Names must be unique, because results identify candidates only by
+    name.
+    """
+    first_lines: dict[str, int] = {}
+    if len(names) > MAX_CANDIDATES:
+        yield Problem(file, names[0][0], f"{len(names)} candidates", f"the maximum is {MAX_CANDIDATES}")
     for line, name in names:
         if not name:
             yield Problem(file, line, "a candidate has no name", "add the name")
-        elif name in first:
-            what = f"{quote_text(name)} is already a candidate on line {first[name]}"
+        elif name in first_lines:
+            what = f"{quote_text(name)} is already a candidate on line {first_lines[name]}"
             yield Problem(file, line, what, "change one name to tell them apart")
-        first.setdefault(name, line)
+        first_lines.setdefault(name, line)

@@ -1,4 +1,9 @@
-"""Counts files of ballots, and writes the result as one line of JSON for programs or as text for people."""
+"""Counts a file of ballots for `plenary count`, and formats the result as a line of JSON or as text.
+
+A ranked count runs in stages. Each stage after the first transfers the votes of an excluded candidate, or a
+winner's surplus, to the next preferences. The Schulze method has no such stages: it compares candidates in
+pairs.
+"""
 
 from __future__ import annotations
 
@@ -17,21 +22,23 @@ from bot.domain.counting.methods import Method, count_ballots
 DECIMALS = 5
 _SCALE = 10**DECIMALS
 NON_TRANSFERABLE = "Non-transferable"
-_BAR = 40
+"""The label of the row for votes that could not be passed on to another candidate."""
+_MAX_BAR_LENGTH = 40
 """Characters in the longest bar of a chart."""
-_OVER = {
+_TIE_DESCRIPTIONS = {
     TieSubject.EXCLUSION: "lowest",
     TieSubject.SURPLUS: "tied for the largest surplus",
     TieSubject.ORDER: "equal",
     TieSubject.SEAT: "tied for the last seats",
 }
+"""The end of the sentence “Ana, Ben were …”, by what the tie was about."""
 
 
 def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -> tuple[BallotFile, Count]:
-    """Reads and counts a file; raises BallotErrors with all errors.
+    """Reads and counts a file. Raises `BallotErrors` with the problems that it finds.
 
-    `seats` overrides the file. `lot` is an RFC 3797 key; the default is calculated from the ballots, so that
-    the same ballots always give the same result.
+    `seats` overrides the number in the file. `lot` is the RFC 3797 key for random draws. By default it is
+    calculated from the ballots, so that the same ballots always give the same result.
     """
     content = read_ballots(file)
     ballots = content.ballots
@@ -51,8 +58,11 @@ def _choose_seats(file: str, method: Method, seats: int | None) -> int:
     return seats or 1
 
 
-def write_json(file: str, count: Count) -> str:
-    """Writes the count of a file. Winners are in order of election, and votes are decimal strings."""
+def format_count_json(file: str, count: Count) -> str:
+    """Returns the count as one line of JSON.
+
+    Winners are in order of election, and votes are decimal strings.
+    """
     stages = [_convert_stage(stage) for stage in count.stages]
     data = {
         "file": file,
@@ -67,7 +77,7 @@ def write_json(file: str, count: Count) -> str:
     return json.dumps(data, ensure_ascii=False, separators=(",", ":"))
 
 
-def write_votes(votes: Fraction) -> str:
+def format_votes(votes: Fraction) -> str:
     """Formats votes with five decimal places. The Scottish method is exact; others are rounded half up."""
     units = (abs(votes) * _SCALE * 2 + 1) // 2
     return f"{'-' if votes < 0 and units else ''}{units // _SCALE}.{units % _SCALE:0{DECIMALS}d}"
@@ -76,14 +86,14 @@ def write_votes(votes: Fraction) -> str:
 def _convert_stage(stage: Stage) -> dict[str, Any]:
     transfer = stage.transfer
     return {
-        "totals": {name: write_votes(votes) for name, votes in stage.totals.items()},
+        "totals": {name: format_votes(votes) for name, votes in stage.totals.items()},
         "elected": stage.elected,
         "excluded": stage.excluded,
-        "non_transferable": write_votes(stage.non_transferable),
+        "non_transferable": format_votes(stage.non_transferable),
         "transfer": {
             "why": transfer.reason,
             "candidate": transfer.candidate,
-            "votes": write_votes(transfer.votes),
+            "votes": format_votes(transfer.votes),
         }
         if transfer
         else None,
@@ -91,7 +101,7 @@ def _convert_stage(stage: Stage) -> dict[str, Any]:
 
 
 def _convert_comparisons(count: Count) -> dict[str, Any]:
-    """Schulze's only stage. Candidates have no votes of their own, but are compared in pairs."""
+    """Returns the only stage of a Schulze count, which has pairwise comparisons instead of totals."""
     stage: dict[str, Any] = {"totals": {}, "elected": count.winners, "excluded": ()}
     if count.pairs:
         stage |= {"pairs": _convert_pairs(count.pairs.wins), "paths": _convert_pairs(count.pairs.paths)}
@@ -117,7 +127,8 @@ def _convert_tie(tie: Tie, lot: str) -> dict[str, Any]:
     }
 
 
-def write_text(file: str, title: str, count: Count) -> str:
+def format_count_text(file: str, title: str, count: Count) -> str:
+    """Returns the count as a report for the terminal: the stages, ties, a chart and the winners."""
     blocks = [_write_head(file, title, count), *_write_stages(count), *_write_matrices(count)]
     blocks += [_write_ties(count), _write_chart(count), _write_winners(count)]
     return "\n\n".join("\n".join(block) for block in blocks if block)
@@ -137,38 +148,39 @@ def _write_seats(seats: int) -> str:
 
 
 def _write_stages(count: Count) -> Iterator[list[str]]:
-    before = count.stages[0] if count.stages else None
+    previous_stage = count.stages[0] if count.stages else None
     for number, stage in enumerate(count.stages, 1):
         title = (
             f"Stage {number}: {_describe_transfer(stage.transfer)}"
             if stage.transfer
             else "Stage 1: votes cast"
         )
-        yield [title, *_write_rows(count, number, before or stage)]
-        before = stage
+        yield [title, *_write_rows(count, number, previous_stage or stage)]
+        previous_stage = stage
 
 
 def _describe_transfer(transfer: Transfer) -> str:
-    return f"{transfer.reason} of {transfer.candidate}, {write_votes(transfer.votes)} votes"
+    return f"{transfer.reason} of {transfer.candidate}, {format_votes(transfer.votes)} votes"
 
 
-def _write_rows(count: Count, number: int, before: Stage) -> Iterator[str]:
-    """One line per candidate: votes after the stage, the change, and whether they are elected or excluded."""
+def _write_rows(count: Count, number: int, previous_stage: Stage) -> Iterator[str]:
+    """Yields a line per candidate: the votes after stage `number`, the change, and the status."""
     stage = count.stages[number - 1]
     states = {name: "elected" for past in count.stages[:number] for name in past.elected}
     states |= {name: "excluded" for past in count.stages[:number] for name in past.excluded}
     votes = dict(stage.totals)
     if len(count.stages) > 1:
         votes[NON_TRANSFERABLE] = stage.non_transferable
-    earlier = {**before.totals, NON_TRANSFERABLE: before.non_transferable}
+    previous_totals = {**previous_stage.totals, NON_TRANSFERABLE: previous_stage.non_transferable}
     width = max(map(len, votes))
     for name, total in votes.items():
-        change = total - earlier[name]
-        difference = f"{'+' if change > 0 else ''}{write_votes(change)}" if change else ""
-        yield f"  {name:<{width}} {write_votes(total):>16} {difference:>16}  {states.get(name, '')}".rstrip()
+        change = total - previous_totals[name]
+        difference = f"{'+' if change > 0 else ''}{format_votes(change)}" if change else ""
+        yield f"  {name:<{width}} {format_votes(total):>16} {difference:>16}  {states.get(name, '')}".rstrip()
 
 
 def _write_matrices(count: Count) -> Iterator[list[str]]:
+    """Yields the two tables of a Schulze count, and nothing for other methods."""
     if count.pairs:
         yield [
             "Ballots that prefer the row’s candidate to the column’s",
@@ -202,7 +214,7 @@ def _write_ties(count: Count) -> list[str]:
 
 
 def _describe_tie(tie: Tie) -> str:
-    tied = f"{', '.join(tie.candidates)} were {_OVER[tie.over]}"
+    tied = f"{', '.join(tie.candidates)} were {_TIE_DESCRIPTIONS[tie.over]}"
     match tie.settled:
         case SettledBy.STAGE:
             return f"{tied}; resolved by stage {tie.by_stage}: {tie.chosen[0]}"
@@ -213,21 +225,21 @@ def _describe_tie(tie: Tie) -> str:
 
 
 def _write_chart(count: Count) -> list[str]:
-    """Shows the votes cast, with a bar for the quota to compare."""
+    """Returns a bar chart of the first stage's votes, with a bar for the quota to compare them with."""
     if not count.stages:
         return []
     bars = dict(count.stages[0].totals)
     if count.quota is not None:
         bars["Quota"] = Fraction(count.quota)
-    most, width = max(Fraction(1), *bars.values()), max(map(len, bars))
+    max_votes, width = max(Fraction(1), *bars.values()), max(map(len, bars))
     return [
         "Votes cast",
-        *(f"  {name:<{width}} {_write_bar(votes, most)}".rstrip() for name, votes in bars.items()),
+        *(f"  {name:<{width}} {_write_bar(votes, max_votes)}".rstrip() for name, votes in bars.items()),
     ]
 
 
-def _write_bar(votes: Fraction, most: Fraction) -> str:
-    return " ".join(filter(None, ("#" * int(votes * _BAR / most), write_votes(votes))))
+def _write_bar(votes: Fraction, max_votes: Fraction) -> str:
+    return " ".join(filter(None, ("#" * int(votes * _MAX_BAR_LENGTH / max_votes), format_votes(votes))))
 
 
 def _write_winners(count: Count) -> list[str]:

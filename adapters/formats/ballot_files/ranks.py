@@ -1,4 +1,8 @@
-"""Reads a rank or a place as people write it: “2”, “2.0”, “2nd choice”, “No opinion”."""
+"""Parses ranks as people write them in a table of ballots: “2”, “2.0”, “2nd choice”, “No opinion”.
+
+A rank is in a cell below a candidate's name (`parse_rank`). Other tables have a place as the heading, such as
+“First choice”, and candidates' names below it (`read_place`). Both work in English, French and Spanish.
+"""
 
 from __future__ import annotations
 
@@ -36,37 +40,55 @@ _ORDINALS = {
     )
     for word in words.split()
 }
+"""The number of each ordinal word, such as 2 for “second”."""
 
-_ENDINGS = frozenset({"st", "nd", "rd", "th", "er", "ere", "re", "e", "eme", "a", "o"})
+_ORDINAL_SUFFIXES = frozenset({"st", "nd", "rd", "th", "er", "ere", "re", "e", "eme", "a", "o"})
 """The ends of “1st”, “2e” and “3.ª”."""
-_CHOICES = frozenset(
+_CHOICE_WORDS = frozenset(
     split_normalised("""
     choice preference rank ranking place position priority choix rang priorite opcion eleccion preferencia
     lugar puesto posicion prioridad""")
 )  # fmt: skip
 """Words in the heading of a column that has a candidate's name instead of a rank."""
 _PLACE = re.compile(
-    rf"(?:(?:\d{{1,9}}\.?(?:{'|'.join(_ENDINGS)})?|{'|'.join((*_CHOICES, *_ORDINALS))})(?: +|\Z))+"
+    rf"(?:(?:\d{{1,9}}\.?(?:{'|'.join(_ORDINAL_SUFFIXES)})?"
+    rf"|{'|'.join((*_CHOICE_WORDS, *_ORDINALS))})(?: +|\Z))+"
 )
-"""“2nd choice”, but not “-2” or “100%”."""
+"""A cell that has only numbers, ordinals and words such as “choice”: “2nd choice”, but not “-2” or “100%”."""
 
 
 def read_place(text: str) -> tuple[int, bool]:
-    """The place in “Who is your first choice?” or “Rank 1”, or 0, and whether it is an ordinal number."""
+    """Returns the place that a heading or cell names, and whether it is written as an ordinal.
+
+    “Who is your first choice?” gives `(1, True)`, and “Rank 2” gives `(2, False)`. A text without one clear
+    place gives `(0, False)`.
+    """
     words = split_normalised(text)
     numbers = [read_number(word) or _ORDINALS.get(word, 0) for word in words]
-    pairs = zip(numbers, words, [*words[1:], ""], strict=False)
-    ordinals = [number for number, word, end in pairs if word in _ORDINALS or end in _ENDINGS]
-    after_headings = [number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICES]
-    places = [*filter(None, ordinals)] or [*filter(None, after_headings)] or [*filter(None, numbers)]
-    others = {word for word, number in zip(words, numbers, strict=True) if not number} - _ENDINGS
-    is_place = len(places) == 1 and (not others or not _CHOICES.isdisjoint(others))
+    numbered_words = zip(numbers, words, [*words[1:], ""], strict=False)
+    ordinals = [
+        number
+        for number, word, next_word in numbered_words
+        if word in _ORDINALS or next_word in _ORDINAL_SUFFIXES
+    ]
+    after_choice_words = [
+        number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICE_WORDS
+    ]
+    # An ordinal counts first, then a number after a word such as “rank”, then any number.
+    places = [*filter(None, ordinals)] or [*filter(None, after_choice_words)] or [*filter(None, numbers)]
+    other_words = {
+        word for word, number in zip(words, numbers, strict=True) if not number
+    } - _ORDINAL_SUFFIXES
+    is_place = len(places) == 1 and (not other_words or not _CHOICE_WORDS.isdisjoint(other_words))
     return (places[0], any(ordinals)) if is_place else (0, False)
 
 
 @lru_cache(4096)
 def parse_rank(cell: str) -> int | None:
-    """A rank in the digits of any script, 0 for no opinion or a dash, None for neither."""
+    """Returns the rank in a cell, whose digits may be in any script.
+
+    Returns 0 if the cell is empty, a dash or “no opinion”, and None if it is not a rank (which includes “0”).
+    """
     if cell.isascii() and cell.isdecimal() and len(cell) < 10:
         return int(cell) or None
     text = fold_text(cell if cell.isascii() else "".join(str(unicodedata.decimal(c, c)) for c in cell))

@@ -1,4 +1,16 @@
-"""Reads ballots from tables, as spreadsheets, forms and Condorcet services save them."""
+"""Reads ballots from tables, as spreadsheets, forms and Condorcet services save them.
+
+Each row is one ballot. These layouts are understood, and all are converted to the first:
+
+- A column per candidate, with ranks in the cells.
+- A form's grid, which is the same with headings such as “Question [Ana]”.
+- A column per place (“1st choice”, “2nd choice”), with candidates' names in the cells.
+- One column that lists the names in order: “Ana;Ben;”.
+
+`columns.py` then removes the rows and columns that are not votes. A `Row` is a line number and a list of
+cells. `parse_rank` turns a cell into a rank, into 0 if it is empty or says “no opinion”, or into None for any
+other text.
+"""
 
 from __future__ import annotations
 
@@ -9,10 +21,10 @@ from itertools import accumulate, islice, takewhile, zip_longest
 from typing import NoReturn
 
 from adapters.file_problems import Problem
-from adapters.formats.ballot_files.columns import Form, says_sum, separate_votes
+from adapters.formats.ballot_files.columns import RawTable, clean_table, has_total_label
 from adapters.formats.ballot_files.content import (
-    MOST_CANDIDATES,
-    MOST_ERRORS,
+    MAX_CANDIDATES,
+    MAX_ERRORS,
     BallotErrors,
     BallotFile,
     check_names,
@@ -24,51 +36,64 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row, clean_cell, read_rows
 from bot.domain.typed_words import split_normalised
 
-_GRID = re.compile(r"(.+?)\s*\[(.+)\]")
-"""The question and a candidate or a place, as Google Forms writes them."""
-_SWAPPED = frozenset({"candidate", "candidates", "candidat", "candidats", "candidato", "candidatos"})
-"""Headings above the candidates if each has a line."""
-_BALLOTS = frozenset({"ballot", "voter", "bulletin", "electeur", "papeleta", "votante"})
+_GRID_HEADING = re.compile(r"(.+?)\s*\[(.+)\]")
+"""“Question [candidate]” or “Question [place]”, as Google Forms writes the headings of a grid."""
+_CANDIDATE_HEADINGS = frozenset(
+    {"candidate", "candidates", "candidat", "candidats", "candidato", "candidatos"}
+)
+"""Headings of the first column which show that the table has a row per candidate, and not per ballot."""
+_BALLOT_WORDS = frozenset({"ballot", "voter", "bulletin", "electeur", "papeleta", "votante"})
 
 
 def read_table(text: str, file: str, note: str) -> BallotFile:
-    """Reads the ballots; raises BallotErrors with all errors."""
+    """Parses a table of ballots from CSV text. Raises `BallotErrors` with the problems that it finds.
+
+    `file` is the name for error messages. `note` says how the file was decoded, and becomes part of the
+    result's note.
+    """
     table = [(line, [*map(str.strip, cells)]) for line, cells in read_rows(text)]
     _check_beginning(file, table)
-    form = _read_form(file, _drop_empty_columns(_skip_title(table)))
-    votes = separate_votes(form)
-    (top, header), *ballots = votes.table
+    raw_table = _convert_layout(file, _drop_empty_columns(_skip_title(table)))
+    cleaned_table = clean_table(raw_table)
+    (header_line, header), *ballots = cleaned_table.table
     names = [make_printable(clean_cell(cell)) for cell in header]
     while names and not names[-1]:
         names.pop()
-    problems = list(check_names(file, [(top, name) for name in names]))
+    problems = list(check_names(file, [(header_line, name) for name in names]))
     if not ballots:
-        problems.append(Problem(file, top, "no ballots", "add one row of ranks per ballot below the names"))
-    numbers = Counter[tuple[int | None, ...]]()
-    for row, weight in zip(ballots, votes.weights, strict=True):
-        ranks, many = tuple(map(parse_rank, row[1])), parse_rank("".join(weight.split()))  # “1 200”
+        problems.append(
+            Problem(file, header_line, "no ballots", "add one row of ranks per ballot below the names")
+        )
+    ballot_counts = Counter[tuple[int | None, ...]]()
+    for row, weight in zip(ballots, cleaned_table.weights, strict=True):
+        # A weight may contain spaces, as in “1 200”.
+        ranks, ballot_count = tuple(map(parse_rank, row[1])), parse_rank("".join(weight.split()))
         if len(ranks) != len(names) or None in ranks:
             problems += _check_row(file, row, names)
-        if not many:
+        if not ballot_count:
             what = (
                 f"{quote_text(weight)} is not a valid number of ballots"
                 if weight
                 else "the weight is missing"
             )
             problems.append(Problem(file, row[0], what, "use a whole number of 1 or more"))
-        if len(problems) >= MOST_ERRORS:
+        if len(problems) >= MAX_ERRORS:
             break
-        numbers[ranks] += many or 0
-    if not names or (problems and ballots and not any(map(any, numbers))):
+        ballot_counts[ranks] += ballot_count or 0
+    # If no cell is a rank, one message about the layout replaces the problems of the single cells.
+    if not names or (problems and ballots and not any(map(any, ballot_counts))):
         remedy = (
             "put ranks below the candidates' names, or use the headings `1st choice`, `2nd choice` "
             "for columns of names"
         )
-        _refuse(file, top, "no ranks were found", remedy)
+        _refuse(file, header_line, "no ranks were found", remedy)
     if problems:
         raise BallotErrors(problems)
-    rankings = ((_read_ranking(names, ranks, form.is_listed), many) for ranks, many in numbers.items())
-    notes = filter(None, (note, votes.note, _warn_nameless(names)))
+    rankings = (
+        (_read_ranking(names, ranks, raw_table.is_listed), ballot_count)
+        for ranks, ballot_count in ballot_counts.items()
+    )
+    notes = filter(None, (note, cleaned_table.note, _warn_of_missing_header(names)))
     return BallotFile("", None, gather_ballots(names, rankings), "; ".join(notes))
 
 
@@ -77,7 +102,10 @@ def _refuse(file: str, line: int, what: str, remedy: str) -> NoReturn:
 
 
 def _check_beginning(file: str, table: Sequence[Row]) -> None:
-    """Refuses an empty table, and Qualtrics' lines of codes, questions and ids. Its workbooks have no ids."""
+    """Refuses an empty table, and an export from Qualtrics.
+
+    Such an export begins with lines of codes, questions and ids. As a workbook, it lacks the line of ids.
+    """
     if not table:
         _refuse(file, 1, "the file is empty", "start with a row of candidates' names")
     cells = {cell for _, row in table[:3] for cell in row}
@@ -88,23 +116,34 @@ def _check_beginning(file: str, table: Sequence[Row]) -> None:
 
 
 def _skip_title(table: list[Row]) -> list[Row]:
-    """Drops everything before the header, which is the fullest line above the ranks."""
-    above = list(takewhile(lambda row: _count_filled(row) < 2 or not any(map(parse_rank, row[1])), table))
-    header = max(range(len(above)), key=lambda at: (_count_filled(above[at]), -at), default=0)
-    if _is_above_names(table[len(above) :]) and _count_filled(table[header]) < _count_filled(
-        table[len(above)]
+    """Drops everything before the header, which is the fullest row above the first ranks.
+
+    A header of two rows, with questions above the candidates, is merged into one row of “Question
+    [candidate]”.
+    """
+    leading_rows = list(
+        takewhile(lambda row: _count_filled(row) < 2 or not any(map(parse_rank, row[1])), table)
+    )
+    header_index = max(
+        range(len(leading_rows)), key=lambda index: (_count_filled(leading_rows[index]), -index), default=0
+    )
+    # Headings such as “1st choice” parse as ranks, so the first row with ranks may itself be the header.
+    if _starts_with_place_headings(table[len(leading_rows) :]) and _count_filled(
+        table[header_index]
+    ) < _count_filled(table[len(leading_rows)]):
+        return table[len(leading_rows) :]
+    if header_index + 1 < len(leading_rows) and _is_second_header_row(
+        table[header_index + 1][1], table[header_index][1]
     ):
-        return table[len(above) :]
-    if header + 1 < len(above) and _is_below_groups(table[header + 1][1], table[header][1]):
-        groups: Iterator[str] = accumulate(table[header][1], lambda before, name: name or before)
-        names = zip_longest(groups, table[header + 1][1], fillvalue="")
-        grid = [f"{group} [{name}]" if name else group for group, name in names]
-        return [(table[header + 1][0], grid), *table[header + 2 :]]
-    return table[header:]
+        questions: Iterator[str] = accumulate(table[header_index][1], lambda previous, name: name or previous)
+        names = zip_longest(questions, table[header_index + 1][1], fillvalue="")
+        grid = [f"{question} [{name}]" if name else question for question, name in names]
+        return [(table[header_index + 1][0], grid), *table[header_index + 2 :]]
+    return table[header_index:]
 
 
-def _is_above_names(table: Sequence[Row]) -> bool:
-    """Whether the first line says places, such as “1st choice”, and the next one has names there."""
+def _starts_with_place_headings(table: Sequence[Row]) -> bool:
+    """Whether the first row has places, such as “1st choice”, and the second has names below them."""
     if len(table) < 2:
         return False
     (_, header), (_, below), *_ = table
@@ -112,10 +151,15 @@ def _is_above_names(table: Sequence[Row]) -> bool:
     return None in ranks and not any(ranks)
 
 
-def _is_below_groups(cells: Sequence[str], groups: Sequence[str]) -> bool:
-    """Whether names are only under a question that has several columns, as SurveyMonkey writes them."""
+def _is_second_header_row(cells: Sequence[str], questions: Sequence[str]) -> bool:
+    """Whether `cells` continue the header row `questions`, as SurveyMonkey writes it.
+
+    There, a question is followed by empty cells if it spans several columns, and only such a question has
+    names below it.
+    """
     return _count_filled((0, [*cells])) > 1 and not any(
-        cell and group and after for cell, group, after in zip(cells, groups, [*groups[1:], ""], strict=False)
+        cell and question and next_question
+        for cell, question, next_question in zip(cells, questions, [*questions[1:], ""], strict=False)
     )
 
 
@@ -124,90 +168,113 @@ def _count_filled(row: Row) -> int:
 
 
 def _drop_empty_columns(table: list[Row]) -> list[Row]:
-    gaps = {at for at, name in enumerate(table[0][1]) if not name}
+    empty_columns = {index for index, name in enumerate(table[0][1]) if not name}
     for _, cells in table:
-        gaps = {at for at in gaps if not "".join(cells[at : at + 1])}
-        if not gaps:
+        empty_columns = {index for index in empty_columns if not "".join(cells[index : index + 1])}
+        if not empty_columns:
             return table
-    return [(line, [cell for at, cell in enumerate(cells) if at not in gaps]) for line, cells in table]
+    return [
+        (line, [cell for index, cell in enumerate(cells) if index not in empty_columns])
+        for line, cells in table
+    ]
 
 
-def _read_form(file: str, table: list[Row]) -> Form:
-    """Finds the candidates in the answers to a form; raises BallotErrors if that is not possible."""
-    (top, header), *below = table
+def _convert_layout(file: str, table: list[Row]) -> RawTable:
+    """Recognises the table's layout, and converts it to a column of ranks per candidate.
+
+    Raises `BallotErrors` if the table has answers to several questions, or a row per candidate.
+    """
+    (header_line, header), *rows = table
     names = [clean_cell(name) for name in header]
-    grids = {at: grid for at, name in enumerate(names) if (grid := _GRID.fullmatch(name))}
+    grids = {index: grid for index, name in enumerate(names) if (grid := _GRID_HEADING.fullmatch(name))}
     questions: dict[str, list[int]] = {}
-    for at, grid in grids.items():
-        questions.setdefault(grid[1], []).append(at)
-    ranked = {
+    for index, grid in grids.items():
+        questions.setdefault(grid[1], []).append(index)
+    ranked_questions = {
         question: columns
         for question, columns in questions.items()
         if len(columns) > 1
-        if _has_ranks(below, columns)
+        if _has_ranks(rows, columns)
     }
-    places = _find_places(file, table, names)
-    several = ranked if len(ranked) > 1 else [names[at] for at, place in places if place == 1]
-    if len(several) > 1:
-        quoted = ", ".join(map(quote_text, islice(dict.fromkeys(several), MOST_ERRORS)))
+    places = _find_place_columns(file, table, names)
+    found_questions = (
+        ranked_questions
+        if len(ranked_questions) > 1
+        else [names[index] for index, place in places if place == 1]
+    )
+    if len(found_questions) > 1:
+        quoted = ", ".join(map(quote_text, islice(dict.fromkeys(found_questions), MAX_ERRORS)))
         _refuse(
             file,
-            top,
+            header_line,
             f"the file contains answers to several questions: {quoted}",
             "keep only the columns for one question",
         )
-    for columns in ranked.values():
-        candidates = {at: grids[at][2] for at in columns}
-        return Form(
-            [(top, [candidates.get(at, name) for at, name in enumerate(names)]), *below], frozenset(columns)
+    # At most one such question is left here.
+    for columns in ranked_questions.values():
+        candidates = {index: grids[index][2] for index in columns}
+        return RawTable(
+            [(header_line, [candidates.get(index, name) for index, name in enumerate(names)]), *rows],
+            frozenset(columns),
         )
     if places:
-        orders = [[cells[at] if at < len(cells) else "" for at, _ in places] for _, cells in below]
-        return _list_names(file, table, {at for at, _ in places}, orders)
-    if lists := _find_lists(below, len(names)):
-        return _list_names(file, table, *lists)
-    if fold_text(names[0]) in _SWAPPED or sum(map(_is_ballot, names)) > 1:
+        orders = [[cells[index] if index < len(cells) else "" for index, _ in places] for _, cells in rows]
+        return _convert_names_to_ranks(file, table, {index for index, _ in places}, orders)
+    if lists := _find_lists(rows, len(names)):
+        return _convert_names_to_ranks(file, table, *lists)
+    if fold_text(names[0]) in _CANDIDATE_HEADINGS or sum(map(_is_ballot_heading, names)) > 1:
         _refuse(
             file,
-            top,
+            header_line,
             "the file has one row per candidate",
             "swap rows and columns, so that each row is one ballot",
         )
-    return Form(table)
+    return RawTable(table)
 
 
-def _is_ballot(heading: str) -> bool:
+def _is_ballot_heading(heading: str) -> bool:
+    """Whether a heading names a single ballot, such as “Voter 3”."""
     words = {*split_normalised(heading)}
-    return not words.isdisjoint(_BALLOTS) and any(map(str.isdecimal, words))
+    return not words.isdisjoint(_BALLOT_WORDS) and any(map(str.isdecimal, words))
 
 
 def _find_lists(ballots: Sequence[Row], width: int) -> tuple[set[int], list[list[str]]] | None:
-    """The column in which every ballot orders the same names, as Microsoft Forms writes them: “Ana;Ben;”."""
-    for at in range(width):
-        answers = ("".join(cells[at : at + 1]).strip("; ") for _, cells in ballots)
+    """Finds a column in which every ballot orders the same names, as Microsoft Forms writes them: “Ana;Ben;”.
+
+    Returns a set with that column's index, and each ballot's names in order. Returns None if there is no such
+    column.
+    """
+    for index in range(width):
+        answers = ("".join(cells[index : index + 1]).strip("; ") for _, cells in ballots)
         if ";" not in next(filter(None, answers), ""):
             continue
-        lists = [[*filter(None, "".join(cells[at : at + 1]).split(";"))] for _, cells in ballots]
+        lists = [[*filter(None, "".join(cells[index : index + 1]).split(";"))] for _, cells in ballots]
         # A question with several choices looks alike, but always keeps the order of the form.
         orders = {tuple(ranking) for ranking in lists if ranking}
         if len(orders) > 1 and len({*map(frozenset, orders)}) == 1:
-            return {at}, lists
+            return {index}, lists
     return None
 
 
 def _has_ranks(ballots: Iterable[Row], columns: Iterable[int]) -> bool:
-    return any(parse_rank(cell) for _, cells in ballots for at in columns for cell in cells[at : at + 1])
+    return any(
+        parse_rank(cell) for _, cells in ballots for index in columns for cell in cells[index : index + 1]
+    )
 
 
-def _find_places(file: str, table: Sequence[Row], names: Sequence[str]) -> list[tuple[int, int]]:
-    """The columns with names of candidates, each with its place, in order: “1st choice”, “2nd choice”."""
-    headings = [(at, *read_place(name.partition("[")[2] or name)) for at, name in enumerate(names)]
-    places = sorted((place, at) for at, place, _ in headings if place)
+def _find_place_columns(file: str, table: Sequence[Row], names: Sequence[str]) -> list[tuple[int, int]]:
+    """Returns (index, place) for the columns “1st choice”, “2nd choice” and so on, sorted by place.
+
+    The list is empty if the table has another layout. `names` are the headings. Raises `BallotErrors` if a
+    place has no column, or if a column with an ordinal heading contains ranks instead of names.
+    """
+    headings = [(index, *read_place(name.partition("[")[2] or name)) for index, name in enumerate(names)]
+    places = sorted((place, index) for index, place, _ in headings if place)
     if not places or places[0][0] != 1:
         return []
     for line, cells in table[1:]:
-        ranks = [cell for _, at in places for cell in cells[at : at + 1] if parse_rank(cell)]
-        if ranks and not says_sum(cells):
+        ranks = [cell for _, index in places for cell in cells[index : index + 1] if parse_rank(cell)]
+        if ranks and not has_total_label(cells):
             if any(is_ordinal for _, _, is_ordinal in headings):
                 what = f"{quote_text(ranks[0])} is not a candidate's name"
                 _refuse(file, line, what, f"enter names in the column {quote_text(names[places[0][1]])}")
@@ -216,44 +283,52 @@ def _find_places(file: str, table: Sequence[Row], names: Sequence[str]) -> list[
     if missing := next((place for place in range(1, max(numbers)) if place not in numbers), 0):
         what = f"there is no column for choice {missing}"
         _refuse(file, table[0][0], what, f"use the heading `Choice {missing}`")
-    return [(at, place) for place, at in places]
+    return [(index, place) for place, index in places]
 
 
-def _list_names(file: str, table: Sequence[Row], answers: set[int], orders: Iterable[Sequence[str]]) -> Form:
-    """The table with a column of ranks for each candidate instead of the columns with answers."""
-    (top, header), *below = table
-    names: dict[str, str] = {}
-    keys: dict[str, str] = {}
-    ranked: list[dict[str, int]] = []
+def _convert_names_to_ranks(
+    file: str, table: Sequence[Row], answer_columns: set[int], orders: Iterable[Sequence[str]]
+) -> RawTable:
+    """Replaces the columns that contain candidates' names by a column of ranks for each candidate.
+
+    `orders` has each ballot's names in order of preference. Names that differ only in case or accents are one
+    candidate.
+    """
+    (header_line, header), *ballots = table
+    names_by_key: dict[str, str] = {}
+    keys_by_cell: dict[str, str] = {}
+    rankings: list[dict[str, int]] = []
     problems: list[Problem] = []
-    for (line, cells), order in zip(below, orders, strict=True):
+    for (line, cells), order in zip(ballots, orders, strict=True):
         ranks: dict[str, int] = {}
-        for place, cell in enumerate(order if not says_sum(cells) else (), 1):
-            if cell not in keys:
-                keys[cell] = "" if parse_rank(cell) == 0 else fold_text(clean_cell(cell))
-                names.setdefault(keys[cell], clean_cell(cell))
-            if keys[cell] in ranks:
+        for place, cell in enumerate(order if not has_total_label(cells) else (), 1):
+            if cell not in keys_by_cell:
+                keys_by_cell[cell] = "" if parse_rank(cell) == 0 else fold_text(clean_cell(cell))
+                names_by_key.setdefault(keys_by_cell[cell], clean_cell(cell))
+            if keys_by_cell[cell] in ranks:
                 what = f"{quote_text(cell)} appears twice on this ballot"
                 problems.append(Problem(file, line, what, "keep only the first"))
-            if keys[cell]:
-                ranks[keys[cell]] = place
-        ranked.append(ranks)
-    names.pop("", None)
-    if len(names) > MOST_CANDIDATES:
-        _refuse(file, top, f"{len(names)} candidates", f"the maximum is {MOST_CANDIDATES}")
+            if keys_by_cell[cell]:
+                ranks[keys_by_cell[cell]] = place
+        rankings.append(ranks)
+    names_by_key.pop("", None)
+    if len(names_by_key) > MAX_CANDIDATES:
+        _refuse(file, header_line, f"{len(names_by_key)} candidates", f"the maximum is {MAX_CANDIDATES}")
     if problems:
         raise BallotErrors(problems)
-    others = [at for at in range(len(header)) if at not in answers]
-    rows = [(top, [header[at] for at in others] + [*names.values()])]
-    for (line, cells), ranks in zip(below, ranked, strict=True):
-        other_cells = ["".join(cells[at : at + 1]) for at in others]
-        rows.append((line, other_cells + [str(ranks.get(key, "")) for key in names]))
-    quoted = ", ".join(map(quote_text, islice(names.values(), MOST_ERRORS)))
-    candidates = frozenset(range(len(others), len(others) + len(names)))
-    return Form(rows, candidates, f"the candidates are the names on the ballots: {quoted}", is_listed=True)
+    other_columns = [index for index in range(len(header)) if index not in answer_columns]
+    rows = [(header_line, [header[index] for index in other_columns] + [*names_by_key.values()])]
+    for (line, cells), ranks in zip(ballots, rankings, strict=True):
+        other_cells = ["".join(cells[index : index + 1]) for index in other_columns]
+        rows.append((line, other_cells + [str(ranks.get(key, "")) for key in names_by_key]))
+    quoted = ", ".join(map(quote_text, islice(names_by_key.values(), MAX_ERRORS)))
+    candidates = frozenset(range(len(other_columns), len(other_columns) + len(names_by_key)))
+    return RawTable(
+        rows, candidates, f"the candidates are the names on the ballots: {quoted}", is_listed=True
+    )
 
 
-def _warn_nameless(names: Sequence[str]) -> str:
+def _warn_of_missing_header(names: Sequence[str]) -> str:
     """Returns a warning if all names look like ranks, because the line with names may be missing."""
     if all(0 < (parse_rank(name) or 0) <= len(names) for name in names):
         return "the first line is read as the candidates' names, not as a ballot"
@@ -274,5 +349,9 @@ def _check_row(file: str, row: Row, names: Sequence[str]) -> Iterator[Problem]:
 
 
 def _read_ranking(names: Sequence[str], ranks: Sequence[int | None], is_listed: bool) -> Ranking:
-    given = {name: rank for name, rank in zip(names, ranks, strict=False) if rank}
-    return build_ranking(given, () if is_listed or len(given) == len(names) else {*names} - given.keys())
+    """Builds one ballot. Unranked candidates come last if `is_listed`, and otherwise get “no opinion”."""
+    ranks_by_name = {name: rank for name, rank in zip(names, ranks, strict=False) if rank}
+    return build_ranking(
+        ranks_by_name,
+        () if is_listed or len(ranks_by_name) == len(names) else {*names} - ranks_by_name.keys(),
+    )

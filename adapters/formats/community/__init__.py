@@ -1,4 +1,11 @@
-"""Finds, reads and writes the file that describes a community."""
+"""Finds, reads and writes the YAML file that describes a community (docs/community-file.md).
+
+Reading has these steps: parse the YAML (`document.py`), add the settings from chat and the defaults
+(`defaults.py`), validate (`checks.py`, `schema.py`), build the `Community` (`build.py`), and apply the
+shorthand sections `reminders` and `votes` (`short_keys.py`). Problems are collected and raised together, each
+with its line. The settings from chat are keys of the file that a secretary has overridden with
+`/wg settings`.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +19,7 @@ from adapters.file_problems import Problem
 from adapters.formats.community.build import build_community
 from adapters.formats.community.checks import check_clear_voters, check_entries
 from adapters.formats.community.defaults import fill_in_defaults, find_languages, list_omitted_prompts
-from adapters.formats.community.document import LARGEST, CommunityErrors, Document, parse_document
+from adapters.formats.community.document import MAX_FILE_BYTES, CommunityErrors, Document, parse_document
 from adapters.formats.community.errors import explain_errors
 from adapters.formats.community.logo import embed_logo
 from adapters.formats.community.schema import CommunityShape
@@ -27,53 +34,62 @@ from manifest import list_communities
 
 __all__ = [
     "CommunityErrors",
-    "find",
     "list_warnings",
+    "load_community_text",
     "read_community",
-    "read_stored",
-    "require_spoken",
+    "read_stored_community",
+    "require_supported_languages",
     "write_community",
 ]
 
 
-def read_community(source: str, name: str, *, may_be_unclear: bool = False) -> Community:
-    """Reads a community from the text of file `name`; raises CommunityErrors with all errors.
+def read_community(source: str, name: str, *, allow_unclear_voters: bool = False) -> Community:
+    """Parses `source`, the text of the file `name`. Raises `CommunityErrors` with all problems.
 
-    A file that `may_be_unclear` need not say `who_votes`, because a club of an earlier version may run on it.
+    With `allow_unclear_voters`, a file may omit `who_votes` even if its seats leave open who votes, because a
+    club of an earlier version may run on such a file.
     """
-    return _read_document(parse_document(source, name), {}, may_be_unclear=may_be_unclear)
+    return _read_document(parse_document(source, name), {}, allow_unclear_voters=allow_unclear_voters)
 
 
-def _read_document(file: Document, settings: Settings, *, may_be_unclear: bool) -> Community:
+def _read_document(file: Document, settings: Settings, *, allow_unclear_voters: bool) -> Community:
     document = add_settings(file, settings)
-    tree, lacking = fill_in_defaults(document)
-    problems = [*document.problems, *lacking, *check_entries(document, replace(document, tree=tree))]
-    if not may_be_unclear:
+    tree, translation_problems = fill_in_defaults(document)
+    problems = [
+        *document.problems,
+        *translation_problems,
+        *check_entries(document, replace(document, tree=tree)),
+    ]
+    if not allow_unclear_voters:
         problems += check_clear_voters(document)
     try:
-        shape = CommunityShape.model_validate(tree, context=find_languages(tree))
+        validated = CommunityShape.model_validate(tree, context=find_languages(tree))
     except ValidationError as error:
         raise CommunityErrors([*problems, *explain_errors(error, document)]) from None
     if problems:
         raise CommunityErrors(problems)
-    community = apply_short_keys(build_community(shape), shape, document.tree)
+    community = apply_short_keys(build_community(validated), validated, document.tree)
     if conflicts := list(check_short_keys(community, document, settings)):
         raise CommunityErrors(conflicts)
+    # An empty calendar rule from chat removes the whole calendar.
     return replace(community, calendar=None) if settings.get(Setting.RULE) == "" else community
 
 
-def read_stored(source: str, settings: Settings | None = None) -> Community:
-    """Reads the text that the database keeps. Raises FileRefused if the values from chat do not fit it."""
+def read_stored_community(source: str, settings: Settings | None = None) -> Community:
+    """Parses the copy of the file that the database keeps, and applies the `settings` from chat.
+
+    Raises `CommunityFileRefused` if the settings conflict with the file.
+    """
     if not settings:
-        return read_community(source, "stored", may_be_unclear=True)
+        return read_community(source, "stored", allow_unclear_voters=True)
     try:
-        return _read_document(parse_document(source, "stored"), settings, may_be_unclear=True)
+        return _read_document(parse_document(source, "stored"), settings, allow_unclear_voters=True)
     except CommunityErrors as errors:
         raise CommunityFileRefused([problem.what for problem in errors.problems]) from None
 
 
 def list_warnings(source: str, name: str) -> list[str]:
-    """What a valid file may do by mistake."""
+    """Returns warnings about a valid file: the reminders that it turns off by not listing them."""
     document = parse_document(source, name)
     omitted = list_omitted_prompts(document.tree)
     if not omitted:
@@ -86,36 +102,36 @@ def list_warnings(source: str, name: str) -> list[str]:
     return [f"Warning: {document.problem(('prompts',), what, remedy)}"]
 
 
-def require_spoken(source: str, name: str) -> None:
-    """Raises CommunityErrors if the file lists a language that the bot does not speak."""
-    document, spoken = parse_document(source, name), catalogues.list_shipped_languages()
-    if foreign := [language for language in find_languages(document.tree) if language not in spoken]:
-        what = f"Plenary is not available in {', '.join(foreign)}"
-        raise CommunityErrors([document.problem(("languages",), what, f"choose from {', '.join(spoken)}")])
+def require_supported_languages(source: str, name: str) -> None:
+    """Raises `CommunityErrors` if the file lists a language into which Plenary is not translated."""
+    document, supported = parse_document(source, name), catalogues.list_shipped_languages()
+    if unsupported := [language for language in find_languages(document.tree) if language not in supported]:
+        what = f"Plenary is not available in {', '.join(unsupported)}"
+        raise CommunityErrors([document.problem(("languages",), what, f"choose from {', '.join(supported)}")])
 
 
-def find(name: str) -> tuple[str, str]:
-    """Returns text and name of a file, or of a shipped community. The text contains the logo.
+def load_community_text(name: str) -> tuple[str, str]:
+    """Returns the text and the file name for a path, or for the name of a built-in community.
 
-    Raises CommunityErrors if there is none, or it cannot be read.
+    A logo's path in the text is replaced by the image. Raises `CommunityErrors` if the file cannot be read.
     """
     if name in list_communities():
         built_in = resources.files("manifest") / "communities" / f"{name}.yaml"
         return built_in.read_text("utf-8"), built_in.name
     try:
         with Path(name).open("rb") as file:
-            content = file.read(LARGEST + 1)
+            content = file.read(MAX_FILE_BYTES + 1)
         return embed_logo(decode_text(content), name), name
     except UnicodeDecodeError as error:
         line = get_error_line(error)
         raise CommunityErrors([Problem(name, line, "not UTF-8", "save the file as UTF-8")]) from None
     except (OSError, ValueError) as error:
-        why = getattr(error, "strerror", None) or "invalid path"
-        raise CommunityErrors([Problem(name, 0, f"cannot be read ({why})", _suggest_name(name))]) from None
+        reason = getattr(error, "strerror", None) or "invalid path"
+        raise CommunityErrors([Problem(name, 0, f"cannot be read ({reason})", _suggest_name(name))]) from None
 
 
 def _suggest_name(name: str) -> str:
-    near = find_nearest(name, list_communities())
-    if near:
-        return f"did you mean {quote_text(near)}?"
+    nearest = find_nearest(name, list_communities())
+    if nearest:
+        return f"did you mean {quote_text(nearest)}?"
     return f"use the path of a file, or the name of a built-in community: {', '.join(list_communities())}"

@@ -1,4 +1,8 @@
-"""Builds a community from its checked file."""
+"""Converts a validated community file into the `Community` that the rest of Plenary uses.
+
+The `…Shape` classes are the pydantic models of the file's sections, and docs/community-file.md explains their
+keys. This module also fills in the defaults that depend on other values, such as the term of an elected seat.
+"""
 
 from __future__ import annotations
 
@@ -6,8 +10,8 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from adapters.formats.community import values
-from adapters.formats.community.defaults import list_implicit_rules, read_usual_phases
-from adapters.formats.community.profile_schema import SHORTEST_CALL, ProfileShape, QuorumShape
+from adapters.formats.community.defaults import list_implicit_rules, read_default_phases
+from adapters.formats.community.profile_schema import MIN_CONSENSUS_WINDOW, ProfileShape, QuorumShape
 from adapters.formats.community.schema import (
     CalendarShape,
     CommunityShape,
@@ -18,7 +22,7 @@ from adapters.formats.community.schema import (
     RecordShape,
     SeatShape,
     SourceShape,
-    number_seats,
+    list_seat_slugs,
 )
 from bot.domain.community import (
     CalendarRule,
@@ -44,16 +48,18 @@ from bot.domain.prompts.prompts import LAST_REPORT_NOTICE
 from bot.groups.cards.report_messages import ReportReminder
 from bot.prompts.kinds import REMINDERS_BY_NAME
 
-_CHALLENGE = timedelta(days=5)
-_SHORTEST = timedelta(hours=48)
-_JOINED_FOR = {MemberKind.ORGANISATIONS: timedelta(days=14), MemberKind.PEOPLE: timedelta(0)}
-_TERM = timedelta(days=2 * 365)
+_DEFAULT_CHALLENGE_PERIOD = timedelta(days=5)
+_DEFAULT_MIN_WINDOW = timedelta(hours=48)
+"""The shortest voting period that a proposer can choose, unless the profile sets `shortest`."""
+_DEFAULT_JOINED_FOR = {MemberKind.ORGANISATIONS: timedelta(days=14), MemberKind.PEOPLE: timedelta(0)}
+"""How long a member must have been in a group to vote there, unless the profile sets `joined_for`."""
+_DEFAULT_ELECTED_TERM = timedelta(days=2 * 365)
 
 
 def build_community(shape: CommunityShape) -> Community:
     name = _build_names(shape.name)
     groups = tuple(_build_group(slug, group) for slug, group in shape.groups.items())
-    meeting = next(group.names for group in groups if group.kind is GroupKind.PLENARY)
+    plenary_names = next(group.names for group in groups if group.kind is GroupKind.PLENARY)
     profiles = shape.profiles | shape.more_profiles
     return Community(
         slug=shape.community,
@@ -68,12 +74,14 @@ def build_community(shape: CommunityShape) -> Community:
         groups=groups,
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _build_seats(slug, entry)),
         profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in profiles.items()),
-        calendar=_build_calendar(shape.calendar, shape.zone, meeting) if shape.calendar else None,
-        prompts=tuple(_build_prompts(slug, entry) for slug, entry in _add_later_prompts(shape) if entry.sent),
+        calendar=_build_calendar(shape.calendar, shape.zone, plenary_names) if shape.calendar else None,
+        prompts=tuple(
+            _build_prompt_rule(slug, entry) for slug, entry in _list_prompt_entries(shape) if entry.sent
+        ),
         pillar=_build_names(shape.strategy),
         standing=StandingRule(**dict(shape.standing)),
         record=_build_record(shape.record) if shape.record else None,
-        keep={kept: getattr(shape.keep, kept.value) for kept in DEFAULT_RETENTION},
+        keep={data_kind: getattr(shape.keep, data_kind.value) for data_kind in DEFAULT_RETENTION},
         members=shape.members,
         runs_itself=shape.runs_itself,
         logo=shape.logo,
@@ -101,8 +109,8 @@ def _build_charter(mandate: MandateShape) -> Charter:
         review=mandate.review,
         minimum_units=mandate.minimum_units,
         deliverables=tuple(
-            Deliverable(n, _build_names(promised.title), promised.due)
-            for n, promised in enumerate(mandate.deliverables, 1)
+            Deliverable(n, _build_names(deliverable.title), deliverable.due)
+            for n, deliverable in enumerate(mandate.deliverables, 1)
         ),
         pillar=_build_source(mandate.pillar),
         plan=_build_source(mandate.plan),
@@ -114,14 +122,21 @@ def _build_source(shape: SourceShape | None) -> MandateSource | None:
 
 
 def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
-    term = seat.term if seat.term is not None else _TERM if seat.kind == "elected" else timedelta(0)
-    for number, name in enumerate(number_seats(slug, seat.count), 1):
-        mark = f" {number}" if seat.count > 1 else ""
-        called = tuple((language, text + mark) for language, text in seat.name.items())
+    """Yields the `count` seats of one entry. If there are several, their slugs and names are numbered."""
+    term = (
+        seat.term
+        if seat.term is not None
+        else _DEFAULT_ELECTED_TERM
+        if seat.kind == "elected"
+        else timedelta(0)
+    )
+    for number, seat_slug in enumerate(list_seat_slugs(slug, seat.count), 1):
+        suffix = f" {number}" if seat.count > 1 else ""
+        names = tuple((language, text + suffix) for language, text in seat.name.items())
         yield SeatEntry(
-            slug=name,
+            slug=seat_slug,
             body=seat.body,
-            names=called,
+            names=names,
             kind=seat.kind,
             constituency=seat.constituency,
             term=term,
@@ -130,14 +145,14 @@ def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
         )
 
 
-def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> CalendarRule:
+def _build_calendar(calendar: CalendarShape, zone: str, default_names: Names) -> CalendarRule:
     return CalendarRule(
         rule=calendar.rule,
         first=calendar.first,
         at=calendar.at,
         zone=calendar.zone or zone,
         days=calendar.days,
-        names=_build_names(calendar.name) or meeting,
+        names=_build_names(calendar.name) or default_names,
         lasts=calendar.lasts,
         place=calendar.place,
         link=calendar.link,
@@ -145,57 +160,68 @@ def _build_calendar(calendar: CalendarShape, zone: str, meeting: Names) -> Calen
 
 
 def _build_phases(shape: CommunityShape) -> PhasePlan:
-    """The file's own times, and the defaults for the others."""
-    usual = PhasesShape.model_validate(read_usual_phases(shape.members))
-    written = shape.calendar.phases if shape.calendar else PhasesShape()
-    own = {name: getattr(written, name) for name in written.model_fields_set}
-    if "freeze" in own and "papers" in usual.model_fields_set:  # reports keep their distance to the briefing
-        own.setdefault("papers", own["freeze"] + usual.papers - usual.freeze)
-    return PhasePlan(**dict(usual) | own)
+    """Returns the timing of a meeting's phases: the file's values, and the defaults for the others."""
+    defaults = PhasesShape.model_validate(read_default_phases(shape.members))
+    file_phases = shape.calendar.phases if shape.calendar else PhasesShape()
+    overrides = {name: getattr(file_phases, name) for name in file_phases.model_fields_set}
+    # If the file moves only the briefing (`freeze`), reports (`papers`) stay due equally long before it.
+    if "freeze" in overrides and "papers" in defaults.model_fields_set:
+        overrides.setdefault("papers", overrides["freeze"] + defaults.papers - defaults.freeze)
+    return PhasePlan(**dict(defaults) | overrides)
 
 
-def _add_later_prompts(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
-    own = shape.prompts
-    yield from own.items()
-    for slug, rule in list_implicit_rules({slug: entry.about for slug, entry in own.items()}, shape.members):
+def _list_prompt_entries(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
+    """Yields the file's own reminder rules, then the default rules that apply without being listed."""
+    file_prompts = shape.prompts
+    yield from file_prompts.items()
+    for slug, rule in list_implicit_rules(
+        {slug: entry.about for slug, entry in file_prompts.items()}, shape.members
+    ):
         yield slug, PromptShape.model_validate(rule)
 
 
-def _build_prompts(slug: str, entry: PromptShape) -> PromptRule:
+def _build_prompt_rule(slug: str, entry: PromptShape) -> PromptRule:
     whom = REMINDERS_BY_NAME[entry.about].whom
     before = entry.before
     if entry.about == ReportReminder.name and all(time > LAST_REPORT_NOTICE for time in before):
-        before = (*before, LAST_REPORT_NOTICE)  # also for files whose times once counted from the meeting
+        # Reports always get a reminder shortly before they are due. This also covers older files, whose times
+        # were meant to count from the meeting.
+        before = (*before, LAST_REPORT_NOTICE)
     return PromptRule(
-        slug, entry.about, before, whom, entry.at, entry.apart, entry.afterwards, entry.stops_after
+        slug, entry.about, before, whom, entry.at, entry.apart, entry.escalation_roles, entry.stops_after
     )
 
 
 def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
-    challenge = entry.challenge if entry.challenge is not None else _CHALLENGE * entry.is_certified
-    least = SHORTEST_CALL if entry.kind is Kind.CONSENSUS else _SHORTEST
-    breaks = entry.body is Body.SEATS and entry.is_simple and any(s.chair for s in shape.seats.values())
+    """Builds a vote profile, which is the set of rules for one kind of vote."""
+    challenge = (
+        entry.challenge if entry.challenge is not None else _DEFAULT_CHALLENGE_PERIOD * entry.is_certified
+    )
+    min_window = MIN_CONSENSUS_WINDOW if entry.kind is Kind.CONSENSUS else _DEFAULT_MIN_WINDOW
+    chair_breaks_ties = (
+        entry.body is Body.SEATS and entry.is_simple_majority and any(s.chair for s in shape.seats.values())
+    )
     is_club_plenary = shape.members is MemberKind.PEOPLE and entry.body is Body.PLENARY
     return Profile(
         slug=slug,
         names=_build_names(entry.name),
         body=entry.body,
-        group_kinds=tuple(kind.value for kind in entry.kinds or _list_kinds(entry.body, shape)),
+        group_kinds=tuple(kind.value for kind in entry.kinds or _list_default_group_kinds(entry.body, shape)),
         kind=entry.kind,
         quorum=_build_quorum(entry.quorum),
         threshold=Threshold(**dict(entry.threshold)),
         secrecy=entry.secrecy,
         window=entry.window,
-        shortest=entry.shortest if entry.shortest is not None else min(least, entry.window),
+        shortest=entry.shortest if entry.shortest is not None else min(min_window, entry.window),
         from_meeting=entry.from_meeting,
         challenge=challenge,
         certified=entry.is_certified,
-        tie_break=breaks if entry.tie_break is None else entry.tie_break,
+        tie_break=chair_breaks_ties if entry.tie_break is None else entry.tie_break,
         early_close=entry.early_close,
         recorded=entry.recorded,
         entered_in_room=entry.entered_in_room,
         endorses=entry.endorses,
-        joined_for=entry.joined_for if entry.joined_for is not None else _JOINED_FOR[shape.members],
+        joined_for=entry.joined_for if entry.joined_for is not None else _DEFAULT_JOINED_FOR[shape.members],
         seats=entry.seats,
         straw=entry.straw,
         recusal=entry.recusal,
@@ -207,8 +233,8 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
     )
 
 
-def _list_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
-    """The kinds of groups that can use a profile without `for:`."""
+def _list_default_group_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
+    """Returns the kinds of group that can use a profile which has no `for:`."""
     if body is Body.PLENARY:
         return (GroupKind.PLENARY,)
     if body in (Body.GROUP, Body.PERSONS):
@@ -217,8 +243,8 @@ def _list_kinds(body: Body, shape: CommunityShape) -> tuple[GroupKind, ...]:
 
 
 def _build_quorum(quorum: QuorumShape) -> Quorum:
-    counts = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
-    return Quorum(quorum.of, None if counts else quorum.share or values.HALF, quorum.number)
+    has_no_share = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
+    return Quorum(quorum.of, None if has_no_share else quorum.share or values.MORE_THAN_HALF, quorum.number)
 
 
 def _build_record(shape: RecordShape) -> RecordRule:

@@ -1,7 +1,8 @@
-"""Checks between entries, such as duplicate names and seats in missing groups.
+"""Checks the entries of a community file against each other, such as for duplicate names or missing groups.
 
-The checks read the file as it was written, so that they also work if other entries are wrong. Checks within
-one entry, such as the dates of a mandate, are in its `list_faults` in `schema.py` and `profile_schema.py`.
+The checks read the raw YAML tree and skip values of the wrong type, so that they also work if other entries
+are wrong. Checks within one entry, such as the dates of a mandate, are in its `list_faults` in `schema.py`
+and `profile_schema.py`.
 """
 
 from __future__ import annotations
@@ -12,16 +13,16 @@ from itertools import chain
 
 from adapters.file_problems import Problem, suggest_word
 from adapters.formats.community.defaults import find_voters, list_plenary_seats
-from adapters.formats.community.document import Document, Path, list_mappings
+from adapters.formats.community.document import Document, KeyPath, list_mappings
 from adapters.formats.community.profile_schema import Voters
-from adapters.formats.community.schema import number_seats
+from adapters.formats.community.schema import list_seat_slugs
 from bot.domain.community import GroupKind, MemberKind
 from bot.domain.profiles import Body
 from bot.domain.spelling import clean_text, fold_text, quote_text
 
 
 def check_entries(document: Document, filled_in: Document) -> Iterator[Problem]:
-    """`filled_in` is the same file with its defaults."""
+    """Yields all conflicts between entries. `filled_in` is the same file with the defaults added."""
     for sections in (("groups",), ("profiles", "more_profiles"), ("organisations",)):
         yield from _check_names(filled_in, sections)
     yield from _check_members(document)
@@ -33,7 +34,11 @@ def check_entries(document: Document, filled_in: Document) -> Iterator[Problem]:
 
 
 def check_clear_voters(document: Document) -> Iterator[Problem]:
-    """An office must not take the vote from the members, so a doubtful file has to say who votes."""
+    """Yields a problem if a club's file leaves open whether all members vote, or only seat holders.
+
+    The file then has to say so, because adding an office such as a treasurer must not take the vote from the
+    members.
+    """
     tree = document.tree
     if "profiles" not in tree and find_voters(tree) is None:
         what = "it is not clear whether all members vote in the plenary, or only the holders of these seats"
@@ -50,36 +55,43 @@ def _check_who_votes(document: Document) -> Iterator[Problem]:
 
 
 def _check_names(document: Document, sections: tuple[str, ...]) -> Iterator[Problem]:
-    """Commands accept every name in any spelling, so two entries must not share one."""
-    taken: dict[str, tuple[str, Path]] = {}
-    for slug, path, name in chain.from_iterable(_list_names(document, one) for one in sections):
+    """Yields a problem for each name that two entries of these sections share, or that cannot be typed.
+
+    Case and accents are ignored, because commands accept every name in any spelling.
+    """
+    owners: dict[str, tuple[str, KeyPath]] = {}
+    for slug, path, name in chain.from_iterable(_list_names(document, section) for section in sections):
         if not fold_text(name):
             if clean_text(name):  # otherwise it is refused as empty
                 yield document.problem(
                     path, f"{quote_text(name)} contains no letters", "use a name that people can type"
                 )
             continue
-        owner, place = taken.setdefault(fold_text(name), (slug, path))
+        owner, owner_path = owners.setdefault(fold_text(name), (slug, path))
         if owner != slug:
-            where = f"on line {document.line(place)}" if place[:2] in document.lines else "in the defaults"
-            what = f"{quote_text(name)} is already a name of {quote_text(owner)}, {where}"
+            location = (
+                f"on line {document.line(owner_path)}"
+                if owner_path[:2] in document.lines
+                else "in the defaults"
+            )
+            what = f"{quote_text(name)} is already a name of {quote_text(owner)}, {location}"
             yield document.problem(path, what, "use a different name for each")
 
 
-def _list_names(document: Document, section: str) -> Iterator[tuple[str, Path, str]]:
-    """Yields all names of the entries in a section, as (short name, path, name)."""
+def _list_names(document: Document, section: str) -> Iterator[tuple[str, KeyPath, str]]:
+    """Yields every slug, name and alias in a section, as (the entry's slug, path in the file, name)."""
     for slug, entry in list_mappings(document.tree.get(section)).items():
-        here: Path = (section, slug)
-        yield slug, here, slug
+        entry_path: KeyPath = (section, slug)
+        yield slug, entry_path, slug
         name, aliases = entry.get("name"), entry.get("aliases")
         if isinstance(name, str):
-            yield slug, (*here, "name"), name
+            yield slug, (*entry_path, "name"), name
         for language, text in name.items() if isinstance(name, dict) else ():
             if isinstance(text, str):
-                yield slug, (*here, "name", language), text
+                yield slug, (*entry_path, "name", language), text
         for index, alias in enumerate(aliases if isinstance(aliases, list) else ()):
             if isinstance(alias, str):
-                yield slug, (*here, "aliases", index), alias
+                yield slug, (*entry_path, "aliases", index), alias
 
 
 def _check_members(document: Document) -> Iterator[Problem]:
@@ -113,47 +125,52 @@ def _check_seats(document: Document) -> Iterator[Problem]:
     seats = list_mappings(document.tree.get("seats"))
     chairs: dict[str, str] = {}
     for slug, seat in seats.items():
-        here, body = ("seats", slug), seat.get("body")
+        entry_path, body = ("seats", slug), seat.get("body")
         if not isinstance(body, str):
             continue
         if body not in groups:
             what = f"there is no group called {quote_text(body)}"
-            yield document.problem((*here, "body"), what, suggest_word(body, groups))
+            yield document.problem((*entry_path, "body"), what, suggest_word(body, groups))
         elif groups[body].get("kind") == GroupKind.INFORMATION:
             what = f"{quote_text(body)} is an information-sharing group"
-            yield document.problem((*here, "body"), what, "seats must belong to a group that can vote")
+            yield document.problem((*entry_path, "body"), what, "seats must belong to a group that can vote")
         if seat.get("chair") is True and chairs.setdefault(body, slug) != slug:
             what = (
                 "there can be only one chair, and there is already one on line "
                 f"{document.line(('seats', chairs[body]))}"
             )
-            yield document.problem((*here, "chair"), what, "keep only one")
-    every = Counter(name for slug, seat in seats.items() for name in number_seats(slug, seat.get("count")))
+            yield document.problem((*entry_path, "chair"), what, "keep only one")
+    slug_counts = Counter(
+        name for slug, seat in seats.items() for name in list_seat_slugs(slug, seat.get("count"))
+    )
     for slug in seats:
-        if every[slug] > 1:
+        if slug_counts[slug] > 1:
             yield document.problem(
                 ("seats", slug), f"a seat with `count` also creates {quote_text(slug)}", "rename it"
             )
 
 
 def _check_profiles(document: Document, section: str) -> Iterator[Problem]:
+    """Checks that each vote profile with `body: seats` has seats that can vote, and a chair."""
     groups = list_mappings(document.tree.get("groups"))
     seats = list_mappings(document.tree.get("seats"))
-    seated = {str(seat.get("body")): seat for seat in seats.values()}
-    kinds = [groups[body].get("kind", GroupKind.WORKING) for body in seated if body in groups]
-    chaired = any(seat.get("chair") is True for seat in seats.values())
+    seats_by_group = {str(seat.get("body")): seat for seat in seats.values()}
+    kinds_with_seats = [
+        groups[body].get("kind", GroupKind.WORKING) for body in seats_by_group if body in groups
+    ]
+    has_chair = any(seat.get("chair") is True for seat in seats.values())
     for slug, profile in list_mappings(document.tree.get(section)).items():
-        here = (section, slug)
-        named = profile.get("for", [])
+        entry_path = (section, slug)
+        listed_kinds = profile.get("for", [])
         if profile.get("body") != Body.SEATS:
             continue
-        if not seated:
+        if not seats_by_group:
             remedy = "add `seats:`, or choose another body"
-            yield document.problem((*here, "body"), "there are no seats", remedy)
-        for index, kind in enumerate(named if isinstance(named, list) else ()):
-            if seated and kind in list(GroupKind) and kind not in kinds:
+            yield document.problem((*entry_path, "body"), "there are no seats", remedy)
+        for index, kind in enumerate(listed_kinds if isinstance(listed_kinds, list) else ()):
+            if seats_by_group and kind in list(GroupKind) and kind not in kinds_with_seats:
                 what = f"no {kind} group has seats"
-                yield document.problem((*here, "for", index), what, "add seats, or remove it")
-        if seated and not chaired:
+                yield document.problem((*entry_path, "for", index), what, "add seats, or remove it")
+        if seats_by_group and not has_chair:
             what = "these votes are opened by the chair, but no seat is the chair"
-            yield document.problem((*here, "body"), what, "add `chair: yes` to a seat")
+            yield document.problem((*entry_path, "body"), what, "add `chair: yes` to a seat")

@@ -1,4 +1,10 @@
-"""Adds the defaults in `manifest/` to a community's file."""
+"""Adds the defaults from `manifest/` to a community file, before it is validated.
+
+The defaults are in `community-defaults.yaml`. For a club, which is a community with `members: people`,
+`club-defaults.yaml` replaces some sections. `tree` is always the file's raw YAML, which may still be invalid.
+A profile is the set of rules for one kind of vote, and its `body` says who votes: the plenary, a group, or
+the holders of seats. `prompts` are the reminder rules, whose `about` is the kind of reminder.
+"""
 
 from __future__ import annotations
 
@@ -16,77 +22,92 @@ from bot.domain.profiles import Body
 from bot.domain.spelling import LANGUAGE_TAG
 
 _VOTING_KINDS = frozenset(GroupKind) - {GroupKind.INFORMATION}
-_PHASES = "phases"
-"""A file has them in its `calendar`, but the defaults also apply without one."""
+_PHASES_KEY = "phases"
+"""In the defaults, this key is at the top level, because it also applies to a file without a `calendar`."""
 _OFF_IF_OMITTED = frozenset({
     "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
     "role-vacant",
 })  # fmt: skip
-"""The kinds that are off if a file's `prompts` omits them. Every other default rule is added."""
+"""The kinds of reminder that are off if a file's `prompts` omits them. Every other default rule is added."""
 _OFF_IN_CLUBS_IF_OMITTED = frozenset({"eve"})
-"""Clubs have written their `prompts` without it, and such a file keeps its meaning without a warning."""
+"""The same for clubs only, and without a warning, so that club files written without it keep their
+meaning.
+"""
 _NOT_INHERITED = frozenset({"name", "entered_in_room"})
-"""A file's own profile takes entered ballots only if it says so."""
+"""The keys that a new profile does not copy from a default profile.
+
+In particular, a secretary can enter ballots in the room only if the new profile says so itself.
+"""
 
 
 def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
-    """The languages of a file, as far as they are written correctly."""
+    """Returns the file's language codes, skipping any that are invalid."""
     entries = tree.get("languages", ["en"])
     words = (word for word in entries if isinstance(word, str)) if isinstance(entries, list) else ()
     return tuple(word for word in words if LANGUAGE_TAG.fullmatch(word))
 
 
 def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]:
-    """Adds defaults for missing sections. Also returns errors for those that lack the file's languages."""
+    """Returns the file's tree with defaults for its missing sections, and a list of problems.
+
+    A problem is a missing section whose default names are not translated into all of the file's languages.
+    """
     tree = dict(document.tree)
     problems = []
     is_club = tree.get("members") == MemberKind.PEOPLE
     defaults = _read_defaults(is_club=is_club)
     languages = find_languages(tree)
-    spoken = frozenset(defaults["organisations"]["member"]["name"])
-    foreign = [language for language in languages if language not in spoken]
+    # Any name in the defaults shows which languages they are translated into.
+    default_languages = frozenset(defaults["organisations"]["member"]["name"])
+    untranslated = [language for language in languages if language not in default_languages]
     for key, default in defaults.items():
-        if key == _PHASES:
+        if key == _PHASES_KEY:
             continue
-        if key not in tree and foreign and _has_names(default):
-            what = f"`{key}` has no built-in names in {', '.join(foreign)}"
+        if key not in tree and untranslated and _has_names(default):
+            what = f"`{key}` has no built-in names in {', '.join(untranslated)}"
             problems.append(document.problem(("languages",), what, f"add `{key}:` to the file"))
             continue
         # A file may have copied texts from the defaults, in more languages than its own.
-        tree[key] = _pick_languages(languages, tree.get(key, default), spoken)
+        tree[key] = _pick_languages(languages, tree.get(key, default), default_languages)
     if "profiles" not in document.tree and "profiles" in tree:
         tree["profiles"] = dict(_select_profiles(tree, is_club=is_club))
-    if isinstance(more := tree.get("more_profiles"), dict):
-        more = more | dict(_complete_profiles(tree, defaults["profiles"]))
-        tree["more_profiles"] = _pick_languages(languages, more, spoken)
+    if isinstance(more_profiles := tree.get("more_profiles"), dict):
+        more_profiles = more_profiles | dict(_complete_profiles(tree, defaults["profiles"]))
+        tree["more_profiles"] = _pick_languages(languages, more_profiles, default_languages)
     return tree, problems
 
 
 def _select_profiles(tree: dict[str, Any], *, is_club: bool) -> Iterator[tuple[str, dict[str, Any]]]:
-    """The default profiles for the bodies that a community has."""
+    """Yields those default profiles whose body exists in this community."""
     groups = list_mappings(tree.get("groups"))
     kinds = {slug: str(group.get("kind", GroupKind.WORKING)) for slug, group in groups.items()}
-    seated = [str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()]
+    seated_groups = [str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()]
     if find_voters(tree) is Voters.MEMBERS:
-        seated = [slug for slug in seated if kinds.get(slug) != GroupKind.PLENARY]
-    bodies = set(_list_bodies(kinds, seated))
-    with_seats = list(dict.fromkeys(kinds[slug] for slug in seated if kinds.get(slug) in _VOTING_KINDS))
+        seated_groups = [slug for slug in seated_groups if kinds.get(slug) != GroupKind.PLENARY]
+    bodies = set(_list_bodies(kinds, seated_groups))
+    kinds_with_seats = list(
+        dict.fromkeys(kinds[slug] for slug in seated_groups if kinds.get(slug) in _VOTING_KINDS)
+    )
     for slug, profile in tree["profiles"].items():
         if profile["body"] in bodies and ("election" not in profile or is_club or tree.get("seats")):
-            yield slug, profile | {"for": with_seats} if profile["body"] == Body.SEATS else profile
+            yield slug, profile | {"for": kinds_with_seats} if profile["body"] == Body.SEATS else profile
 
 
 def _complete_profiles(
     tree: dict[str, Any], defaults: dict[str, Any]
 ) -> Iterator[tuple[str, dict[str, Any]]]:
-    """Each of `more_profiles` over the profile that it changes, or else over the usual rules of its body."""
-    known = list_mappings(tree.get("profiles"))
+    """Yields each entry of `more_profiles`, with its missing keys filled in.
+
+    They come from the profile with the same slug. For a new slug, they come from the first default profile
+    with the same body.
+    """
+    profiles = list_mappings(tree.get("profiles"))
     for slug, entry in list_mappings(tree["more_profiles"]).items():
-        usual: dict[str, Any] = next(
-            (one for one in defaults.values() if one["body"] == entry.get("body")), {}
+        template: dict[str, Any] = next(
+            (profile for profile in defaults.values() if profile["body"] == entry.get("body")), {}
         )
-        rules = {key: value for key, value in usual.items() if key not in _NOT_INHERITED}
-        yield slug, known.get(slug, rules) | entry
+        rules = {key: value for key, value in template.items() if key not in _NOT_INHERITED}
+        yield slug, profiles.get(slug, rules) | entry
 
 
 def list_plenary_seats(tree: dict[str, Any]) -> list[dict[str, Any]]:
@@ -96,54 +117,66 @@ def list_plenary_seats(tree: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 def find_voters(tree: dict[str, Any]) -> Voters | None:
-    """Who votes in the plenary by default. None if a club's seats could be offices or a council.
+    """Returns who votes in the plenary under the default profiles: all members, or the holders of its seats.
 
-    Offices are a chair alone, or single seats without one. A council is a chair and rows of equal seats.
+    `who_votes` decides if it is set. Otherwise it is the seats, except in a club, where it depends on what
+    they look like:
+
+    - Offices leave the vote with the members. They are a chair alone, or single seats without a chair.
+    - A council votes by itself. It is a chair, plus entries that each have a `count` of several seats.
+    - For any other mixture the result is None.
     """
     seats = list_plenary_seats(tree)
     if tree.get("who_votes") in list(Voters):
         return Voters(tree["who_votes"])
     if tree.get("members") != MemberKind.PEOPLE:
         return Voters.SEATS
-    rows = [str(seat.get("count", "1")) != "1" for seat in seats if seat.get("chair") is not True]
-    has_chair = len(rows) < len(seats)
-    if not any(rows) and not (has_chair and rows):
+    # For each entry except the chair: whether it creates several seats.
+    multi_seat_flags = [str(seat.get("count", "1")) != "1" for seat in seats if seat.get("chair") is not True]
+    has_chair = len(multi_seat_flags) < len(seats)
+    if not any(multi_seat_flags) and not (has_chair and multi_seat_flags):
         return Voters.MEMBERS
-    return Voters.SEATS if has_chair and all(rows) else None
+    return Voters.SEATS if has_chair and all(multi_seat_flags) else None
 
 
 def list_implicit_rules(
-    known: Mapping[str, str], members: MemberKind
+    file_rules: Mapping[str, str], members: MemberKind
 ) -> Iterator[tuple[str, dict[str, Any]]]:
-    """The default rules that a file gets without naming them. `known` has the `about` of its own rules."""
+    """Yields the default reminder rules that apply without being listed, each with a free slug.
+
+    `file_rules` maps the slug of each of the file's own rules to its `about`.
+    """
     is_club = members is MemberKind.PEOPLE
-    off = _OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED if is_club else _OFF_IF_OMITTED
+    off_if_omitted = _OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED if is_club else _OFF_IF_OMITTED
     for slug, rule in _read_defaults(is_club=is_club)["prompts"].items():
-        if rule["about"] not in {*off, *known.values()}:
-            yield find_free_slug(slug, known), rule
+        if rule["about"] not in {*off_if_omitted, *file_rules.values()}:
+            yield find_free_slug(slug, file_rules), rule
 
 
 def find_free_slug(slug: str, taken: Container[str]) -> str:
+    """Returns `slug`, or the first of `slug-2`, `slug-3` and so on that is not taken."""
     names = chain([slug], (f"{slug}-{number}" for number in count(2)))
     return next(name for name in names if name not in taken)
 
 
 def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:
-    """The default reminders that a valid file turns off without naming them."""
-    usual = _read_defaults(is_club=tree.get("members") == MemberKind.PEOPLE)["prompts"]
-    named = {rule["about"] for rule in tree.get("prompts", usual).values()}
-    if "meeting" in named:  # its name in older files
-        named.add("update")
-    return [rule["about"] for rule in usual.values() if rule["about"] in _OFF_IF_OMITTED - named]
+    """Returns the kinds of reminder that a valid file turns off by leaving them out of its `prompts`."""
+    default_rules = _read_defaults(is_club=tree.get("members") == MemberKind.PEOPLE)["prompts"]
+    listed_kinds = {rule["about"] for rule in tree.get("prompts", default_rules).values()}
+    if "meeting" in listed_kinds:  # older files call the `update` reminder `meeting`
+        listed_kinds.add("update")
+    return [
+        rule["about"] for rule in default_rules.values() if rule["about"] in _OFF_IF_OMITTED - listed_kinds
+    ]
 
 
-def read_usual_phases(members: MemberKind) -> dict[str, Any]:
-    return dict(_read_defaults(is_club=members is MemberKind.PEOPLE).get(_PHASES, {}))
+def read_default_phases(members: MemberKind) -> dict[str, Any]:
+    return dict(_read_defaults(is_club=members is MemberKind.PEOPLE).get(_PHASES_KEY, {}))
 
 
 def _read_defaults(*, is_club: bool = False) -> dict[str, Any]:
-    usual = _read_file("community-defaults.yaml")
-    return usual | _read_file("club-defaults.yaml") if is_club else usual
+    defaults = _read_file("community-defaults.yaml")
+    return defaults | _read_file("club-defaults.yaml") if is_club else defaults
 
 
 @cache
@@ -156,25 +189,32 @@ def _has_names(section: object) -> bool:
     return isinstance(section, dict) and ("name" in section or any(map(_has_names, section.values())))
 
 
-def _pick_languages(languages: Iterable[str], value: Any, spoken: frozenset[str]) -> Any:  # noqa: ANN401 - a tree of YAML values
-    """Keeps only these `languages` in texts, which exist in all languages `spoken`."""
+def _pick_languages(languages: Iterable[str], value: Any, default_languages: frozenset[str]) -> Any:  # noqa: ANN401 - a tree of YAML values
+    """Returns a copy of the tree `value` in which translated texts have only the given `languages`.
+
+    A mapping counts as a translated text if its keys are exactly the `default_languages`.
+    """
     if isinstance(value, list):
-        return [_pick_languages(languages, item, spoken) for item in value]
+        return [_pick_languages(languages, item, default_languages) for item in value]
     if not isinstance(value, dict):
         return value
-    if value.keys() == spoken and not list_mappings(value):  # three seats may be called en, fr and es
+    if value.keys() == default_languages and not list_mappings(
+        value
+    ):  # three seats may be called en, fr and es
         return {language: value[language] for language in languages if language in value}
-    return {key: _pick_languages(languages, item, spoken) for key, item in value.items()}
+    return {key: _pick_languages(languages, item, default_languages) for key, item in value.items()}
 
 
-def _list_bodies(kinds: Mapping[str, str], seated: Container[str]) -> Iterator[str]:
+def _list_bodies(kinds: Mapping[str, str], seated_groups: Container[str]) -> Iterator[str]:
+    """Yields the voting body of each group. `kinds` maps each group's slug to its kind."""
     for slug, kind in kinds.items():
-        if slug in seated:
+        if slug in seated_groups:
             yield Body.SEATS
         elif kind == GroupKind.PLENARY:
             yield Body.PLENARY
         elif kind != GroupKind.INFORMATION:
             yield Body.GROUP
-    # A secretary can add a working group at any time. But its profiles would also apply to one with seats.
+    # A secretary can add a working group at any time, so its profiles are needed even if there is none yet.
+    # They are left out if all working groups have seats, because they would also apply to those.
     if GroupKind.WORKING not in kinds.values():
         yield Body.GROUP

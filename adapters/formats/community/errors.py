@@ -1,4 +1,4 @@
-"""Explains pydantic's errors to operators, with line and remedy."""
+"""Converts pydantic's errors in a community file into problems with a line and a remedy."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from pydantic import BaseModel, ValidationError
 from pydantic_core import ErrorDetails
 
 from adapters.file_problems import Problem, suggest_word
-from adapters.formats.community.document import Document, Path
+from adapters.formats.community.document import Document, KeyPath
 from adapters.formats.community.schema import CommunityShape
 from bot.domain.spelling import quote_text
 
 _QUOTED_WORD = re.compile(r"'([^']*)'")
-_TEXTS = frozenset({"name", "operator", "strategy", "purpose", "title"})
-_MEANT = {
+_TRANSLATED_KEYS = frozenset({"name", "operator", "strategy", "purpose", "title"})
+_EXPLANATIONS = {
     "bool": ("expected yes or no", "write `yes` or `no`"),
     "int": ("expected a whole number", "use a number such as `3`"),
     "dict": ("expected `key: value` lines", "indent them under this key"),
@@ -28,7 +28,11 @@ _MEANT = {
 
 
 def explain_errors(error: ValidationError, document: Document) -> Iterator[Problem]:
-    """Converts every error. A validator may have found several faults at once."""
+    """Yields the problems for all of pydantic's errors.
+
+    An error of the type `faults` comes from our own validators (`values.make_error`), and can contain several
+    problems.
+    """
     for detail in error.errors(include_url=False):
         path = tuple(part for part in detail["loc"] if part != "[key]")
         match detail["type"]:
@@ -47,29 +51,31 @@ def explain_errors(error: ValidationError, document: Document) -> Iterator[Probl
                     path, "unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
                 )
             case "enum" | "literal_error":
-                among = _QUOTED_WORD.findall(detail["ctx"]["expected"])
+                allowed_words = _QUOTED_WORD.findall(detail["ctx"]["expected"])
                 word = str(detail["input"])
                 what = f"{quote_text(word)} is not allowed here"
-                yield document.problem(path, what, suggest_word(word, among))
+                yield document.problem(path, what, suggest_word(word, allowed_words))
             case _:
                 yield document.problem(path, *_describe_error(detail, document, path))
 
 
-def _describe_error(detail: ErrorDetails, document: Document, path: Path) -> tuple[str, str]:
+def _describe_error(detail: ErrorDetails, document: Document, path: KeyPath) -> tuple[str, str]:
+    """Returns the description and the remedy for a value of the wrong type, or for any remaining error."""
     if detail["type"] == "string_type":
-        if path in document.written:
-            word = document.written[path]
+        if path in document.boolean_spellings:
+            word = document.boolean_spellings[path]
             return f"YAML reads {quote_text(word)} as true or false", f'put it in quotes: "{word}"'
         return "expected text", "write a single word or sentence"
     if detail["type"] == "dict_type" and isinstance(detail["input"], str | bool):
-        if path[-1] in _TEXTS or "objectives" in path:
+        if path[-1] in _TRANSLATED_KEYS or "objectives" in path:
             return "expected a translation for each language", "write `{en: …, fr: …}`"
-        return _MEANT["dict"]
-    known = _MEANT.get(detail["type"].split("_")[0])
-    return known or (detail["msg"], "see docs/community-file.md")
+        return _EXPLANATIONS["dict"]
+    explanation = _EXPLANATIONS.get(detail["type"].split("_")[0])
+    return explanation or (detail["msg"], "see docs/community-file.md")
 
 
-def list_known_keys(path: Path) -> tuple[str, ...]:
+def list_known_keys(path: KeyPath) -> tuple[str, ...]:
+    """Returns the keys that the schema allows in the mapping at `path`."""
     model: type[BaseModel] = CommunityShape
     parts = iter(path)
     for part in parts:
@@ -78,12 +84,14 @@ def list_known_keys(path: Path) -> tuple[str, ...]:
         if field is None or inner is None:
             break
         model = inner
+        # In a section such as `groups`, the next part of the path is an entry's slug, and not a field.
         if getattr(field.annotation, "__origin__", None) is dict:
             next(parts, None)
     return tuple(field.alias or name for name, field in model.model_fields.items())
 
 
 def _list_models(annotation: Any) -> Iterator[type[BaseModel]]:  # noqa: ANN401 - an annotation can be anything
+    """Yields the pydantic models that a type annotation contains, at any depth."""
     if isinstance(annotation, type) and issubclass(annotation, BaseModel):
         yield annotation
     for argument in getattr(annotation, "__args__", ()):

@@ -1,4 +1,10 @@
-"""The structure of a vote profile in a community's file, and the rules for every profile."""
+"""The pydantic models for a vote profile in a community file, with the checks of its values.
+
+A profile is a named set of rules for one kind of vote: who votes (`body`), for how long (`window`), and with
+which quorum and majority. The fields are the file's keys, which docs/community-file.md explains. A field that
+is None gets its default in `build.py`. `list_faults` runs once the fields are valid, and yields the conflicts
+between them.
+"""
 
 from __future__ import annotations
 
@@ -25,25 +31,25 @@ from bot.domain.profiles import (
     Unopposed,
 )
 
-SHORTEST_CALL = timedelta(days=5)
-"""The shortest time for a consensus call."""
+MIN_CONSENSUS_WINDOW = timedelta(days=5)
+"""The shortest time for which a consensus call can be open."""
 
-_AShare = Annotated[Share, PlainValidator(values.parse_share)]
-_Limit = Annotated[Share, PlainValidator(values.parse_limit)]
+_ShareValue = Annotated[Share, PlainValidator(values.parse_share)]
+_LimitValue = Annotated[Share, PlainValidator(values.parse_limit)]
 
 
 class Voters(StrEnum):
-    """Who gets the default profiles of a plenary that has seats."""
+    """The values of `who_votes`: who votes in a plenary that has seats."""
 
     MEMBERS = "members"
     SEATS = "seats"
 
 
 class QuorumShape(Entry):
-    """How many must take part."""
+    """How many voters must take part for a valid result."""
 
     of: QuorumOf = QuorumOf.CAST
-    share: _AShare | None = None
+    share: _ShareValue | None = None
     number: int = Field(default=0, ge=0, le=100_000)
 
     def list_faults(self) -> Iterator[Fault]:
@@ -60,10 +66,10 @@ class QuorumShape(Entry):
 class ThresholdShape(Entry):
     """What makes a motion pass."""
 
-    share: _AShare = values.HALF
+    share: _ShareValue = values.MORE_THAN_HALF
     base: Base = Base.DECIDED
     unanimous: bool = False
-    at_most_against: _Limit | None = None
+    at_most_against: _LimitValue | None = None
     minimum_for: int = Field(default=0, ge=0, le=100_000)
     veto: bool = False
 
@@ -90,32 +96,42 @@ class ProfileShape(Entry):
     secrecy: Secrecy = Secrecy.OPEN
     window: Duration = timedelta(days=5)
     shortest: Duration | None = None
+    """The shortest `window` that a vote's proposer can choose."""
     from_meeting: bool = False
+    """Whether a vote that is opened early waits for the meeting's first session."""
     challenge: Duration | None = None
+    """How long the result can be challenged before it is made final."""
     certified: bool | None = None
+    """Whether the secretariat has to make the result final."""
     tie_break: bool | None = None
     early_close: bool = False
     closes_when_all_voted: bool = False
     recorded: bool = False
+    """Whether the secretariat can enter ballots for organisations."""
     entered_in_room: bool = False
     endorses: bool = False
     joined_for: Duration | None = None
+    """How long a member must have been in the group to vote."""
     seats: int = Field(default=1, ge=1, le=99)
     straw: bool = False
     recusal: bool = True
     election: ElectionShape | None = None
 
     @property
-    def is_simple(self) -> bool:
-        """Whether it needs more than half of yes and no votes. Only then motions can tie."""
+    def is_simple_majority(self) -> bool:
+        """Whether it is a motion that needs more than half of yes and no. Only such a motion can tie."""
         threshold = self.threshold
-        return self.kind is Kind.MOTION and threshold.share == values.HALF and threshold.base is Base.DECIDED
+        return (
+            self.kind is Kind.MOTION
+            and threshold.share == values.MORE_THAN_HALF
+            and threshold.base is Base.DECIDED
+        )
 
     @property
     def is_certified(self) -> bool:
-        """The value of `certified`, or its default."""
-        formal = self.kind is not Kind.CONSENSUS and not self.straw
-        return self.body is Body.PLENARY and formal if self.certified is None else self.certified
+        """The value of `certified`. By default, only the formal votes of the plenary are certified."""
+        is_formal = self.kind is not Kind.CONSENSUS and not self.straw
+        return self.body is Body.PLENARY and is_formal if self.certified is None else self.certified
 
     def list_faults(self) -> Iterator[Fault]:
         yield from self._check_groups()
@@ -123,12 +139,12 @@ class ProfileShape(Entry):
         yield from self._check_kind()
         yield from self._check_election()
         if self.body is not Body.PLENARY:
-            yield from self._check_without_meeting()
-        of_plenary = self.body is Body.PLENARY or self.kinds == (GroupKind.PLENARY,)
-        if self.endorses and not (of_plenary and self.is_certified):
+            yield from self._check_outside_plenary()
+        is_for_plenary = self.body is Body.PLENARY or self.kinds == (GroupKind.PLENARY,)
+        if self.endorses and not (is_for_plenary and self.is_certified):
             remedy = "write `for: [plenary]` and `certified: yes`, or remove it"
             yield Fault("only a certified vote of the plenary can endorse", remedy, ("endorses",))
-        if self.tie_break and not (self.body is Body.SEATS and self.is_simple):
+        if self.tie_break and not (self.body is Body.SEATS and self.is_simple_majority):
             what = (
                 "a chair can break a tie only in a vote of seats that needs more than 1/2 of "
                 "the yes and no votes"
@@ -160,8 +176,8 @@ class ProfileShape(Entry):
             yield Fault("only a certified vote can be challenged", "write `certified: yes`", ("challenge",))
 
     def _check_kind(self) -> Iterator[Fault]:
-        decides = self.kind is not Kind.CONSENSUS and not self.straw
-        if not decides and (self.endorses or self.certified or self.secrecy is Secrecy.SEALED):
+        is_formal = self.kind is not Kind.CONSENSUS and not self.straw
+        if not is_formal and (self.endorses or self.certified or self.secrecy is Secrecy.SEALED):
             what = (
                 "a straw poll or consensus call is not a formal vote, so it cannot endorse, be "
                 "certified or be sealed"
@@ -178,7 +194,10 @@ class ProfileShape(Entry):
                 "remove it, or choose another kind",
                 ("seats",),
             )
-        if self.kind is Kind.CONSENSUS and min(self.shortest or SHORTEST_CALL, self.window) < SHORTEST_CALL:
+        if (
+            self.kind is Kind.CONSENSUS
+            and min(self.shortest or MIN_CONSENSUS_WINDOW, self.window) < MIN_CONSENSUS_WINDOW
+        ):
             remedy = "use `window: 5d` or more, and do not set `shortest` below that"
             yield Fault("a consensus call must stay open for at least 5 days", remedy, ("window",))
 
@@ -192,7 +211,8 @@ class ProfileShape(Entry):
             what = "only organisations belong to a constituency"
             yield Fault(what, "write `voters: all`", ("election", "voters"))
 
-    def _check_without_meeting(self) -> Iterator[Fault]:
+    def _check_outside_plenary(self) -> Iterator[Fault]:
+        """Yields a fault for each setting that this body cannot have, because it is not the plenary."""
         remedy = "write `body: plenary`, or remove it"
         if self.quorum.of is QuorumOf.PRESENT:
             yield Fault("only the plenary counts who is present", remedy, ("quorum", "of"))
@@ -200,8 +220,8 @@ class ProfileShape(Entry):
             yield Fault("only the plenary counts who is present", remedy, ("threshold", "base"))
         if self.roll is not Roll.SIGNED_UP:
             yield Fault("only the plenary can choose its voter list", remedy, ("roll",))
-        of_group = self.body in (Body.GROUP, Body.PERSONS)
-        if of_group and self.from_meeting:
+        is_for_group = self.body in (Body.GROUP, Body.PERSONS)
+        if is_for_group and self.from_meeting:
             yield Fault("a group's vote cannot be tied to the meeting", remedy, ("from_meeting",))
-        if of_group and self.is_certified:
+        if is_for_group and self.is_certified:
             yield Fault("a group's vote is final as soon as it closes", "remove it", ("certified",))

@@ -1,4 +1,9 @@
-"""The structure of a community's file: its keys, their types and defaults, and the checks of each entry."""
+"""The pydantic models of a community file: its keys, their types and defaults, and the checks of each entry.
+
+`CommunityShape` is the whole file, and every other `…Shape` is one mapping in it. The fields are the file's
+keys, which docs/community-file.md explains. `list_faults` runs once an entry's fields are valid, and yields
+the conflicts between them. `Name` and `Text` are texts with a translation for each of the file's languages.
+"""
 
 from __future__ import annotations
 
@@ -20,20 +25,21 @@ from bot.domain.spelling import quote_text
 from bot.prompts.kinds import REMINDERS_BY_NAME
 
 _LEADS = "leads"
-"""Prompts for these people go on to `_THEN` if nobody answers."""
-_THEN = ("co-lead", "focal-point", "secretary")
+"""The `whom` of reminders for a group's leads. If they do not answer, `_DEFAULT_ESCALATION` is asked too."""
+_DEFAULT_ESCALATION = ("co-lead", "focal-point", "secretary")
 
 _Day = Annotated[date, PlainValidator(values.parse_day)]
-_Wall = Annotated[time, PlainValidator(values.parse_time)]
+_LocalTime = Annotated[time, PlainValidator(values.parse_time)]
 _Zone = Annotated[str, PlainValidator(values.parse_zone)]
-_Rule = Annotated[str, PlainValidator(values.parse_rule)]
+_RecurrenceRule = Annotated[str, PlainValidator(values.parse_rule)]
 
 
 class OrganisationsShape(Entry):
-    """A class of organisations."""
+    """A category of organisations, such as members or observers."""
 
     name: Name
     votes: Annotated[bool | Literal["nowhere"], PlainValidator(values.parse_votes)] = True
+    """True: in groups and in the plenary. False: only in groups. "nowhere": they have no vote."""
 
 
 class SourceShape(Entry):
@@ -61,7 +67,9 @@ class MandateShape(Entry):
     start: _Day
     end: _Day
     review: Duration = timedelta(weeks=26)
+    """How often the members review the mandate."""
     minimum_units: int = Field(default=3, ge=1, le=1000)
+    """How many organisations the group needs to remain viable."""
 
     def list_faults(self) -> Iterator[Fault]:
         if self.end <= self.start:
@@ -87,7 +95,7 @@ class GroupShape(Entry):
 
 
 class SeatShape(Entry):
-    """A seat in a body, or `count` equal ones."""
+    """A seat on a board, council or committee, or `count` equal ones. `body` is the slug of that group."""
 
     body: Slug
     name: Name
@@ -111,29 +119,41 @@ class SeatShape(Entry):
             )
 
 
-def number_seats(slug: str, count: object) -> list[str]:
-    """The short names of the seats in an entry. An invalid `count` means one seat."""
+def list_seat_slugs(slug: str, count: object) -> list[str]:
+    """Returns the slugs of an entry's seats: `slug` for one, or `slug-1`, `slug-2` and so on for several.
+
+    `count` may come from a file that is not validated yet. An invalid value means one seat.
+    """
     text = str(count)
-    many = int(text) if text.isdecimal() and len(text) < 3 else 1
-    return [slug] if many < 2 else [f"{slug}-{number}" for number in range(1, many + 1)]
+    seat_count = int(text) if text.isdecimal() and len(text) < 3 else 1
+    return [slug] if seat_count < 2 else [f"{slug}-{number}" for number in range(1, seat_count + 1)]
 
 
-_PLAN = PhasePlan()
+_DEFAULT_PHASES = PhasePlan()
 
 
 class PhasesShape(Entry):
-    """The time between a meeting and each of its phases."""
+    """The deadlines around a meeting.
 
-    papers: Duration = _PLAN.papers
-    freeze: Duration = _PLAN.freeze
-    voting: Duration = _PLAN.voting
-    record: Duration = _PLAN.record
+    Reports are due (`papers`) and the agenda closes (`freeze`) this long before it. `voting` counts from its
+    first session, and the minutes are drafted (`record`) this long after it.
+    """
+
+    papers: Duration = _DEFAULT_PHASES.papers
+    freeze: Duration = _DEFAULT_PHASES.freeze
+    voting: Duration = _DEFAULT_PHASES.voting
+    record: Duration = _DEFAULT_PHASES.record
 
 
 class CalendarShape(Entry):
-    rule: _Rule
+    """When and where the regular meetings are.
+
+    Each has `days` daily sessions, which begin `at` a local time.
+    """
+
+    rule: _RecurrenceRule
     first: _Day
-    at: _Wall
+    at: _LocalTime
     zone: _Zone | None = None
     days: int = Field(default=1, ge=1, le=31)
     lasts: Duration = timedelta(hours=4)
@@ -168,33 +188,35 @@ def _check_days(period: timedelta) -> timedelta:
     return period
 
 
-_Days = Annotated[Duration, AfterValidator(_check_days)]
+_DayToYear = Annotated[Duration, AfterValidator(_check_days)]
 
 
 class RemindersShape(Entry):
     """How long before a meeting people are asked to come, reports are due, and the briefing goes out."""
 
-    notice: _Days | None = None
-    reports: _Days | None = None
-    briefing: _Days | None = None
+    notice: _DayToYear | None = None
+    reports: _DayToYear | None = None
+    briefing: _DayToYear | None = None
     day_before: bool | None = None
-    """whether those who come get a reminder on the day before"""
+    """Whether participants get a reminder on the day before."""
 
 
 class VotesShape(Entry):
     """The rules for the votes of all members of a club."""
 
     quorum: Annotated[Quorum | None, PlainValidator(values.parse_quorum)] = None
-    open_for: _Days | None = None
+    open_for: _DayToYear | None = None
 
 
 class RecordShape(Entry):
+    """What the minutes of a meeting are called. `series` is the prefix of their number."""
+
     name: Name | None = None
     series: Line = "NFR"
 
 
-def _parse_kind(value: object) -> str:
-    """Parses a kind of prompt. Older files call an update `meeting`."""
+def _parse_reminder_kind(value: object) -> str:
+    """Parses the `about` of a reminder rule. In older files, `meeting` means `update`."""
     word = "update" if value == "meeting" else str(value)
     if word not in REMINDERS_BY_NAME:
         raise values.make_single_error(
@@ -203,22 +225,26 @@ def _parse_kind(value: object) -> str:
     return word
 
 
-def _list_words(among: Iterable[str]) -> WithJsonSchema:
-    """Adds the possible words to the file's schema."""
-    return WithJsonSchema({"enum": sorted({*among})})
+def _build_enum_schema(words: Iterable[str]) -> WithJsonSchema:
+    """Returns an annotation that lists a field's allowed words in the JSON schema."""
+    return WithJsonSchema({"enum": sorted({*words})})
 
 
 class PromptShape(Entry):
-    """A rule of the prompt plan."""
+    """A reminder rule. It is sent `at` milestones or `before` the deadline, and `about` is its kind."""
 
-    about: Annotated[str, PlainValidator(_parse_kind), _list_words(REMINDERS_BY_NAME)]
+    about: Annotated[str, PlainValidator(_parse_reminder_kind), _build_enum_schema(REMINDERS_BY_NAME)]
     at: tuple[Milestone, ...] = ()
     before: tuple[Duration, ...] = ()
     apart: Duration = timedelta(hours=24)
-    whom: Annotated[str | None, _list_words(kind.whom for kind in REMINDERS_BY_NAME.values())] = None
+    """The minimum time between two reminders to one person."""
+    whom: Annotated[str | None, _build_enum_schema(kind.whom for kind in REMINDERS_BY_NAME.values())] = None
+    """Who gets the reminder. It follows from `about`, so it is only checked."""
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
     stops_after: int | None = Field(default=None, ge=1, le=99)
+    """How many reminders a person may ignore before they only get the last one."""
     sent: bool = True
+    """False turns the reminder off."""
 
     def list_faults(self) -> Iterator[Fault]:
         kind = REMINDERS_BY_NAME[self.about]
@@ -249,19 +275,19 @@ class PromptShape(Entry):
             yield Fault(f"`{self.about}` does not ask for an answer", "remove it", ("stops_after",))
 
     @property
-    def afterwards(self) -> tuple[str, ...]:
-        """Who is asked next if nobody answers."""
+    def escalation_roles(self) -> tuple[str, ...]:
+        """The roles that are asked next if nobody answers: `then`, or its default."""
         return (
             self.then
             if self.then is not None
-            else _THEN
+            else _DEFAULT_ESCALATION
             if REMINDERS_BY_NAME[self.about].whom == _LEADS
             else ()
         )
 
 
 class StandingShape(Entry):
-    """What keeps an organisation active in a group."""
+    """How many updates, votes or attendances (`acts`) keep an organisation active in a group."""
 
     acts: int = Field(default=1, ge=1, le=99)
     within: Duration = timedelta(days=365)
@@ -275,19 +301,22 @@ class StandingShape(Entry):
 
 
 class KeepShape(Entry):
-    """How long personal data is kept."""
+    """How long each kind of personal data is kept."""
 
     people: Duration = DEFAULT_RETENTION[PersonalDataKind.PEOPLE]
     words: Duration = DEFAULT_RETENTION[PersonalDataKind.WORDS]
+    """Comments, and reasons given with a vote."""
     messages: Duration = DEFAULT_RETENTION[PersonalDataKind.MESSAGES]
     wordings: Duration = DEFAULT_RETENTION[PersonalDataKind.WORDINGS]
+    """Earlier versions of edited texts."""
     absences: Duration = DEFAULT_RETENTION[PersonalDataKind.ABSENCES]
     reads: Duration = DEFAULT_RETENTION[PersonalDataKind.READS]
+    """The log of who has exported which votes."""
 
     def list_faults(self) -> Iterator[Fault]:
-        for kept in DEFAULT_RETENTION:
-            if getattr(self, kept.value) < MIN_RETENTION:
-                yield Fault("this period is too short", "use at least `90 days`", (kept.value,))
+        for data_kind in DEFAULT_RETENTION:
+            if getattr(self, data_kind.value) < MIN_RETENTION:
+                yield Fault("this period is too short", "use at least `90 days`", (data_kind.value,))
 
 
 def _check_unique(languages: tuple[str, ...]) -> tuple[str, ...]:

@@ -1,4 +1,12 @@
-"""Applies `reminders` and `votes`, which each change several long keys, and adds the values from chat."""
+"""Applies the community file's shorthand sections, `reminders` and `votes`, and the settings from chat.
+
+A "short key" changes several detailed keys at once. For example, `votes.quorum` sets the quorum of the
+plenary's vote profiles, and `reminders.briefing` moves both a meeting phase and a reminder. A `Setting` is a
+key that a secretary can also set in chat. `tree` is the file's raw YAML, without the defaults.
+
+The invitation is the reminder rule that asks people to sign up for a meeting, and the notice is its first
+time.
+"""
 
 from __future__ import annotations
 
@@ -25,15 +33,16 @@ from bot.domain.settings import (
 )
 from bot.prompts.kinds import REMINDERS_BY_NAME
 
-_NIGHT = timedelta(hours=13)
+_LAST_INVITATION_DELAY = timedelta(hours=13)
 """The last request to sign up is due this long after the briefing, so that both come in one message."""
-_PHASES = {Setting.REPORTS: "papers", Setting.BRIEFING: "freeze"}
-_WITH_INVITATION = ("missing", "role-vacant")
+_PHASE_KEYS = {Setting.REPORTS: "papers", Setting.BRIEFING: "freeze"}
+"""The key in `calendar.phases` that sets the same deadline as each short key."""
+_SENT_WITH_INVITATION = ("missing", "role-vacant")
 """A club's secretary gets these reminders together with a request to sign up."""
 
 
 def add_settings(document: Document, settings: Settings) -> Document:
-    """The file as if somebody had written these values into it."""
+    """Returns the document as if the settings from chat were written in the file. "" removes a key."""
     tree = dict(document.tree)
     has_no_calendar = settings.get(Setting.RULE) == ""
     for setting, value in settings.items():
@@ -45,18 +54,23 @@ def add_settings(document: Document, settings: Settings) -> Document:
 
 
 def apply_short_keys(community: Community, shape: CommunityShape, tree: dict[str, Any]) -> Community:
-    """`tree` is the valid file without its defaults."""
+    """Returns the community with the sections `votes` and `reminders` applied.
+
+    It also records which settings the file states explicitly, and which a profile overrules with a value of
+    its own.
+    """
     community = replace(
         community,
         explicit_settings=frozenset(_list_stated(tree)),
         overridden_settings=frozenset(_list_overruled(community, tree)),
-        profiles=tuple(_apply_votes(community, one, shape.votes, tree) for one in community.profiles),
+        profiles=tuple(_apply_votes(community, profile, shape.votes, tree) for profile in community.profiles),
     )
     community = _switch_day_before(community, shape.reminders)
     return _move_phases(_move_invitations(community, shape.reminders), shape.reminders)
 
 
 def _list_stated(tree: dict[str, Any]) -> Iterator[Setting]:
+    """Yields the settings that the file states, with the short key or with the detailed keys behind it."""
     yield from (setting for setting in Setting if setting.key in tree.get(setting.section, {}))
     yield from _list_stated_phases(tree)
     if "prompts" in tree:
@@ -65,34 +79,39 @@ def _list_stated(tree: dict[str, Any]) -> Iterator[Setting]:
 
 def _list_stated_phases(tree: dict[str, Any]) -> list[Setting]:
     phases = tree.get("calendar", {}).get("phases", {})
-    return [setting for setting, key in _PHASES.items() if key in phases]
+    return [setting for setting, key in _PHASE_KEYS.items() if key in phases]
 
 
-def _has_own(tree: dict[str, Any], profile: Profile, key: str) -> bool:
+def _sets_profile_key(tree: dict[str, Any], profile: Profile, key: str) -> bool:
+    """Whether the file itself sets `key` for this profile."""
     return any(key in tree.get(name, {}).get(profile.slug, {}) for name in ("profiles", "more_profiles"))
 
 
 def _list_overruled(community: Community, tree: dict[str, Any]) -> Iterator[Setting]:
-    if any(_has_own(tree, profile, "quorum") for profile in community.plenary_profiles):
+    if any(_sets_profile_key(tree, profile, "quorum") for profile in community.plenary_profiles):
         yield Setting.QUORUM
-    if any(_has_own(tree, profile, "window") for profile in list_open_for_profiles(community)):
+    if any(_sets_profile_key(tree, profile, "window") for profile in list_open_for_profiles(community)):
         yield Setting.OPEN_FOR
 
 
 def _apply_votes(community: Community, profile: Profile, votes: VotesShape, tree: dict[str, Any]) -> Profile:
-    """A profile keeps what the file says about it."""
+    """Applies the section `votes` to one profile. A value that the file sets for the profile itself wins."""
     is_timed = profile in list_open_for_profiles(community)
-    if votes.quorum and profile in community.plenary_profiles and not _has_own(tree, profile, "quorum"):
+    if (
+        votes.quorum
+        and profile in community.plenary_profiles
+        and not _sets_profile_key(tree, profile, "quorum")
+    ):
         profile = replace(profile, quorum=votes.quorum)
-    if votes.open_for and is_timed and not _has_own(tree, profile, "window"):
+    if votes.open_for and is_timed and not _sets_profile_key(tree, profile, "window"):
         profile = replace(profile, window=votes.open_for)
-        if not _has_own(tree, profile, "shortest"):
+        if not _sets_profile_key(tree, profile, "shortest"):
             profile = replace(profile, shortest=min(profile.shortest, profile.window))
     return profile
 
 
 def _switch_day_before(community: Community, reminders: RemindersShape) -> Community:
-    """A rule of the file keeps its times if the reminder is on."""
+    """Adds or removes the reminder on the day before a meeting. A rule that is already on keeps its times."""
     if reminders.day_before in (None, reminds_on_day_before(community)):
         return community
     rules = [rule for rule in community.prompts if rule.about != DAY_BEFORE_REMINDER]
@@ -105,7 +124,10 @@ def _switch_day_before(community: Community, reminders: RemindersShape) -> Commu
 
 
 def _move_phases(community: Community, reminders: RemindersShape) -> Community:
-    """Reports without a time of their own are due with the briefing at the latest."""
+    """Moves the deadlines for reports (`papers`) and for the briefing (`freeze`).
+
+    If the file gives reports no time of their own, they are due with the briefing at the latest.
+    """
     freeze = reminders.briefing or community.phases.freeze
     papers = reminders.reports or community.phases.papers
     if reminders.briefing and Setting.REPORTS not in community.explicit_settings:
@@ -114,7 +136,10 @@ def _move_phases(community: Community, reminders: RemindersShape) -> Community:
 
 
 def _move_invitations(community: Community, reminders: RemindersShape) -> Community:
-    """The notice moves the first request to sign up, and the last one follows the briefing."""
+    """Moves the first request to sign up to the notice, and the last one to just after the briefing.
+
+    All times are durations before the meeting, so the first request has the largest.
+    """
     invitation = find_invitation_rule(community)
     if invitation is None:
         return community
@@ -123,22 +148,22 @@ def _move_invitations(community: Community, reminders: RemindersShape) -> Commun
     first = reminders.notice or old_first
     last = old_last
     if reminders.briefing and reminders.briefing != community.phases.freeze:
-        last = reminders.briefing - _NIGHT
-    moves = {old_last: last, old_first: first}
+        last = reminders.briefing - _LAST_INVITATION_DELAY
+    new_times = {old_last: last, old_first: first}
 
     def move(rule: PromptRule) -> PromptRule:
-        times = tuple(dict.fromkeys(moves.get(time, time) for time in rule.before))
+        times = tuple(dict.fromkeys(new_times.get(time, time) for time in rule.before))
         if rule is invitation:
             before = tuple(time for time in times if min(last, first) <= time <= first)
             return replace(rule, before=before, is_notice=reminders.notice is not None)
-        comes_along = community.is_club and rule.about in _WITH_INVITATION
-        return replace(rule, before=times) if comes_along else rule
+        is_sent_with_invitation = community.is_club and rule.about in _SENT_WITH_INVITATION
+        return replace(rule, before=times) if is_sent_with_invitation else rule
 
     return replace(community, prompts=tuple(map(move, community.prompts)))
 
 
 def check_short_keys(community: Community, document: Document, settings: Settings) -> Iterator[Problem]:
-    """`document` includes the `settings` from chat."""
+    """Yields conflicts between short keys and the rest of `document`, which includes the `settings`."""
     for setting in Setting:
         if setting.key in document.tree.get(setting.section, {}):
             for what, remedy in _list_conflicts(
@@ -159,14 +184,17 @@ def check_short_keys(community: Community, document: Document, settings: Setting
 def _list_conflicts(
     community: Community, document: Document, setting: Setting, *, is_from_chat: bool
 ) -> Iterator[tuple[str, str]]:
-    timed = list_open_for_profiles(community)
+    """Yields (description, remedy) for each reason why this setting cannot apply."""
+    timed_profiles = list_open_for_profiles(community)
     if setting.section == "votes" and not (community.is_club and community.plenary_profiles):
         yield "this applies only to a club in which all members vote", "change the rules in `more_profiles`"
-    elif setting is Setting.OPEN_FOR and not (timed and all(one.shortest <= one.window for one in timed)):
+    elif setting is Setting.OPEN_FOR and not (
+        timed_profiles and all(profile.shortest <= profile.window for profile in timed_profiles)
+    ):
         yield "this conflicts with the `plenary-*` profiles", "compare it with their `shortest`, or remove it"
     if setting is Setting.NOTICE and find_invitation_rule(community) is None:
         yield "`prompts` must have one rule about `registration`", "add that rule, or remove this key"
     if is_from_chat and setting in community.overridden_settings:
         yield "a profile sets its own value", "remove one of the two"
     if not is_from_chat and setting in _list_stated_phases(document.tree):
-        yield f"`calendar.phases.{_PHASES[setting]}` sets the same thing", "remove one of the two"
+        yield f"`calendar.phases.{_PHASE_KEYS[setting]}` sets the same thing", "remove one of the two"

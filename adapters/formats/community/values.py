@@ -1,4 +1,9 @@
-"""Reads and writes single values of a community's file: shares, durations, dates, rules and texts."""
+"""Parses and formats single values of a community file: shares, durations, dates, rules and texts.
+
+The `parse_…` functions are pydantic validators for the models in `schema.py`, which all derive from `Entry`.
+They get numbers and dates as text. For an invalid value they raise an error that carries `Fault`s, to which
+`errors.py` adds the line. The validation context (`info.context`) is the tuple of the file's languages.
+"""
 
 from __future__ import annotations
 
@@ -33,9 +38,9 @@ from bot.domain.spelling import LANGUAGE_TAG, clean_text, find_nearest, fold_tex
 _SHARE = re.compile(r"(more than|at least) (\d{1,4}) ?/ ?(\d{1,4})")
 _LIMIT = re.compile(r"at most (\d{1,4}) ?/ ?(\d{1,4})")
 _DECIMAL = re.compile(r"(more than |at least |at most )?(\d{1,3})([.,]\d{1,6})? ?(%?)")
-_BARE = re.compile(r"(\d{1,4}) ?/ ?(\d{1,4})")
+_BARE_FRACTION = re.compile(r"(\d{1,4}) ?/ ?(\d{1,4})")
 _DURATION = re.compile(r"(\d{1,8}) ?([a-z]+)")
-_PARTS = {
+_RULE_PARTS = {
     "INTERVAL": r"[1-9]\d?",
     "WKST": "(MO|TU|WE|TH|FR|SA|SU)",
     "BYMONTH": "(1[0-2]|[1-9])",
@@ -43,23 +48,29 @@ _PARTS = {
     "BYDAY": r"([+-]?[1-5])?(MO|TU|WE|TH|FR|SA|SU)",
     "BYSETPOS": r"-?[1-9]\d?",
 }
-"""The parts of a recurrence rule. dateutil accepts wrong numbers here and then fails years later."""
-_MANY = "|".join(f"{name}={value}(,{value})*" for name, value in _PARTS.items() if name.startswith("BY"))
-_ONE = "|".join(f"{name}={value}" for name, value in _PARTS.items() if not name.startswith("BY"))
-_RULE = re.compile(f"FREQ=(YEARLY|MONTHLY|WEEKLY)(;({_MANY}|{_ONE}))*")
+"""The valid values for each part of a recurrence rule. dateutil accepts wrong numbers, and fails
+years later.
+"""
+_LIST_PARTS = "|".join(
+    f"{name}={value}(,{value})*" for name, value in _RULE_PARTS.items() if name.startswith("BY")
+)
+_SINGLE_PARTS = "|".join(
+    f"{name}={value}" for name, value in _RULE_PARTS.items() if not name.startswith("BY")
+)
+_RULE = re.compile(f"FREQ=(YEARLY|MONTHLY|WEEKLY)(;({_LIST_PARTS}|{_SINGLE_PARTS}))*")
 _WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
-_PLACES = ("first", "second", "third", "fourth", "last")
+_WEEKS_OF_MONTH = ("first", "second", "third", "fourth", "last")
 _RULES_IN_WORDS = {
     **{f"every {name}": MeetingDays(day, weeks=1) for day, name in enumerate(_WEEKDAYS)},
     **{f"every other {name}": MeetingDays(day, weeks=2) for day, name in enumerate(_WEEKDAYS)},
     **{
         f"{word} {name} of the month": MeetingDays(day, week_of_month=place)
         for day, name in enumerate(_WEEKDAYS)
-        for place, word in enumerate(_PLACES, 1)
+        for place, word in enumerate(_WEEKS_OF_MONTH, 1)
     },
 }
-_USUAL = {"more than": "1/2", "at least": "2/3", "at most": "1/4"}
-_LONGEST = timedelta(days=20 * 365)
+_EXAMPLE_FRACTIONS = {"more than": "1/2", "at least": "2/3", "at most": "1/4"}
+_MAX_DURATION = timedelta(days=20 * 365)
 _UNITS = {
     timedelta(days=365): ("year", "years"),
     timedelta(weeks=1): ("w", "week", "weeks"),
@@ -68,13 +79,15 @@ _UNITS = {
     timedelta(minutes=1): ("min", "minute", "minutes"),
 }
 
-HALF = Share(Fraction(1, 2), at_least=False)
-"""More than half."""
+MORE_THAN_HALF = Share(Fraction(1, 2), at_least=False)
 
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """An error in a value, or in the part of it that `at` names."""
+    """A problem in a value, before its line is known.
+
+    `at` has the keys that lead to the wrong part, if any.
+    """
 
     what: str
     remedy: str
@@ -91,6 +104,7 @@ def make_single_error(what: str, remedy: str) -> PydanticCustomError:
 
 
 def _require_text(value: object) -> str:
+    """Returns the string with its whitespace collapsed. Raises pydantic's error for any other type."""
     if not isinstance(value, str):
         raise PydanticKnownError("string_type")
     return " ".join(value.split())
@@ -105,7 +119,7 @@ def parse_share(value: object) -> Share:
             f"{quote_text(text)} is not a share", _suggest_share(text, "more than", "at least")
         )
     at_least = share[1] == "at least"
-    return Share(_parse_fraction(text, share[2], share[3], whole_is_possible=at_least), at_least)
+    return Share(_parse_fraction(text, share[2], share[3], may_be_one=at_least), at_least)
 
 
 def write_share(value: Share) -> str:
@@ -128,30 +142,37 @@ def parse_limit(value: object) -> Share:
     limit = _LIMIT.fullmatch(text)
     if not limit:
         raise make_single_error(f"{quote_text(text)} is not a limit", _suggest_share(text, "at most"))
-    return Share(_parse_fraction(text, limit[1], limit[2], whole_is_possible=True), at_least=False)
+    return Share(_parse_fraction(text, limit[1], limit[2], may_be_one=True), at_least=False)
 
 
 def write_limit(value: Share) -> str:
     return f"at most {value.of.numerator}/{value.of.denominator}"
 
 
-def _parse_fraction(text: str, part: str, whole: str, *, whole_is_possible: bool) -> Fraction:
-    if not 0 < int(part) < int(whole) + whole_is_possible:
+def _parse_fraction(text: str, numerator: str, denominator: str, *, may_be_one: bool) -> Fraction:
+    """Returns the fraction, which must be above 0 and below 1, or exactly 1 if `may_be_one`."""
+    if not 0 < int(numerator) < int(denominator) + may_be_one:
         raise make_single_error(f"{quote_text(text)} is out of range", "use a fraction between 0 and 1")
-    return Fraction(int(part), int(whole))
+    return Fraction(int(numerator), int(denominator))
 
 
-def _suggest_share(text: str, *flags: str) -> str:
-    bare, decimal = _BARE.fullmatch(text), _DECIMAL.fullmatch(text)
+def _suggest_share(text: str, *comparisons: str) -> str:
+    """Returns the remedy for an invalid share, such as “write `at least 2/3`” for “2/3”.
+
+    `comparisons` are the words that the value may begin with.
+    """
+    bare, decimal = _BARE_FRACTION.fullmatch(text), _DECIMAL.fullmatch(text)
     if bare:
-        return "write " + " or ".join(f"`{flag} {bare[1]}/{bare[2]}`" for flag in flags)
+        return "write " + " or ".join(f"`{comparison} {bare[1]}/{bare[2]}`" for comparison in comparisons)
     if decimal:
         number = Fraction(f"{decimal[2]}{(decimal[3] or '').replace(',', '.')}")
-        near = (number / 100 if decimal[4] or number > 1 else number).limit_denominator(10)
-        if 0 < near < 1:
-            flag = flags[-1] if decimal[1] is None else decimal[1].strip()
-            return f"use an exact fraction, such as `{flag} {near.numerator}/{near.denominator}`"
-    return "write " + " or ".join(f"`{flag} {_USUAL[flag]}`" for flag in flags)
+        nearest = (number / 100 if decimal[4] or number > 1 else number).limit_denominator(10)
+        if 0 < nearest < 1:
+            comparison = comparisons[-1] if decimal[1] is None else decimal[1].strip()
+            return f"use an exact fraction, such as `{comparison} {nearest.numerator}/{nearest.denominator}`"
+    return "write " + " or ".join(
+        f"`{comparison} {_EXAMPLE_FRACTIONS[comparison]}`" for comparison in comparisons
+    )
 
 
 def parse_duration(value: object) -> timedelta:
@@ -173,13 +194,13 @@ def parse_duration(value: object) -> timedelta:
         raise make_single_error(
             f"{quote_text(duration[2])} is not a unit of time", suggest_word(duration[2], known)
         )
-    if int(duration[1]) * unit > _LONGEST:
+    if int(duration[1]) * unit > _MAX_DURATION:
         raise make_single_error(f"{quote_text(text)} is too long", "the maximum is 20 years")
     return int(duration[1]) * unit
 
 
 def write_duration(value: timedelta) -> str:
-    """Writes a duration in days, hours or minutes, whichever is the largest unit without a rest."""
+    """Formats a duration in days, hours or minutes, whichever is the largest unit that divides it evenly."""
     days = timedelta(days=1)
     for unit in (days, timedelta(hours=1), timedelta(minutes=1)):
         if value % unit == timedelta(0):
@@ -207,7 +228,7 @@ def parse_time(value: object) -> time:
 
 
 def parse_votes(value: object) -> bool | str:
-    """Parses where a class of organisations votes."""
+    """Parses `votes` of a category of organisations: `yes`, `no` or `nowhere`."""
     if isinstance(value, bool):
         return value
     if (text := _require_text(value)) != "nowhere":
@@ -221,14 +242,16 @@ def parse_zone(value: object) -> str:
     try:
         ZoneInfo(text)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        known = False
+        is_known = False
     else:
         # Some machines lack these zones, and some of them count leap seconds.
-        known = not text.startswith(("posix", "right", "local", "Factory"))
-    if not known:
-        near = find_nearest(text, available_timezones())
+        is_known = not text.startswith(("posix", "right", "local", "Factory"))
+    if not is_known:
+        nearest = find_nearest(text, available_timezones())
         remedy = (
-            f"did you mean {quote_text(near)}?" if near else "use an IANA time zone, such as `Europe/Rome`"
+            f"did you mean {quote_text(nearest)}?"
+            if nearest
+            else "use an IANA time zone, such as `Europe/Rome`"
         )
         raise make_single_error(f"{quote_text(text)} is not a time zone", remedy)
     return text
@@ -249,11 +272,11 @@ def parse_rule(value: object) -> str:
     return text
 
 
-def find_first_day(of_rule: str, since: date) -> date | None:
-    """The first day of a rule, from `since` on; None if it has none."""
+def find_first_day(rule: str, since: date) -> date | None:
+    """Returns the first date on or after `since` that matches a recurrence rule, or None if there is none."""
     start = datetime.combine(since, time())
     try:
-        first = next(iter(rrulestr(of_rule, dtstart=start)), None)
+        first = next(iter(rrulestr(rule, dtstart=start)), None)
     except ValueError:  # dateutil looked past the year 9999
         return None
     return first.date() if first else None
@@ -263,7 +286,7 @@ Duration = Annotated[timedelta, PlainValidator(parse_duration)]
 
 
 class Entry(BaseModel):
-    """A mapping in the file."""
+    """The base class of every mapping in the file. It refuses unknown keys, and runs `list_faults`."""
 
     model_config = ConfigDict(extra="forbid", frozen=True, arbitrary_types_allowed=True)
 
@@ -279,14 +302,18 @@ class Entry(BaseModel):
 
 
 _SLUG = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
-_LONGEST_SLUG = 40
+_MAX_SLUG_LENGTH = 40
 
 
 def _check_slug(text: str) -> str:
-    if not _SLUG.fullmatch(text) or len(text) > _LONGEST_SLUG:
-        near = "-".join(re.findall("[a-z0-9]+", fold_text(text)))[:_LONGEST_SLUG].strip("-0123456789")
+    if not _SLUG.fullmatch(text) or len(text) > _MAX_SLUG_LENGTH:
+        suggestion = "-".join(re.findall("[a-z0-9]+", fold_text(text)))[:_MAX_SLUG_LENGTH].strip(
+            "-0123456789"
+        )
         what = f"{quote_text(text)} is not a valid short name (a-z, 0-9 and hyphens)"
-        raise make_single_error(what, f"write `{near}`" if near else "use a name such as `north-group`")
+        raise make_single_error(
+            what, f"write `{suggestion}`" if suggestion else "use a name such as `north-group`"
+        )
     return text
 
 
@@ -316,13 +343,14 @@ def _check_link(text: str) -> str:
 
 
 def _add_language(value: object, info: ValidationInfo) -> object:
-    """In a file with one language, texts need not name it."""
+    """Turns a plain text into `{language: text}` if the file has only one language."""
     if isinstance(value, dict) or not info.context or len(info.context) > 1:
         return value
     return {info.context[0]: value}
 
 
 def _check_translations(texts: dict[str, str], info: ValidationInfo) -> dict[str, str]:
+    """Requires a text for exactly the file's languages, and returns the texts in the order of these."""
     languages: tuple[str, ...] = info.context or tuple(texts)
     faults = [
         Fault(f"{quote_text(other)} is not one of the file's languages", "add it to `languages`", (other,))
@@ -345,4 +373,6 @@ Link = Annotated[str, AfterValidator(_check_link)]
 Place = Annotated[str, Field(max_length=MAX_MEETING_TITLE_LENGTH), AfterValidator(_check_line)]
 _Paragraph = Annotated[str, Field(max_length=2000), AfterValidator(_check_line)]
 Name = Annotated[dict[str, Line], BeforeValidator(_add_language), AfterValidator(_check_translations)]
+"""A short text in each of the file's languages."""
 Text = Annotated[dict[str, _Paragraph], BeforeValidator(_add_language), AfterValidator(_check_translations)]
+"""A paragraph in each of the file's languages."""

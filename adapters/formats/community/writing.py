@@ -38,13 +38,16 @@ class _Dumper(yaml.SafeDumper):
 
 def write_community(community: Community) -> str:
     """Writes a file from which `read_community` gets the same community. Durations must be whole minutes."""
-    return yaml.dump(build_tree(community), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100)
+    return yaml.dump(
+        build_community_tree(community), Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=100
+    )
 
 
-def build_tree(community: Community) -> dict[str, Any]:
-    """Every key of a community's file with its value."""
+def build_community_tree(community: Community) -> dict[str, Any]:
+    """Returns the complete content of the community's file, as plain values that YAML can represent."""
     record = community.record
-    unsent = list_implicit_rules(
+    # Reading the file would add these default reminders, so they have to be turned off explicitly.
+    disabled_rules = list_implicit_rules(
         {prompt.slug: prompt.about for prompt in community.prompts}, community.members
     )
     tree = {
@@ -56,7 +59,7 @@ def build_tree(community: Community) -> dict[str, Any]:
         "runs_itself": community.runs_itself,
         "operator": _write_text(community.operator),
         "strategy": _write_text(community.pillar) if community.pillar else None,
-        "organisations": None if community.is_club else _write_classes(community),
+        "organisations": None if community.is_club else _write_organisation_kinds(community),
         "groups": {group.slug: _write_group(group) for group in community.groups},
         "seats": {seat.slug: _write_seat(seat) for seat in community.seats},
         "profiles": {profile.slug: _write_profile(profile) for profile in community.profiles},
@@ -64,9 +67,9 @@ def build_tree(community: Community) -> dict[str, Any]:
         "reminders": _write_reminders(community),
         "record": _write_record(record) if record else None,
         "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
-        | {slug: {"about": rule["about"], "sent": False} for slug, rule in unsent},
+        | {slug: {"about": rule["about"], "sent": False} for slug, rule in disabled_rules},
         "standing": None if community.is_club else asdict(community.standing),
-        "keep": {kept.value: period for kept, period in community.keep.items()},
+        "keep": {data_kind.value: period for data_kind, period in community.keep.items()},
         "logo": write_logo(community.logo) if community.logo else None,
     }
     return dict(_simplify_values(tree))
@@ -90,10 +93,11 @@ def _simplify_values(value: Any) -> Any:  # noqa: ANN401 - a tree of values
 
 
 def _write_text(names: Names) -> str | dict[str, str]:
+    """Returns a text as `{language: text}`, or as a plain string if there is only one language."""
     return names[0][1] if len(names) == 1 else dict(names)
 
 
-def _write_classes(community: Community) -> dict[str, Any]:
+def _write_organisation_kinds(community: Community) -> dict[str, Any]:
     return {
         kind.slug: {
             "name": _write_text(kind.names),
@@ -199,7 +203,11 @@ def _write_calendar(calendar: CalendarRule, phases: PhasePlan) -> dict[str, Any]
 
 
 def _write_reminders(community: Community) -> dict[str, timedelta] | None:
-    """Only the short keys can set a notice, or say without a calendar when reports and briefing are due."""
+    """Returns the section `reminders`, or None if the other sections already say everything.
+
+    Only this section can set the notice of a meeting, or the deadlines for reports and briefing if there is
+    no calendar.
+    """
     periods = collect_periods(community)
     phases = () if community.calendar else (Setting.REPORTS, Setting.BRIEFING)
     stated = [setting for setting in phases if setting in community.explicit_settings]

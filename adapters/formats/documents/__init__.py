@@ -15,8 +15,8 @@ from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Strong
 
 # Characters that XML forbids or that no page can show.
 _UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
-_BREAKS = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
-_ADDRESS = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?", re.ASCII)
+_LINE_BREAKS = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
+_WEB_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?", re.ASCII)
 
 
 _COLONS = {"fr": "\u00a0: "}
@@ -24,22 +24,22 @@ _COLONS = {"fr": "\u00a0: "}
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """A card that will be a file. Its buttons are left out."""
+    """A card that is to be written as a file, with the file's metadata. The card's buttons are left out."""
 
     card: Card
     zone: str
-    """the IANA zone for its times"""
+    """The IANA time zone in which times are shown."""
     at: datetime
-    """date of the file; with a fixed date, the same document always has the same bytes"""
+    """The file's date. It is fixed, so that the same document always has the same bytes."""
     author: str
     footer: str
     annex: Element | None = None
-    """the element that begins a new page"""
+    """The element of the card's body that begins a new page, if any."""
     number: str = ""
-    """such as “NFR 2026/2”"""
+    """The document's reference number, such as “NFR 2026/2”."""
     logo: Logo | None = None
     font_notice: str = ""
-    """printed below the title of a PDF if no font has one of its characters"""
+    """A notice that is printed below the title of a PDF if no font has one of its characters."""
 
     @property
     def label(self) -> str:
@@ -48,7 +48,7 @@ class Document:
 
     @property
     def subtitle(self) -> Spans:
-        """A muted text at the beginning belongs to the title."""
+        """The card's first element if that is a muted text, and otherwise empty."""
         match self.card.body:
             case (Text(spans=spans, style=Style.MUTED), *_):
                 return spans
@@ -57,63 +57,70 @@ class Document:
 
     @property
     def body(self) -> tuple[Element, ...]:
+        """The card's elements without the subtitle."""
         return self.card.body[1:] if self.subtitle else self.card.body
 
     @property
     def colon(self) -> str:
+        """The separator between a label and its value. French has a space before the colon."""
         return _COLONS.get(self.language, ": ")
 
     @property
     def language(self) -> Language:
         return self.card.language
 
-    def join_words(self, spans: Spans) -> str:
-        return "".join(map(self.words, spans))
+    def format_spans(self, spans: Spans) -> str:
+        return "".join(map(self.format_span, spans))
 
-    def words(self, span: Span) -> str:
+    def format_span(self, span: Span) -> str:
+        """Returns a span as plain text, with times in the document's time zone and language."""
         match span:
             case Moment(at=at):
                 return format_moment(at, self.zone, self.language)
             case Link(text="", url=url):
                 return make_printable(url)
-            case str() if span == FILE_LINE_PREFIX:  # most servers have no font with emoji
+            case str() if span == FILE_LINE_PREFIX:  # an emoji, for which most servers have no font
                 return ""
             case _:
                 return make_printable(plain((span,)))
 
 
 def is_lead_in(text: Text) -> bool:
-    """Whether it is one bold line, such as the name of a day, which stays on the page of what follows."""
+    """Whether a text is one bold line, such as a day's name, which stays on the page of what follows."""
     return [type(span) for span in text.spans] == [Strong]
 
 
 def fit_logo(logo: Logo) -> float:
-    """The width of a logo in centimetres, so that it is at most 5 wide and 1.6 high."""
+    """Returns the logo's width in centimetres, so that it is at most 5 cm wide and 1.6 cm high."""
     return min(5, 1.6 * logo.width / logo.height)
 
 
 def make_printable(text: str) -> str:
     """Removes characters that documents cannot contain, and uses newlines for all line breaks."""
-    return _UNPRINTABLE.sub("", _BREAKS.sub("\n", text))
+    return _UNPRINTABLE.sub("", _LINE_BREAKS.sub("\n", text))
 
 
-def find_web_address(link: Link) -> str | None:
-    """The link's address, if it leads to the web."""
-    return link.url if _ADDRESS.fullmatch(link.url) else None
+def find_web_url(link: Link) -> str | None:
+    """Returns the link's URL if it is an HTTP or HTTPS URL, and otherwise None."""
+    return link.url if _WEB_URL.fullmatch(link.url) else None
 
 
-MEDIA: Mapping[str, str] = MappingProxyType(
+MEDIA_TYPES: Mapping[str, str] = MappingProxyType(
     {
         "pdf": "application/pdf",
         "docx": "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
         "md": "text/markdown; charset=utf-8",
     }
 )
+"""The media type for each file extension."""
 
 
-def write_document(document: Document, ending: str) -> bytes:
-    """Writes a document, and loads only the library for its format. The server uses `Workshop` instead."""
-    match ending:
+def write_document(document: Document, extension: str) -> bytes:
+    """Returns the document as a file, and imports only the library for that format.
+
+    The server does not call this directly, but has `DocumentWriter` do the work in a subprocess.
+    """
+    match extension:
         case "pdf":
             from adapters.formats.documents.pdf import write  # noqa: PLC0415
         case "docx":

@@ -1,4 +1,9 @@
-"""Documents as DOCX, for people who want to edit them."""
+"""Writes documents as DOCX, for people who want to edit them.
+
+`document` is Plenary's content, and `word` the python-docx file that is being built. Plenary's own texts
+consist of spans (`views`), and members' formatted texts of blocks and runs (`prose`), so paragraphs and
+tables each have two writers. The code edits the XML directly where python-docx lacks a feature or is slow.
+"""
 
 from __future__ import annotations
 
@@ -23,30 +28,35 @@ from docx.text.paragraph import Paragraph
 from docx.text.run import Run
 
 from adapters.files import write_zip
-from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
-from adapters.formats.documents.tables import Column, fit_table, share_width
+from adapters.formats.documents import Document, find_web_url, fit_logo, is_lead_in, make_printable
+from adapters.formats.documents.tables import Column, calculate_column_shares, fit_table
 from adapters.text.blocks import Block, ListItem, nest_blocks
 from adapters.text.directions import is_right_to_left
 from bot import views
 from bot.domain import prose
 
-MUTED = RGBColor(0x52, 0x61, 0x5B)
-INK = RGBColor(0x14, 0x21, 0x1D)
+MUTED_COLOUR = RGBColor(0x52, 0x61, 0x5B)
+TEXT_COLOUR = RGBColor(0x14, 0x21, 0x1D)
 GREEN = RGBColor(0x0B, 0x5D, 0x52)
-CELL = "Table Text"
-_LOOKS = {
-    "Normal": (10.5, INK), "Title": (20, INK), "Subtitle": (10.5, MUTED), "Heading 1": (13, GREEN),
-    "Heading 2": (11, INK), "Footer": (8.5, MUTED), CELL: (9.5, INK),
-}  # fmt: skip
-"""The size and colour of each style."""
+CELL_STYLE = "Table Text"
+_STYLE_FONTS = {
+    "Normal": (10.5, TEXT_COLOUR),
+    "Title": (20, TEXT_COLOUR),
+    "Subtitle": (10.5, MUTED_COLOUR),
+    "Heading 1": (13, GREEN),
+    "Heading 2": (11, TEXT_COLOUR),
+    "Footer": (8.5, MUTED_COLOUR),
+    CELL_STYLE: (9.5, TEXT_COLOUR),
+}
+"""The font size in points and the colour of each style."""
 _HEADINGS = {views.Style.HEADING: "Heading 1", views.Style.SUBHEADING: "Heading 2"}
-WIDTH = Cm(16.2)
+TEXT_WIDTH = Cm(16.2)
 """Width of the text on A4."""
 
 
 def write(document: Document) -> bytes:
     word = docx.Document()
-    _set_up(word, document)
+    _set_up_file(word, document)
     if document.logo:
         picture = word.add_picture(io.BytesIO(document.logo.image), Cm(fit_logo(document.logo)))
         picture._inline.docPr.set("descr", make_printable(document.author))  # noqa: SLF001 - for screen readers
@@ -54,10 +64,10 @@ def write(document: Document) -> bytes:
     label = word.add_paragraph().add_run(make_printable(document.label))
     label.bold = True
     label.font.size = Pt(9)
-    label.font.color.rgb = MUTED
+    label.font.color.rgb = MUTED_COLOUR
     word.add_paragraph(make_printable(document.card.title), "Title")
     if document.subtitle:
-        _fill(word.add_paragraph(style="Subtitle"), document.subtitle, document)
+        _add_spans(word.add_paragraph(style="Subtitle"), document.subtitle, document)
     for element in document.body:
         _add_element(word, element, document)
         if element is document.annex:
@@ -66,7 +76,10 @@ def write(document: Document) -> bytes:
 
 
 def _add_paragraph(word: Word, style: str | None = None) -> Paragraph:
-    """python-docx would search all paragraphs for the end of the text, and all styles for this one."""
+    """Appends an empty paragraph.
+
+    python-docx's own method would search all paragraphs for the end of the text, and all styles for this one.
+    """
     element = OxmlElement("w:p")
     word.element.body[-1].addprevious(element)  # the settings of the page are always last
     paragraph = Paragraph(cast("CT_P", element), word)
@@ -80,20 +93,20 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
         case views.Text(spans=spans, style=style):
             paragraph = _add_paragraph(word, _HEADINGS.get(style))
             paragraph.paragraph_format.keep_with_next = is_lead_in(element) or None
-            _fill(paragraph, spans, document, muted=style is views.Style.MUTED)
+            _add_spans(paragraph, spans, document, muted=style is views.Style.MUTED)
         case views.Prose(lines=lines):
             _add_blocks(word, nest_blocks(lines))
         case views.Fields(pairs=pairs):
             for label, value in pairs:
-                _fill(_add_paragraph(word), (views.Strong(f"{label}{document.colon}"), *value), document)
+                _add_spans(_add_paragraph(word), (views.Strong(f"{label}{document.colon}"), *value), document)
         case views.Table(header=header, rows=rows):
             _add_table(word, [tuple((views.Strong(name),) for name in header), *rows], document)
         case views.Chart(title=title, bars=bars):
-            _fill(_add_paragraph(word), (title,), document)
+            _add_spans(_add_paragraph(word), (title,), document)
             for label, number in bars:
-                _fill(_add_paragraph(word, "List Bullet"), (f"{label}: {number}",), document)
+                _add_spans(_add_paragraph(word, "List Bullet"), (f"{label}: {number}",), document)
         case views.Divider():
-            _add_line(_add_paragraph(word))
+            _add_divider(_add_paragraph(word))
         case views.Actions() | views.OptionRows():  # only in messages and on pages
             pass
         case _:
@@ -111,7 +124,7 @@ def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
             _add_runs(paragraph, _make_bold(block.heading))
         elif block.rows:
             for columns in fit_table(block.rows):
-                _add_columns(word, columns)
+                _add_prose_table(word, columns)
         else:
             _add_items(word, block.items, depth)
 
@@ -120,7 +133,8 @@ def _make_bold(runs: Iterable[prose.Run]) -> list[prose.Run]:
     return [replace(run, bold=True) for run in runs]
 
 
-def _add_columns(word: Word, columns: Sequence[Column]) -> None:
+def _add_prose_table(word: Word, columns: Sequence[Column]) -> None:
+    """Adds a table from a member's text, with a bold header and right-aligned numbers."""
     grid = _add_grid(word, len(columns[0].cells), [column.share for column in columns])
     for number, row in enumerate(grid):
         for paragraph, column in zip(row, columns, strict=True):
@@ -131,44 +145,50 @@ def _add_columns(word: Word, columns: Sequence[Column]) -> None:
 
 
 def _add_items(word: Word, items: Iterable[ListItem], depth: int) -> None:
-    """Each list gets its own numbering, because Word would continue that of the list before."""
-    numbering, expected = 0, 0
+    """Adds a list. Each gets its own numbering, because Word would continue the previous one."""
+    numbering, next_number = 0, 0
     for item in items:
         kind = "List" if item.box else "List Number" if item.number else "List Bullet"
         style = f"{kind} {depth + 1}" if depth else kind
         paragraph = _add_paragraph(word, style)
         if item.number:
-            numbering = numbering if item.number == expected else _start_numbering(word, style, item.number)
+            numbering = (
+                numbering if item.number == next_number else _start_numbering(word, style, item.number)
+            )
             paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # noqa: SLF001
-            expected = item.number + 1
+            next_number = item.number + 1
         _add_runs(paragraph, (prose.Run(f"{item.box}\t"), *item.runs) if item.box else item.runs)
         _add_blocks(word, item.inner, depth + 1)
 
 
 def _start_numbering(word: Word, style: str, first: int) -> int:
+    """Creates a numbering for a list in this style that starts at `first`, and returns its id."""
     numberings = word.part.numbering_part.element
-    shared = numberings.num_having_numId(word.styles[style].element.pPr.numPr.numId.val)
-    own = numberings.add_num(shared.abstractNumId.val)
-    own.add_lvlOverride(0).add_startOverride(first)
-    return int(own.numId)
+    style_numbering = numberings.num_having_numId(word.styles[style].element.pPr.numPr.numId.val)
+    new_numbering = numberings.add_num(style_numbering.abstractNumId.val)
+    new_numbering.add_lvlOverride(0).add_startOverride(first)
+    return int(new_numbering.numId)
 
 
 def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
-    leftwards = _set_direction(paragraph, prose.join_run_texts(runs))
+    is_rtl = _set_direction(paragraph, prose.join_run_texts(runs))
     for run in runs:
         text = make_printable(run.text)
-        added = (
-            _add_link(paragraph, text, make_printable(run.url)) if run.url else _add_words(paragraph, text)
+        word_run = (
+            _add_link(paragraph, text, make_printable(run.url)) if run.url else _add_text(paragraph, text)
         )
         if run.bold:
-            added.bold = True
+            word_run.bold = True
         if run.italic:
-            added.italic = True
-        _set_script(added, is_leftwards=leftwards or is_right_to_left(text))
+            word_run.italic = True
+        _set_run_direction(word_run, is_rtl=is_rtl or is_right_to_left(text))
 
 
-def _add_words(paragraph: Paragraph, text: str) -> Run:
-    """python-docx would look at each character, which only tabs and line breaks need."""
+def _add_text(paragraph: Paragraph, text: str) -> Run:
+    """Appends a run of text.
+
+    python-docx would look at each character, which is only needed for tabs and line breaks.
+    """
     if not text or not text.isprintable():
         return paragraph.add_run(text)
     run = paragraph.add_run()
@@ -176,37 +196,41 @@ def _add_words(paragraph: Paragraph, text: str) -> Run:
     return run
 
 
-def _set_script(run: Run, *, is_leftwards: bool) -> None:
-    """Word has a second bold and italic for words that run from right to left."""
-    if is_leftwards:
+def _set_run_direction(run: Run, *, is_rtl: bool) -> None:
+    """Marks a right-to-left run as such. Word has separate bold and italic flags for these runs."""
+    if is_rtl:
         run.font.rtl = True
         run.font.cs_bold = run.bold
         run.font.cs_italic = run.italic
 
 
-def _set_direction(paragraph: Paragraph, words: str) -> bool:
-    """Returns whether the paragraph runs from right to left."""
-    if leftwards := is_right_to_left(words):
+def _set_direction(paragraph: Paragraph, text: str) -> bool:
+    """Marks the paragraph as right-to-left if its text is, and returns whether it is."""
+    if is_rtl := is_right_to_left(text):
         paragraph._p.get_or_add_pPr().append(OxmlElement("w:bidi"))  # noqa: SLF001
-    return leftwards
+    return is_rtl
 
 
 def _add_table(word: Word, rows: list[tuple[views.Spans, ...]], document: Document) -> None:
-    shares = share_width([[document.join_words(cell) for cell in row] for row in rows])
+    shares = calculate_column_shares([[document.format_spans(cell) for cell in row] for row in rows])
     grid = _add_grid(word, len(rows), shares)
     for paragraphs, cells in zip(grid, rows, strict=True):
         for paragraph, spans in zip(paragraphs, cells, strict=True):
-            _fill(paragraph, spans, document)
+            _add_spans(paragraph, spans, document)
 
 
 def _add_grid(word: Word, rows: int, shares: Sequence[float]) -> list[list[Paragraph]]:
-    """Adds an empty table and returns its cells. Its first row is a header, repeated on every page."""
+    """Adds an empty table, and returns the paragraph of each cell, row by row.
+
+    `shares` are the columns' widths, as fractions of the text width. The first row is a header, repeated on
+    every page.
+    """
     table = word.add_table(0, 0, "Table Grid")
     table.autofit = False
     for share in shares:
-        table.add_column(Emu(round(WIDTH * share)))
+        table.add_column(Emu(round(TEXT_WIDTH * share)))
     grid = [[cell.paragraphs[0] for cell in table.add_row().cells] for _ in range(rows)]
-    style = word.styles[CELL].style_id
+    style = word.styles[CELL_STYLE].style_id
     for paragraph in chain.from_iterable(grid):
         paragraph._p.style = style  # noqa: SLF001 - the public way searches all styles for each cell
     table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # noqa: SLF001 - python-docx has no public method for this
@@ -216,23 +240,23 @@ def _add_grid(word: Word, rows: int, shares: Sequence[float]) -> list[list[Parag
     return grid
 
 
-def _fill(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted: bool = False) -> None:
-    leftwards = _set_direction(paragraph, document.join_words(spans))
+def _add_spans(paragraph: Paragraph, spans: views.Spans, document: Document, *, muted: bool = False) -> None:
+    is_rtl = _set_direction(paragraph, document.format_spans(spans))
     for span in spans:
         run = _add_run(paragraph, span, document)
-        _set_script(run, is_leftwards=leftwards or is_right_to_left(document.words(span)))
+        _set_run_direction(run, is_rtl=is_rtl or is_right_to_left(document.format_span(span)))
         if muted:
-            run.font.color.rgb = MUTED
+            run.font.color.rgb = MUTED_COLOUR
             run.font.size = run.font.size or Pt(9.5)
 
 
 def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
-    text = document.words(span)
+    text = document.format_span(span)
     match span:
-        case views.Link() if url := find_web_address(span):
+        case views.Link() if url := find_web_url(span):
             return _add_link(paragraph, text, url)
         case views.Strong():
-            run = _add_words(paragraph, text)
+            run = _add_text(paragraph, text)
             run.bold = True
             return run
         case views.Code() | views.Typed():
@@ -240,7 +264,7 @@ def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
             run.font.name, run.font.size = "Consolas", Pt(9)
             return run
         case _:
-            return _add_words(paragraph, text)
+            return _add_text(paragraph, text)
 
 
 def _add_link(paragraph: Paragraph, text: str, url: str) -> Run:
@@ -254,16 +278,17 @@ def _add_link(paragraph: Paragraph, text: str, url: str) -> Run:
     return run
 
 
-def _add_line(paragraph: Paragraph) -> None:
+def _add_divider(paragraph: Paragraph) -> None:
     borders, bottom = OxmlElement("w:pBdr"), OxmlElement("w:bottom")
-    for name, value in (("val", "single"), ("sz", "4"), ("space", "1"), ("color", str(MUTED))):
+    for name, value in (("val", "single"), ("sz", "4"), ("space", "1"), ("color", str(MUTED_COLOUR))):
         bottom.set(qn(f"w:{name}"), value)
     borders.append(bottom)
     paragraph._p.get_or_add_pPr().append(borders)  # noqa: SLF001
     paragraph.paragraph_format.keep_with_next = True
 
 
-def _set_up(word: Word, document: Document) -> None:
+def _set_up_file(word: Word, document: Document) -> None:
+    """Sets the page size, styles, language, footer and file properties."""
     section = word.sections[0]
     section.page_width, section.page_height = Cm(21), Cm(29.7)
     section.left_margin = section.right_margin = Cm(2.4)
@@ -274,24 +299,24 @@ def _set_up(word: Word, document: Document) -> None:
     for lang in word.styles.element.iter(qn("w:lang")):
         for attribute in ("val", "eastAsia"):
             lang.set(qn(f"w:{attribute}"), document.language)
-    foot = section.footer.paragraphs[0]
-    foot.text = f"{make_printable(document.footer)}\t"
-    foot.paragraph_format.tab_stops.add_tab_stop(WIDTH, WD_TAB_ALIGNMENT.RIGHT)
-    _add_page_numbers(foot)
-    about = word.core_properties
-    about.title, about.author = (
+    footer = section.footer.paragraphs[0]
+    footer.text = f"{make_printable(document.footer)}\t"
+    footer.paragraph_format.tab_stops.add_tab_stop(TEXT_WIDTH, WD_TAB_ALIGNMENT.RIGHT)
+    _add_page_numbers(footer)
+    properties = word.core_properties
+    properties.title, properties.author = (
         make_printable(document.card.title)[:255],
         make_printable(document.author)[:255],
     )
-    about.language, about.comments, about.last_modified_by = document.language, "", ""
-    about.created = about.modified = document.at.replace(tzinfo=None)
+    properties.language, properties.comments, properties.last_modified_by = document.language, "", ""
+    properties.created = properties.modified = document.at.replace(tzinfo=None)
 
 
 def _set_styles(word: Word) -> None:
-    """The same look as in `styles.typ`."""
-    cell = word.styles.add_style(CELL, WD_STYLE_TYPE.PARAGRAPH).paragraph_format
+    """Gives the document the same look that `styles.typ` gives a PDF."""
+    cell = word.styles.add_style(CELL_STYLE, WD_STYLE_TYPE.PARAGRAPH).paragraph_format
     cell.space_before = cell.space_after = Pt(3)
-    for name, (size, colour) in _LOOKS.items():
+    for name, (size, colour) in _STYLE_FONTS.items():
         style = word.styles[name]
         for themed in style.element.xpath(".//w:rFonts | .//w:pBdr | .//w:rPr/w:spacing | .//w:szCs"):
             themed.getparent().remove(themed)
@@ -313,23 +338,25 @@ def _set_styles(word: Word) -> None:
             line.getparent().remove(line)
 
 
-def _copy_to_other_scripts(look: CT_RPr) -> None:
-    """Word has a second font and size for scripts such as Arabic, and python-docx sets neither."""
-    look.get_or_add_rFonts().set(qn("w:cs"), "Arial")
-    look.xpath("w:sz")[0].addnext(OxmlElement("w:szCs", {qn("w:val"): look.xpath("w:sz/@w:val")[0]}))
+def _copy_to_other_scripts(run_properties: CT_RPr) -> None:
+    """Sets Word's separate font and size for scripts such as Arabic, because python-docx sets neither."""
+    run_properties.get_or_add_rFonts().set(qn("w:cs"), "Arial")
+    run_properties.xpath("w:sz")[0].addnext(
+        OxmlElement("w:szCs", {qn("w:val"): run_properties.xpath("w:sz/@w:val")[0]})
+    )
 
 
-def _add_page_numbers(foot: Paragraph) -> None:
+def _add_page_numbers(footer: Paragraph) -> None:
     for code, after in (("PAGE", " / "), ("NUMPAGES", "")):
         field = OxmlElement("w:fldSimple")
         field.set(qn("w:instr"), code)
-        field.append(foot.add_run("1")._r)  # noqa: SLF001 - shown until Word has counted the pages
-        foot._p.append(field)  # noqa: SLF001
-        foot.add_run(after)
+        field.append(footer.add_run("1")._r)  # noqa: SLF001 - shown until Word has counted the pages
+        footer._p.append(field)  # noqa: SLF001
+        footer.add_run(after)
 
 
 def _repack(word: Word) -> bytes:
-    """Removes the time of packing, so that the same document always has the same bytes."""
+    """Returns the file without ZIP timestamps, so that the same document always has the same bytes."""
     packed = io.BytesIO()
     word.save(packed)
     with ZipFile(packed) as archive:

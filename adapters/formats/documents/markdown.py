@@ -1,4 +1,4 @@
-"""Documents as Markdown (CommonMark with tables)."""
+"""Writes documents as Markdown (CommonMark with tables)."""
 
 from __future__ import annotations
 
@@ -7,13 +7,14 @@ from collections.abc import Sequence
 from textwrap import indent
 from typing import assert_never
 
-from adapters.formats.documents import Document, find_web_address
+from adapters.formats.documents import Document, find_web_url
 from adapters.text.blocks import Block, nest_blocks
 from bot import views
 from bot.domain.prose import EMPTY_CHECKBOX, TICKED_CHECKBOX, Run, detect_numeric_columns, write_runs
 
-_SPECIAL = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
-_BEGINNING = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
+_SPECIAL_CHARACTER = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
+_LINE_MARKER = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)
+"""The start of a line that Markdown would read as a list item, or as the underline of a heading."""
 _BOXES = {"": "", EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 
 
@@ -44,8 +45,8 @@ def _write_element(element: views.Element, document: Document) -> str:
                 for k, v in pairs
             )
         case views.Table(header=header, rows=rows):
-            named = [tuple((name,) for name in header), *rows]
-            return _write_table([[_write_line(cell, document) for cell in row] for row in named])
+            all_rows = [tuple((name,) for name in header), *rows]
+            return _write_table([[_write_line(cell, document) for cell in row] for row in all_rows])
         case views.Chart(title=title, bars=bars):
             counts = (f"- {_write_line((label,), document)}: {number}" for label, number in bars)
             return "\n".join([f"{_write_line((title,), document)}:", "", *counts])
@@ -58,13 +59,15 @@ def _write_element(element: views.Element, document: Document) -> str:
 
 
 def _write_block(block: Block, document: Document) -> str:
+    """Writes a heading, table, list or paragraph of a member's formatted text."""
+
     def write_run(run: Run) -> str:
         text = _write_span(run.text, document)
         url = run.url.replace("|", "%7C")  # it would end a cell
         return f"[{text}](<{url}>)" if url else text
 
     def write_line(runs: tuple[Run, ...]) -> str:
-        return _BEGINNING.sub(_escape_list, write_runs(runs, write_run))
+        return _LINE_MARKER.sub(_escape_list, write_runs(runs, write_run))
 
     if block.heading:
         return f"#### {write_line(block.heading)}"
@@ -80,14 +83,21 @@ def _write_block(block: Block, document: Document) -> str:
 
 
 def _write_table(rows: Sequence[Sequence[str]], figures: Sequence[bool] = ()) -> str:
+    """Writes a table whose first row is the header.
+
+    `figures` says which columns are numbers, to align right.
+    """
     rule = ["---:" if has_figures else "---" for has_figures in figures or [False] * len(rows[0])]
     return "\n".join(f"| {' | '.join(row)} |" for row in (rows[0], rule, *rows[1:]))
 
 
 def _write_paragraph(spans: views.Spans, document: Document) -> str:
-    """Blank lines separate paragraphs; other line breaks stay."""
+    """Writes spans as paragraphs.
+
+    Empty lines separate paragraphs, and other line breaks become hard breaks.
+    """
     text = "".join(_write_span(span, document) for span in spans).strip()
-    lines = (_BEGINNING.sub(_escape_list, line.strip()) for line in text.split("\n"))
+    lines = (_LINE_MARKER.sub(_escape_list, line.strip()) for line in text.split("\n"))
     paragraphs = re.split(r"\n\n+", "\n".join(lines))
     return "\n\n".join(paragraph.replace("\n", "\\\n") for paragraph in paragraphs)
 
@@ -95,22 +105,22 @@ def _write_paragraph(spans: views.Spans, document: Document) -> str:
 def _write_line(spans: views.Spans, document: Document) -> str:
     """Writes spans on one line, for places where a line break would end the element."""
     line = " ".join("".join(_write_span(span, document) for span in spans).split())
-    return _BEGINNING.sub(_escape_list, line)
+    return _LINE_MARKER.sub(_escape_list, line)
 
 
 def _escape_list(marker: re.Match[str]) -> str:
-    """Escapes characters that would start a list: the mark, or the one after a number."""
+    """Escapes a match of `_LINE_MARKER`. The backslash goes before a symbol, but after a number."""
     return f"{marker[0]}\\" if marker[0].isdecimal() else f"\\{marker[0]}"
 
 
 def _write_span(span: views.Span, document: Document) -> str:
-    text = _SPECIAL.sub(r"\\\1", document.words(span))
+    text = _SPECIAL_CHARACTER.sub(r"\\\1", document.format_span(span))
     match span:
         case views.Strong():
             return _surround("**", text)
         case views.Code() | views.Typed():
-            return _write_code(document.words(span))
-        case views.Link() if url := find_web_address(span):
+            return _write_code(document.format_span(span))
+        case views.Link() if url := find_web_url(span):
             return f"[{text}](<{url}>)"
         case _:
             return text
@@ -123,6 +133,7 @@ def _surround(marks: str, text: str) -> str:
 
 
 def _write_code(text: str) -> str:
+    """Writes inline code, between more backticks than the text itself has in a row."""
     longest = max((len(run) for run in re.findall("`+", text)), default=0)
     fence = "`" * (longest + 1)
     pad = " " if text.startswith("`") or text.endswith("`") else ""

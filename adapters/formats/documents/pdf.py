@@ -1,4 +1,7 @@
-"""Documents as PDF, typeset by Typst. The same document always has the same bytes.
+"""Writes documents as PDF, typeset by Typst. The same document always has the same bytes.
+
+The helpers return pieces of Typst source code. That code calls functions from `styles.typ`, such as `written`
+(the page template), `facts` (labels with values), `sheet` (a table) and `leftwards` (right-to-left text).
 
 Members' texts only reach Typst as string literals, so they cannot contain markup or code.
 """
@@ -9,8 +12,8 @@ from collections.abc import Iterable, Sequence
 from importlib.resources import files
 from typing import assert_never
 
-from adapters.formats.documents import Document, find_web_address, fit_logo, is_lead_in, make_printable
-from adapters.formats.documents.tables import Column, fit_table, share_width
+from adapters.formats.documents import Document, find_web_url, fit_logo, is_lead_in, make_printable
+from adapters.formats.documents.tables import Column, calculate_column_shares, fit_table
 from adapters.formats.documents.typesetter import meets_standard, typeset
 from adapters.text.blocks import WIDE_SPACE, Block, ListItem, nest_blocks
 from adapters.text.directions import is_right_to_left
@@ -18,20 +21,20 @@ from bot import views
 from bot.domain.prose import Run
 
 _STYLES = (files("adapters.formats.documents") / "styles.typ").read_text("utf-8")
-_LEVELS = {views.Style.HEADING: 1, views.Style.SUBHEADING: 2}
+_HEADING_LEVELS = {views.Style.HEADING: 1, views.Style.SUBHEADING: 2}
 
 
 def write(document: Document) -> bytes:
-    return typeset(write_source(document).encode())
+    return typeset(write_typst_source(document).encode())
 
 
-def can_write(characters: str) -> bool:
+def has_fonts_for(characters: str) -> bool:
     """Whether the fonts of this machine have all these characters."""
     return meets_standard(f'#set document(title: "x")\n#{_quote(" ".join(characters))}'.encode())
 
 
-def write_source(document: Document) -> str:
-    at = document.at
+def write_typst_source(document: Document) -> str:
+    date = document.at
     settings = {
         "title": _quote(document.card.title),
         "subtitle": _join_spans(document.subtitle, document),
@@ -41,20 +44,20 @@ def write_source(document: Document) -> str:
         "footer": _quote(document.footer),
         "font-notice": _quote(document.font_notice),
         "language": _quote(document.language),
-        "at": f"datetime(year: {at.year}, month: {at.month}, day: {at.day})",
+        "at": f"datetime(year: {date.year}, month: {date.month}, day: {date.day})",
     }
-    show = ", ".join(f"{name}: {value}" for name, value in settings.items())
+    arguments = ", ".join(f"{name}: {value}" for name, value in settings.items())
     body = (
         f"{'#pagebreak(weak: true)' if element is document.annex else ''}#{_write_element(element, document)}"
         for element in document.body
     )
-    return "\n".join((_STYLES, f"#show: written.with({show})", *body))
+    return "\n".join((_STYLES, f"#show: written.with({arguments})", *body))
 
 
 def _write_logo(document: Document) -> str:
     if document.logo is None:
         return "none"
-    image = f"bytes({_write_list(map(str, document.logo.image))})"
+    image = f"bytes({_write_array(map(str, document.logo.image))})"
     return f"image({image}, width: {fit_logo(document.logo):.3f}cm, alt: {_quote(document.author)})"
 
 
@@ -65,7 +68,7 @@ def _write_element(element: views.Element, document: Document) -> str:
         case views.Prose(lines=lines):
             return _write_blocks(nest_blocks(lines))
         case views.Fields(pairs=pairs):
-            facts = _write_list(
+            facts = _write_array(
                 f"({_quote(label)}, {_join_spans(value, document)})" for label, value in pairs
             )
             return f"facts({_quote(document.colon)}, {facts})"
@@ -73,11 +76,13 @@ def _write_element(element: views.Element, document: Document) -> str:
             cells = (
                 _set_direction(cell, _join_spans(cell, document), document) for row in rows for cell in row
             )
-            shares = share_width([header, *([document.join_words(cell) for cell in row] for row in rows)])
-            widths = _write_list(f"{share:.2%}" for share in shares)
-            return f"sheet({_write_list(map(_quote, header))}, {_write_list(cells)}, columns: {widths})"
+            shares = calculate_column_shares(
+                [header, *([document.format_spans(cell) for cell in row] for row in rows)]
+            )
+            widths = _write_array(f"{share:.2%}" for share in shares)
+            return f"sheet({_write_array(map(_quote, header))}, {_write_array(cells)}, columns: {widths})"
         case views.Chart(title=title, bars=bars):
-            return f"chart({_quote(title)}, {_write_list(f'({_quote(label)}, {n})' for label, n in bars)})"
+            return f"chart({_quote(title)}, {_write_array(f'({_quote(label)}, {n})' for label, n in bars)})"
         case views.Divider():
             return "rule"
         case views.Actions() | views.OptionRows():  # only in messages and on pages
@@ -88,8 +93,8 @@ def _write_element(element: views.Element, document: Document) -> str:
 
 def _write_text(text: views.Text, document: Document) -> str:
     source = _join_spans(text.spans, document)
-    if text.style in _LEVELS:
-        return f"heading(level: {_LEVELS[text.style]}, {source})"
+    if text.style in _HEADING_LEVELS:
+        return f"heading(level: {_HEADING_LEVELS[text.style]}, {source})"
     return f"lead-in({source})" if is_lead_in(text) else f"paragraph({_quote(text.style.value)}, {source})"
 
 
@@ -109,10 +114,12 @@ def _write_block(block: Block) -> str:
     if block.rows:
         return "; ".join(map(_write_table, fit_table(block.rows)))
     if block.items[0].number:
-        return f"enum{_write_list(f'enum.item({item.number}, {_write_item(item)})' for item in block.items)}"
+        return f"enum{_write_array(f'enum.item({item.number}, {_write_item(item)})' for item in block.items)}"
     if any(item.box for item in block.items):
-        return f"checklist{_write_list(f'({_quote(item.box)}, {_write_item(item)})' for item in block.items)}"
-    return f"list{_write_list(map(_write_item, block.items))}"
+        return (
+            f"checklist{_write_array(f'({_quote(item.box)}, {_write_item(item)})' for item in block.items)}"
+        )
+    return f"list{_write_array(map(_write_item, block.items))}"
 
 
 def _write_item(item: ListItem) -> str:
@@ -120,12 +127,12 @@ def _write_item(item: ListItem) -> str:
 
 
 def _write_table(columns: Sequence[Column]) -> str:
-    widths = _write_list(f"{column.share:.2%}" for column in columns)
-    sides = _write_list("end" if column.has_figures else "start" for column in columns)
+    widths = _write_array(f"{column.share:.2%}" for column in columns)
+    alignments = _write_array("end" if column.has_figures else "start" for column in columns)
     rows = zip(*(column.cells for column in columns), strict=True)
-    header, *others = ([_write_runs(cell) for cell in row] for row in rows)
-    cells = _write_list(cell for row in others for cell in row)
-    return f"sheet({_write_list(header)}, {cells}, columns: {widths}, align: {sides})"
+    header, *body_rows = ([_write_runs(cell) for cell in row] for row in rows)
+    cells = _write_array(cell for row in body_rows for cell in row)
+    return f"sheet({_write_array(header)}, {cells}, columns: {widths}, align: {alignments})"
 
 
 def _write_runs(runs: Iterable[Run]) -> str:
@@ -138,7 +145,7 @@ def _write_runs(runs: Iterable[Run]) -> str:
 
 
 def _set_direction(spans: views.Spans, source: str, document: Document) -> str:
-    return f"leftwards({source})" if is_right_to_left(document.join_words(spans)) else source
+    return f"leftwards({source})" if is_right_to_left(document.format_spans(spans)) else source
 
 
 def _join_spans(spans: views.Spans, document: Document) -> str:
@@ -146,29 +153,30 @@ def _join_spans(spans: views.Spans, document: Document) -> str:
 
 
 def _write_span(span: views.Span, document: Document) -> str:
-    words = document.words(span)
+    plain_text = document.format_span(span)
     text = (
-        f"text(dir: rtl, {_quote(words)})"
-        if isinstance(span, str) and is_right_to_left(words)
-        else _quote(words)
+        f"text(dir: rtl, {_quote(plain_text)})"
+        if isinstance(span, str) and is_right_to_left(plain_text)
+        else _quote(plain_text)
     )
     match span:
         case views.Strong():
             return f"strong({text})"
         case views.Code() | views.Typed():
             return f"raw({text})"
-        case views.Link() if url := find_web_address(span):
+        case views.Link() if url := find_web_url(span):
             return f"link({_quote(url)}, {text})"
         case _:
             return text
 
 
-def _write_list(items: Iterable[str]) -> str:
+def _write_array(items: Iterable[str]) -> str:
+    """Returns a Typst array of these expressions. It also serves as the argument list of a call."""
     return "(" + "".join(f"{item}, " for item in items) + ")"
 
 
 def _quote(text: str) -> str:
-    """A Typst string literal with this text. A tab becomes a space, because Typst gives it no width."""
+    """Returns the text as a Typst string literal. A tab becomes a space, because Typst gives it no width."""
     spaced = make_printable(text).replace("\t", WIDE_SPACE)
     escaped = spaced.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
     return f'"{escaped}"'

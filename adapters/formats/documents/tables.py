@@ -1,4 +1,8 @@
-"""Fits a table to the width of a page, for PDF and Word."""
+"""Calculates the column widths that fit a table on a page, for PDF and Word.
+
+Widths are estimated from the characters, in units of one digit's width. Each column first gets its minimum
+width, and the remaining space goes to the columns whose cells are longer than that.
+"""
 
 from __future__ import annotations
 
@@ -9,65 +13,86 @@ from dataclasses import dataclass
 from adapters.text.blocks import MAX_UNWRAPPED_CELL_LENGTH
 from bot.domain.prose import Cells, Run, detect_numeric_columns, join_run_texts
 
-LINE = 88
-"""Digits that fit next to each other on a page. All widths are in this unit."""
+PAGE_WIDTH = 88
+"""How many digits fit next to each other on a page."""
 PADDING = 2
-WIDEST_WORD = 40
-LONG_WORD = 28
-"""Characters from which `styles.typ` breaks a word."""
+MAX_WORD_WIDTH = 40
+BREAKABLE_WORD_LENGTH = 28
+"""`styles.typ` breaks words that have at least this many characters."""
 
 
 @dataclass(frozen=True, slots=True)
 class Column:
     cells: tuple[tuple[Run, ...], ...]
-    """with the header first"""
+    """The cells from top to bottom, beginning with the header."""
     has_figures: bool
+    """Whether most cells are numbers, so that the column is right-aligned."""
     share: float
-    """its part of the page's width"""
+    """The column's width, as a fraction of the page's width."""
 
 
 def fit_table(rows: Sequence[Cells]) -> Iterator[list[Column]]:
-    """The table, in several parts if it is too wide for the page. Each part begins with the first column."""
+    """Yields the columns of a member's table, in several parts if it is too wide for the page.
+
+    Each part begins with the first column.
+    """
     columns = list(zip(*rows, strict=True))
     figures = detect_numeric_columns(rows)
-    least = [_measure_least(cells) for cells in columns]
-    longest = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
-    most = list(map(max, least, longest))
-    for part in _split_columns(least):
-        wanted = sum(most[at] - least[at] for at in part)
-        spare = LINE - sum(least[at] for at in part)
-        granted = min(spare / wanted, 1) if wanted else 0
-        widths = {at: least[at] + granted * (most[at] - least[at]) for at in part}
-        yield [Column(columns[at], figures[at], width / LINE) for at, width in widths.items()]
+    min_widths = [_measure_min_width(cells) for cells in columns]
+    longest_cells = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
+    max_widths = list(map(max, min_widths, longest_cells))
+    for part in _split_columns(min_widths):
+        wanted_width = sum(max_widths[index] - min_widths[index] for index in part)
+        spare_width = PAGE_WIDTH - sum(min_widths[index] for index in part)
+        granted_fraction = min(spare_width / wanted_width, 1) if wanted_width else 0
+        widths = {
+            index: min_widths[index] + granted_fraction * (max_widths[index] - min_widths[index])
+            for index in part
+        }
+        yield [Column(columns[index], figures[index], width / PAGE_WIDTH) for index, width in widths.items()]
 
 
-def share_width(rows: Sequence[Sequence[str]]) -> list[float]:
-    """Each column's part of the page's width, for a table of our own. Short columns stay narrow."""
+def calculate_column_shares(rows: Sequence[Sequence[str]]) -> list[float]:
+    """Returns each column's fraction of the page's width, for one of Plenary's own tables.
+
+    The table fills the page's width and is never split. Short columns stay narrow.
+    """
     columns = [[(Run(cell),) for cell in cells] for cells in zip(*rows, strict=True)]
-    least = list(map(_measure_least, columns))
-    longest = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
-    wanted = [max(min(most, LINE) - width, 0) for width, most in zip(least, longest, strict=True)]
-    spare = max(LINE - sum(least), 0)
-    growth = [spare * one / sum(wanted) if any(wanted) else spare / len(wanted) for one in wanted]
-    widths = [width + more for width, more in zip(least, growth, strict=True)]
+    min_widths = list(map(_measure_min_width, columns))
+    longest_cells = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
+    wanted_widths = [
+        max(min(longest_cell, PAGE_WIDTH) - width, 0)
+        for width, longest_cell in zip(min_widths, longest_cells, strict=True)
+    ]
+    spare_width = max(PAGE_WIDTH - sum(min_widths), 0)
+    growth = [
+        spare_width * wanted_width / sum(wanted_widths)
+        if any(wanted_widths)
+        else spare_width / len(wanted_widths)
+        for wanted_width in wanted_widths
+    ]
+    widths = [width + extra for width, extra in zip(min_widths, growth, strict=True)]
     return [width / sum(widths) for width in widths]
 
 
 def _split_columns(widths: Sequence[float]) -> list[list[int]]:
+    """Groups the columns' indexes into parts that each fit on a page and begin with column 0."""
     parts = [[0]]
-    for at in range(1, len(widths)):
-        if sum(widths[other] for other in parts[-1]) + widths[at] > LINE:
+    for index in range(1, len(widths)):
+        if sum(widths[other] for other in parts[-1]) + widths[index] > PAGE_WIDTH:
             parts.append([0])
-        parts[-1].append(at)
+        parts[-1].append(index)
     return parts
 
 
-def _measure_least(cells: Sequence[tuple[Run, ...]]) -> float:
-    """The width in which no word and no short cell is broken."""
+def _measure_min_width(cells: Sequence[tuple[Run, ...]]) -> float:
+    """Returns the narrowest width of a column in which no word and no short cell is broken."""
     texts = [join_run_texts(cell) for cell in cells]
-    words = [word for text in texts for word in text.split() if len(word) < LONG_WORD]
+    words = [word for text in texts for word in text.split() if len(word) < BREAKABLE_WORD_LENGTH]
     starts = [text[:MAX_UNWRAPPED_CELL_LENGTH] for text in texts[1:]]
-    return min(max(map(_measure, words + starts), default=MAX_UNWRAPPED_CELL_LENGTH), WIDEST_WORD) + PADDING
+    return (
+        min(max(map(_measure, words + starts), default=MAX_UNWRAPPED_CELL_LENGTH), MAX_WORD_WIDTH) + PADDING
+    )
 
 
 def _measure(text: str) -> float:

@@ -1,4 +1,4 @@
-"""Turns Typst's source into a PDF. `Workshop` runs this file as a script.
+"""Compiles Typst source into a PDF. `DocumentWriter` runs this file as a script.
 
 It imports nothing from Plenary, because Typst needs all the memory that it can get.
 """
@@ -10,24 +10,25 @@ from functools import cache
 
 import typst
 
-STANDARD: typst.PDFStandard = "ua-1"
+PDF_STANDARD: typst.PDFStandard = "ua-1"
 """PDF/UA, which screen readers need."""
-_LACKS_FONT = "could not be displayed"
+_MISSING_FONT_MESSAGE = "could not be displayed"
 
 
 def typeset(source: bytes) -> bytes:
-    """The source has to set the document's date, or the PDF gets the current time."""
+    """Returns the PDF. The source has to set the document's date, or the PDF gets the current time."""
     try:
-        return typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[STANDARD])
+        return typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[PDF_STANDARD])
     except typst.TypstError as error:
-        inputs = {"lacks-font": "yes"} if _LACKS_FONT in error.message else {}
+        inputs = {"lacks-font": "yes"} if _MISSING_FONT_MESSAGE in error.message else {}
     # The standard forbids characters that no font has. A PDF with boxes and a notice is better than none.
     return typst.compile(source, format="pdf", font_paths=_load_fonts(), sys_inputs=inputs)
 
 
 def meets_standard(source: bytes) -> bool:
+    """Whether the source compiles as PDF/UA, which requires a font for every character."""
     try:
-        typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[STANDARD])
+        typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[PDF_STANDARD])
     except typst.TypstError:
         return False
     return True
@@ -35,7 +36,10 @@ def meets_standard(source: bytes) -> bool:
 
 @cache
 def _load_fonts() -> typst.Fonts:
-    """Without this, each PDF would search the machine again, and keep its own copy of large fonts."""
+    """Loads the fonts once.
+
+    Otherwise each PDF would search the machine, and keep its own copy of large fonts.
+    """
     return typst.Fonts()
 
 

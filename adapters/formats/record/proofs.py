@@ -1,4 +1,7 @@
-"""Proves with the record's tree of hashes that an entry is in it (RFC 6962)."""
+"""Builds the Merkle proofs that an entry is in the record (RFC 6962).
+
+The record is the tamper-evident log of votes. Its entries are the leaves of a Merkle tree, numbered from 0.
+"""
 
 from __future__ import annotations
 
@@ -9,51 +12,58 @@ from bot.domain.keys import split_key
 from bot.ports import Transaction
 from bot.ports.record import Entry
 
-Over = Callable[[int, int], str]
+RangeHasher = Callable[[int, int], str]
 """Returns the hash over a number of leaves. The arguments are the first leaf and the number."""
 
 
 def list_covering_subtrees(
-    size: int, leaves: Collection[int], roots: Iterable[int]
+    size: int, leaves: Collection[int], earlier_sizes: Iterable[int]
 ) -> Iterator[tuple[int, int]]:
-    """The fewest complete subtrees, as (first, size), that cover all leaves except the listed `leaves`.
+    """Yields the fewest complete subtrees, as (first leaf, size), that cover all leaves except `leaves`.
 
-    They do not cross the earlier tree sizes in `roots`, so that those roots can be calculated from them too.
+    No subtree crosses one of the tree's `earlier_sizes`, so that the roots at those sizes can be calculated
+    too.
     """
-    marks = sorted({*roots, *leaves, *(number + 1 for number in leaves)})
-    left_out = frozenset(leaves)
+    boundaries = sorted({*earlier_sizes, *leaves, *(number + 1 for number in leaves)})
+    excluded_leaves = frozenset(leaves)
 
-    def parts(first: int, width: int) -> Iterator[tuple[int, int]]:
-        after = bisect_right(marks, first)
-        if after < len(marks) and marks[after] < first + width:
-            yield from parts(first, width // 2)
-            yield from parts(first + width // 2, width // 2)
-        elif first not in left_out:
+    def split_subtree(first: int, width: int) -> Iterator[tuple[int, int]]:
+        next_boundary = bisect_right(boundaries, first)
+        if next_boundary < len(boundaries) and boundaries[next_boundary] < first + width:
+            yield from split_subtree(first, width // 2)
+            yield from split_subtree(first + width // 2, width // 2)
+        elif first not in excluded_leaves:
             yield first, width
 
     first = 0
-    for digit in reversed(range(size.bit_length())):
-        if size >> digit & 1:
-            yield from parts(first, 1 << digit)
-            first += 1 << digit
+    # The tree consists of one complete subtree for each bit that is set in its size, the largest first.
+    for bit in reversed(range(size.bit_length())):
+        if size >> bit & 1:
+            yield from split_subtree(first, 1 << bit)
+            first += 1 << bit
 
 
-def prove_inclusion(number: int, size: int, over: Over) -> list[str]:
-    """The hashes that lead from a leaf up to the root of a tree of this size (RFC 6962, 2.1.1)."""
+def prove_inclusion(number: int, size: int, hash_range: RangeHasher) -> list[str]:
+    """Returns the sibling hashes from leaf `number` up to the root of the tree (RFC 6962, 2.1.1)."""
     first, siblings = 0, []
     while size > 1:
-        left = 1 << (size - 1).bit_length() - 1
-        if number - first < left:
-            siblings.append(over(first + left, size - left))
-            size = left
+        # The left subtree has the largest power of two that is smaller than `size`.
+        left_size = 1 << (size - 1).bit_length() - 1
+        if number - first < left_size:
+            siblings.append(hash_range(first + left_size, size - left_size))
+            size = left_size
         else:
-            siblings.append(over(first, left))
-            first, size = first + left, size - left
+            siblings.append(hash_range(first, left_size))
+            first, size = first + left_size, size - left_size
     return siblings[::-1]
 
 
 def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
-    """Proves that a ballot is in the record, up to the root shown with the result, or to the latest."""
+    """Returns the proof that a ballot is in the record, which a voter can download as their receipt.
+
+    The proof leads to the root that was published with the vote's result (its witness), or to the latest root
+    if there is none yet.
+    """
     witness = tx.record.find_witness(int(split_key(entry.subject)[1]))
     size, root = (witness.size, witness.root) if witness else tx.log.read_size_and_root()
     return {

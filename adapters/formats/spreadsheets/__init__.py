@@ -1,4 +1,7 @@
-"""Reads the table in an .xlsx or .ods file as CSV, and keeps its line numbers."""
+"""Converts the table in an .xlsx or .ods file to CSV, in which each row keeps its number as the line number.
+
+Both formats are ZIP archives of XML. Imports of lists and ballots use this through `adapters/text_files.py`.
+"""
 
 from __future__ import annotations
 
@@ -12,38 +15,38 @@ from xml.etree.ElementTree import ParseError
 from zipfile import BadZipFile, ZipFile
 
 from adapters.formats.spreadsheets import ods, xlsx
-from adapters.formats.spreadsheets.parts import LARGEST, NeverCalculated, Row, Sheet, TooLarge
+from adapters.formats.spreadsheets.parts import MAX_UNPACKED_SIZE, NeverCalculated, Row, Sheet, TooLarge
 from bot.domain.counting.choices import build_option_key
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import ListRefused, Problem
 
-ZIP = b"PK\x03\x04"
-SAVE_AS = phrase("in your spreadsheet app, choose File > Save As > {kind}", kind="`CSV UTF-8`")
-LOCKED = phrase("the spreadsheet is password-protected")
-UNREADABLE = (
+ZIP_SIGNATURE = b"PK\x03\x04"
+SAVE_AS_CSV_REMEDY = phrase("in your spreadsheet app, choose File > Save As > {kind}", kind="`CSV UTF-8`")
+PASSWORD_PROTECTED = phrase("the spreadsheet is password-protected")
+READ_ERRORS = (
     BadZipFile, EOFError, LookupError, NotImplementedError, OverflowError, ParseError, RuntimeError,
     ValueError, zlib.error,
 )  # fmt: skip
 """Exceptions that the standard library raises for damaged files and other formats."""
 
-_OTHERS = (
+_OTHER_FORMATS = (
     (
         "index",
         phrase("this is an Apple Numbers file"),
         phrase("in Numbers, choose File > Export To > {kind}", kind="`CSV`"),
     ),
-    ("xl/workbook.bin", phrase("this is a binary Excel file (.xlsb)"), SAVE_AS),
+    ("xl/workbook.bin", phrase("this is a binary Excel file (.xlsb)"), SAVE_AS_CSV_REMEDY),
     ("word/", phrase("this is a Word document"), phrase("copy the table into a spreadsheet")),
 )
-"""Other formats that are ZIP archives: a file in them, the format's name and the remedy."""
-_SUMMARY = re.compile(r"\s*[^\n]*Numbers[^\n]*Excel")
-"""How the list of sheets begins that Apple Numbers puts in front, in every language."""
-_MOST = 20
-"""hidden rows that are listed"""
-_TOP = 10
-"""rows in which the headings can be"""
-_TO_QUOTE = re.compile(r'[,;\t"\r\n]')
+"""Other formats that are ZIP archives, as (the start of a file name in them, description, remedy)."""
+_NUMBERS_SUMMARY = re.compile(r"\s*[^\n]*Numbers[^\n]*Excel")
+"""The start of the summary sheet that Apple Numbers puts first in its exports, in every language."""
+_MAX_LISTED_HIDDEN = 20
+"""How many hidden rows or columns a note lists."""
+_HEADER_SEARCH_ROWS = 10
+"""The headings must be within this many rows from the top."""
+_NEEDS_QUOTES = re.compile(r'[,;\t"\r\n]')
 
 
 def read_spreadsheet(source: bytes) -> tuple[str, str]:
@@ -53,13 +56,13 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
     spreadsheet, or is locked, damaged or too large.
     """
     what = phrase("the spreadsheet could not be read")
-    remedy = SAVE_AS
+    remedy = SAVE_AS_CSV_REMEDY
     try:
         with ZipFile(BytesIO(source)) as file:
-            if other := _name_format(file):
+            if other := _describe_unsupported_format(file):
                 raise ListRefused([Problem(0, *other)])
             return _choose_sheet(_read_sheets(file))
-    except UNREADABLE:
+    except READ_ERRORS:
         pass
     except TooLarge:
         what = phrase("the spreadsheet is too large")
@@ -69,29 +72,32 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
     raise ListRefused([Problem(0, what, remedy)])
 
 
-def find_sheets_like(source: bytes, first: str) -> list[tuple[str, str]]:
-    """The name and CSV of each sheet with the headings of `first`. Empty if only one sheet is filled."""
-    alike: list[tuple[str, str]] = []
+def find_sheets_like(source: bytes, first_csv: str) -> list[tuple[str, str]]:
+    """Returns (name, CSV) for each sheet with the same headings as the sheet `first_csv`, including that one.
+
+    The list is empty if no other sheet has any content.
+    """
+    matching_sheets: list[tuple[str, str]] = []
     size = 0
     try:
-        headings = _find_headings(first)
+        headings = _find_headings(first_csv)
         with ZipFile(BytesIO(source)) as file:
             for sheet in _read_sheets(file):
                 text, _ = _write_csv(sheet.rows)
                 if _find_headings(text) == headings:
-                    alike.append((sheet.name, text))
+                    matching_sheets.append((sheet.name, text))
                 size += len(text)
-                if size > LARGEST:
+                if size > MAX_UNPACKED_SIZE:
                     break
-    except (*UNREADABLE, csv.Error, TooLarge, NeverCalculated):
-        return alike  # a later sheet must not stop the list; the preview names those that were read
-    return alike if size > len(first) else []
+    except (*READ_ERRORS, csv.Error, TooLarge, NeverCalculated):
+        return matching_sheets  # a later sheet must not stop the list; the preview names those that were read
+    return matching_sheets if size > len(first_csv) else []
 
 
 def _find_headings(text: str) -> dict[int, str]:
-    """The folded cells of the first row that is as full as any at the top, by their places."""
-    top = islice(csv.reader(StringIO(text, newline="")), _TOP)
-    rows = [{at: fold_text(cell) for at, cell in enumerate(cells) if cell} for cells in top]
+    """Returns the fullest of the top rows, as {column index: heading without case and accents}."""
+    top_rows = islice(csv.reader(StringIO(text, newline="")), _HEADER_SEARCH_ROWS)
+    rows = [{index: fold_text(cell) for index, cell in enumerate(cells) if cell} for cells in top_rows]
     return max(rows, key=len, default={})
 
 
@@ -99,15 +105,15 @@ def _read_sheets(file: ZipFile) -> Iterator[Sheet]:
     return ods.read_sheets(file) if "content.xml" in file.namelist() else xlsx.read_sheets(file)
 
 
-def _name_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
-    """Names the format if the file is not a spreadsheet that Plenary reads, and the remedy."""
+def _describe_unsupported_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
+    """Returns a description and a remedy if Plenary cannot read this kind of archive, otherwise None."""
     names = file.namelist()
     if "META-INF/manifest.xml" in names:
         with file.open("META-INF/manifest.xml") as manifest:
             if b"encryption-data" in manifest.read(100_000):
-                return LOCKED, SAVE_AS
-    for begins, what, remedy in _OTHERS:
-        if any(name.lower().startswith(begins) for name in names):
+                return PASSWORD_PROTECTED, SAVE_AS_CSV_REMEDY
+    for prefix, what, remedy in _OTHER_FORMATS:
+        if any(name.lower().startswith(prefix) for name in names):
             return what, remedy
     if not {"[Content_Types].xml", "content.xml"} & set(names):
         return phrase("this is a ZIP archive"), phrase("unzip the file first")
@@ -115,45 +121,60 @@ def _name_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
 
 
 def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
-    """Chooses the first sheet with two cells in a row. If there is none, the first that is not empty."""
-    passed: list[str] = []
+    """Returns the CSV of the first sheet with a table, and a note about other sheets and hidden cells.
+
+    A table has at least two cells in one row. If there is none, it returns the first sheet that is not empty,
+    without a note.
+    """
+    skipped_texts: list[str] = []
     for sheet in sheets:
         text, width = _write_csv(sheet.rows)
-        if width > 1 and not _SUMMARY.match(text):
-            columns = [build_option_key(at - 1).upper() for at in sorted(sheet.hidden_columns) if at <= width]
-            is_one = not passed and not any(sheets)
+        if width > 1 and not _NUMBERS_SUMMARY.match(text):
+            # Option keys run from a to z and then aa, just like the letters of columns.
+            columns = [
+                build_option_key(column - 1).upper()
+                for column in sorted(sheet.hidden_columns)
+                if column <= width
+            ]
+            is_only_sheet = not skipped_texts and not any(sheets)
             notes = (
-                "" if is_one else f"only the sheet {quote_text(sheet.name)} is read",
-                _name_hidden("rows", sorted(sheet.hidden_rows)),
-                _name_hidden("columns", columns),
+                "" if is_only_sheet else f"only the sheet {quote_text(sheet.name)} is read",
+                _describe_hidden("rows", sorted(sheet.hidden_rows)),
+                _describe_hidden("columns", columns),
             )
             return text, "; ".join(filter(None, notes))
         if text:
-            passed.append(text)
-    return passed[0] if passed else "", ""
+            skipped_texts.append(text)
+    return skipped_texts[0] if skipped_texts else "", ""
 
 
-def _name_hidden(what: str, names: Sequence[int | str]) -> str:
-    listed = ", ".join(map(str, names[:_MOST])) + (" …" if len(names) > _MOST else "")
+def _describe_hidden(what: str, names: Sequence[int | str]) -> str:
+    listed = ", ".join(map(str, names[:_MAX_LISTED_HIDDEN])) + (
+        " …" if len(names) > _MAX_LISTED_HIDDEN else ""
+    )
     return f"hidden {what} are read too: {listed}" if names else ""
 
 
 def _write_csv(rows: Iterator[Row]) -> tuple[str, int]:
-    """Writes rows as CSV, each as wide as those above it; also returns the width, or 0 for single cells."""
+    """Returns the rows as CSV, and the number of columns. That number is 0 if no row has more than one cell.
+
+    Each row is at least as wide as those above it. Empty rows become empty lines, so that line numbers match
+    row numbers.
+    """
     lines: list[str] = []
-    size, width, wide = 0, 0, False
+    size, width, has_several_cells = 0, 0, False
     for number, cells in rows:
         if not cells:
             continue
         width = max(width, *cells)
         size += width + sum(map(len, cells.values())) + number - len(lines)
-        if size > LARGEST:
+        if size > MAX_UNPACKED_SIZE:
             raise TooLarge
         lines += [""] * (number - 1 - len(lines))
         lines.append(",".join(_quote(cells.get(column, "")) for column in range(1, width + 1)))
-        wide = wide or len(cells) > 1
-    return "\n".join(lines), width if wide else 0
+        has_several_cells = has_several_cells or len(cells) > 1
+    return "\n".join(lines), width if has_several_cells else 0
 
 
 def _quote(cell: str) -> str:
-    return '"' + cell.replace('"', '""') + '"' if _TO_QUOTE.search(cell) else cell
+    return '"' + cell.replace('"', '""') + '"' if _NEEDS_QUOTES.search(cell) else cell

@@ -7,9 +7,9 @@ from io import BytesIO
 
 from adapters.formats.documents import make_printable
 
-WIDEST_COLUMN = 50
+MAX_COLUMN_WIDTH = 50
 """In characters."""
-_TEXT = "@"
+_TEXT_FORMAT = "@"
 """The number format that keeps a cell as text when somebody edits it."""
 
 
@@ -19,10 +19,10 @@ def write_xlsx(header: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
     file = BytesIO()
     with Workbook(file, {"in_memory": True}) as workbook:
         sheet = workbook.add_worksheet("Plenary")
-        plain = workbook.add_format({"num_format": _TEXT})
-        bold = workbook.add_format({"num_format": _TEXT, "bold": True})
+        plain = workbook.add_format({"num_format": _TEXT_FORMAT})
+        bold = workbook.add_format({"num_format": _TEXT_FORMAT, "bold": True})
         for column, cells in enumerate(zip(header, *rows, strict=True)):
-            sheet.set_column(column, column, min(max(map(len, cells)), WIDEST_COLUMN) + 2)
+            sheet.set_column(column, column, min(max(map(len, cells)), MAX_COLUMN_WIDTH) + 2)
             for row, cell in enumerate(map(make_printable, cells)):
                 sheet.write_string(row, column, cell, plain if row else bold)
     return file.getvalue()

@@ -1,4 +1,9 @@
-"""Reads Office Open XML, as Excel, Google Sheets and LibreOffice save it. Each sheet is a part."""
+"""Reads Office Open XML spreadsheets (.xlsx), as Excel, Google Sheets and LibreOffice save them.
+
+The file is a ZIP archive of XML files, called parts. The workbook part links to one part per sheet, to the
+shared strings that cells refer to by index, and to the styles. A date is stored as a number of days, and only
+its style's number format shows that it is a date.
+"""
 
 from __future__ import annotations
 
@@ -11,44 +16,46 @@ from string import ascii_uppercase
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from adapters.formats.spreadsheets.parts import WIDEST, NeverCalculated, Row, Sheet, read_elements
+from adapters.formats.spreadsheets.parts import MAX_COLUMNS, NeverCalculated, Row, Sheet, read_elements
 
 _ESCAPED = re.compile(r"_x([0-9A-Fa-f]{4})_")
-_FIRST_DAY = datetime(1899, 12, 30)  # noqa: DTZ001 - a spreadsheet's dates know no zone
-_FIRST_DAY_ON_A_MAC = datetime(1904, 1, 1)  # noqa: DTZ001
+"""An escaped character, such as `_x000D_`."""
+_EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001 - a spreadsheet's dates know no zone
+_MAC_EPOCH = datetime(1904, 1, 1)  # noqa: DTZ001
 """The day from which a workbook counts if it was made by an old Excel for Mac."""
-_DAY = 86_400
-_DATES = (*range(14, 23), *range(27, 37), *range(45, 48), *range(50, 59))
-_BUILT_IN = {"9": "%", "10": "%"} | {str(number): "d" for number in _DATES}
-"""Number formats that files need not describe."""
+_SECONDS_PER_DAY = 86_400
+_DATE_FORMAT_IDS = (*range(14, 23), *range(27, 37), *range(45, 48), *range(50, 59))
+_BUILT_IN_FORMATS = {"9": "%", "10": "%"} | {str(number): "d" for number in _DATE_FORMAT_IDS}
+"""The number formats that files need not describe, by id, reduced to "%" or to "d" for dates and times."""
 _LITERAL = re.compile(r'"[^"]*"|\[[^]]*]|[\\_*].')
 """Parts of a number format that are shown literally."""
 
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     """Yields the visible sheets."""
+    # The archive's own links name the workbook part.
     workbook = dict(_read_links(file, "").values())["officeDocument"]
     links = _read_links(file, workbook)
     parts = dict(links.values())
     strings = [_read_text(string) for string in _read_optional(file, parts.get("sharedStrings"), "si")]
     formats = _read_formats(_read_optional(file, parts.get("styles"), "numFmt", "cellXfs"))
-    first_day = _FIRST_DAY
-    for sheet in read_elements(file, workbook, "workbookPr", "sheet"):
-        if sheet.tag.endswith("workbookPr"):
-            first_day = _FIRST_DAY_ON_A_MAC if sheet.get("date1904") in ("1", "true") else _FIRST_DAY
+    epoch = _EPOCH
+    for element in read_elements(file, workbook, "workbookPr", "sheet"):
+        if element.tag.endswith("workbookPr"):
+            epoch = _MAC_EPOCH if element.get("date1904") in ("1", "true") else _EPOCH
             continue
-        kind, part = next(links[value] for name, value in sheet.items() if name.endswith("}id"))
-        if kind == "worksheet" and sheet.get("state", "visible") == "visible":
-            table = Sheet(sheet.get("name", ""))
+        kind, part = next(links[value] for name, value in element.items() if name.endswith("}id"))
+        if kind == "worksheet" and element.get("state", "visible") == "visible":
+            sheet = Sheet(element.get("name", ""))
             areas = (area.get("ref", "").partition(":") for area in read_elements(file, part, "mergeCell"))
             merged = {first: last for first, _, last in areas}
             elements = read_elements(file, part, "row", "col")
-            table.rows = _read_rows(elements, _Book(strings, formats, first_day), table, merged)
-            yield table
+            sheet.rows = _read_rows(elements, _Workbook(strings, formats, epoch), sheet, merged)
+            yield sheet
 
 
 def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
-    """The parts to which a part refers: kind and name by id."""
+    """Returns the parts that `part` links to, as {link id: (kind, name of the part)}."""
     folder, name = posixpath.split(part)
     links = read_elements(file, posixpath.join(folder, "_rels", f"{name}.rels"), "Relationship")
     return {
@@ -65,8 +72,8 @@ def _read_optional(file: ZipFile, part: str | None, *names: str) -> Iterator[Ele
 
 
 def _read_formats(styles: Iterator[Element]) -> Sequence[str]:
-    """The number format of each cell style, without its literal parts."""
-    formats, by_style = dict(_BUILT_IN), list[str]()
+    """Returns the number format of each cell style, without its literal parts."""
+    formats, by_style = dict(_BUILT_IN_FORMATS), list[str]()
     for element in styles:
         if number := element.get("numFmtId"):
             formats[number] = _LITERAL.sub("", element.get("formatCode", "")).lower()
@@ -75,54 +82,64 @@ def _read_formats(styles: Iterator[Element]) -> Sequence[str]:
 
 
 @dataclass(frozen=True, slots=True)
-class _Book:
+class _Workbook:
     """What the cells of all sheets refer to."""
 
     strings: Sequence[str]
     formats: Sequence[str]
-    first_day: datetime
+    epoch: datetime
+    """The date that the number 0 means."""
 
 
 def _read_rows(
-    parts: Iterator[Element], book: _Book, sheet: Sheet, merged: Mapping[str, str]
+    elements: Iterator[Element], book: _Workbook, sheet: Sheet, merged: Mapping[str, str]
 ) -> Iterator[Row]:
-    """Yields the rows. `merged` has the last cell of each merged area by its first."""
+    """Yields the rows, and notes the hidden rows and columns in `sheet`.
+
+    `merged` maps the first cell of each merged area to its last, such as "A2" to "A5".
+    """
     number = 0
-    for part in parts:
-        is_hidden = part.get("hidden") in ("1", "true")
-        if part.tag.endswith("col"):
-            columns = range(int(part.get("min", 1)), int(part.get("max", 1)) + 1)
-            sheet.hidden_columns.update(columns[:WIDEST] if is_hidden else ())
+    for element in elements:
+        is_hidden = element.get("hidden") in ("1", "true")
+        if element.tag.endswith("col"):
+            columns = range(int(element.get("min", 1)), int(element.get("max", 1)) + 1)
+            sheet.hidden_columns.update(columns[:MAX_COLUMNS] if is_hidden else ())
             continue
-        number = int(part.get("r", number + 1))
+        number = int(element.get("r", number + 1))
         column, cells = 0, dict[int, str]()
-        for cell in part:
-            place = cell.get("r", "")
-            column = _read_column(place) or column + 1
+        for cell in element:
+            reference = cell.get("r", "")
+            column = _read_column(reference) or column + 1
             if value := _read_value(cell, book):
                 cells[column] = value
-                if _read_column(last := merged.get(place, "")) == column:
+                # Only a merged area within one column is repeated in the rows below.
+                if _read_column(last := merged.get(reference, "")) == column:
                     sheet.merged[column] = int(last.lstrip(ascii_uppercase)), value
         cells = sheet.repeat_merged(number, cells)
         sheet.hidden_rows.update((number,) if is_hidden and cells else ())
         yield number, cells
 
 
-def _read_column(place: str) -> int:
-    """The column's number in a cell reference such as AB12."""
+def _read_column(reference: str) -> int:
+    """Returns the column's number in a cell reference such as AB12, or 0 for an empty reference."""
     number = 0
-    for letter in place.rstrip("0123456789"):
+    for letter in reference.rstrip("0123456789"):
         number = 26 * number + ord(letter) - ord("A") + 1
     return number
 
 
-def _read_value(cell: Element, book: _Book) -> str:
-    kind, parts = cell.get("t", "n"), {part.tag.rpartition("}")[2]: part for part in cell}
-    if "is" in parts:
-        return _read_text(parts["is"])
-    value = (parts["v"].text or "") if "v" in parts else ""
+def _read_value(cell: Element, book: _Workbook) -> str:
+    """Returns a cell's value as text. Raises `NeverCalculated` for a formula without a result.
+
+    The child `is` has an inline string, `v` the value and `f` a formula. The type `t` is `s` for a shared
+    string, `b` for a boolean, `n` for a number, and `str` for the text result of a formula.
+    """
+    kind, children = cell.get("t", "n"), {child.tag.rpartition("}")[2]: child for child in cell}
+    if "is" in children:
+        return _read_text(children["is"])
+    value = (children["v"].text or "") if "v" in children else ""
     if not value:
-        if "f" in parts and kind != "str":  # only texts may be empty
+        if "f" in children and kind != "str":  # only texts may be empty
             raise NeverCalculated
         return ""
     match kind:
@@ -132,18 +149,20 @@ def _read_value(cell: Element, book: _Book) -> str:
             return {"1": "TRUE", "0": "FALSE"}[value]
         case "n":
             return _read_number(
-                value, book.formats[int(cell.get("s") or 0)] if book.formats else "", book.first_day
+                value, book.formats[int(cell.get("s") or 0)] if book.formats else "", book.epoch
             )
         case _:
             return _unescape(value)
 
 
-def _read_number(value: str, number_format: str, first_day: datetime) -> str:
-    """A number as text; a share or a date must not pass for another number."""
+def _read_number(value: str, number_format: str, epoch: datetime) -> str:
+    """Returns a number as text. A percentage or date is written as such, so that it is not misread."""
     if "%" in number_format:
         return f"{100 * float(value):g}%"
     if re.search("[dmyhs]", number_format):
-        return str(first_day + timedelta(seconds=round(_DAY * float(value)))).removesuffix(" 00:00:00")
+        return str(epoch + timedelta(seconds=round(_SECONDS_PER_DAY * float(value)))).removesuffix(
+            " 00:00:00"
+        )
     return value.removesuffix(".0")
 
 

@@ -20,11 +20,16 @@ def add_commands(app: typer.Typer, program: Program) -> None:
 
         Lists every error. If there is a database, it also shows what loading the file would change.
         """
-        from adapters.formats.community import find, list_warnings, read_community, require_spoken
+        from adapters.formats.community import (
+            list_warnings,
+            load_community_text,
+            read_community,
+            require_supported_languages,
+        )
         from adapters.program.counts import summarise_community
 
-        source, label = find(file)
-        require_spoken(source, label)
+        source, label = load_community_text(file)
+        require_supported_languages(source, label)
         checked = read_community(source, label)
         typer.echo(f"{file}: {summarise_community(checked)}, no errors.")
         for line in (*list_warnings(source, label), *program.compare_community(source, label)):
@@ -33,15 +38,17 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     @community.command("load")
     def load(file: str) -> None:
         """Load a community file into the database. This never changes people, roles or group statuses."""
-        from adapters.formats.community import find, require_spoken
+        from adapters.formats.community import load_community_text, require_supported_languages
 
-        source, label = find(file)
-        require_spoken(source, label)
+        source, label = load_community_text(file)
+        require_supported_languages(source, label)
         typer.echo(program.load_community(source, label))
 
     @community.command("export")
     def export_(file: str) -> None:
         """Print a community file with all defaults filled in."""
-        from adapters.formats.community import find, read_community, write_community
+        from adapters.formats.community import load_community_text, read_community, write_community
 
-        typer.echo(write_community(read_community(*find(file), may_be_unclear=True)), nl=False)
+        typer.echo(
+            write_community(read_community(*load_community_text(file), allow_unclear_voters=True)), nl=False
+        )

@@ -37,7 +37,7 @@ def add_commands(app: typer.Typer) -> None:
     ) -> None:
         """Count the ballots in each file. Exits with code 2 if a file has errors, but counts the others."""
         from adapters.formats.ballot_files import BallotErrors
-        from adapters.formats.ballot_files.counts import count_file, write_json, write_text
+        from adapters.formats.ballot_files.counts import count_file, format_count_json, format_count_text
 
         if lot and not random_draw.is_draw_key(lot):
             raise typer.BadParameter(
@@ -54,6 +54,8 @@ def add_commands(app: typer.Typer) -> None:
             if ballots.note:
                 typer.echo(f"{file}: {ballots.note}", err=True)
             typer.echo(
-                write_json(str(file), result) if json else write_text(str(file), ballots.title, result)
+                format_count_json(str(file), result)
+                if json
+                else format_count_text(str(file), ballots.title, result)
             )
         raise typer.Exit(2 if refused else 0)

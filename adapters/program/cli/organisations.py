@@ -102,11 +102,11 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     @organisations.command("sample")
     def sample(people: PeopleOption = False) -> None:
         """Print a sample list to fill in, with a line for each category in your community."""
-        from adapters.formats.community import find, read_community
+        from adapters.formats.community import load_community_text, read_community
         from adapters.program.settings import read_settings
         from bot.domain.people.list_samples import build_organisations_sample, build_people_sample
 
-        community = read_community(*find(read_settings().community), may_be_unclear=True)
+        community = read_community(*load_community_text(read_settings().community), allow_unclear_voters=True)
         is_of_people = people or community.is_club
         typer.echo(
             build_people_sample(community) if is_of_people else build_organisations_sample(community.kinds),

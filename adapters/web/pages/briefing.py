@@ -12,8 +12,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.formats.documents import MEDIA, Document
-from adapters.formats.documents.workshop import Order, make_order
+from adapters.formats.documents import MEDIA_TYPES, Document
+from adapters.formats.documents.document_writer import DocumentJob, build_document_job
 from adapters.text.times import format_local_short_day
 from adapters.web.downloads import build_download_response, describe_missing_font
 from adapters.web.pages.meeting import build_personal_card
@@ -48,7 +48,7 @@ def routes(site: Site) -> list[Route]:
 
     async def download(request: HttpRequest, visit: Visit) -> Response:
         number, extension = request.path_params["number"], request.path_params["ending"]
-        if extension not in MEDIA:
+        if extension not in MEDIA_TYPES:
             raise NoSuchPage
         order = await site.slow_lane.for_files.read(
             _build_file_order, number, extension, visit.l10n, visit.zone, visit.url
@@ -57,7 +57,7 @@ def routes(site: Site) -> list[Route]:
             raise NoSuchPage
         content = await site.workshop.fetch(order)
         return build_download_response(
-            content, MEDIA[extension], f"briefing-{number}.{visit.l10n.language}.{extension}"
+            content, MEDIA_TYPES[extension], f"briefing-{number}.{visit.l10n.language}.{extension}"
         )
 
     return [
@@ -164,7 +164,7 @@ def _describe_update(tx: Transaction, update: Update, max_length: int, l10n: Loc
 
 def _build_file_order(
     tx: Transaction, number: int, extension: str, l10n: Localizer, zone: str, url: str
-) -> Order | None:
+) -> DocumentJob | None:
     """Returns the job from which the workshop generates the file. None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
@@ -174,4 +174,4 @@ def _build_file_order(
     # The document's time is midnight, so that an unchanged file is generated only once a day.
     today = tx.now.replace(hour=0, minute=0, second=0, microsecond=0)
     document = Document(card, zone, today, author, card.title, font_notice=describe_missing_font(l10n))
-    return make_order(document, extension)
+    return build_document_job(document, extension)

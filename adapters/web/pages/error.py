@@ -17,7 +17,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 
 from adapters.chat.asgi import Disconnected, RequestRejected
-from adapters.formats.documents.workshop import NotReady, NotWritten
+from adapters.formats.documents.document_writer import DocumentFailed, DocumentNotReady
 from adapters.web import forms, session
 from adapters.web.site import NotConfirmed, Site
 from adapters.web.stored_answers import ANSWER_PARAMETER
@@ -73,18 +73,18 @@ def make_exception_handlers(site: Site) -> dict[Any, Handler]:
                 return Response(status_code=400)  # the client has already gone
             case Overloaded():
                 return await _build_error_response(site, request, 503, "too busy", 2)
-            case NotReady():
+            case DocumentNotReady():
                 return await _build_error_response(
                     site, request, 503, "the file is not ready", 60, message=_NOT_READY
                 )
-            case NotWritten():
+            case DocumentFailed():
                 return await _build_error_response(
                     site, request, 500, "the file was not written", message=_NOT_WRITTEN
                 )
             case _:
                 return await _build_error_response(site, request, 500, "page failed", error=error)
 
-    expected = (RequestRejected, HTTPException, Disconnected, Overloaded, NotReady, NotWritten)
+    expected = (RequestRejected, HTTPException, Disconnected, Overloaded, DocumentNotReady, DocumentFailed)
     return dict.fromkeys((*expected, Exception), handle_error)
 
 

@@ -17,8 +17,8 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from adapters.formats.documents import MEDIA, Document
-from adapters.formats.documents.workshop import Order, make_order
+from adapters.formats.documents import MEDIA_TYPES, Document
+from adapters.formats.documents.document_writer import DocumentJob, build_document_job
 from adapters.text.local_urls import is_local_url
 from adapters.web.downloads import build_download_response, build_file_name, describe_missing_font
 from adapters.web.parts.minutes_sheet import MinutesSelection, build_sheet
@@ -47,7 +47,7 @@ _ANNEX_PARTS = (MinutesPart.VOTES, MinutesPart.ELECTIONS, MinutesPart.ATTENDANCE
 @dataclass(frozen=True, slots=True)
 class _Download:
     name: str
-    content: Order | bytes
+    content: DocumentJob | bytes
     """The file's bytes, or the job from which the workshop generates them."""
 
 
@@ -65,7 +65,7 @@ def routes(site: Site) -> list[Route]:
         visit, params = await site.start_visit(request), request.path_params
         resource = params.get("file", "")
         extension = resource.rpartition(".")[2]
-        lane = site.slow_lane.for_files if extension in MEDIA else site.slow_lane
+        lane = site.slow_lane.for_files if extension in MEDIA_TYPES else site.slow_lane
         content = await lane.read_cached(
             expect(visit.now),
             _read_resource,
@@ -89,7 +89,9 @@ def routes(site: Site) -> list[Route]:
             return Response(content.image, media_type=content.media)
         file = content.content
         file_bytes = file if isinstance(file, bytes) else await site.workshop.fetch(file)
-        return build_download_response(file_bytes, MEDIA.get(extension, "application/json"), content.name)
+        return build_download_response(
+            file_bytes, MEDIA_TYPES.get(extension, "application/json"), content.name
+        )
 
     paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
     return [Route(f"/notes/{{meeting:int}}{params}", show) for params in paths]
@@ -207,11 +209,11 @@ def _find_file(
         return _Download(build_file_name(title, suffix), selection.version.content.encode())
     for edition in selection.editions:
         for language in tx.community.languages:
-            if name in (f"{edition}.{language}.{extension}" for extension in MEDIA):
+            if name in (f"{edition}.{language}.{extension}" for extension in MEDIA_TYPES):
                 document = _build_document(
                     tx, selection, edition, site.localizers(language).fit(tx.community), site.url
                 )
-                order = make_order(document, name.rpartition(".")[2])
+                order = build_document_job(document, name.rpartition(".")[2])
                 return _Download(build_file_name(document.footer, suffix), order)
     return None
 

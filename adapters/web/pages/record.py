@@ -57,7 +57,7 @@ def _build_download_routes(site: Site) -> list[Route]:
         """Returns the signed files for a scope, such as ("vote", 12) or the whole "community"."""
 
         def write(tx: Transaction) -> files.Files | None:
-            scope = files.find_scope(tx, scope_kind, number)
+            scope = files.find_export_scope(tx, scope_kind, number)
             return files.write_record(tx, scope, site.signer.public_key) if scope else None
 
         return files.sign_files(await site.read_or_404(write), site.signer)
@@ -109,7 +109,7 @@ async def _log_download(site: Site, visit: Visit, subject: str) -> None:
 
 def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """Builds the page that checks a vote's result, or returns None if the vote has no record to check."""
-    scope = files.find_scope(tx, "vote", number)
+    scope = files.find_export_scope(tx, "vote", number)
     if scope is None:
         return None
     (vote,) = scope.votes

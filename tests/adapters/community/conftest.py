@@ -2,7 +2,7 @@
 
 import pytest
 
-from adapters.formats.community import find, read_community
+from adapters.formats.community import load_community_text, read_community
 from bot.domain.community import Community
 from tests.rigs.server import ROOT
 
@@ -11,9 +11,9 @@ COUNCIL = ROOT / "tests" / "fixtures" / "communities" / "council.yaml"
 
 @pytest.fixture(scope="module")
 def logistics() -> Community:
-    return read_community(*find("logistics"))
+    return read_community(*load_community_text("logistics"))
 
 
 @pytest.fixture(scope="module")
 def council() -> Community:
-    return read_community(*find(str(COUNCIL)))
+    return read_community(*load_community_text(str(COUNCIL)))

@@ -16,7 +16,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.file_problems import Problem
-from adapters.formats.community import CommunityErrors, find, read_community, write_community
+from adapters.formats.community import CommunityErrors, load_community_text, read_community, write_community
 from bot.domain.community import Community, GroupKind, Milestone
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState, find_group
@@ -38,7 +38,7 @@ def profile(community: Community, slug: str) -> Profile:
 
 @pytest.mark.parametrize("slug", list_communities())
 def test_every_shipped_community_is_sound_and_named_like_its_file(slug: str) -> None:
-    source, label = find(slug)
+    source, label = load_community_text(slug)
 
     assert label == f"{slug}.yaml"
     assert read_community(source, label).slug == slug
@@ -243,7 +243,7 @@ def test_texts_are_composed_and_lose_marks_that_hide() -> None:
 
 @pytest.mark.parametrize("name", [*list_communities(), str(COUNCIL)])
 def test_an_exported_community_reads_as_the_same(name: str) -> None:
-    community = read_community(*find(name))
+    community = read_community(*load_community_text(name))
     written = write_community(community)
 
     assert read_community(written, "export") == community
@@ -254,20 +254,20 @@ def test_a_file_is_found_by_path_with_or_without_a_byte_order_mark(tmp_path: Pat
     path = tmp_path / "logistics"
     path.write_bytes(b"\xef\xbb\xbf" + COUNCIL.read_bytes())
 
-    source, label = find(str(path))
+    source, label = load_community_text(str(path))
 
     assert (source, label) == (COUNCIL.read_text("utf-8"), str(path))
 
 
 def test_a_name_that_is_no_file_is_met_with_the_nearest_shipped_one() -> None:
     with pytest.raises(CommunityErrors, match="did you mean `logistics`"):
-        find("logistic")
+        load_community_text("logistic")
 
 
 @pytest.mark.parametrize("name", ["no/such/file.yaml", "", "a\0b", "x" * 5000])
 def test_a_path_that_cannot_be_read_is_a_problem_of_the_file(name: str) -> None:
     with pytest.raises(CommunityErrors, match="cannot be read"):
-        find(name)
+        load_community_text(name)
 
 
 def test_a_file_in_another_encoding_is_refused_with_its_line(tmp_path: Path) -> None:
@@ -275,7 +275,7 @@ def test_a_file_in_another_encoding_is_refused_with_its_line(tmp_path: Path) -> 
     path.write_bytes("community: x\nname: Café\n".encode("cp1252"))
 
     with pytest.raises(CommunityErrors, match=re.escape(f"{path}:2: not UTF-8")):
-        find(str(path))
+        load_community_text(str(path))
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
@@ -283,7 +283,9 @@ def test_a_file_is_read_as_editors_save_it(tmp_path: Path, encoding: str) -> Non
     path = tmp_path / "windows.yaml"
     path.write_bytes(COUNCIL.read_text("utf-8").replace("\n", "\r\n").encode(encoding))
 
-    assert read_community(*find(str(path))) == read_community(*find(str(COUNCIL)))
+    assert read_community(*load_community_text(str(path))) == read_community(
+        *load_community_text(str(COUNCIL))
+    )
 
 
 def test_the_quotation_marks_of_a_word_processor_are_read_as_such() -> None:
@@ -346,7 +348,7 @@ def mangled(tree: Any, draw: Callable[..., Any]) -> Any:
 
 @cache
 def parsed(file: str) -> Any:
-    source, _ = find(file)
+    source, _ = load_community_text(file)
     return yaml.load(source, yaml.BaseLoader)
 
 

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from typer.testing import CliRunner
 
-from adapters.formats.community import CommunityErrors, read_community, read_stored, write_community
+from adapters.formats.community import CommunityErrors, read_community, read_stored_community, write_community
 from adapters.program import cli
 from bot.domain.community import Community
 from bot.domain.expecting import expect
@@ -61,7 +61,7 @@ def test_a_doubtful_file_must_say_who_votes_but_a_stored_one_stays_readable(seat
     with pytest.raises(CommunityErrors, match="who_votes: members"):
         read(f"{CLUB}seats:\n{seats}")
 
-    assert list_voters(read_stored(f"{CLUB}seats:\n{seats}")) == {Body.SEATS}
+    assert list_voters(read_stored_community(f"{CLUB}seats:\n{seats}")) == {Body.SEATS}
 
 
 def test_a_club_that_runs_on_a_doubtful_file_can_export_it_and_print_a_list(tmp_path: Path) -> None:
@@ -73,7 +73,7 @@ def test_a_club_that_runs_on_a_doubtful_file_can_export_it_and_print_a_list(tmp_
     exported = runner.invoke(cli.build(Mock()), ["community", "export", str(file)])
     sample = runner.invoke(cli.build(Mock()), ["organisations", "sample"])
 
-    assert read(exported.stdout) == read_stored(source)
+    assert read(exported.stdout) == read_stored_community(source)
     assert sample.exit_code == 0
 
 

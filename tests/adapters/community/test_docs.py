@@ -8,7 +8,7 @@ import re
 import pytest
 import yaml
 
-from adapters.formats.community import find, read_community
+from adapters.formats.community import load_community_text, read_community
 from adapters.formats.community.document import parse_document
 from adapters.formats.community.errors import list_known_keys
 from manifest import list_communities
@@ -81,7 +81,7 @@ def test_every_shipped_community_is_named() -> None:
 
 
 def test_the_largest_shipped_file_writes_every_key_in_the_order_of_the_page() -> None:
-    source, label = find("logistics")
+    source, label = load_community_text("logistics")
     tree = yaml.safe_load(
         re.sub(r"(?m)^# (?=(?:logo|who_votes|more_profiles|reminders|votes):)", "", source)
     )  # it needs none

@@ -9,7 +9,7 @@ import pytest
 
 from adapters.file_problems import Problem
 from adapters.formats.community import CommunityErrors, defaults, read_community
-from adapters.formats.community.document import LARGEST
+from adapters.formats.community.document import MAX_FILE_BYTES
 from bot.domain.profiles import Share
 
 SOUND = """\
@@ -382,7 +382,7 @@ def test_a_file_without_keys_is_refused(source: str) -> None:
 
 
 def test_a_file_beyond_a_megabyte_is_refused_unread() -> None:
-    (problem,) = problems_of(SOUND + "#" * LARGEST)
+    (problem,) = problems_of(SOUND + "#" * MAX_FILE_BYTES)
 
     assert problem.what == "the file is larger than 1 MB"
 

@@ -6,7 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from adapters.formats.community import CommunityErrors, find, read_community, read_stored, write_community
+from adapters.formats.community import (
+    CommunityErrors,
+    load_community_text,
+    read_community,
+    read_stored_community,
+    write_community,
+)
 from tests.rigs.images import make_png
 
 FILE = "community: club\nname: Club\nlogo: {logo}  # ours\ngroups:\n  all: {{kind: plenary, name: All}}\n"
@@ -16,7 +22,7 @@ JPEG = b"\xff\xd8\xff\xe0\0\x07JFIF\0\xff\xc0\0\x08\x08\0\x20\0\x60\x01\xff\xd9"
 def load(folder: Path, image: bytes, logo: str = "logo.png") -> str:
     (folder / "logo.png").write_bytes(image)
     (folder / "club.yaml").write_text(FILE.format(logo=logo))
-    source, label = find(str(folder / "club.yaml"))
+    source, label = load_community_text(str(folder / "club.yaml"))
     read_community(source, label)
     return source
 
@@ -26,13 +32,13 @@ def test_the_stored_text_and_an_export_have_the_logo(tmp_path: Path, image: byte
     source = load(tmp_path, image)
     (tmp_path / "logo.png").unlink()
 
-    stored = read_stored(source)
+    stored = read_stored_community(source)
     (tmp_path / "exported.yaml").write_text(write_community(stored))
 
     assert stored.logo
     assert (stored.logo.image, stored.logo.media) == (image, media)
     assert (stored.logo.width, stored.logo.height) == (96, 32)
-    assert read_community(*find(str(tmp_path / "exported.yaml"))).logo == stored.logo
+    assert read_community(*load_community_text(str(tmp_path / "exported.yaml"))).logo == stored.logo
 
 
 @pytest.mark.parametrize(

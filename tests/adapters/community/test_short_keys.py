@@ -7,7 +7,13 @@ from itertools import product
 
 import pytest
 
-from adapters.formats.community import CommunityErrors, find, list_warnings, read_stored, write_community
+from adapters.formats.community import (
+    CommunityErrors,
+    list_warnings,
+    load_community_text,
+    read_stored_community,
+    write_community,
+)
 from adapters.formats.community.values import find_first_day, parse_rule
 from bot.domain.meetings.meeting_days import MeetingDays, read_meeting_days
 from bot.domain.settings import OPEN_FOR_PROFILES
@@ -17,7 +23,11 @@ CALENDAR = "calendar:\n  rule: second Tuesday of the month\n  first: 2026-10-13\
 
 
 def list_changed_profiles(line: str) -> set[str]:
-    return {one.slug for one in read_stored(CLUB + line).profiles if one not in read_stored(CLUB).profiles}
+    return {
+        one.slug
+        for one in read_stored_community(CLUB + line).profiles
+        if one not in read_stored_community(CLUB).profiles
+    }
 
 
 @pytest.mark.parametrize("quorum", ["at least 1/4", "12", "none"])
@@ -44,20 +54,20 @@ def test_the_days_cover_four_profiles() -> None:
 def test_requests_to_sign_up_move_and_no_reminder_is_lost(
     is_club: bool, values: str, hours: list[int]
 ) -> None:
-    source = CLUB if is_club else find("logistics")[0]
+    source = CLUB if is_club else load_community_text("logistics")[0]
 
-    rules = {rule.about: rule for rule in read_stored(f"{source}reminders: {{{values}}}").prompts}
+    rules = {rule.about: rule for rule in read_stored_community(f"{source}reminders: {{{values}}}").prompts}
 
     assert [time // timedelta(hours=1) for time in rules["registration"].before] == hours
-    assert rules.keys() == {rule.about for rule in read_stored(source).prompts}
+    assert rules.keys() == {rule.about for rule in read_stored_community(source).prompts}
 
 
 @pytest.mark.parametrize("calendar", ["", CALENDAR + "  place: Hall\n  link: https://meet.example.org/elm\n"])
 def test_an_export_means_the_same(calendar: str) -> None:
     short = "reminders: {notice: 14d, briefing: 6d}\nvotes: {quorum: 5, open_for: 1d}"
-    community = read_stored(CLUB + calendar + short)
+    community = read_stored_community(CLUB + calendar + short)
 
-    assert read_stored(write_community(community)) == community
+    assert read_stored_community(write_community(community)) == community
 
 
 @pytest.mark.parametrize(
@@ -75,7 +85,7 @@ def test_an_export_means_the_same(calendar: str) -> None:
 )
 def test_a_contradiction_is_explained(source: str, error: str) -> None:
     with pytest.raises(CommunityErrors, match=error):
-        read_stored(source)
+        read_stored_community(source)
 
 
 def test_a_reminder_that_is_left_out_gets_a_warning() -> None:
@@ -85,7 +95,7 @@ def test_a_reminder_that_is_left_out_gets_a_warning() -> None:
 
     assert "club.yaml:5" in warning
     assert "turned off: vote, update, action-due," in warning
-    assert list_warnings(CLUB, "club.yaml") == list_warnings(*find("logistics")) == []
+    assert list_warnings(CLUB, "club.yaml") == list_warnings(*load_community_text("logistics")) == []
 
 
 def test_the_days_of_the_form_are_those_of_their_rule() -> None:

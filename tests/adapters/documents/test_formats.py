@@ -43,8 +43,8 @@ from bot.views import (
 
 
 def test_the_letters_that_no_font_has_are_found() -> None:
-    assert pdf.can_write("aéж")
-    assert not pdf.can_write("a\U0010fffdж")
+    assert pdf.has_fonts_for("aéж")
+    assert not pdf.has_fonts_for("a\U0010fffdж")
 
 
 @pytest.mark.parametrize(("text", "has_notice"), [("aéж", False), ("a\U0010fffdж", True)])
@@ -198,15 +198,17 @@ def test_what_runs_from_right_to_left_is_set_so() -> None:
         written = packed.read("word/document.xml").decode()
 
     assert (written.count("<w:bidi/>"), written.count("<w:rtl/>")) == (1, 1)
-    assert "leftwards" in pdf.write_source(document(said("مرحبا"))).partition("#show: written.with")[2]
-    assert "leftwards" not in pdf.write_source(document(said("hello"))).partition("#show: written.with")[2]
+    assert "leftwards" in pdf.write_typst_source(document(said("مرحبا"))).partition("#show: written.with")[2]
+    assert (
+        "leftwards" not in pdf.write_typst_source(document(said("hello"))).partition("#show: written.with")[2]
+    )
 
 
 def test_an_arabic_item_in_an_english_list_runs_from_right_to_left() -> None:
     listed = Prose(read_markdown("1. Nairobi\n2. **عمّان** الأردن.\n3. Lima"), "en")
 
     paragraphs = docx.Document(BytesIO(word.write(document(listed)))).paragraphs[-3:]
-    source = pdf.write_source(document(listed)).partition("#show: written.with")[2]
+    source = pdf.write_typst_source(document(listed)).partition("#show: written.with")[2]
 
     assert ["<w:bidi/>" in paragraph._p.xml for paragraph in paragraphs] == [False, True, False]
     assert paragraphs[1].runs[0].font.cs_bold

@@ -44,13 +44,15 @@ def test_two_numbers_with_a_tab_between_them_do_not_look_like_one() -> None:
 
 
 def test_the_pdf_has_tables_and_boxes_without_a_font_of_the_machine() -> None:
-    source = pdf.write_source(make_document(REPORT)).encode()
+    source = pdf.write_typst_source(make_document(REPORT)).encode()
 
     (table,) = json.loads(typst.query(source, "table", ignore_system_fonts=True))
 
     assert table["align"] == ["start", "end"]
     assert [child["func"] for child in table["children"]] == ["header", *["cell"] * 4]
-    assert b"pdfuaid" in typst.compile(source, pdf_standards=[typesetter.STANDARD], ignore_system_fonts=True)
+    assert b"pdfuaid" in typst.compile(
+        source, pdf_standards=[typesetter.PDF_STANDARD], ignore_system_fonts=True
+    )
     assert draw_page("- [x] Count") != draw_page("- [ ] Count") != draw_page("- Count")
 
 
@@ -79,7 +81,7 @@ def test_a_table_that_is_wider_than_the_page_continues_below_with_its_first_colu
 
     headers = [[cell.text for cell in table.rows[0].cells] for table in tables]
     assert headers == [["Depot", *MONTHS[:7]], ["Depot", *MONTHS[7:]]]
-    assert all(sum(column.width for column in table.columns) <= word.WIDTH for table in tables)
+    assert all(sum(column.width for column in table.columns) <= word.TEXT_WIDTH for table in tables)
 
 
 def test_markdown_has_the_heading_the_table_and_the_boxes() -> None:

@@ -29,7 +29,7 @@ T = TypeVar("T")
 
 
 def drafted(tx: Transaction) -> int:
-    source, _ = community.find("logistics")
+    source, _ = community.load_community_text("logistics")
     tx.load_community(described(source), source)
     number = draft(tx).id
     tx.log.append("motion-drafted", f"vote:{number}", {})

@@ -17,7 +17,7 @@ from bot.requests import Hints
 
 def test_somebody_with_only_a_browser_gets_what_is_due(tmp_path: Path) -> None:
     settings = Settings(data=tmp_path)
-    source, label = community.find("logistics")
+    source, label = community.load_community_text("logistics")
 
     def prepare(tx: Transaction) -> int:
         founding.load_community(tx, community.read_community(source, label), source)

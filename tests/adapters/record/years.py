@@ -128,7 +128,7 @@ class Years(Harbour):
 
     def held(self) -> Iterator[Vote]:
         """All votes that were counted."""
-        known = self.do(lambda tx: files.find_scope(tx, "community"))
+        known = self.do(lambda tx: files.find_export_scope(tx, "community"))
         assert known
         return (vote for vote in known.votes if vote.state not in LIVE_STATES)
 
@@ -138,7 +138,7 @@ class Years(Harbour):
 
 def export_record(office: Office, what: str, number: int) -> dict[str, bytes]:
     def written(tx: Transaction) -> files.Files:
-        found = files.find_scope(tx, what, number)
+        found = files.find_export_scope(tx, what, number)
         assert found
         return files.write_record(tx, found, SIGNER.public_key)
 

@@ -175,7 +175,7 @@ def test_a_secretary_keeps_a_routine_step_on_the_meetings_page(site: Website) ->
     site.clock.advance_to(vote.opens_at)
     site.wait(site.jobs.tick())
     site.clock.advance_to(vote.opens_at + timedelta(days=4))
-    source, _ = community.find("logistics")
+    source, _ = community.load_community_text("logistics")
     site.run(lambda tx: tx.load_community(described(source), source))
     assert "Do this manually" not in secretary.get(PAGE).text
 

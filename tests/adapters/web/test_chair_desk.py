@@ -280,7 +280,7 @@ def test_the_room_is_asked_and_the_result_appears_under_the_item(hall: Website, 
 
 
 def test_a_prepared_motion_is_open_when_the_desk_arrives_at_its_item(site: Website) -> None:
-    shipped = community.find("logistics")[0]
+    shipped = community.load_community_text("logistics")[0]
     site.run(lambda tx: load_community(tx, described(shipped), shipped))
     site.member(CHAIR).says("motion plenary “Adopt the budget?”")
     number = site.run(lambda tx: tx.votes.of_meeting(int(NUMBER)))[-1].id

@@ -16,8 +16,13 @@ from unittest import mock
 
 import pytest
 
-from adapters.formats.documents import Document, workshop, write_document
-from adapters.formats.documents.workshop import NotReady, Order, Workshop, make_order
+from adapters.formats.documents import Document, document_writer, write_document
+from adapters.formats.documents.document_writer import (
+    DocumentJob,
+    DocumentNotReady,
+    DocumentWriter,
+    build_document_job,
+)
 from adapters.web.parts.minutes_sheet import MinutesSelection
 from adapters.web.render import HiddenFields, Reader, Renderer
 from adapters.web.slow_lane import SlowLane
@@ -44,9 +49,9 @@ class Processes:
 
 @pytest.fixture
 def processes(monkeypatch: pytest.MonkeyPatch) -> Processes:
-    counted, run = Processes(), workshop.write_file
+    counted, run = Processes(), document_writer.write_file
 
-    async def count(wanted: Order) -> bytes:
+    async def count(wanted: DocumentJob) -> bytes:
         counted.started += 1
         counted.running += 1
         counted.most = max(counted.most, counted.running)
@@ -55,13 +60,13 @@ def processes(monkeypatch: pytest.MonkeyPatch) -> Processes:
         finally:
             counted.running -= 1
 
-    monkeypatch.setattr(workshop, "write_file", count)
+    monkeypatch.setattr(document_writer, "write_file", count)
     return counted
 
 
-def order(site: Website, title: str) -> Order:
+def order(site: Website, title: str) -> DocumentJob:
     now = site.run(lambda tx: tx.now).replace(hour=0, minute=0, second=0, microsecond=0)
-    return make_order(Document(WORDS("en").card(title), "UTC", now, "Us", ""), "md")
+    return build_document_job(Document(WORDS("en").card(title), "UTC", now, "Us", ""), "md")
 
 
 def add_draft(site: Website) -> tuple[str, int, int]:
@@ -78,7 +83,7 @@ def add_draft(site: Website) -> tuple[str, int, int]:
 
 
 def test_simultaneous_downloads_write_each_file_once_and_in_turn(site: Website, processes: Processes) -> None:
-    titles, shop = ["Lima", "Dakar"] * 15, Workshop()
+    titles, shop = ["Lima", "Dakar"] * 15, DocumentWriter()
     orders = [order(site, title) for title in titles]
 
     async def download() -> list[bytes]:
@@ -126,8 +131,8 @@ def test_a_draft_is_built_once_for_all_who_read_it_until_something_changes(site:
 def test_the_oldest_file_makes_room(
     site: Website, processes: Processes, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(workshop, "KEPT_BYTES", 1)
-    shop = Workshop()
+    monkeypatch.setattr(document_writer, "MAX_CACHE_BYTES", 1)
+    shop = DocumentWriter()
 
     for title in ("Lima", "Dakar", "Dakar", "Lima"):
         site.wait(shop.fetch(order(site, title)))
@@ -136,10 +141,10 @@ def test_the_oldest_file_makes_room(
 
 
 def test_the_work_goes_on_after_a_reader_has_waited_too_long(site: Website, processes: Processes) -> None:
-    shop, wanted = Workshop(), order(site, "Lima")
+    shop, wanted = DocumentWriter(), order(site, "Lima")
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(workshop, "LONGEST_WAIT", 0)
-        with pytest.raises(NotReady):
+        patch.setattr(document_writer, "WAIT_TIMEOUT", 0)
+        with pytest.raises(DocumentNotReady):
             site.wait(shop.fetch(wanted))
 
     assert b"Lima" in site.wait(shop.fetch(wanted))
@@ -149,7 +154,7 @@ def test_the_work_goes_on_after_a_reader_has_waited_too_long(site: Website, proc
 def test_the_two_processes_write_the_same_pdf_as_one(site: Website) -> None:
     document = Document(WORDS("en").card("Lima"), "UTC", datetime(2020, 1, 4, tzinfo=UTC), "Us", "")
 
-    file = site.wait(Workshop().fetch(make_order(document, "pdf")))
+    file = site.wait(DocumentWriter().fetch(build_document_job(document, "pdf")))
 
     assert file == write_document(document, "pdf")
     assert set(re.findall(rb"\(D:(\d{8})", file)) == {b"20200104"}
@@ -177,7 +182,7 @@ def test_a_reader_who_waits_too_long_is_asked_to_come_back(site: Website) -> Non
     address, _, _ = add_draft(site)
     secretary = site.member(SECRETARY)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(workshop, "LONGEST_WAIT", 0)
+        patch.setattr(document_writer, "WAIT_TIMEOUT", 0)
         page = secretary.get(address, accept="text/html")
 
     assert page.status == 503
@@ -190,8 +195,8 @@ def test_a_process_that_fails_or_hangs_leads_to_a_page_that_says_so(site: Websit
     address, _, _ = add_draft(site)
     secretary = site.member(SECRETARY)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(workshop, "COMMAND", (sys.executable, "-c", code))
-        patch.setattr(workshop, "LONGEST_WRITING", 0.5)
+        patch.setattr(document_writer, "WRITER_COMMAND", (sys.executable, "-c", code))
+        patch.setattr(document_writer, "PROCESS_TIMEOUT", 0.5)
         page = secretary.get(address, accept="text/html")
 
     assert page.status == 500
@@ -250,9 +255,9 @@ def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
 def test_the_server_goes_before_a_process_that_writes(site: Website, monkeypatch: pytest.MonkeyPatch) -> None:
     code = "import os, sys; sys.stdin.buffer.read(); print(os.nice(0))"
-    monkeypatch.setattr(workshop, "COMMAND", (sys.executable, "-c", code))
+    monkeypatch.setattr(document_writer, "WRITER_COMMAND", (sys.executable, "-c", code))
 
-    assert int(site.wait(Workshop().fetch(order(site, "Lima")))) == min(os.nice(0) + 10, 19)
+    assert int(site.wait(DocumentWriter().fetch(order(site, "Lima")))) == min(os.nice(0) + 10, 19)
 
 
 @dataclass

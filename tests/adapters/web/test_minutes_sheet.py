@@ -10,7 +10,7 @@ from zipfile import ZipFile
 
 import pytest
 
-from adapters.formats.community import read_stored, write_community
+from adapters.formats.community import read_stored_community, write_community
 from bot.domain.community import Logo
 from bot.domain.meetings.agenda import ItemKind
 from bot.facts.people import name_with_organisation
@@ -92,7 +92,7 @@ def test_the_page_and_both_files_have_the_logo(site: Website) -> None:
 
     def load(tx: Transaction) -> None:
         source = write_community(replace(tx.community, logo=Logo(image, "image/png", 300, 100)))
-        tx.load_community(read_stored(source), source)
+        tx.load_community(read_stored_community(source), source)
 
     site.run(load)
 

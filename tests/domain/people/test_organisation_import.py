@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from adapters.formats.community import find, read_community
+from adapters.formats.community import load_community_text, read_community
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_table_text
 from bot.domain import spelling
@@ -228,7 +228,7 @@ def test_a_wrong_value_is_reported_once_and_can_be_replaced() -> None:
     ],
 )
 def test_a_class_is_known_by_a_part_of_its_name_that_no_other_has(word: str, kind: str) -> None:
-    kinds = read_community(*find("logistics")).kinds
+    kinds = read_community(*load_community_text("logistics")).kinds
     try:
         (heron,) = organisation_import.read_list(f"name,class\nHeron,{word}", kinds, NAMES).rows
     except ListRefused:
