@@ -17,7 +17,7 @@ from pathlib import Path
 
 import aiohttp
 
-from adapters.uploads.storage import CHUNK, DatabaseFiles
+from adapters.uploads.storage import CHUNK_BYTES, DatabaseFiles
 from adapters.web import session
 from bench import load
 from bench.ballots import TEAM, Press, SlackBallots, name_voter
@@ -207,7 +207,7 @@ class Hall:
             {"update": str(first.update_id), AGREEMENT_FIELD: WARNING_ACCEPTED}
         ).to_button()
         press = self.slack.requests(render_notice(Button("Yes", "withdraw", args)), Press.lot(1, 1))
-        deleted = min(MAX_ATTACHED_FILES, stored) * MAX_FILE_BYTES // CHUNK
+        deleted = min(MAX_ATTACHED_FILES, stored) * MAX_FILE_BYTES // CHUNK_BYTES
         left = count_rows(url, "file_chunks") - deleted
         await load.send_at_once(self.server.port, press)
         async with asyncio.timeout(load.LONGEST_RUN):

@@ -14,7 +14,7 @@ _OPEN_DOCUMENT = "application/vnd.oasis.opendocument"
 class FileType:
     media_type: str
     extensions: tuple[str, ...]
-    """the first is the usual one"""
+    """Without the dot. The first is the usual one."""
 
 
 JPEG = FileType("image/jpeg", ("jpg", "jpeg"))
@@ -39,6 +39,7 @@ _DOCUMENTS = (PDF, DOCX, XLSX, PPTX, DOC, XLS, PPT, ODT, ODS, ODP, CSV, TEXT)
 _PICTURE_EXTENSIONS = frozenset(
     {"avif", "bmp", "gif", "heic", "heif", "jfif", "jpe", "jpeg", "jpg", "png", "tif", "tiff", "webp"}
 )
+"""Also includes formats that Plenary does not store. Any of them is accepted in the name of a picture."""
 _ACCEPTED_EXTENSIONS = frozenset(ending for kind in (*PICTURES, *_DOCUMENTS) for ending in kind.extensions)
 MACRO_EXTENSIONS = frozenset({"docm", "dotm", "potm", "ppsm", "pptm", "xlam", "xlsb", "xlsm", "xltm"})
 _REFUSED_EXTENSIONS = MACRO_EXTENSIONS | {
@@ -57,17 +58,23 @@ def has_refused_extension(name: str) -> bool:
 
 
 def is_mislabelled(name: str, kind: FileType) -> bool:
-    """Whether a name says that a file has another type. Apps often give a picture the wrong extension."""
+    """Whether the name has a known extension that belongs to another type than `kind`.
+
+    Any picture extension fits any picture, because apps often give pictures the wrong one.
+    """
     _, extension = split_extension(name)
-    fitting = _PICTURE_EXTENSIONS if kind in PICTURES else kind.extensions
-    return extension in _KNOWN_EXTENSIONS and extension not in fitting
+    allowed_extensions = _PICTURE_EXTENSIONS if kind in PICTURES else kind.extensions
+    return extension in _KNOWN_EXTENSIONS and extension not in allowed_extensions
 
 
 def correct_extension(name: str, kind: FileType) -> str:
-    """The name with an extension of this type. An unknown ending stays, as in “Budget v1.2.pdf”."""
+    """Returns the name with an extension of this type.
+
+    A wrong picture extension is replaced. Any other ending stays, so “Budget v1.2” becomes “Budget v1.2.pdf”.
+    """
     stem, extension = split_extension(name)
     if extension in kind.extensions:
         return name
-    start = stem if extension in _PICTURE_EXTENSIONS else name
-    nameless = "image" if kind in PICTURES else "file"
-    return clean_file_name(f"{start or nameless}.{kind.extensions[0]}")
+    base_name = stem if extension in _PICTURE_EXTENSIONS else name
+    default_name = "image" if kind in PICTURES else "file"
+    return clean_file_name(f"{base_name or default_name}.{kind.extensions[0]}")

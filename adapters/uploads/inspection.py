@@ -1,4 +1,4 @@
-"""Turns the content that has arrived into the content that is stored."""
+"""Prepares a received file for storage: detects its type, re-encodes a picture, and computes the hash."""
 
 from __future__ import annotations
 
@@ -12,8 +12,12 @@ from adapters.uploads.recognition import recognise
 from bot.domain.files import StoredFile
 
 
-def inspect(file: StoredFile, spool: BufferedRandom) -> StoredFile:
-    """The file with its name, size, type and hash; raises `FileNotKept`. A picture is replaced in `spool`."""
+def inspect_file(file: StoredFile, spool: BufferedRandom) -> StoredFile:
+    """Returns `file` with its corrected name, size, media type and hash, or raises `FileNotKept`.
+
+    `spool` is the temporary file with the content. A picture is replaced there by its re-encoded version, and
+    gets the `secret` that makes its URL unguessable.
+    """
     kind = recognise(file.name, spool)
     secret = ""
     if kind in PICTURES:

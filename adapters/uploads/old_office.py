@@ -1,4 +1,8 @@
-"""Recognises the files of Office 97 to 2003, and finds their macros."""
+"""Recognises the files of Office 97 to 2003, and refuses those with macros.
+
+Such a file is a *compound file*: a container whose entries are named streams and folders. The name of the
+main stream shows whether it is a Word, Excel or PowerPoint file.
+"""
 
 from __future__ import annotations
 
@@ -16,12 +20,12 @@ TYPES = (DOC, XLS, PPT)
 _MAIN_STREAMS = {"worddocument": DOC, "workbook": XLS, "book": XLS, "powerpoint document": PPT}
 _MACRO_FOLDERS = frozenset({"vba", "_vba_project_cur"})
 
-# The records of [MS-XLS]
-_END = 0x000A
-_PASSWORD = 0x002F
-_SHEET = 0x0085
-_PLAIN_SHEETS = (0, 2)
-"""Worksheets and charts. The others have macros."""
+# Record types of [MS-XLS]: EOF, FilePass and BoundSheet8.
+_END_RECORD = 0x000A
+_PASSWORD_RECORD = 0x002F
+_SHEET_RECORD = 0x0085
+_PLAIN_SHEET_TYPES = (0, 2)
+"""Worksheets and charts. The other types of sheet have macros."""
 
 # The VBAInfoAtom of [MS-PPT] with fHasMacros, and the token of an encrypted presentation
 _PRESENTATION_MACROS = re.compile(rb"\x00\x04\x0c\0\0\0....\x01\0\0\0[\x01\x02]\0\0\0", re.DOTALL)
@@ -29,7 +33,10 @@ _ENCRYPTED_PRESENTATION = b"\xdf\xc4\xd1\xf3"
 
 
 def recognise(file: IO[bytes]) -> FileType | None:
-    """None for another program's file. Raises `FileNotKept` if it is damaged or may have macros."""
+    """Returns the document's type, or None for another program's compound file.
+
+    Raises `FileNotKept` if the file is damaged or may have macros.
+    """
     try:
         compound = CompoundFile(file)
         for entry in compound.entries:
@@ -42,7 +49,11 @@ def recognise(file: IO[bytes]) -> FileType | None:
 
 
 def _find_problem(compound: CompoundFile, entry: Entry) -> FileProblem | None:
-    """A password hides macros, so it counts as damage. Newer encrypted files have this container too."""
+    """Returns the reason why this entry makes the file unacceptable, or None.
+
+    A password would hide macros, so an encrypted file counts as damaged. Encrypted files of newer Office
+    versions are compound files too, with the stream "encryptedpackage".
+    """
     kind = _MAIN_STREAMS.get(entry.name)
     if entry.name in _MACRO_FOLDERS:
         return FileProblem.MACROS
@@ -56,14 +67,16 @@ def _find_problem(compound: CompoundFile, entry: Entry) -> FileProblem | None:
 
 
 def _find_workbook_problem(workbook: bytearray) -> FileProblem | None:
-    """Reads the first section, which lists the sheets."""
+    """Looks for a password or a macro sheet in the workbook's first section, which lists the sheets."""
     start = 0
     while True:
+        # Each record begins with four bytes: its type, and the length of the rest.
         record, length = struct.unpack_from("<HH", workbook, start)
-        if record == _END:
+        if record == _END_RECORD:
             return None
-        if record == _PASSWORD:
+        if record == _PASSWORD_RECORD:
             return FileProblem.DAMAGED
-        if record == _SHEET and workbook[start + 9] not in _PLAIN_SHEETS:
+        # Byte 9 of a sheet's record is the type of the sheet.
+        if record == _SHEET_RECORD and workbook[start + 9] not in _PLAIN_SHEET_TYPES:
             return FileProblem.MACROS
         start += 4 + length

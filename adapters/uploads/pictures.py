@@ -1,6 +1,6 @@
-"""Turns a picture upright, shrinks it, and writes it again without its metadata.
+"""Turns a picture upright, shrinks it, and encodes it again without its metadata.
 
-The limits keep the memory for decoding a picture near 100 MB, however small its file is.
+A small file can contain a huge picture. The limits here keep the memory for decoding one near 100 MB.
 """
 
 from __future__ import annotations
@@ -20,27 +20,36 @@ from adapters.uploads.file_types import JPEG, PNG, WEBP, FileType
 from bot.domain.files import MEGABYTE, FileProblem
 from bot.ports.files import FileNotKept
 
-LONGEST_SIDE = 1024
-LARGEST_PICTURE = 1_000_000
-"""Pixels and bytes that Teams allows for a picture in a card."""
+MAX_SIDE_PIXELS = 1024
+MAX_PICTURE_BYTES = 1_000_000
+"""This and `MAX_SIDE_PIXELS` are the limits of Teams for a picture in a card."""
 
-MOST_PIXELS = {JPEG: 210_000_000, PNG: 16_000_000, WEBP: 5_000_000}
-"""A JPEG is decoded at a smaller scale. The decoder for WebP keeps four copies."""
-LONGEST_ORIGINAL_SIDE = 65_535
-MOST_SAMPLES = 40_000_000
-"""For a JPEG with several scans, such as a progressive one. Its decoder keeps two bytes for each sample."""
-MOST_SCANS = 1000
+MAX_ORIGINAL_PIXELS = {JPEG: 210_000_000, PNG: 16_000_000, WEBP: 5_000_000}
+"""JPEG allows the most, because it is decoded at a smaller scale.
+
+WebP allows the fewest, because its decoder keeps four copies.
+"""
+MAX_ORIGINAL_SIDE_PIXELS = 65_535
+MAX_JPEG_SAMPLES = 40_000_000
+"""The limit for a JPEG with several scans, such as a progressive one.
+
+Its decoder keeps two bytes for each sample (one colour component of one pixel).
+"""
+MAX_JPEG_SCANS = 1000
 """Each scan takes a pass over the whole picture. Encoders write about ten."""
 
 _START_OF_SCAN = b"\xff\xda"
 
-Image.MAX_IMAGE_PIXELS = MOST_PIXELS[PNG]
+Image.MAX_IMAGE_PIXELS = MAX_ORIGINAL_PIXELS[PNG]
 PngImagePlugin.MAX_TEXT_MEMORY = 8 * MEGABYTE
 warnings.simplefilter("error", Image.DecompressionBombWarning)
 
 
 def rewrite_picture(file: IO[bytes], kind: FileType) -> tuple[FileType, bytes]:
-    """The new type and content; raises `FileNotKept`. Of an animation, only the first frame stays."""
+    """Returns the picture's new type and content, or raises `FileNotKept`.
+
+    An animation keeps only its first frame.
+    """
     try:
         picture = _read_picture(file, kind)
     except FileNotKept:
@@ -49,68 +58,82 @@ def rewrite_picture(file: IO[bytes], kind: FileType) -> tuple[FileType, bytes]:
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS) from None
     except Exception as error:  # Pillow's readers raise many kinds
         raise FileNotKept(FileProblem.DAMAGED) from error
-    return _write_picture(picture, is_lossless=kind is PNG)
+    return _encode_within_limit(picture, is_lossless=kind is PNG)
 
 
-def _write_picture(picture: Image.Image, *, is_lossless: bool) -> tuple[FileType, bytes]:
-    """PNG keeps screenshots sharp and logos transparent. A large one becomes a JPEG on white."""
+def _encode_within_limit(picture: Image.Image, *, is_lossless: bool) -> tuple[FileType, bytes]:
+    """Encodes a lossless or transparent picture as PNG, which keeps screenshots sharp and logos transparent.
+
+    Any other picture, and one that is too large as a PNG, becomes a JPEG on a white background.
+    """
     opaque = Image.new("RGB", picture.size, "white")
     opaque.paste(picture, mask=picture)
     is_transparent = picture.getchannel("A").getextrema() != (255, 255)
     if is_lossless or is_transparent:
         content = _encode(picture if is_transparent else opaque, "PNG")
-        if len(content) <= LARGEST_PICTURE:
+        if len(content) <= MAX_PICTURE_BYTES:
             return PNG, content
     content = _encode(opaque, "JPEG", quality=85)
-    return JPEG, content if len(content) <= LARGEST_PICTURE else _encode(opaque, "JPEG", quality=50)
+    return JPEG, content if len(content) <= MAX_PICTURE_BYTES else _encode(opaque, "JPEG", quality=50)
 
 
 def _read_picture(file: IO[bytes], kind: FileType) -> Image.Image:
-    """A new RGBA picture that has only the pixels of the original."""
+    """Returns an upright, shrunken RGBA copy that has the original's pixels, but none of its metadata."""
     file.seek(0)
     original = _open_jpeg(file) if kind is JPEG else Image.open(file, formats=("PNG", "WEBP"))
     copies = 2 if original.get_format_mimetype() == "image/apng" else 1
     pixels = copies * original.width * original.height
-    if pixels > MOST_PIXELS[kind] or max(original.size) > LONGEST_ORIGINAL_SIDE:
+    if pixels > MAX_ORIGINAL_PIXELS[kind] or max(original.size) > MAX_ORIGINAL_SIDE_PIXELS:
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
-    original.draft(None, _fit(*original.size))
+    # This lets the JPEG decoder work at a smaller scale.
+    original.draft(None, _fit_size(*original.size))
     picture = _reduce(original)
     with suppress(SyntaxError, ValueError, OSError):  # broken metadata does not spoil a picture
         picture.getexif()[ExifTags.Base.Orientation] = original.getexif().get(ExifTags.Base.Orientation, 1)
     del original  # frees its memory before the next copy is made
-    picture.thumbnail((LONGEST_SIDE, LONGEST_SIDE), Image.Resampling.LANCZOS)
+    picture.thumbnail((MAX_SIDE_PIXELS, MAX_SIDE_PIXELS), Image.Resampling.LANCZOS)
     ImageOps.exif_transpose(picture, in_place=True)
     return picture
 
 
 def _open_jpeg(file: IO[bytes]) -> JpegImageFile:
-    """Unlike `Image.open`, this accepts all pixels of a phone, and reads only the first picture of an MPO."""
+    """Opens a JPEG, and refuses it if it has several scans that would take too much memory or time to decode.
+
+    Unlike `Image.open`, this accepts the full resolution of a phone's camera, and reads only the first
+    picture of a multi-picture (MPO) file.
+    """
     original = JpegImageFile(file)
-    file.seek(-(8 + 2 * original.layers), os.SEEK_CUR)  # the length of a scan's header with all components
+    # Pillow has stopped after the first scan's header. If that scan has all colour components, its marker is
+    # this many bytes back.
+    file.seek(-(8 + 2 * original.layers), os.SEEK_CUR)
     has_one_scan = file.read(2) == _START_OF_SCAN and not original.info.get("progressive")
     if has_one_scan:
         return original
     samplings = [across * down for _, across, down, _ in original.layer]
-    if original.width * original.height * sum(samplings) > MOST_SAMPLES * max(samplings):
+    if original.width * original.height * sum(samplings) > MAX_JPEG_SAMPLES * max(samplings):
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
-    if sum(piece.count(_START_OF_SCAN) for piece in iter(partial(file.read, MEGABYTE), b"")) > MOST_SCANS:
+    if sum(piece.count(_START_OF_SCAN) for piece in iter(partial(file.read, MEGABYTE), b"")) > MAX_JPEG_SCANS:
         raise FileNotKept(FileProblem.DAMAGED)
     return original
 
 
-def _fit(width: int, height: int) -> tuple[int, int]:
-    scale = min(LONGEST_SIDE / max(width, height), 1)
+def _fit_size(width: int, height: int) -> tuple[int, int]:
+    """Returns the size scaled down so that no side exceeds `MAX_SIDE_PIXELS`."""
+    scale = min(MAX_SIDE_PIXELS / max(width, height), 1)
     return max(round(width * scale), 1), max(round(height * scale), 1)
 
 
 def _reduce(original: Image.Image) -> Image.Image:
-    """Shrinks a picture by a whole factor. It converts one strip at a time, to save a copy of the whole."""
-    factor = max(max(original.size) // LONGEST_SIDE, 1)
+    """Shrinks a picture by an integer factor.
+
+    It converts one strip at a time, to avoid a copy of the whole picture.
+    """
+    factor = max(max(original.size) // MAX_SIDE_PIXELS, 1)
     width, height = original.size
     reduced = Image.new("RGBA", (ceil(width / factor), ceil(height / factor)))
     for top in range(0, height, 16 * factor):
         strip = original.crop((0, top, width, min(top + 16 * factor, height)))
-        if strip.mode.startswith("I"):  # a conversion would cut off 16 bits, instead of scaling them
+        if strip.mode.startswith("I"):  # a conversion would clip 16-bit values instead of scaling them
             strip = strip.convert("I").point(lambda value: value / 257)
         reduced.paste(strip.convert("RGBA").reduce(factor), (0, top // factor))
     return reduced

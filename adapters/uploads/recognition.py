@@ -1,4 +1,9 @@
-"""Recognises the type of a file by its content."""
+"""Recognises the type of an uploaded file by its content, and refuses types that Plenary does not store.
+
+The *head*, a file's first bytes, identifies most types, so a bad upload can be stopped early. An office
+document is a *container* (a ZIP archive or Microsoft's compound file), whose type only the whole file shows.
+A file is also refused if its extension belongs to another type.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +17,8 @@ from adapters.uploads.file_types import FileType
 from bot.domain.files import KILOBYTE, FileProblem, split_extension
 from bot.ports.files import FileNotKept
 
-HEAD = 4 * KILOBYTE
-"""The first bytes, which show most types."""
+HEAD_BYTES = 4 * KILOBYTE
+"""How much of a file's beginning is enough to identify most types."""
 
 _SIGNATURES = {
     re.compile(rb"\xff\xd8\xff"): file_types.JPEG,
@@ -26,12 +31,14 @@ _REFUSED_SIGNATURES = {
     re.compile(rb"....ftyp(he[iv][cmsx]|m[is]f1)", re.DOTALL): FileProblem.HEIC,
     re.compile(rb"\0...(ftyp|moov|mdat)|RIFF....AVI |\x1aE\xdf\xa3", re.DOTALL): FileProblem.VIDEO,
 }
+"""The first match counts: AVIF, MPEG-4 audio and Canon raw files, then HEIC pictures, then videos."""
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x19\x1c-\x1f]")
-"""Text has none, except for white space, escape sequences and the end-of-file mark of DOS."""
+"""Characters that text does not contain. White space, escape and the end-of-file mark of DOS are allowed."""
 _MARKUP = re.compile(
     r"\s*(<!--.*?-->\s*)?(<\?xml|<!doctype|<(html|head|body|script|svg|iframe|meta)[\s>/]|\{\\rtf)",
     re.IGNORECASE | re.DOTALL,
 )
+"""The beginning of an XML, HTML, SVG or RTF file, which is not accepted as plain text."""
 
 
 def check_head(name: str, head: bytes) -> None:
@@ -40,18 +47,21 @@ def check_head(name: str, head: bytes) -> None:
 
 
 def recognise(name: str, file: IO[bytes]) -> FileType:
-    """The type of a whole file; raises `FileNotKept` if Plenary does not store it."""
+    """Returns the type of a complete file. Raises `FileNotKept` if Plenary does not store it."""
     file.seek(0)
-    head = file.read(HEAD)
+    head = file.read(HEAD_BYTES)
     kind = _recognise_head(name, head) or _recognise_container(file, head)
     if kind is None or (kind in (file_types.CSV, file_types.TEXT) and not _is_text(file, head)):
-        raise _refuse_unknown(name)
+        raise _build_unknown_type_error(name)
     _check_name(name, kind)
     return kind
 
 
 def _recognise_head(name: str, head: bytes) -> FileType | None:
-    """None for a container that may be an Office or OpenDocument file."""
+    """Returns the type that the head shows, or raises `FileNotKept`.
+
+    None means a container that may be an Office or OpenDocument file.
+    """
     if not head:
         raise FileNotKept(FileProblem.EMPTY)
     if head.startswith((office.SIGNATURE, compound_file.SIGNATURE)):
@@ -67,10 +77,11 @@ def _recognise_head(name: str, head: bytes) -> FileType | None:
 
 
 def _check_container_name(name: str) -> None:
+    """Refuses a container whose extension is for macros, or is known and belongs to no office type."""
     if split_extension(name)[1] in file_types.MACRO_EXTENSIONS:
         raise FileNotKept(FileProblem.MACROS)
     if all(file_types.is_mislabelled(name, kind) for kind in (*office.TYPES, *old_office.TYPES)):
-        raise _refuse_unknown(name)
+        raise _build_unknown_type_error(name)
 
 
 def _recognise_container(file: IO[bytes], head: bytes) -> FileType | None:
@@ -78,13 +89,18 @@ def _recognise_container(file: IO[bytes], head: bytes) -> FileType | None:
 
 
 def _recognise_text(name: str, head: bytes) -> FileType:
+    """Returns CSV or plain text, depending on the extension.
+
+    Refuses binary data, markup and refused extensions.
+    """
     text = _make_decoder(head).decode(head)
     if _CONTROL_CHARACTER.search(text) or _MARKUP.match(text) or file_types.has_refused_extension(name):
-        raise _refuse_unknown(name)
+        raise _build_unknown_type_error(name)
     return file_types.CSV if split_extension(name)[1] in file_types.CSV.extensions else file_types.TEXT
 
 
 def _is_text(file: IO[bytes], head: bytes) -> bool:
+    """Whether the whole file is free of control characters."""
     decoder = _make_decoder(head)
     file.seek(0)
     pieces = iter(partial(file.read, 64 * KILOBYTE), b"")
@@ -92,7 +108,10 @@ def _is_text(file: IO[bytes], head: bytes) -> bool:
 
 
 def _make_decoder(head: bytes) -> codecs.IncrementalDecoder:
-    """Only ASCII matters, so the decoder for UTF-8 also serves for Windows-1252 and other code pages."""
+    """Returns a decoder for UTF-16 if the head has its byte order mark, and otherwise for UTF-8.
+
+    Only ASCII characters matter here, so UTF-8 also serves for Windows-1252 and other code pages.
+    """
     is_utf16 = head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
     return codecs.getincrementaldecoder("utf-16" if is_utf16 else "utf-8-sig")("replace")
 
@@ -102,6 +121,9 @@ def _check_name(name: str, kind: FileType) -> None:
         raise FileNotKept(FileProblem.MISLABELLED)
 
 
-def _refuse_unknown(name: str) -> FileNotKept:
+def _build_unknown_type_error(name: str) -> FileNotKept:
+    """Returns the error for unrecognised content: mislabelled if the extension is an accepted one, otherwise
+    another type.
+    """
     is_mislabelled = file_types.has_accepted_extension(name)
     return FileNotKept(FileProblem.MISLABELLED if is_mislabelled else FileProblem.OTHER_TYPE)

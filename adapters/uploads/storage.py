@@ -1,4 +1,10 @@
-"""Stores the content of members' files in the database, and reads it from there."""
+"""Stores the content of members' files in the database, and reads it from there.
+
+A file is received into a temporary file (the *spool*), inspected, and written in chunks, each in its own
+transaction, so that it does not hold up ballots. Each *attempt* at writing has a random id, and first
+*reserves* the file's size in the quota. Every chunk renews that reservation, so it expires if the process
+dies. The file is pending until the last transaction marks it as stored.
+"""
 
 from __future__ import annotations
 
@@ -17,19 +23,19 @@ from io import BufferedRandom
 from pathlib import Path
 from tempfile import TemporaryFile
 
-from adapters.uploads.inspection import inspect
-from adapters.uploads.recognition import HEAD, check_head
+from adapters.uploads.inspection import inspect_file
+from adapters.uploads.recognition import HEAD_BYTES, check_head
 from bot.domain.files import KILOBYTE, MAX_FILE_BYTES, MEGABYTE, FileProblem, StoredFile
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
 from bot.ports.files import ByteStream, FileNotKept
 from bot.sending import RetryingStore
 
-CHUNK = 256 * KILOBYTE
+CHUNK_BYTES = 256 * KILOBYTE
 """Reading a part of a file relies on this size, so it cannot change without a migration."""
-LEAST_FREE = 500 * MEGABYTE
-"""Disk space that files leave for ballots and everything else."""
-DISCARD_EVERY = 10.0
-"""Seconds between two calls of `discard_abandoned`."""
+MIN_FREE_DISK_BYTES = 500 * MEGABYTE
+"""The disk space that files must leave free for ballots and all other data."""
+DISCARD_INTERVAL_SECONDS = 10.0
+"""The time between two calls of `discard_abandoned`."""
 
 _log = logging.getLogger(__name__)
 
@@ -38,63 +44,75 @@ class FileGone(Exception):
     """A file was removed or deleted while somebody was reading it."""
 
 
-class _NoLongerWaiting(Exception):
-    """The file was kept, refused, removed or deleted in the meantime."""
+class _NoLongerPending(Exception):
+    """The file was stored, refused, removed or deleted in the meantime."""
 
 
 class DatabaseFiles:
     """Implements `bot.ports.files.FileStorage`.
 
-    `quota` is in bytes. The disk of `folder` must keep `LEAST_FREE`, and holds each file until it is stored.
-    The system's temporary folder may be in memory, so it is only used without a folder that can be written.
+    `quota` is the limit for all files together, in bytes. `folder` holds each file until it is stored, and
+    its disk must keep `MIN_FREE_DISK_BYTES` free. The system's temporary folder may be in memory, so it is
+    used only if `folder` is missing or not writable.
     """
 
     def __init__(self, store: Store, quota: int, folder: Path | None = None) -> None:
         self._store = store
-        self._retrying = RetryingStore(store)
+        self._retrying_store = RetryingStore(store)
         self._quota = quota
         self._folder = folder
         self._spool_folder = folder if folder and os.access(folder, os.W_OK) else None
         self._inspector = ThreadPoolExecutor(1, "file-inspector")  # one decoded picture in memory
-        self._writing = asyncio.Lock()  # a ballot waits for one chunk at most
-        self._reading = asyncio.Semaphore(2)  # downloads leave the store's other readers free
+        self._write_lock = asyncio.Lock()  # a ballot waits for one chunk at most
+        self._read_slots = asyncio.Semaphore(2)  # downloads leave the store's other readers free
 
-    async def find_problem(self, size: int) -> FileProblem | None:
-        """Why there is no room for this many bytes, so that they need not be transferred."""
+    async def find_space_problem(self, size: int) -> FileProblem | None:
+        """Returns why there is no room for `size` bytes, or None if there is.
+
+        Callers ask first, so that a file that does not fit need not be transferred.
+        """
         if not self._has_disk_space(size):
             return FileProblem.DISK_FULL
         has_room = await self._store.read(partial(self._fits_quota, size=max(size, 1)))
         return None if has_room else FileProblem.QUOTA
 
     async def save(self, file: StoredFile, content: ByteStream) -> None:
-        """See `FileStorage.save`. A later attempt for the same file makes this one raise `Overloaded`."""
+        """Checks and stores the content of a pending file, or raises `FileNotKept`. It closes `content`.
+
+        If a later attempt for the same file takes over, this one raises `Overloaded`.
+        """
         async with aclosing(content):
             self._require_disk_space(file.size)
             with _refusing_on_full_disk(), TemporaryFile(dir=self._spool_folder) as spool:
                 await self._receive(file.name, content, spool)
-                inspected = await asyncio.wrap_future(self._inspector.submit(inspect, file, spool))
-                async with self._writing:
+                inspected = await asyncio.wrap_future(self._inspector.submit(inspect_file, file, spool))
+                async with self._write_lock:
                     await self._write(inspected, spool)
 
     async def read(self, file: StoredFile, part: range | None = None) -> ByteStream:
-        """The content of a kept file, or a part of it. Raises `FileGone` if it is removed on the way."""
+        """Yields the content of a stored file, or only the bytes in the range `part`.
+
+        Raises `FileGone` if the file is removed during the reading.
+        """
         part = range(file.size) if part is None else part
-        for number in range(part.start // CHUNK, math.ceil(part.stop / CHUNK)):
-            async with self._reading:
-                chunk = await self._retrying.read(partial(_read_chunk, file=file, number=number))
-            offset = number * CHUNK
+        for number in range(part.start // CHUNK_BYTES, math.ceil(part.stop / CHUNK_BYTES)):
+            async with self._read_slots:
+                chunk = await self._retrying_store.read(partial(_read_chunk, file=file, number=number))
+            offset = number * CHUNK_BYTES
             yield chunk[max(part.start - offset, 0) : part.stop - offset]
 
     async def discard_abandoned(self) -> None:
-        """Deletes the chunks that a killed process has left, and the rest of deleted large files."""
+        """Deletes the chunks that a killed process has left, and the remaining chunks of deleted
+        large files.
+        """
         for file_id, attempt in await self._store.read(lambda tx: tx.file_contents.list_expired()):
-            await self._store.run(partial(_discard, file_id=file_id, attempt=attempt))
+            await self._store.run(partial(_discard_attempt, file_id=file_id, attempt=attempt))
         while await self._store.read(lambda tx: tx.file_contents.find_leftover()):
-            async with self._writing:
+            async with self._write_lock:
                 await self._store.run(_delete_leftover)
 
     def _has_disk_space(self, size: int) -> bool:
-        return self._folder is None or shutil.disk_usage(self._folder).free - size >= LEAST_FREE
+        return self._folder is None or shutil.disk_usage(self._folder).free - size >= MIN_FREE_DISK_BYTES
 
     def _require_disk_space(self, size: int) -> None:
         if not self._has_disk_space(size):
@@ -104,45 +122,54 @@ class DatabaseFiles:
         return tx.file_contents.count_bytes() + size <= self._quota
 
     async def _receive(self, name: str, content: ByteStream, spool: BufferedRandom) -> None:
-        """Copies the content, and stops as soon as its size or its first bytes show a problem."""
+        """Copies the content into `spool`.
+
+        Raises `FileNotKept` as soon as its size or its first bytes show a problem.
+        """
         head = b""
         async for piece in content:
             if spool.tell() + len(piece) > MAX_FILE_BYTES:
                 raise FileNotKept(FileProblem.TOO_LARGE)
-            if len(head) < HEAD:
-                head += piece[: HEAD - len(head)]
-                if len(head) == HEAD:
+            if len(head) < HEAD_BYTES:
+                head += piece[: HEAD_BYTES - len(head)]
+                if len(head) == HEAD_BYTES:
                     check_head(name, head)
             self._require_disk_space(len(piece))  # other files may be arriving too
             spool.write(piece)
 
     async def _write(self, file: StoredFile, spool: BufferedRandom) -> None:
-        """Each step is a short transaction that may be repeated."""
+        """Reserves the quota, writes the chunks, and marks the file as stored.
+
+        Each step is a short transaction that is safe to retry. If the file is no longer pending, it stops
+        silently.
+        """
         self._require_disk_space(file.size)
         attempt = secrets.token_hex(8)
         try:
-            await self._retrying.run(partial(self._reserve, file=file, attempt=attempt))
+            await self._retrying_store.run(partial(self._reserve, file=file, attempt=attempt))
             spool.seek(0)
-            for number, chunk in enumerate(iter(partial(spool.read, CHUNK), b"")):
-                await self._retrying.run(partial(_add_chunk, file.id, attempt, number, chunk))
-            await self._retrying.run(partial(_keep, file=file, attempt=attempt))
-        except _NoLongerWaiting:
+            for number, chunk in enumerate(iter(partial(spool.read, CHUNK_BYTES), b"")):
+                await self._retrying_store.run(partial(_add_chunk, file.id, attempt, number, chunk))
+            await self._retrying_store.run(partial(_mark_stored, file=file, attempt=attempt))
+        except _NoLongerPending:
             return
         except BaseException:
             await asyncio.shield(self._abandon(file.id, attempt))
             raise
 
     def _reserve(self, tx: Transaction, file: StoredFile, attempt: str) -> None:
+        """Reserves the file's size in the quota, after discarding what an earlier attempt has written."""
         tx.file_contents.lock_quota()
-        _lock_waiting(tx, file.id)
+        _lock_pending_file(tx, file.id)
         tx.file_contents.discard(file.id)
         if not self._fits_quota(tx, file.size):
             raise FileNotKept(FileProblem.QUOTA)
         tx.file_contents.reserve(file.id, attempt, file.size)
 
     async def _abandon(self, file_id: int, attempt: str) -> None:
+        """Deletes the reservation and the chunks of a failed attempt, if the database allows it."""
         try:
-            await self._store.run(partial(_discard, file_id=file_id, attempt=attempt))
+            await self._store.run(partial(_discard_attempt, file_id=file_id, attempt=attempt))
         except (Overloaded, CommitUnknown) as error:
             _log.warning("the chunks of file %d stay until its reservation expires: %s", file_id, error)
 
@@ -157,35 +184,37 @@ def _refusing_on_full_disk() -> Iterator[None]:
         raise FileNotKept(FileProblem.DISK_FULL) from error
 
 
-def _lock_waiting(tx: Transaction, file_id: int) -> None:
+def _lock_pending_file(tx: Transaction, file_id: int) -> None:
     file = tx.files.lock(file_id)
     if file is None or not file.is_waiting:
-        raise _NoLongerWaiting
+        raise _NoLongerPending
 
 
-def _renew(tx: Transaction, file_id: int, attempt: str) -> None:
-    _lock_waiting(tx, file_id)
+def _renew_reservation(tx: Transaction, file_id: int, attempt: str) -> None:
+    _lock_pending_file(tx, file_id)
     if not tx.file_contents.renew(file_id, attempt):
         raise Overloaded("the file's reservation has expired, or another attempt has taken it")
 
 
 def _add_chunk(file_id: int, attempt: str, number: int, chunk: bytes, tx: Transaction) -> None:
-    _renew(tx, file_id, attempt)
+    _renew_reservation(tx, file_id, attempt)
     tx.file_contents.add_chunk(file_id, number, chunk)
 
 
-def _keep(tx: Transaction, file: StoredFile, attempt: str) -> None:
-    _renew(tx, file.id, attempt)
+def _mark_stored(tx: Transaction, file: StoredFile, attempt: str) -> None:
+    _renew_reservation(tx, file.id, attempt)
     tx.file_contents.mark_kept(file)
 
 
-def _discard(tx: Transaction, file_id: int, attempt: str) -> None:
+def _discard_attempt(tx: Transaction, file_id: int, attempt: str) -> None:
+    """Deletes the file's reservation and chunks, unless another attempt has taken over."""
     tx.files.lock(file_id)
     if tx.file_contents.find_attempt(file_id) == attempt:
         tx.file_contents.discard(file_id)
 
 
 def _delete_leftover(tx: Transaction) -> None:
+    """Deletes a few chunks of one file that was deleted, removed or refused."""
     if file_id := tx.file_contents.find_leftover():
         tx.file_contents.delete_first_chunks(file_id)
 

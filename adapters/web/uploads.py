@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 
-from adapters.uploads.recognition import HEAD, check_head
+from adapters.uploads.recognition import HEAD_BYTES, check_head
 from adapters.web.file_subjects import FileSubject
 from adapters.web.multipart_body import MultipartBody
 from adapters.web.site import Site
@@ -177,10 +177,13 @@ async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:
 
 
 async def _find_problem_in_head(name: str, body: MultipartBody) -> FileProblem | None:
-    """Returns the problem that a file's first `HEAD` bytes show, if any. Shorter files are not checked."""
-    head = b"".join([chunk async for chunk in body.read_content()])[:HEAD]
+    """Returns the problem that a file's first `HEAD_BYTES` bytes show, if any.
+
+    Shorter files are not checked.
+    """
+    head = b"".join([chunk async for chunk in body.read_content()])[:HEAD_BYTES]
     try:
-        if len(head) == HEAD:
+        if len(head) == HEAD_BYTES:
             check_head(name, head)
     except FileNotKept as error:
         return error.problem

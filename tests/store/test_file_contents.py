@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 from sqlalchemy import func, select
 
-from adapters.uploads.storage import CHUNK, LEAST_FREE, DatabaseFiles, FileGone
+from adapters.uploads.storage import CHUNK_BYTES, MIN_FREE_DISK_BYTES, DatabaseFiles, FileGone
 from bot.domain.files import MAX_FILE_BYTES, MEGABYTE, FileProblem, FileState, StoredFile
 from bot.domain.people.people import Member
 from bot.ports import CommitUnknown, Overloaded, Store, Transaction
@@ -29,7 +29,7 @@ from store.schema.outgoing import writes
 from tests.rigs.sample_files import make_jpeg, make_pdf, stream
 from tests.store.scene import START, Database, connect, on_both, person
 
-GUIDE = make_pdf(size=3 * CHUNK + 1)
+GUIDE = make_pdf(size=3 * CHUNK_BYTES + 1)
 OTHER = make_pdf("Other guide", size=len(GUIDE))
 
 
@@ -128,7 +128,10 @@ def test_size_and_hash_of_a_picture_are_those_of_the_shrunk_one(
 
 @pytest.mark.parametrize(
     ("start", "problem", "most"),
-    [(b"%PDF-", FileProblem.TOO_LARGE, MAX_FILE_BYTES + CHUNK), (b"MZ\0", FileProblem.OTHER_TYPE, CHUNK)],
+    [
+        (b"%PDF-", FileProblem.TOO_LARGE, MAX_FILE_BYTES + CHUNK_BYTES),
+        (b"MZ\0", FileProblem.OTHER_TYPE, CHUNK_BYTES),
+    ],
 )
 def test_a_refused_file_is_not_read_to_its_end(
     files: DatabaseFiles, file: StoredFile, start: bytes, problem: FileProblem, most: int
@@ -137,8 +140,8 @@ def test_a_refused_file_is_not_read_to_its_end(
 
     async def send_endlessly() -> ByteStream:
         while True:
-            sent.append(CHUNK)
-            yield start.ljust(CHUNK)
+            sent.append(CHUNK_BYTES)
+            yield start.ljust(CHUNK_BYTES)
 
     content = send_endlessly()
 
@@ -176,13 +179,13 @@ def test_replicas_that_save_at_once_stay_within_the_quota(database: Database, an
 def test_a_removed_file_frees_its_part_of_the_quota(
     database: Database, files: DatabaseFiles, file: StoredFile
 ) -> None:
-    assert asyncio.run(files.find_problem(len(GUIDE) + 1)) is FileProblem.QUOTA
+    assert asyncio.run(files.find_space_problem(len(GUIDE) + 1)) is FileProblem.QUOTA
     asyncio.run(files.save(file, stream(GUIDE)))
-    assert asyncio.run(files.find_problem(0)) is FileProblem.QUOTA
+    assert asyncio.run(files.find_space_problem(0)) is FileProblem.QUOTA
 
     database.run(lambda tx: tx.files.remove(file.id, "Wrong file"))
 
-    assert asyncio.run(files.find_problem(len(GUIDE))) is None
+    assert asyncio.run(files.find_space_problem(len(GUIDE))) is None
 
 
 def test_new_files_use_the_space_of_deleted_ones(sqlite: Database, tmp_path: Path) -> None:
@@ -222,17 +225,17 @@ def test_files_leave_room_on_the_disk(
     database: Database, file: StoredFile, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     files = DatabaseFiles(database.store, MEGABYTE, tmp_path)
-    disk = SimpleNamespace(free=LEAST_FREE + len(GUIDE) - 1)
+    disk = SimpleNamespace(free=MIN_FREE_DISK_BYTES + len(GUIDE) - 1)
     monkeypatch.setattr(shutil, "disk_usage", lambda _: disk)
 
     async def fill_disk() -> ByteStream:
-        yield GUIDE[:CHUNK]
-        disk.free = LEAST_FREE
-        yield GUIDE[CHUNK:]
+        yield GUIDE[:CHUNK_BYTES]
+        disk.free = MIN_FREE_DISK_BYTES
+        yield GUIDE[CHUNK_BYTES:]
         pytest.fail("the transfer has gone on")
 
-    assert asyncio.run(files.find_problem(len(GUIDE) - 1)) is None
-    assert asyncio.run(files.find_problem(len(GUIDE))) is FileProblem.DISK_FULL
+    assert asyncio.run(files.find_space_problem(len(GUIDE) - 1)) is None
+    assert asyncio.run(files.find_space_problem(len(GUIDE))) is FileProblem.DISK_FULL
     assert find_refusal(files, file, stream(GUIDE)) is FileProblem.DISK_FULL
     assert find_refusal(files, file, fill_disk()) is FileProblem.DISK_FULL
 
@@ -273,7 +276,7 @@ def test_the_rest_of_a_large_file_cannot_be_read_and_is_deleted_in_the_backgroun
 ) -> None:
     files = DatabaseFiles(database.store, MAX_FILE_BYTES)
     other = database.run(lambda tx: tx.files.add(ann.id, "other"))
-    size = (2 * MAX_CHUNKS_PER_DELETE + 1) * CHUNK
+    size = (2 * MAX_CHUNKS_PER_DELETE + 1) * CHUNK_BYTES
     asyncio.run(files.save(other, stream(OTHER)))
     asyncio.run(files.save(file, stream(make_pdf(size=size))))
     rest = files.read(reload(database, file), range(size - 1, size))
@@ -324,7 +327,7 @@ def leave_chunk(tx: Transaction, file: StoredFile) -> None:
     """What another process has written so far."""
     tx.file_contents.discard(file.id)
     tx.file_contents.reserve(file.id, "other", len(GUIDE))
-    tx.file_contents.add_chunk(file.id, 0, OTHER[:CHUNK])
+    tx.file_contents.add_chunk(file.id, 0, OTHER[:CHUNK_BYTES])
 
 
 @on_both

@@ -14,7 +14,7 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from adapters.uploads.recognition import HEAD
+from adapters.uploads.recognition import HEAD_BYTES
 from adapters.web import forms, session
 from adapters.web.answers import Answer
 from adapters.web.file_subjects import FileSubject, find_subject
@@ -91,9 +91,17 @@ async def _render_page(
         if file.is_listed
     ]
     return await site.render_response(
-        visit, "add_file.html", status=status, subject=subject, obstacle=obstacle, rows=rows,
-        largest=MAX_FILE_BYTES, limit=format_file_size(MAX_FILE_BYTES, l10n), head=HEAD, most=_describe_file_limit(subject, l10n),
-    )  # fmt: skip
+        visit,
+        "add_file.html",
+        status=status,
+        subject=subject,
+        obstacle=obstacle,
+        rows=rows,
+        largest=MAX_FILE_BYTES,
+        limit=format_file_size(MAX_FILE_BYTES, l10n),
+        head=HEAD_BYTES,
+        most=_describe_file_limit(subject, l10n),
+    )
 
 
 async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
@@ -118,7 +126,7 @@ async def _find_space_obstacle(site: Site, size: int, l10n: Localizer) -> Obstac
 
     With 0, it checks for any room at all.
     """
-    problem = await site.file_storage.find_problem(size)
+    problem = await site.file_storage.find_space_problem(size)
     if problem is None:
         return None
     remedy = l10n.text("Share a link to the file instead, and report this problem to the secretariat.")

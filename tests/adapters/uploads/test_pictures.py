@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from PIL import ExifTags, Image, PngImagePlugin
 
-from adapters.uploads.pictures import LARGEST_PICTURE, rewrite_picture
+from adapters.uploads.pictures import MAX_PICTURE_BYTES, rewrite_picture
 from adapters.uploads.recognition import recognise
 from bot.domain.files import FileProblem
 from bot.ports.files import FileNotKept
@@ -109,7 +109,7 @@ def test_a_png_that_is_too_large_for_teams_becomes_a_jpeg_on_white() -> None:
 
     picture = Image.open(BytesIO(content))
     assert (picture.format, read_colour(picture)) == ("JPEG", (255, 255, 255))
-    assert len(content) <= LARGEST_PICTURE
+    assert len(content) <= MAX_PICTURE_BYTES
 
 
 def test_colours_for_printing_and_16_bits_keep_their_look() -> None:

@@ -15,7 +15,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from adapters.uploads.file_types import correct_extension
-from adapters.uploads.recognition import HEAD, recognise
+from adapters.uploads.recognition import HEAD_BYTES, recognise
 from bot.domain.files import MAX_FILE_NAME_LENGTH, MEGABYTE, FileProblem
 from bot.ports.files import FileNotKept
 from tests.adapters.uploads.compound_files import TABLE, make_compound_file
@@ -132,7 +132,7 @@ REFUSED = {
         "sheet.docx": make_xlsx(),
         "archive.docx": make_zip({"run.bat": "del *.*"}),
         "page.txt": b"<html><script>alert(1)</script>",
-        "program.txt": b"a" * HEAD + PROGRAM,
+        "program.txt": b"a" * HEAD_BYTES + PROGRAM,
     },
     FileProblem.MACROS: {
         "form.docm": make_docx(),

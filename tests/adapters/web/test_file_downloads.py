@@ -11,7 +11,7 @@ import pytest
 
 from adapters.mail.render import EmailRenderer
 from adapters.program.logs import JsonLines
-from adapters.uploads.storage import CHUNK
+from adapters.uploads.storage import CHUNK_BYTES
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.files.cards import render_files
 from store.file_contents import FileContents
@@ -22,7 +22,7 @@ from tests.rigs.office import WORDS
 from tests.rigs.sample_files import make_jpeg, make_pdf, make_png, make_text
 from tests.rigs.waiting import until
 
-SIZE = 2 * CHUNK + 1000
+SIZE = 2 * CHUNK_BYTES + 1000
 READER = "Omar Haddad"
 ENGLISH = WORDS("en")
 
@@ -64,8 +64,8 @@ def test_a_download_continues_at_any_byte(site: Website) -> None:
     reader = site.member(READER)
     parts = {
         "0-0": range(1),
-        f"{CHUNK - 1}-{CHUNK}": range(CHUNK - 1, CHUNK + 1),
-        f"{CHUNK}-": range(CHUNK, SIZE),
+        f"{CHUNK_BYTES - 1}-{CHUNK_BYTES}": range(CHUNK_BYTES - 1, CHUNK_BYTES + 1),
+        f"{CHUNK_BYTES}-": range(CHUNK_BYTES, SIZE),
         f"5-{SIZE + 9}": range(5, SIZE),
         "-7": range(SIZE - 7, SIZE),
         f"-{SIZE + 9}": range(SIZE),
@@ -204,10 +204,10 @@ def test_slow_downloads_read_only_as_much_as_they_can_send(
 
         assert reader.get("/chat").status == 200
         assert len(reader.get(file.path).body) == MAX_FILE_BYTES
-        assert numbers.count(MAX_FILE_BYTES // CHUNK - 1) == 1
+        assert numbers.count(MAX_FILE_BYTES // CHUNK_BYTES - 1) == 1
 
     until(lambda: site._requests.count == 0)
-    assert numbers.count(MAX_FILE_BYTES // CHUNK - 1) == 1
+    assert numbers.count(MAX_FILE_BYTES // CHUNK_BYTES - 1) == 1
 
 
 def test_a_download_of_a_file_that_is_removed_on_the_way_is_visibly_incomplete(site: Website) -> None:

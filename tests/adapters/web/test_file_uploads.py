@@ -198,7 +198,7 @@ def test_an_upload_that_does_not_fit_the_quota_is_refused_before_its_first_byte(
 def test_a_full_disk_refuses_an_upload_before_its_first_byte(
     author: Browser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(storage, "LEAST_FREE", 2**62)
+    monkeypatch.setattr(storage, "MIN_FREE_DISK_BYTES", 2**62)
 
     with begin_upload(author, "update-8", 1000) as connection:
         assert "disk is almost full" in connection.getresponse().read().decode()
