@@ -25,7 +25,7 @@ from aiohttp import (
 from aiohttp.abc import AbstractResolver, ResolveResult
 from yarl import URL
 
-from adapters.encryption.vault import Locked, Vault
+from adapters.encryption.vault import Vault, VaultLocked
 from bot.domain.tools.webhooks import Webhook, WebhookFailure, can_connect, find_url_problem, sign_message
 from bot.ports.webhooks import WebhookCallFailed
 
@@ -74,7 +74,7 @@ class HttpWebhookCaller:
         """Returns the secret encrypted with the newest key; None if it already is, or cannot be decrypted."""
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
-        except Locked:
+        except VaultLocked:
             return None
         return None if self._vault.is_current(webhook.secret) else self.seal(secret, webhook.address)
 
@@ -84,7 +84,7 @@ class HttpWebhookCaller:
             raise WebhookCallFailed(failure)
         try:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
-        except Locked:
+        except VaultLocked:
             raise WebhookCallFailed(WebhookFailure.LOCKED) from None
         body, timestamp = orjson.dumps(content), int(time.time())
         headers = {

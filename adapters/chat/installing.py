@@ -16,7 +16,7 @@ from enum import Enum
 from functools import partial
 from typing import Protocol
 
-from adapters.encryption.vault import Locked, Vault
+from adapters.encryption.vault import Vault, VaultLocked
 from bot.domain.people.people import IdentityKey, Platform
 from bot.people import workspaces
 from bot.people.cards.workspaces import render_greeting
@@ -168,7 +168,7 @@ class InstallationManager:
             token = self.vault.open(
                 installation.token, *_build_encryption_context(connection, installation.app)
             )
-        except Locked as error:
+        except VaultLocked as error:
             log.warning("the token of workspace %s cannot be read: %s", tenant, error)
             return
         self.messengers[connection] = self.installers[platform].connect(tenant, token)

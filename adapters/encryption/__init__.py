@@ -1,1 +1,1 @@
-"""Encrypts ballots of sealed votes and stored tokens, and signs the record."""
+"""Encrypts ballots and stored tokens, and signs the record, which is the community's log of events."""

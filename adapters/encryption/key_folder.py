@@ -1,6 +1,8 @@
 """Keeps the keys of sealed votes in a folder, and encrypts ballots with them.
 
-The replicas share the folder. Backups must not contain it.
+A sealed vote stores its choices encrypted, with a key of its own that is destroyed once the vote is over. The
+folder also has the key that signs the record, which is the community's log of events. All replicas share the
+folder. Backups must not contain it.
 """
 
 from __future__ import annotations
@@ -24,6 +26,7 @@ from bot.ports.votes import KeyLost
 KEY_BYTES = 32
 NONCE_BYTES = 12
 LENGTH_BYTES = 2
+"""The size of the prefix that gives a choice's length before it was padded."""
 _KEY_FILE = re.compile(r"vote-(\d+)\.key")
 
 
@@ -35,10 +38,11 @@ class KeysFolderUnusable(Exception):
 
 
 class KeyFolder:
-    """The keys of sealed votes, one file per vote (`vote-12.key`).
+    """Implements `bot.ports.votes.Seals`, with one key file per vote (`vote-12.key`).
 
     Keys are not cached, so that every replica notices when one was destroyed. Choices are encrypted with
-    AES-256-GCM and random nonces, and bound to their vote and place.
+    AES-256-GCM and random nonces. Each is bound to its vote and to a text that identifies the ballot, such as
+    "o12:delegate", so that two ballots cannot be exchanged.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -50,9 +54,9 @@ class KeyFolder:
                 remedy = f"Run “chmod 700 {folder}”, or choose a folder that does not exist yet."
                 raise KeysFolderUnusable(folder, f"other users can access it. {remedy}")
             _sync_folder(folder.parent)
-            trial = folder / f"trial-{secrets.token_hex(8)}"
-            self._place(trial)
-            self._wipe(trial)
+            test_file = folder / f"trial-{secrets.token_hex(8)}"
+            self._write_new_key(test_file)
+            self._wipe(test_file)
         except OSError as error:
             raise KeysFolderUnusable(
                 folder, f"{error.strerror}. Choose a folder that Plenary can write to."
@@ -61,24 +65,24 @@ class KeyFolder:
     def create(self, vote_id: int) -> None:
         """Stores a new key for the vote, unless it already has one."""
         with suppress(FileExistsError):
-            self._place(self._file(vote_id))
+            self._write_new_key(self._get_key_file(vote_id))
 
     def seal(self, vote_id: int, place: str, choice: str, longest: int) -> str:
-        """Encrypts a choice. The result has the same length for every choice; raises KeyLost.
+        """Encrypts a choice, padded so that the result has the same length for every choice of the vote.
 
-        Raises ValueError for a choice of more than `longest` bytes.
+        Raises KeyLost, or ValueError if the choice has more bytes than the padded length.
         """
-        plain = choice.encode()
-        if len(plain) > longest:
+        plaintext = choice.encode()
+        if len(plaintext) > longest:
             raise ValueError("the choice is longer than the longest")
-        padded = len(plain).to_bytes(LENGTH_BYTES, "big") + plain.ljust(longest, b"\0")
+        padded = len(plaintext).to_bytes(LENGTH_BYTES, "big") + plaintext.ljust(longest, b"\0")
         nonce = secrets.token_bytes(NONCE_BYTES)
-        sealed = self._cipher(vote_id).encrypt(nonce, padded, _associated_data(vote_id, place))
+        sealed = self._load_cipher(vote_id).encrypt(nonce, padded, _associated_data(vote_id, place))
         return urlsafe_b64encode(nonce + sealed).decode()
 
     def unseal(self, vote_id: int, place: str, sealed: str) -> str:
         """Decrypts a choice; raises KeyLost if the key is missing or wrong, or the text was changed."""
-        cipher = self._cipher(vote_id)
+        cipher = self._load_cipher(vote_id)
         try:
             raw = urlsafe_b64decode(sealed)
             padded = cipher.decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], _associated_data(vote_id, place))
@@ -89,53 +93,55 @@ class KeyFolder:
 
     @cached_property
     def signer(self) -> Signer:
-        """Signs the record. The key is created when it is first needed."""
+        """The signer of the record. Its key is created when it is first needed."""
         file = self._folder / "record.key"
         with suppress(FileExistsError):
-            self._place(file)
+            self._write_new_key(file)
         return Signer(file.read_bytes())
 
     def list_votes(self) -> frozenset[int]:
+        """Returns the ids of the votes that have a key."""
         matches = (_KEY_FILE.fullmatch(file.name) for file in self._folder.iterdir())
         return frozenset(int(match[1]) for match in matches if match)
 
     def destroy(self, vote_id: int) -> None:
-        """Overwrites and deletes the key, and any drafts of it that a crash left behind.
+        """Overwrites and deletes the key, and any temporary copies that a crash left behind.
 
         Overwriting does not help on copy-on-write file systems and most SSDs, or if there is a snapshot or
         backup of the folder. In that case use an encrypted volume and destroy its key.
         """
-        for file in self._folder.glob(f"{self._file(vote_id).name}*"):
+        for file in self._folder.glob(f"{self._get_key_file(vote_id).name}*"):
             self._wipe(file)
 
-    def _file(self, vote_id: int) -> Path:
+    def _get_key_file(self, vote_id: int) -> Path:
         return self._folder / f"vote-{vote_id}.key"
 
-    def _cipher(self, vote_id: int) -> AESGCM:
+    def _load_cipher(self, vote_id: int) -> AESGCM:
         try:
-            key = self._file(vote_id).read_bytes()
+            key = self._get_key_file(vote_id).read_bytes()
         except FileNotFoundError:
             raise KeyLost(f"the key of vote {vote_id} is not there") from None
         if len(key) != KEY_BYTES:
             raise KeyLost(f"the key of vote {vote_id} has {len(key)} bytes")
         return AESGCM(key)
 
-    def _place(self, file: Path) -> None:
-        """Stores a new key atomically; raises FileExistsError."""
-        draft = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
+    def _write_new_key(self, file: Path) -> None:
+        """Writes a random key to `file` atomically; raises FileExistsError if the file exists."""
+        temporary_file = file.with_name(f"{file.name}.{secrets.token_hex(8)}")
         try:
-            write_private_file(draft, secrets.token_bytes(KEY_BYTES))
-            os.link(draft, file)
+            write_private_file(temporary_file, secrets.token_bytes(KEY_BYTES))
+            # Unlike renaming, linking never replaces an existing key.
+            os.link(temporary_file, file)
         finally:
-            draft.unlink(missing_ok=True)
+            temporary_file.unlink(missing_ok=True)
             _sync_folder(self._folder)
 
     def _wipe(self, file: Path) -> None:
         with suppress(FileNotFoundError):  # another replica was faster
-            with file.open("r+b") as opened:
-                opened.write(bytes(KEY_BYTES))
-                opened.flush()
-                os.fsync(opened.fileno())
+            with file.open("r+b") as stream:
+                stream.write(bytes(KEY_BYTES))
+                stream.flush()
+                os.fsync(stream.fileno())
             file.unlink()
         _sync_folder(self._folder)
 
@@ -149,5 +155,5 @@ def _sync_folder(folder: Path) -> None:
         os.close(descriptor)
 
 
-def _associated_data(vote_id: int, place: str) -> bytes:
-    return f"{vote_id}:{place}".encode()
+def _associated_data(vote_id: int, ballot_key: str) -> bytes:
+    return f"{vote_id}:{ballot_key}".encode()

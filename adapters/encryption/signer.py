@@ -1,4 +1,4 @@
-"""Signs the record, and the links in mails."""
+"""Signs the record (the community's log of events) and the links in emails."""
 
 from __future__ import annotations
 
@@ -30,7 +30,9 @@ class Signer:
         """Returns the signature in hexadecimal."""
         return self._key.sign(message).hex()
 
-    def prove_reader(self, member_id: int, address: str) -> str:
-        """A text for a link, which proves that it is from a mail to this member at this address."""
+    def build_reader_proof(self, member_id: int, address: str) -> str:
+        """Returns a token for a link, which proves that it is from an email to this member at this
+        address.
+        """
         proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
         return f"{member_id}.{proof[:16].hex()}"

@@ -12,18 +12,18 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 NONCE_BYTES = 12
-FORMAT = "1"
+FORMAT_VERSION = "1"
 
 
-class Locked(Exception):
-    """The text cannot be decrypted."""
+class VaultLocked(Exception):
+    """A text cannot be decrypted, or there is no key to encrypt it."""
 
 
 class Vault:
     """Encrypts texts with AES-256-GCM, under keys derived from secrets.
 
     The first secret encrypts and all of them decrypt, so that operators can replace one. Each text is bound
-    to its place and cannot be decrypted anywhere else.
+    to a `context`, such as ("webhook", url), and can only be decrypted with the same one.
     """
 
     def __init__(self, secrets: Sequence[str]) -> None:
@@ -31,7 +31,7 @@ class Vault:
 
     @cached_property
     def _keys(self) -> dict[str, AESGCM]:
-        """Keys by the short name that is stored with each text.
+        """The keys by their short id, which is stored with each text.
 
         Deriving them is slow on purpose, because a secret may be weak.
         """
@@ -41,31 +41,38 @@ class Vault:
         ]
         return {hashlib.sha256(key).hexdigest()[:8]: AESGCM(key) for key in keys}
 
-    def seal(self, text: str, *place: str) -> str:
-        """Encrypts a text for a place; raises Locked without a key."""
-        if not self._secrets:
-            raise Locked("there is no key")
-        name, key = next(iter(self._keys.items()))
-        nonce = os.urandom(NONCE_BYTES)
-        sealed = key.encrypt(nonce, text.encode(), _associated_data(place))
-        return f"{FORMAT}.{name}.{urlsafe_b64encode(nonce + sealed).decode()}"
+    def seal(self, text: str, *context: str) -> str:
+        """Encrypts a text, and returns "version.key_id.ciphertext".
 
-    def open(self, sealed: str, *place: str) -> str:
-        """Decrypts a text; raises Locked if its key is missing, or if it was changed or moved."""
+        Raises `VaultLocked` if there is no key.
+        """
+        if not self._secrets:
+            raise VaultLocked("there is no key")
+        key_id, key = next(iter(self._keys.items()))
+        nonce = os.urandom(NONCE_BYTES)
+        sealed = key.encrypt(nonce, text.encode(), _associated_data(context))
+        return f"{FORMAT_VERSION}.{key_id}.{urlsafe_b64encode(nonce + sealed).decode()}"
+
+    def open(self, sealed: str, *context: str) -> str:
+        """Decrypts a text.
+
+        Raises `VaultLocked` if its key is missing, it was changed, or `context` differs.
+        """
         _, _, rest = sealed.partition(".")
-        name, _, body = rest.partition(".")
-        if name not in self._keys:
-            raise Locked(f"the key {name} is missing")
-        raw, data = urlsafe_b64decode(body), _associated_data(place)
+        key_id, _, body = rest.partition(".")
+        if key_id not in self._keys:
+            raise VaultLocked(f"the key {key_id} is missing")
+        raw, associated_data = urlsafe_b64decode(body), _associated_data(context)
         try:
-            return self._keys[name].decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], data).decode()
+            return self._keys[key_id].decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], associated_data).decode()
         except InvalidTag:
-            raise Locked("it was changed, or is another's") from None
+            raise VaultLocked("it was changed, or is another's") from None
 
     def is_current(self, sealed: str) -> bool:
-        """Whether the text was encrypted with the first key."""
+        """Whether the text was encrypted with the first key, which is the one that `seal` uses."""
         return sealed.split(".")[1] == next(iter(self._keys))
 
 
-def _associated_data(place: tuple[str, ...]) -> bytes:
-    return b"".join(b"%d:%b" % (len(part.encode()), part.encode()) for part in place)
+def _associated_data(context: tuple[str, ...]) -> bytes:
+    """Joins the parts, each after its length, so that different contexts never give the same bytes."""
+    return b"".join(b"%d:%b" % (len(part.encode()), part.encode()) for part in context)

@@ -163,7 +163,7 @@ class MailMessenger:
             card = mark_as_resent(card, self._localizers(card.language))
         envelope, proof = address.envelope, ""
         if self._signer and envelope.member_id:
-            proof = self._signer.prove_reader(envelope.member_id, address.conversation.id)
+            proof = self._signer.build_reader_proof(envelope.member_id, address.conversation.id)
         renderer = EmailRenderer(self._localizers, self._url, address.zone, proof)
         # If the reader will quote the email to somebody else, no link in its body may work without signing
         # in.

@@ -272,8 +272,8 @@ class WebWorld:
         self.places["sign_in_code"] = self._make_sign_in_code("member")
         lead = self.office.do(lambda tx: _find_person(tx, "lead"))
         self.office.do(lambda tx: tx.mailboxes.confirm(lead.id, lead.mail))
-        self.places["leads_proof"] = self.office.seals.signer.prove_reader(lead.id, lead.mail)
-        self.places["forged_proof"] = Signer.temporary().prove_reader(lead.id, lead.mail)
+        self.places["leads_proof"] = self.office.seals.signer.build_reader_proof(lead.id, lead.mail)
+        self.places["forged_proof"] = Signer.temporary().build_reader_proof(lead.id, lead.mail)
         self.places["leads_answer"] = self.office.do(self._keep_leads_answer)
 
     def _keep_leads_answer(self, tx: Transaction) -> str:

@@ -63,7 +63,7 @@ def _find_reader(tx: Transaction, site: Site, proof: str) -> Member | None:
     except LookupError:
         return None
     addresses = filter(None, (tx.mailboxes.get(member.id).address, member.mail))
-    valid_proofs = (site.signer.prove_reader(member.id, address) for address in addresses)
+    valid_proofs = (site.signer.build_reader_proof(member.id, address) for address in addresses)
     return (
         member
         if any(hmac.compare_digest(proof.encode(), valid_proof.encode()) for valid_proof in valid_proofs)

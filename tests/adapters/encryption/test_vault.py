@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.encryption.vault import Locked, Vault
+from adapters.encryption.vault import Vault, VaultLocked
 
 PLACE = ("slack", "A1", "T1")
 
@@ -22,7 +22,7 @@ def test_a_token_opens_where_it_was_sealed_and_is_not_to_be_read() -> None:
 def test_a_token_copied_to_another_place_does_not_open(place: tuple[str, ...]) -> None:
     vault = Vault(["first"])
 
-    with pytest.raises(Locked, match="another"):
+    with pytest.raises(VaultLocked, match="another"):
         vault.open(vault.seal("xoxb-1", *PLACE), *place)
 
 
@@ -32,10 +32,10 @@ def test_a_key_is_replaced_without_losing_a_token() -> None:
     assert Vault(["old", "new"]).open(sealed, *PLACE) == "xoxb-1"
     assert Vault(["new", "old"]).open(sealed, *PLACE) == "xoxb-1"
     assert not Vault(["new", "old"]).is_current(sealed)
-    with pytest.raises(Locked, match="missing"):
+    with pytest.raises(VaultLocked, match="missing"):
         Vault(["new"]).open(sealed, *PLACE)
 
 
 def test_without_a_key_nothing_is_sealed() -> None:
-    with pytest.raises(Locked, match="no key"):
+    with pytest.raises(VaultLocked, match="no key"):
         Vault([]).seal("xoxb-1", *PLACE)
