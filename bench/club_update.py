@@ -26,7 +26,7 @@ class BusyClub(Club):
 
     def __init__(self, folder: Path, size: int) -> None:
         file = folder / "community.yaml"
-        file.write_text(NewCommunity("Makers", "people", "monthly", "UTC").write(NOW.date()), "utf-8")
+        file.write_text(NewCommunity("Makers", "people", "monthly", "UTC").format_file(NOW.date()), "utf-8")
         super().__init__(folder, file=str(file))
         self.platform = Recorder(lambda: self.now)
         self.connect({(Platform.SLACK, "T1"): self.platform}, self._count_seconds)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats import community
-from adapters.program.community_loading import load_named_community
+from adapters.program.community_loading import load_configured_community
 from adapters.program.maintenance import find_replaced_setting
 from adapters.program.settings import Settings
 from bot.groups.cards.report_messages import ReportReminder
@@ -26,7 +26,7 @@ def test_a_community_that_an_operator_loads_stays_until_the_settings_name_anothe
     stored = find_replaced_setting(settings, loaded)
 
     def start(tx: Transaction, now: Settings) -> str:
-        load_named_community(tx, now)
+        load_configured_community(tx, now)
         return tx.find_replaced_setting()
 
     office.do(lambda tx: founding.load_community(tx, described(loaded), loaded, stored))
@@ -45,11 +45,11 @@ def test_a_file_from_before_who_votes_starts_until_it_is_edited(tmp_path: Path) 
         file.write_text(old, "utf-8")
         office.do(lambda tx: founding.load_community(tx, community.read_stored_community(old), old))
 
-        office.do(lambda tx: load_named_community(tx, settings))
+        office.do(lambda tx: load_configured_community(tx, settings))
 
         file.write_text(f"{old}zone: Europe/Dublin\n", "utf-8")
         with pytest.raises(community.CommunityErrors, match="who_votes"):
-            office.do(lambda tx: load_named_community(tx, settings))
+            office.do(lambda tx: load_configured_community(tx, settings))
 
 
 def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Office) -> None:

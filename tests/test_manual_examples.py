@@ -50,7 +50,7 @@ def list_examples() -> Iterator[tuple[str, str, str]]:
 
 @pytest.fixture(scope="module")
 def club_file(tmp_path_factory: pytest.TempPathFactory) -> str:
-    source = NewCommunity("Elm Street", "people", "monthly").write(date(2026, 9, 15))
+    source = NewCommunity("Elm Street", "people", "monthly").format_file(date(2026, 9, 15))
     path = tmp_path_factory.mktemp("manual") / "community.yaml"
     path.write_text(source.replace("groups:\n", "groups:\n  training: {name: Training}\n"), "utf-8")
     return str(path)

@@ -1,1 +1,1 @@
-"""Runs the program: command line, settings, server and maintenance. Start with `startup`."""
+"""The program around the bot: command line, settings, server and maintenance. Read `startup.py` first."""

@@ -1,37 +1,47 @@
-"""Names the backups of a schedule, and deletes the old ones."""
+"""Names the files of `plenary backup --rotate`, and deletes the old ones.
+
+A backup is named after its time, such as `20270131T140000Z.plenary`. Names therefore sort by age, and their
+first eight characters are the day.
+"""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 from pathlib import Path
 
-HOURLY = 6
-DAILY = 7
+HOURLY_BACKUPS_KEPT = 6
+DAILY_BACKUPS_KEPT = 7
 ABANDONED_AFTER = timedelta(days=1)
-"""A backup that was killed leaves its draft."""
+"""The age at which a backup's temporary file is deleted. A backup that is killed leaves this file behind."""
 
-_NAME = f"{'[0-9]' * 8}T{'[0-9]' * 6}Z.plenary"
+_BACKUP_GLOB = f"{'[0-9]' * 8}T{'[0-9]' * 6}Z.plenary"
 
 
-def name_backup(now: datetime) -> str:
-    """`now` is in UTC."""
+def format_backup_name(now: datetime) -> str:
+    """Returns the file name for a backup made at `now`, which must be in UTC."""
     return f"{now:%Y%m%dT%H%M%SZ}.plenary"
 
 
 def delete_old_backups(folder: Path, now: datetime) -> int:
-    """Keeps the newest backups, and the last one of each earlier day. Returns how many it has deleted.
+    """Deletes old backups and abandoned temporary files, and returns the number of deleted backups.
 
-    It counts backups instead of comparing their age, so that a server that was off for weeks keeps them.
-    Backups from the future stay, and do not count.
+    It keeps the newest backups and, of the others, the last one of each recent day before today. It counts
+    backups instead of comparing their age, so that a server that was off for weeks keeps them. Backups with a
+    date in the future are kept, and are not counted.
     """
-    newest = name_backup(now)
-    backups = sorted(file for file in folder.glob(_NAME) if file.name <= newest)
-    last_by_day = {file.name[:8]: file for file in backups[:-HOURLY] if file.name[:8] != newest[:8]}
-    daily = list(last_by_day.values())[-DAILY:]
-    old = [file for file in backups[:-HOURLY] if file not in daily]
-    drafts = [
-        file for file in folder.glob(f".{_NAME}.*") if file.name[1:] < name_backup(now - ABANDONED_AFTER)
+    current_name = format_backup_name(now)
+    backups = sorted(file for file in folder.glob(_BACKUP_GLOB) if file.name <= current_name)
+    last_by_day = {
+        file.name[:8]: file for file in backups[:-HOURLY_BACKUPS_KEPT] if file.name[:8] != current_name[:8]
+    }
+    daily_backups = list(last_by_day.values())[-DAILY_BACKUPS_KEPT:]
+    old_backups = [file for file in backups[:-HOURLY_BACKUPS_KEPT] if file not in daily_backups]
+    # A temporary file has the name of its backup, with a dot before it and a suffix after it.
+    abandoned_files = [
+        file
+        for file in folder.glob(f".{_BACKUP_GLOB}.*")
+        if file.name[1:] < format_backup_name(now - ABANDONED_AFTER)
     ]
-    for file in (*old, *drafts):
+    for file in (*old_backups, *abandoned_files):
         file.unlink(missing_ok=True)
-    return len(old)
+    return len(old_backups)

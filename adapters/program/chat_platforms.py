@@ -1,4 +1,4 @@
-"""The list of chat platforms, for settings, server and doctor."""
+"""Lists the supported chat platforms, for the settings, the server and `plenary doctor`."""
 
 from __future__ import annotations
 
@@ -8,4 +8,4 @@ from adapters.chat.platform import ChatPlatform
 from adapters.slack.platform import SLACK
 from adapters.teams.platform import TEAMS
 
-PLATFORMS: tuple[ChatPlatform[Any], ...] = (SLACK, TEAMS)
+CHAT_PLATFORMS: tuple[ChatPlatform[Any], ...] = (SLACK, TEAMS)

@@ -1,15 +1,15 @@
-"""Numbers with their nouns, for the command line, which speaks only English."""
+"""Formats numbers with their nouns, such as “3 groups”, for the command line, which is only in English."""
 
 from __future__ import annotations
 
 from bot.domain.community import Community
 
 
-def write_count(count: int, one: str, several: str) -> str:
-    return f"{count} {one if count == 1 else several}"
+def format_count(count: int, singular: str, plural: str) -> str:
+    return f"{count} {singular if count == 1 else plural}"
 
 
 def summarise_community(community: Community) -> str:
-    groups = write_count(len(community.groups), "group", "groups")
-    profiles = write_count(len(community.profiles), "vote profile", "vote profiles")
+    groups = format_count(len(community.groups), "group", "groups")
+    profiles = format_count(len(community.profiles), "vote profile", "vote profiles")
     return f"{groups}, {profiles}"

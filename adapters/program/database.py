@@ -1,4 +1,9 @@
-"""Opens the database for the bot and for maintenance, and recognises backups and older copies."""
+"""Opens the database for the bot and for maintenance, and detects backups and older copies.
+
+Running on outdated data would repeat messages and reuse ids. A backup is therefore refused until
+`plenary restore` has begun a new epoch, which is a numbered period between two restores. An older copy that
+was put in place of the database is detected by `highwater`, which keeps the highest ids outside the database.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +24,7 @@ T = TypeVar("T")
 log = logging.getLogger("plenary")
 
 
-class NotRestored(Exception):
+class BackupNotRestored(Exception):
     """The database is a backup that was not restored with `plenary restore`."""
 
     def __init__(self) -> None:
@@ -31,40 +36,44 @@ class NotRestored(Exception):
 
 @asynccontextmanager
 async def open_checked_store(
-    settings: Settings, clock: Clock, *, restoring: bool = False, staged: bool = False
+    settings: Settings, clock: Clock, *, is_restoring: bool = False, is_demo: bool = False
 ) -> AsyncIterator[Store]:
-    """The migrated store, closed at the end. Refuses a backup unless `restoring` it.
+    """Opens and migrates the store, and closes it at the end of the block.
 
-    An older copy of the database is treated like a restored backup. For a demonstration nothing is noted,
-    because its messages go nowhere and its story needs fixed numbers.
+    Raises `BackupNotRestored` for a backup, unless `is_restoring`. An older copy of the database is treated
+    like a restored backup. While the store is open, its highest ids are saved regularly.
+
+    The demo neither checks nor saves these ids, because its messages go nowhere and its story needs fixed
+    ids.
     """
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
     store = open_store(
-        settings.database, parse=community.read_stored_community, clock=clock.apply_offset, inline=staged
+        settings.database, parse=community.read_stored_community, clock=clock.apply_offset, inline=is_demo
     )
     try:
-        if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not restoring:
-            raise NotRestored
-        if restoring or staged:
+        if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not is_restoring:
+            raise BackupNotRestored
+        if is_restoring or is_demo:
             yield store
             return
         if restored := await highwater.continue_numbering(store, settings.keys_folder):
             log.warning(
                 "%s", describe_restored(restored, "The database was replaced with an older copy from")
             )
-        async with highwater.keep_marking(store, settings.keys_folder):
+        async with highwater.save_marks_regularly(store, settings.keys_folder):
             yield store
     finally:
         await store.close()
 
 
 async def run_in_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
+    """Opens the store, runs `work` in one write transaction, and closes the store."""
     async with open_checked_store(settings, Clock()) as store:
         return await store.run(work)
 
 
 async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) -> T:
-    """Reads something while the bot may be running."""
+    """Runs `work` on a read-only store, which is possible while the bot is running."""
     store = open_store(
         settings.database, parse=community.read_stored_community, clock=Clock().apply_offset, read_only=True
     )
@@ -74,18 +83,22 @@ async def read_from_store(settings: Settings, work: Callable[[Transaction], T]) 
         await store.close()
 
 
-def describe_restored(restored: RestoreSummary, what: str) -> str:
+def describe_restored(restored: RestoreSummary, intro: str) -> str:
+    """Tells the operator the consequences of a restore.
+
+    `intro` begins the first sentence and is followed by the backup's time: “Restored the backup from”.
+    """
     epoch = restored.epoch
-    lines = [f"{what} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
+    lines = [f"{intro} {epoch.backed_up_at:%Y-%m-%d %H:%M} UTC; epoch {epoch.number} begins."]
     if restored.suspended:
         numbers = ", ".join(map(str, restored.suspended))
         lines.append(
             f"These votes are suspended until someone who can open them sends “resume” or “void”: {numbers}."
         )
     if restored.held_back:
-        number = restored.held_back
+        count = restored.held_back
         lines.append(
-            f"Reminders held back because they may already have been sent: {number}. See “plenary doctor”."
+            f"Reminders held back because they may already have been sent: {count}. See “plenary doctor”."
         )
     lines.append(
         "Everything after that time is missing, including ballots, roles and departures. "

@@ -1,4 +1,4 @@
-"""The checks of `plenary doctor` for members' files."""
+"""Checks the storage quota for members' files, for `plenary doctor`."""
 
 from __future__ import annotations
 
@@ -10,23 +10,27 @@ from adapters.text.local_urls import is_local_url
 from bot.domain.files import MEGABYTE
 from bot.service.diagnosis.problems import Problem
 
-NEARLY_FULL = 0.9
-FILES_WITHOUT_URL = "files-url"
+QUOTA_WARNING_RATIO = 0.9
+FILES_WITHOUT_URL_CODE = "files-url"
 
 
 def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
+    """Yields how much of the quota is used, and whether members lack a URL to download files from.
+
+    `plenary doctor` shows only the code "quota" as a problem, and the others as notes.
+    """
     quota = settings.file_quota
-    used = ceil(stored_bytes / MEGABYTE)
-    use = f"Members' files use {used} MB of the {quota} MB quota."
-    if quota and stored_bytes >= NEARLY_FULL * quota * MEGABYTE:
+    used_megabytes = ceil(stored_bytes / MEGABYTE)
+    usage = f"Members' files use {used_megabytes} MB of the {quota} MB quota."
+    if quota and stored_bytes >= QUOTA_WARNING_RATIO * quota * MEGABYTE:
         remedy = (
             "Increase PLENARY_FILE_QUOTA if there is enough disk space, or ask a secretary to remove files."
         )
-        yield Problem("quota", "files", use, remedy)
-    elif quota and used:
-        yield Problem("files", "files", use, "")
-    elif used:
-        what = f"Members' files use {used} MB. New files are kept only as links."
+        yield Problem("quota", "files", usage, remedy)
+    elif quota and used_megabytes:
+        yield Problem("files", "files", usage, "")
+    elif used_megabytes:
+        what = f"Members' files use {used_megabytes} MB. New files are kept only as links."
         yield Problem("files", "files", what, "To store them, set PLENARY_FILE_QUOTA.")
 
     if quota and is_local_url(settings.url):

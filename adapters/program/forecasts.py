@@ -1,4 +1,4 @@
-"""What `plenary report` prints: coming reminders and erasures, as text or as JSON."""
+"""Formats the output of `plenary report`: upcoming reminders and erasures, as text or as JSON."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from bot.prompts.forecast import ForecastPrompt
 
 
 def describe_prompts(prompts: list[ForecastPrompt]) -> str:
-    """One line per prompt: when, to whom, about what, and which rule of the plan asks."""
+    """Returns one line per reminder, with its time, its reader, its subject and the rule that causes it."""
     return "\n".join(map(_describe_prompt, prompts)) or "No reminders are due in this period."
 
 
@@ -23,11 +23,13 @@ def _describe_prompt(prompt: ForecastPrompt) -> str:
     return (
         f"{local:%a %Y-%m-%d %H:%M} {prompt.member.zone} ({prompt.at:%Y-%m-%d %H:%M} UTC)  "
         f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule}, sent "
-        f"{_describe_time(prompt)}; due {prompt.deadline:%Y-%m-%d %H:%M} UTC and not done yet"
+        f"{_describe_send_time(prompt)}; due {prompt.deadline:%Y-%m-%d %H:%M} UTC and not done yet"
     )
 
 
-def _describe_time(prompt: ForecastPrompt) -> str:
+def _describe_send_time(prompt: ForecastPrompt) -> str:
+    """Returns which of the rule's times this is, such as “at the opening”."""
+    # A time before the deadline is named by its minutes, such as "10080m" for one week.
     minutes = prompt.time_name.removesuffix("m")
     if not minutes.isdecimal():
         return f"at the {prompt.time_name}" if prompt.time_name == "opening" else prompt.time_name
@@ -35,20 +37,20 @@ def _describe_time(prompt: ForecastPrompt) -> str:
 
 
 def describe_erasures(forecast: ErasureForecast) -> str:
-    """One line for each person who will be erased, and one for everything else."""
+    """Returns one line for each person who will be erased, and one for all other data."""
     people = [
         f"{at:%Y-%m-%d %H:%M} UTC  {member.name}: data will be erased" for at, member in forecast.people
     ]
-    entries = ", ".join(f"{count} of {kept.value}" for kept, count in forecast.entries.items() if count)
+    entries = ", ".join(f"{count} of {kind.value}" for kind, count in forecast.entries.items() if count)
     return "\n".join([*people, f"To be erased in this period: {entries or 'nothing'}."])
 
 
-def write_json(prompts: list[ForecastPrompt]) -> str:
-    """One line of JSON per prompt, with the time in UTC and in the reader's zone."""
-    return "\n".join(orjson.dumps(_list_fields(prompt)).decode() for prompt in prompts)
+def format_prompts_as_json(prompts: list[ForecastPrompt]) -> str:
+    """Returns one line of JSON per reminder, with the time in UTC and in the reader's time zone."""
+    return "\n".join(orjson.dumps(_build_json_fields(prompt)).decode() for prompt in prompts)
 
 
-def _list_fields(prompt: ForecastPrompt) -> dict[str, object]:
+def _build_json_fields(prompt: ForecastPrompt) -> dict[str, object]:
     return {
         "at": prompt.at.isoformat(),
         "local": prompt.at.astimezone(ZoneInfo(prompt.member.zone)).isoformat(),
@@ -59,6 +61,6 @@ def _list_fields(prompt: ForecastPrompt) -> dict[str, object]:
         "subject": prompt.subject_id,
         "unit": prompt.data,
         "rule": prompt.rule,
-        "occasion": _describe_time(prompt),
+        "occasion": _describe_send_time(prompt),
         "deadline": prompt.deadline.isoformat(),
     }

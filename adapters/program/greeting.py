@@ -1,10 +1,10 @@
-"""What `plenary serve` says in a terminal: what is connected, and what to do next."""
+"""Greets the operator who runs `plenary serve` in a terminal: what is connected, and what to do next."""
 
 from __future__ import annotations
 
 import logging
 
-from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.chat_platforms import CHAT_PLATFORMS
 from adapters.program.connection_checks import check_connections
 from adapters.program.settings import Settings
 from bot.domain.instants import to_local
@@ -15,35 +15,44 @@ from bot.service.diagnosis.problems import Success
 log = logging.getLogger("plenary")
 
 
-async def greet(store: Store, settings: Settings, listening: str) -> None:
-    """`listening` is the address on which the server takes requests."""
+async def greet_operator(store: Store, settings: Settings, listen_url: str) -> None:
+    """Logs the greeting. `listen_url` is the host and port on which the server accepts requests."""
+    # `names[0][1]` is the community's name in its first language.
     name, meeting = await store.read(lambda tx: (tx.community.names[0][1], tx.meetings.current_or_next()))
-    log.info("Plenary is running for %s, at %s", name, listening)
+    log.info("Plenary is running for %s, at %s", name, listen_url)
     if meeting:
-        begins = to_local(meeting.starts_at, meeting.zone)
-        log.info("The next meeting is on %s.", f"{begins:%A %-d %B %Y at %H:%M}")
+        local_start = to_local(meeting.starts_at, meeting.zone)
+        log.info("The next meeting is on %s.", f"{local_start:%A %-d %B %Y at %H:%M}")
     for finding in await check_connections(settings):
         if isinstance(finding, Success):
             log.info("✓ %s", finding.what)
         else:
             log.info("✗ %s %s", finding.what, finding.remedy)
-    chats = {chat.platform.value.capitalize(): bool(settings.connections(chat)) for chat in PLATFORMS}
-    if unused := [
-        way for way, is_set in {**chats, "email": bool(settings.mail_server)}.items() if not is_set
+    is_set_by_chat = {
+        chat.platform.value.capitalize(): bool(settings.connections(chat)) for chat in CHAT_PLATFORMS
+    }
+    if unused_platforms := [
+        platform
+        for platform, is_set in {**is_set_by_chat, "email": bool(settings.mail_server)}.items()
+        if not is_set
     ]:
-        log.info("Not set up: %s.", ", ".join(unused))
-    used = [chat for chat, is_set in chats.items() if is_set]
-    log.info("%s", await store.read(lambda tx: _say_next_step(tx, used, settings.url or listening)))
+        log.info("Not set up: %s.", ", ".join(unused_platforms))
+    used_chats = [chat for chat, is_set in is_set_by_chat.items() if is_set]
+    log.info(
+        "%s", await store.read(lambda tx: _describe_next_step(tx, used_chats, settings.url or listen_url))
+    )
     log.info("Keep this window open. Stop Plenary with Ctrl+C.")
 
 
-def _say_next_step(tx: Transaction, chats: list[str], url: str) -> str:
-    where = " or ".join(chats)
+def _describe_next_step(tx: Transaction, chats: list[str], url: str) -> str:
+    """Returns what the operator should do next. `chats` has the names of the configured chat platforms."""
+    chat_names = " or ".join(chats)
+    # The community has started once a secretary has an account in a chat.
     if chats and has_secretary_in_chat(tx):
-        return f"Next: send “help” to Plenary in {where}."
+        return f"Next: send “help” to Plenary in {chat_names}."
     if chats:
         return (
-            f"Next: the secretary types the line with the setup code in {where}. "
+            f"Next: the secretary types the line with the setup code in {chat_names}. "
             "If you do not have a code, stop Plenary and run “plenary start-code”."
         )
     if tx.people.list_with_role("secretary"):

@@ -1,6 +1,6 @@
-"""The check of `plenary doctor` for libraries that Plenary imports only when it first needs them.
+"""Checks for `plenary doctor` that the libraries work which Plenary imports only on first use.
 
-A broken one does not stop the start, so a member would be the first to notice it.
+Plenary starts even if one of them is broken, so a member would otherwise be the first to notice.
 """
 
 # ruff: noqa: PLC0415 - each import is part of its probe
@@ -23,9 +23,9 @@ from bot.service.diagnosis.problems import Problem
 from bot.views import Card, Text
 from store.engine.probes import load_postgres_driver, run_first_migration, switch_greenlet
 
-_URL = "https://example.org/guide"
-_TIME = datetime(2027, 1, 1, tzinfo=UTC)
-_PIXEL = b64decode(
+_SAMPLE_URL = "https://example.org/guide"
+_SAMPLE_TIME = datetime(2027, 1, 1, tzinfo=UTC)
+_ONE_PIXEL_PNG = b64decode(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=="
 )
 
@@ -33,9 +33,11 @@ _PIXEL = b64decode(
 @dataclass(frozen=True, slots=True)
 class Library:
     name: str
-    """as pip knows it"""
+    """The name under which pip installs it."""
     needed_for: str
+    """Completes the sentence “Plenary needs it for …”."""
     probe: Callable[[], object]
+    """Uses the library once, and raises an exception if it is broken."""
 
 
 def check_libraries() -> Problem | None:
@@ -55,21 +57,21 @@ def check_libraries() -> Problem | None:
     return None
 
 
-def _write_document(ending: str) -> None:
+def _write_document(extension: str) -> None:
     card = Card("Minutes", (Text(("We met.",), "en"),), "en")
-    write_document(Document(card, "UTC", _TIME, author="Plenary", footer="Plenary"), ending)
+    write_document(Document(card, "UTC", _SAMPLE_TIME, author="Plenary", footer="Plenary"), extension)
 
 
 def _write_calendar() -> None:
     from adapters.calendar_files import write_calendar
 
-    write_calendar("Meetings", [Event("1", 0, _TIME, "Meeting", _TIME)])
+    write_calendar("Meetings", [Event("1", 0, _SAMPLE_TIME, "Meeting", _SAMPLE_TIME)])
 
 
 def _shrink_picture() -> None:
     from adapters.uploads.pictures import rewrite_picture
 
-    rewrite_picture(BytesIO(_PIXEL), PNG)
+    rewrite_picture(BytesIO(_ONE_PIXEL_PNG), PNG)
 
 
 def _parse_activity() -> None:
@@ -85,13 +87,13 @@ def _complete_line() -> None:
 
 
 LAZY_LIBRARIES = (
-    Library("linkify-it-py", "texts with links or emphasis", lambda: list(split_at_urls(_URL))),
-    Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_URL}")),
+    Library("linkify-it-py", "texts with links or emphasis", lambda: list(split_at_urls(_SAMPLE_URL))),
+    Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_SAMPLE_URL}")),
     Library("typst", "PDF files", partial(_write_document, "pdf")),
     Library("python-docx", "Word files", partial(_write_document, "docx")),
     Library("xlsxwriter", "Excel files", partial(write_xlsx, ("name",), ())),
     Library("icalendar", "calendar files", _write_calendar),
-    Library("segno", "the QR code on the room display", partial(render_qr_code, _URL)),
+    Library("segno", "the QR code on the room display", partial(render_qr_code, _SAMPLE_URL)),
     Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
     Library("prompt_toolkit", "plenary chat", _complete_line),

@@ -1,4 +1,4 @@
-"""Writes the log as lines of JSON, or as plain lines for a terminal, without secrets."""
+"""Sets up logging: JSON lines, or plain lines for a terminal. Secrets are redacted in both."""
 
 from __future__ import annotations
 
@@ -9,20 +9,21 @@ import sys
 from datetime import UTC, datetime
 from typing import TextIO
 
-FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
+EXTRA_FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
+"""The keys of a log call's `extra` that are written. All others are dropped."""
 _SECRET = re.compile(
     r"xox[a-z]-[\w-]+|xapp-[\w-]+|Bearer\s+\S+|eyJ[\w-]+\.[\w-]+\.[\w-]*"
     r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+"
     r"|(?<=/pictures/)[0-9a-f]{16,}",
     re.IGNORECASE,
 )
-"""Tokens of the platforms, passwords in addresses, forms and connection strings, and secrets of pictures."""
-_CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
-"""With these characters, somebody's text could imitate a line or control the terminal."""
+"""Matches the platforms' tokens, passwords in URLs, forms and connection strings, and pictures' secrets."""
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x1f\x7f-\x9f]")
+"""With these characters, a member's text could imitate a log line or control the terminal."""
 
 
-class JsonLines(logging.Formatter):
-    """Formats each log record as a JSON object on one line. Only the fields in `FIELDS` are added."""
+class JsonFormatter(logging.Formatter):
+    """Formats each log record as a JSON object on one line."""
 
     def format(self, record: logging.LogRecord) -> str:
         """Formats a record. JSON escapes line breaks, so that no message can imitate another record."""
@@ -31,29 +32,31 @@ class JsonLines(logging.Formatter):
             "level": record.levelname.lower(),
             "logger": record.name,
             "message": record.getMessage(),
-            **{name: getattr(record, name) for name in FIELDS if hasattr(record, name)},
+            **{name: getattr(record, name) for name in EXTRA_FIELDS if hasattr(record, name)},
         }
         if record.exc_info:
             line["traceback"] = self.formatException(record.exc_info)
         return _SECRET.sub("[redacted]", json.dumps(line, default=str))
 
 
-class PlainLines(logging.Formatter):
-    """Formats each log record for a person. Warnings and errors have their level and local time."""
+class PlainFormatter(logging.Formatter):
+    """Formats each log record for a terminal. Warnings and errors begin with their local time and level."""
 
     def format(self, record: logging.LogRecord) -> str:
         line = record.getMessage()
         if record.levelno >= logging.WARNING:
             line = f"{self.formatTime(record, '%H:%M:%S')} {record.levelname.capitalize()}: {line}"
-        line += "".join(f" ({name}: {getattr(record, name)})" for name in FIELDS if hasattr(record, name))
+        line += "".join(
+            f" ({name}: {getattr(record, name)})" for name in EXTRA_FIELDS if hasattr(record, name)
+        )
         lines = [line, *(self.formatException(record.exc_info).splitlines() if record.exc_info else ())]
-        return _SECRET.sub("[redacted]", "\n".join(_CONTROL.sub(" ", line) for line in lines))
+        return _SECRET.sub("[redacted]", "\n".join(_CONTROL_CHARACTER.sub(" ", line) for line in lines))
 
 
-class DiskTrouble(logging.Filter):
-    """Replaces the failures that a full disk causes every second by one line per minute.
+class DiskErrorFilter(logging.Filter):
+    """Reduces the errors that a full disk causes every second to one short line per minute.
 
-    Each failed request keeps a line, because its sender may quote the reference.
+    Each failed request still gets a line, because its sender sees a reference to the log and may quote it.
     """
 
     def __init__(self) -> None:
@@ -62,9 +65,10 @@ class DiskTrouble(logging.Filter):
 
     def filter(self, record: logging.LogRecord) -> bool:
         is_quiet = record.created < self._quiet_until
+        # The error may be the logged exception, or an argument of the message.
         values = (*(record.exc_info or ()), *(record.args or ()))
         cause = next(filter(None, map(_find_disk_error, values)), None)
-        if cause is None:  # SQLite connects again after each failure, and logs that
+        if cause is None:  # SQLite reconnects after each failure and logs that, so drop those lines too
             return not (is_quiet and (record.name, record.levelno) == ("store.engine.sqlite", logging.INFO))
         if not hasattr(record, "reference"):
             if is_quiet:
@@ -76,9 +80,10 @@ class DiskTrouble(logging.Filter):
 
 
 def _find_disk_error(error: object) -> BaseException | None:
-    """The cause of an error, if SQLite or PostgreSQL blames the disk."""
+    """Returns the error or one of its causes if SQLite or PostgreSQL blames the disk, and otherwise None."""
     while isinstance(error, BaseException):
         code = getattr(error, "sqlite_errorname", "")
+        # 53100 is PostgreSQL's `disk_full`.
         if code.startswith(("SQLITE_FULL", "SQLITE_IOERR")) or getattr(error, "sqlstate", "") == "53100":
             return error
         error = error.__cause__
@@ -88,13 +93,17 @@ def _find_disk_error(error: object) -> BaseException | None:
 def configure_logging(
     level: int = logging.INFO, *, is_plain: bool = False, stream: TextIO | None = None
 ) -> None:
-    """Logs to `stream` or standard output. Plain lines are only warnings, errors and the program's own."""
+    """Sends the log to `stream`, or by default to standard output.
+
+    With `is_plain` it is formatted for a terminal, and has only warnings, errors and the lines of the logger
+    "plenary".
+    """
     handler = logging.StreamHandler(stream or sys.stdout)
-    handler.setFormatter(PlainLines() if is_plain else JsonLines())
+    handler.setFormatter(PlainFormatter() if is_plain else JsonFormatter())
     if is_plain:
         handler.addFilter(lambda record: record.levelno >= logging.WARNING or record.name == "plenary")
-    handler.addFilter(DiskTrouble())
+    handler.addFilter(DiskErrorFilter())
     logging.basicConfig(level=level, handlers=[handler], force=True)
     # At level INFO these libraries log the content of requests.
-    for noisy in ("slack_bolt", "slack_sdk", "aiohttp", "uvicorn.access", "msal", "msrest", "alembic"):
-        logging.getLogger(noisy).setLevel(logging.ERROR)
+    for library in ("slack_bolt", "slack_sdk", "aiohttp", "uvicorn.access", "msal", "msrest", "alembic"):
+        logging.getLogger(library).setLevel(logging.ERROR)

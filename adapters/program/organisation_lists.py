@@ -1,4 +1,9 @@
-"""The options of `plenary organisations load`, and what it prints."""
+"""Interprets the options of `plenary organisations load`, and describes the result of the import.
+
+The importer guesses what the columns, lines and words of a spreadsheet mean. Options of the form WORD=MEANING
+override its guesses: `--role Chair=lead` says that “Chair” means the role of lead. This module checks these
+options, and passes them to the importer as choices, which are (name, value) pairs.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from adapters.file_problems import suggest_word, to_file_problem
-from adapters.program.counts import write_count
+from adapters.program.counts import format_count
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_choices import (
     ALL_NEW_CHOICE,
@@ -29,14 +34,14 @@ from bot.people.list_planning import plan_import
 from bot.people.organisation_import import list_role_names, parse_import_list
 from bot.ports import Transaction
 
-_MOST_NAMES = 20
-_ANSWER_THEM = (
+_MAX_NAMES_SHOWN = 20
+_SIMILAR_NAMES_REMEDY = (
     'Nothing was changed. Use --same "NAME=OTHER" for names that are the same, and --all-new for the rest.'
 )
 
 
 class OptionsRefused(Exception):
-    """An option does not fit the list, or one is missing. It has one line for each."""
+    """An option does not fit the list, or one is missing. The message has one line per problem."""
 
     def __init__(self, lines: Sequence[str]) -> None:
         super().__init__("\n".join(lines))
@@ -44,184 +49,227 @@ class OptionsRefused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class ListOptions:
-    """How a list is meant. Each text has the form WORD=MEANING."""
+    """The options of the command. Each text in them has the form WORD=MEANING."""
 
     columns: Sequence[str] = ()
     classes: Sequence[str] = ()
     roles: Sequence[str] = ()
     same: Sequence[str] = ()
+    """`--same NAME=OTHER`: a name in the list means an existing name."""
     are_all_new: bool = False
+    """Whether all other names that are similar to an existing one count as new."""
     skips_problems: bool = False
     is_dry_run: bool = False
     lines: Sequence[str] = ()
+    """`--line NUMBER=READING`: whether to import a line, read it as headings or leave it out."""
     has_terminal: bool = False
+    """Whether a person runs the command in a terminal, as opposed to a script."""
     joins_sheets: bool = False
+    """Whether to read the other sheets with the same headings too."""
 
     @property
-    def stops_at_similar(self) -> bool:
-        """A script that says nothing about its list relies on every new name being loaded."""
+    def stops_at_similar_names(self) -> bool:
+        """Whether a name that is similar to an existing one stops the import until an option explains it.
+
+        That is so in a terminal, and with any option other than `--dry-run`. A script that passes no options
+        relies on every new name being imported.
+        """
         return replace(self, is_dry_run=False) != ListOptions()
 
 
 @dataclass(frozen=True, slots=True)
-class _Answer:
-    """One option that says what a word means."""
+class _Override:
+    """One WORD=MEANING option, such as `--role Chair=lead`."""
 
-    subject: str
+    option: str
+    """The option's name without the dashes, such as "role"."""
     word: str
     meaning: str
 
     @property
-    def choice(self) -> str:
-        return build_choice_name(self.subject, self.word)
+    def choice_name(self) -> str:
+        """The name under which the importer looks up this override."""
+        return build_choice_name(self.option, self.word)
 
-    def refuse(self, why: str) -> OptionsRefused:
-        return OptionsRefused([f"--{self.subject} {quote_text(self.word)}: {why}"])
+    def build_error(self, reason: str) -> OptionsRefused:
+        return OptionsRefused([f"--{self.option} {quote_text(self.word)}: {reason}"])
 
 
-def plan_list(tx: Transaction, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
-    """Reads a list and plans its loading. Raises ListRefused or OptionsRefused."""
-    answers = [_check_meaning(tx, answer) for answer in _split_options(options)]
+def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[ParsedList, ImportPlan]:
+    """Parses a list, and returns it with the plan of what importing it would change.
+
+    Raises `ListRefused` or `OptionsRefused`.
+    """
+    overrides = [_normalise_meaning(tx, override) for override in _parse_overrides(options)]
     flags = ((ALL_NEW_CHOICE, options.are_all_new), (SKIP_PROBLEMS_CHOICE, options.skips_problems))
-    chosen: Choices = (
-        *((a.choice, a.meaning) for a in answers),
-        *((name, "yes") for name, on in flags if on),
+    choices: Choices = (
+        *((a.choice_name, a.meaning) for a in overrides),
+        *((name, "yes") for name, is_set in flags if is_set),
     )
     try:
-        listed = parse_import_list(tx, text, load_localizers(), chosen, infers_names=True)
-    except ListUnclear as unclear:
-        _check_columns(answers, unclear.columns)
+        parsed_list = parse_import_list(tx, text, load_localizers(), choices, infers_names=True)
+    except ListUnclear as error:
+        _check_columns(overrides, error.columns)
         raise
-    _check_columns(answers, listed.columns)
-    _check_lines(answers, listed)
-    plan = plan_import(tx, listed, chosen)
-    merged = {
-        build_choice_name(SAME_NAME_CHOICE, one.name) for one in plan.similar if one.answer == one.other
+    _check_columns(overrides, parsed_list.columns)
+    _check_lines(overrides, parsed_list)
+    plan = plan_import(tx, parsed_list, choices)
+    # If the name in a `--same` option would still be added as new, the other name was not found.
+    merged_choices = {
+        build_choice_name(SAME_NAME_CHOICE, similar.name)
+        for similar in plan.similar
+        if similar.answer == similar.other
     }
-    known = {build_choice_name(SAME_NAME_CHOICE, row.name) for row in plan.new_organisations} | {
+    new_name_choices = {build_choice_name(SAME_NAME_CHOICE, row.name) for row in plan.new_organisations} | {
         build_choice_name(SAME_NAME_CHOICE, name)
         for name in (*plan.new_groups, *(entry.name for entry in plan.new_people))
     }
-    for answer in answers:
-        if answer.choice in known - merged:
-            raise answer.refuse(f"{quote_text(answer.meaning)} was not found")
-    if plan.open_questions and options.stops_at_similar:
-        raise OptionsRefused([*_list_similar(plan), _ANSWER_THEM])
-    return listed, plan
+    for override in overrides:
+        if override.choice_name in new_name_choices - merged_choices:
+            raise override.build_error(f"{quote_text(override.meaning)} was not found")
+    if plan.open_questions and options.stops_at_similar_names:
+        raise OptionsRefused([*_describe_similar_names(plan), _SIMILAR_NAMES_REMEDY])
+    return parsed_list, plan
 
 
-def _list_similar(plan: ImportPlan) -> list[str]:
-    return [f"{quote_text(one.name)} is similar to {quote_text(one.other)}." for one in plan.open_questions]
+def _describe_similar_names(plan: ImportPlan) -> list[str]:
+    """Returns a sentence for each similar name that no option has explained."""
+    return [
+        f"{quote_text(similar.name)} is similar to {quote_text(similar.other)}."
+        for similar in plan.open_questions
+    ]
 
 
 def list_warnings(plan: ImportPlan) -> list[str]:
-    return [f"Warning: {similar} It is treated as new." for similar in _list_similar(plan)]
+    return [f"Warning: {sentence} It is treated as new." for sentence in _describe_similar_names(plan)]
 
 
-def _split_options(options: ListOptions) -> Iterator[_Answer]:
-    given = {
+def _parse_overrides(options: ListOptions) -> Iterator[_Override]:
+    texts_by_option = {
         COLUMN_CHOICE: options.columns,
         "class": options.classes,
         "role": options.roles,
         SAME_NAME_CHOICE: options.same,
         LINE_CHOICE: options.lines,
     }
-    for subject, texts in given.items():
+    for option, texts in texts_by_option.items():
         for text in texts:
             word, equals, meaning = (part.strip() for part in text.rpartition("="))
             if not (equals and meaning):
-                raise _Answer(subject, text, "").refuse("use the format WORD=MEANING")
-            yield _Answer(subject, word, meaning)
+                raise _Override(option, text, "").build_error("use the format WORD=MEANING")
+            yield _Override(option, word, meaning)
 
 
-def _check_meaning(tx: Transaction, answer: _Answer) -> _Answer:
-    """The answer with the meaning as it is stored. Refuses an unknown one."""
+def _normalise_meaning(tx: Transaction, override: _Override) -> _Override:
+    """Returns the override with its meaning spelled as the importer expects. Refuses an unknown meaning."""
     community = tx.community
-    meaning = fold_text(answer.meaning)
-    if answer.subject == COLUMN_CHOICE:
+    meaning = fold_text(override.meaning)
+    if override.option == COLUMN_CHOICE:
         meanings = list_meanings(is_of_people=community.is_club)
-        known = {_name_meaning(one): one for one in (*meanings, LEFT_OUT)}
-    elif answer.subject == "class":
-        known = {kind.slug: kind.slug for kind in community.kinds}
+        stored_meanings = {
+            _format_column_meaning(column_meaning): column_meaning for column_meaning in (*meanings, LEFT_OUT)
+        }
+    elif override.option == "class":
+        stored_meanings = {kind.slug: kind.slug for kind in community.kinds}
         meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning
-    elif answer.subject == "role":
+    elif override.option == "role":
         roles = list_role_names([load_localizers()("en")], is_of_people=community.is_club)
-        known = {role: role for _, role in roles} | {"member": "representative"}
-    elif answer.subject == LINE_CHOICE:
-        known = {reading: reading for reading in (READ_AS_ENTRY, READ_AS_HEADINGS, LEFT_OUT)}
+        stored_meanings = {role: role for _, role in roles} | {"member": "representative"}
+    elif override.option == LINE_CHOICE:
+        stored_meanings = {reading: reading for reading in (READ_AS_ENTRY, READ_AS_HEADINGS, LEFT_OUT)}
     else:
-        return answer
-    if meaning not in known:
-        raise answer.refuse(f"{quote_text(answer.meaning)} is unknown; {suggest_word(meaning, known)}")
-    return _Answer(answer.subject, answer.word, known[meaning])
+        return override
+    if meaning not in stored_meanings:
+        raise override.build_error(
+            f"{quote_text(override.meaning)} is unknown; {suggest_word(meaning, stored_meanings)}"
+        )
+    return _Override(override.option, override.word, stored_meanings[meaning])
 
 
-def _check_lines(answers: Sequence[_Answer], listed: ParsedList) -> None:
-    answered = {str(doubt.row[0]) for doubt in listed.doubts}
-    for answer in answers:
-        if answer.subject == LINE_CHOICE and answer.word not in answered:
-            raise answer.refuse("use a line number from the table")
+def _check_lines(overrides: Sequence[_Override], parsed_list: ParsedList) -> None:
+    """Refuses a `--line` option unless the importer is in doubt about that line."""
+    # A row is a pair of its line number and its cells.
+    doubtful_lines = {str(doubt.row[0]) for doubt in parsed_list.doubts}
+    for override in overrides:
+        if override.option == LINE_CHOICE and override.word not in doubtful_lines:
+            raise override.build_error("use a line number from the table")
 
 
-def _name_meaning(meaning: str) -> str:
+def _format_column_meaning(meaning: str) -> str:
+    """Returns a column's meaning as the operator types it. The importer calls an organisation "name"."""
     return "organisation" if meaning == "name" else meaning
 
 
-def _check_columns(answers: Sequence[_Answer], columns: Sequence[Column]) -> None:
+def _check_columns(overrides: Sequence[_Override], columns: Sequence[Column]) -> None:
+    """Refuses a `--column` option for a column that the list does not have."""
     choices = {choice for column in columns for choice in column.list_choice_names()}
-    for answer in answers:
-        if answer.subject == COLUMN_CHOICE and answer.choice not in choices:
-            remedy = suggest_word(answer.word, (column.label for column in columns))
-            raise answer.refuse(f"the list has no such column; {remedy}")
+    for override in overrides:
+        if override.option == COLUMN_CHOICE and override.choice_name not in choices:
+            remedy = suggest_word(override.word, (column.label for column in columns))
+            raise override.build_error(f"the list has no such column; {remedy}")
 
 
-def suggest_options(unclear: ListUnclear) -> str:
-    """The options that may solve the problems of a list."""
-    wrong = {problem.column for problem in unclear.problems}
-    options = [f'--{subject} "WORD={subject.upper()}"' for subject in ("class", "role") if subject in wrong]
-    meaning = "person" if unclear.lacks_names else "MEANING"
-    options += [f'--column "HEADING={meaning}"', *(["--skip-problems"] if unclear.can_skip else ())]
-    headings = ", ".join(quote_text(column.label) for column in unclear.columns)
+def suggest_options(error: ListUnclear) -> str:
+    """Returns a hint that names the options which may solve the list's problems."""
+    faulty_columns = {problem.column for problem in error.problems}
+    options = [
+        f'--{subject} "WORD={subject.upper()}"' for subject in ("class", "role") if subject in faulty_columns
+    ]
+    meaning = "person" if error.lacks_names else "MEANING"
+    options += [f'--column "HEADING={meaning}"', *(["--skip-problems"] if error.can_skip else ())]
+    headings = ", ".join(quote_text(column.label) for column in error.columns)
     return f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
 
 
-def _describe_inferred(columns: Sequence[Column]) -> Iterator[str]:
+def _describe_inferred_columns(columns: Sequence[Column]) -> Iterator[str]:
+    """Yields which columns the importer has guessed to contain names or email addresses."""
     for content, meanings in (("names", NAME_PARTS), ("email addresses", ("mail",))):
-        labels = [quote_text(one.label) for one in columns if one.is_inferred and one.meaning in meanings]
+        labels = [
+            quote_text(column.label)
+            for column in columns
+            if column.is_inferred and column.meaning in meanings
+        ]
         if labels:
             noun = "column" if len(labels) == 1 else "columns"
             yield f"The {content} were taken from the {noun} {' and '.join(labels)}."
 
 
-def describe_plan(file: str, listed: ParsedList, plan: ImportPlan, *, is_done: bool) -> Iterator[str]:
+def describe_plan(
+    file_name: str, parsed_list: ParsedList, plan: ImportPlan, *, is_done: bool
+) -> Iterator[str]:
+    """Yields the lines that summarise an import. `is_done` is False for a dry run."""
     verb = "Added" if is_done else "Would add"
-    if listed.rows or not listed.has_people:
-        added = write_count(len(plan.new_organisations), "organisation", "organisations")
-        known = write_count(
+    if parsed_list.rows or not parsed_list.has_people:
+        added = format_count(len(plan.new_organisations), "organisation", "organisations")
+        known = format_count(
             plan.known_count,
             "was already on the list and is unchanged",
             "were already on the list and are unchanged",
         )
         yield f"{verb} {added}; {known}."
-    if listed.has_people:
-        new = len(plan.new_people)
-        known = write_count(len(plan.people) - new, "was", "were")
-        yield f"{verb} {write_count(new, 'person', 'people')}; {known} already known."
-        groups = write_count(len(plan.new_groups), "group", "groups")
-        yield f"{verb} {groups} and {write_count(plan.count_memberships(), 'role', 'roles')} in groups."
+    if parsed_list.has_people:
+        new_count = len(plan.new_people)
+        known = format_count(len(plan.people) - new_count, "was", "were")
+        yield f"{verb} {format_count(new_count, 'person', 'people')}; {known} already known."
+        groups = format_count(len(plan.new_groups), "group", "groups")
+        yield f"{verb} {groups} and {format_count(plan.count_memberships(), 'role', 'roles')} in groups."
     for label, names in (
         ("New groups", list(plan.new_groups)),
         ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),
         ("Skipped, because their membership has ended", plan.ended),
         ("No delegate is listed for", plan.without_delegate),
     ):
-        more = f" and {len(names) - _MOST_NAMES} more" if len(names) > _MOST_NAMES else ""
+        more = f" and {len(names) - _MAX_NAMES_SHOWN} more" if len(names) > _MAX_NAMES_SHOWN else ""
         if names:
-            yield f"{label}: {', '.join(map(quote_text, names[:_MOST_NAMES]))}{more}."
-    if not any(column.heading for column in listed.columns):
-        read = (f"{one.number}={_name_meaning(one.meaning)}" for one in listed.columns if one.meaning)
-        yield f"The list has no headings. Its columns are read as {', '.join(read)}."
-    yield from _describe_inferred(listed.columns)
-    if listed.ignored_columns:
-        yield f"Ignored columns: {', '.join(map(quote_text, listed.ignored_columns))}."
-    yield from (str(to_file_problem(file, note)) for note in plan.notes.collect())
+            yield f"{label}: {', '.join(map(quote_text, names[:_MAX_NAMES_SHOWN]))}{more}."
+    if not any(column.heading for column in parsed_list.columns):
+        readings = (
+            f"{list_column.number}={_format_column_meaning(list_column.meaning)}"
+            for list_column in parsed_list.columns
+            if list_column.meaning
+        )
+        yield f"The list has no headings. Its columns are read as {', '.join(readings)}."
+    yield from _describe_inferred_columns(parsed_list.columns)
+    if parsed_list.ignored_columns:
+        yield f"Ignored columns: {', '.join(map(quote_text, parsed_list.ignored_columns))}."
+    yield from (str(to_file_problem(file_name, note)) for note in plan.notes.collect())

@@ -22,37 +22,37 @@ logging.getLogger("apscheduler").setLevel(logging.ERROR)  # it warns whenever a 
 
 Step = Callable[[], Awaitable[None]]
 
-REST = 0.3
-"""Debounce for `Job.wake`, in seconds since the last run. Hundreds of ballots a second may wake a job."""
-GUARD_SECONDS = 1.0
+WAKE_DEBOUNCE_SECONDS = 0.3
+"""Seconds after a run before `Job.wake` starts the next. Hundreds of ballots a second may wake a job."""
+WATCHDOG_SECONDS = 1.0
 """Seconds between two checks whether the system clock was set back."""
-JUMP = 3600.0
+MIN_JUMP_SECONDS = 3600.0
 """A change of the clock by more than this many seconds counts as a jump. NTP corrects far less."""
-DOUBT = 600.0
+JUMP_DISTRUST_SECONDS = 600.0
 """Seconds to wait after a jump ahead before we trust the new time."""
 
 
 class Scheduler:
-    """Runs jobs from `start` to `stop`. A missed run does no harm, because the next one finds its work."""
+    """Runs jobs from `start` to `stop`. A missed run does no harm, because the next one does its work."""
 
     def __init__(self) -> None:
         self._scheduler = AsyncIOScheduler(timezone=UTC, job_defaults={"misfire_grace_time": None})
-        self._jumps = Jumps()
+        self._jump_detector = ClockJumpDetector()
         self._jobs: list[Job] = []
         self._watchdog: asyncio.Task[None] | None = None
 
-    def repeat(self, step: Step, seconds: float = 1.0, *, is_final: bool = False) -> Job:
+    def repeat(self, step: Step, seconds: float = 1.0, *, is_irreversible: bool = False) -> Job:
         """Runs `step` at the start and then every `seconds`, never twice at once.
 
-        Set `is_final` if the step does something irreversible, such as closing a vote. It is then skipped
-        for some minutes after the clock has jumped ahead, in case the new time is wrong.
+        Set `is_irreversible` if the step does something like closing a vote. It is then skipped for some
+        minutes after the clock has jumped ahead, in case the new time is wrong.
         """
 
         async def step_if_clock_is_trusted() -> None:
-            if not self._jumps.is_doubtful():
+            if not self._jump_detector.has_jumped_recently():
                 await step()
 
-        job = Job(self._scheduler, step_if_clock_is_trusted if is_final else step, seconds)
+        job = Job(self._scheduler, step_if_clock_is_trusted if is_irreversible else step, seconds)
         self._jobs.append(job)
         return job
 
@@ -72,7 +72,7 @@ class Scheduler:
     async def _watch_clock(self) -> None:
         """Restarts the jobs if the clock is set back. APScheduler would wait until the old time returns."""
         while True:
-            await asyncio.sleep(GUARD_SECONDS)
+            await asyncio.sleep(WATCHDOG_SECONDS)
             for job in self._jobs:
                 if job.is_stranded:
                     job.run_in(0)
@@ -84,7 +84,7 @@ class Job:
     def __init__(self, scheduler: AsyncIOScheduler, step: Step, seconds: float) -> None:
         self._step = step
         self._seconds = seconds
-        self._running = asyncio.Lock()
+        self._run_lock = asyncio.Lock()
         self._is_woken = False
         self._is_stopped = False
         self._earliest_wake = 0.0
@@ -94,12 +94,12 @@ class Job:
     @property
     def is_stranded(self) -> bool:
         """Whether the next run is more than one interval away, which means that the clock was set back."""
-        latest = datetime.now(UTC) + timedelta(seconds=self._seconds + REST)
+        latest = datetime.now(UTC) + timedelta(seconds=self._seconds + WAKE_DEBOUNCE_SECONDS)
         return bool(self._job.next_run_time > latest)
 
     def wake(self) -> None:
         """Runs the step early. Does nothing if it is already running or about to run."""
-        if self._is_woken or self._is_stopped or self._running.locked():
+        if self._is_woken or self._is_stopped or self._run_lock.locked():
             return
         self._is_woken = True
         delay = max(0, self._earliest_wake - time.monotonic())
@@ -109,58 +109,61 @@ class Job:
         self._job = self._job.modify(next_run_time=datetime.now(UTC) + timedelta(seconds=seconds))
 
     async def stop(self) -> None:
-        async with self._running:
+        async with self._run_lock:
             self._is_stopped = True
 
     async def _run(self) -> None:
-        async with self._running:
+        async with self._run_lock:
             try:
                 if not self._is_stopped:
                     await self._step()
             except Exception as error:  # noqa: BLE001 - the next run may succeed
                 log_failure(log, "a repeated step failed", error, step=repr(self._step))
         self._is_woken = False
-        self._earliest_wake = time.monotonic() + REST
+        self._earliest_wake = time.monotonic() + WAKE_DEBOUNCE_SECONDS
 
 
 class _IntervalFromNow(IntervalTrigger):  # type: ignore[misc]
-    """Counts from now. Otherwise APScheduler lists every missed second after the clock has jumped ahead."""
+    """A trigger that counts its interval from the present, and not from the previous run.
+
+    Otherwise APScheduler would list every missed second after the clock has jumped ahead.
+    """
 
     def get_next_fire_time(self, _: datetime | None, now: datetime) -> datetime:
         return now + timedelta(seconds=self.interval_length)
 
 
-class Jumps:
+class ClockJumpDetector:
     """Detects that the system clock has jumped ahead, by comparing it with a monotonic clock.
 
     A paused virtual machine looks the same. Its irreversible work is then some minutes late.
     """
 
     def __init__(self) -> None:
-        self._trusted_difference = _read_difference()
+        self._trusted_offset = _read_clock_offset()
         self._jumped_at: float | None = None
 
-    def is_doubtful(self) -> bool:
+    def has_jumped_recently(self) -> bool:
         """Whether the clock has jumped ahead so recently that somebody may still correct it."""
-        difference = _read_difference()
-        jump = difference - self._trusted_difference
-        if jump > JUMP:
+        offset = _read_clock_offset()
+        jump = offset - self._trusted_offset
+        if jump > MIN_JUMP_SECONDS:
             now = time.monotonic()
             if self._jumped_at is None:
                 self._jumped_at = now
                 log.error(
                     "the system clock jumped ahead by %.0f s; nothing closes for %.0f s, in case it is wrong",
                     jump,
-                    DOUBT,
+                    JUMP_DISTRUST_SECONDS,
                 )
-            if now - self._jumped_at < DOUBT:
+            if now - self._jumped_at < JUMP_DISTRUST_SECONDS:
                 return True
-        self._trusted_difference = difference
+        self._trusted_offset = offset
         self._jumped_at = None
         return False
 
 
-def _read_difference() -> float:
-    """Seconds between the system clock and a monotonic clock, which nobody can set."""
+def _read_clock_offset() -> float:
+    """Returns the seconds between the system clock and a monotonic clock, which nobody can set."""
     monotonic_clock = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
     return time.time() - time.clock_gettime(monotonic_clock)

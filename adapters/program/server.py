@@ -1,4 +1,8 @@
-"""The ASGI application in front of all platforms, and the server that runs it."""
+"""Runs the HTTP server (uvicorn), and routes each request to a chat platform or to the web pages.
+
+Under systemd it can also take over listening sockets and report that it is ready, so that a restart refuses
+no connection.
+"""
 
 from __future__ import annotations
 
@@ -20,26 +24,27 @@ from adapters.program.settings import SettingsErrors
 log = logging.getLogger("plenary.server")
 
 T = TypeVar("T")
-GRACE = 10
-"""Seconds that running requests get when the server stops."""
-LINGER = 0.3
+SHUTDOWN_GRACE_SECONDS = 10
+"""Seconds that running requests get to finish when the server stops."""
+SHUTDOWN_LINGER_SECONDS = 0.3
 """Seconds in which new connections may still send a request when the server stops."""
-FIRST_INHERITED = 3
+FIRST_INHERITED_FD = 3
 """The first file descriptor that systemd passes on (sd_listen_fds)."""
 
 
-class Front:
-    """Passes each request to the gate for its path, and everything else to the web.
+class RootApp:
+    """The top-level ASGI application. It answers the health checks, and routes all other requests.
 
-    `unready` returns the reason why this process should not get requests, or an empty text.
+    `gates` has the applications for particular paths, such as Slack's. Every other path goes to `web`.
+    `find_unready_reason` returns why this process should not get requests, or "" if it is ready.
     """
 
     def __init__(
-        self, gates: Mapping[str, AsgiApp], web: AsgiApp, unready: Callable[[], Awaitable[str]]
+        self, gates: Mapping[str, AsgiApp], web: AsgiApp, find_unready_reason: Callable[[], Awaitable[str]]
     ) -> None:
         self._gates = gates
         self._web = web
-        self._unready = unready
+        self._find_unready_reason = find_unready_reason
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -48,80 +53,94 @@ class Front:
         if path == "/healthz":
             await HttpResponse.json({"status": "alive"}).send(send)
         elif path == "/readyz":
-            reason = await self._unready()
+            reason = await self._find_unready_reason()
             await HttpResponse.json({"status": reason or "ready"}, 503 if reason else 200).send(send)
         else:
             await self._gates.get(path, self._web)(scope, receive, send)
 
 
-def run(main: Coroutine[Any, Any, T]) -> T:
+def run_async(main: Coroutine[Any, Any, T]) -> T:
+    """Runs a coroutine to its end, like `asyncio.run`, but on uvloop."""
     with asyncio.Runner(loop_factory=uvloop.new_event_loop) as runner:
         return runner.run(main)
 
 
 class _Server(uvicorn.Server):
-    """Calls `stopping` before it waits for open connections, so that the application can end streams."""
+    """Calls `on_stopping` before it waits for open connections, so that the application can end streams."""
 
-    def __init__(self, config: uvicorn.Config, stopping: Callable[[], None]) -> None:
+    def __init__(self, config: uvicorn.Config, on_stopping: Callable[[], None]) -> None:
         super().__init__(config)
-        self._stopping = stopping
+        self._on_stopping = on_stopping
 
     @contextmanager
     def capture_signals(self) -> Iterator[None]:
-        """Stops at a signal without raising it again, because the store must still be closed.
+        """Stops the server at a signal. Unlike uvicorn, it does not raise the signal again afterwards.
 
-        Until then, a second SIGTERM has no effect, but a second Ctrl+C ends the process.
+        The store must still be closed. During that time a second SIGTERM has no effect, but a second Ctrl+C
+        ends the process.
         """
         loop = asyncio.get_running_loop()
-        for number in (signal.SIGINT, signal.SIGTERM):
-            loop.add_signal_handler(number, self.handle_exit, number, None)
+        for signal_number in (signal.SIGINT, signal.SIGTERM):
+            loop.add_signal_handler(signal_number, self.handle_exit, signal_number, None)
         try:
             yield
         finally:
             loop.remove_signal_handler(signal.SIGINT)
 
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
-        """Accepts no more connections, and gives those just accepted time to send their request.
+        """Stops accepting connections, and gives those just accepted time to send their request.
 
-        Open connections end with their next answer. Closing them at once could cut off a request.
+        Open connections end after their next response. Closing them at once could cut off a request.
         """
-        self._stopping()
+        self._on_stopping()
         self.server_state.default_headers.append((b"connection", b"close"))
-        for listening in self.servers:
-            listening.close()
-        await asyncio.sleep(LINGER)
+        for listener in self.servers:
+            listener.close()
+        await asyncio.sleep(SHUTDOWN_LINGER_SECONDS)
         await super().shutdown(sockets)
 
 
-def count_inherited() -> int:
-    """The number of listening sockets that systemd keeps open while we restart.
+def count_inherited_sockets() -> int:
+    """Returns the number of listening sockets that systemd has passed to this process.
 
-    Clients that connect in the meantime wait in the queue instead of being refused.
+    systemd keeps them open during a restart, so that clients wait in the queue instead of being refused.
     """
     return int(os.getenv("LISTEN_FDS", "0")) if os.getenv("LISTEN_PID") == str(os.getpid()) else 0
 
 
-def tell_ready() -> None:
-    """Tells systemd that we serve (sd_notify), so that it can restart the next replica."""
-    if where := os.getenv("NOTIFY_SOCKET"):
-        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as out:
-            out.sendto(b"READY=1", where.replace("@", "\0", 1) if where[0] == "@" else where)
+def notify_systemd_ready() -> None:
+    """Tells systemd that the server is running (sd_notify), so that it can restart the next replica."""
+    if socket_path := os.getenv("NOTIFY_SOCKET"):
+        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notify_socket:
+            # A leading "@" means an abstract socket, whose real name begins with a null byte.
+            notify_socket.sendto(
+                b"READY=1", socket_path.replace("@", "\0", 1) if socket_path[0] == "@" else socket_path
+            )
 
 
-def require_free(setting: str, host: str, port: int) -> None:
-    """Refuses an address that another program uses, before anything has started."""
+def require_free_port(setting: str, host: str, port: int) -> None:
+    """Raises `SettingsErrors` if the port cannot be used, so that Plenary fails before it starts anything.
+
+    `setting` is the option or variable that the error message names.
+    """
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
     try:
         socket.create_server((host.strip("[]"), port), family=family).close()
     except OSError as error:
-        why = os.strerror(error.errno) if error.errno and error.errno > 0 else str(error)
+        reason = os.strerror(error.errno) if error.errno and error.errno > 0 else str(error)
         raise SettingsErrors(
-            [f"{setting}: cannot listen on {host}:{port} ({why}); stop the other program or change the port"]
+            [
+                (
+                    f"{setting}: cannot listen on {host}:{port} ({reason}); "
+                    "stop the other program or change the port"
+                )
+            ]
         ) from None
 
 
-def describe_address(listening: socket.socket) -> str:
-    name = listening.getsockname()
+def describe_address(listener: socket.socket) -> str:
+    """Returns the URL of a listening socket, or its path if it is a Unix socket."""
+    name = listener.getsockname()
     return name if isinstance(name, str) else f"http://{name[0]}:{name[1]}"
 
 
@@ -129,25 +148,28 @@ async def serve(
     app: AsgiApp,
     host: str,
     port: int,
-    started: Callable[[], Awaitable[None]],
-    stopping: Callable[[], None],
+    on_started: Callable[[], Awaitable[None]],
+    on_stopping: Callable[[], None],
 ) -> None:
-    """Serves until stopped. Calls `started` once it accepts connections, and `stopping` at the end.
+    """Serves until it is stopped by a signal.
 
-    If systemd has passed sockets, it serves on these and ignores `host` and `port`.
+    Calls `on_started` once it accepts connections, and `on_stopping` when the shutdown begins. If systemd has
+    passed sockets, it serves on these and ignores `host` and `port`.
     """
     config = uvicorn.Config(
         app, host, port, http="httptools", loop="none", lifespan="off", log_config=None, access_log=False,
-        server_header=False, timeout_graceful_shutdown=GRACE, timeout_keep_alive=30,
+        server_header=False, timeout_graceful_shutdown=SHUTDOWN_GRACE_SECONDS, timeout_keep_alive=30,
     )  # fmt: skip
-    server = _Server(config, stopping)
-    sockets = [socket.socket(fileno=FIRST_INHERITED + offset) for offset in range(count_inherited())]
-    serving = asyncio.create_task(server.serve(sockets or None))
-    while not server.started and not serving.done():  # noqa: ASYNC110 - uvicorn has no event for it
+    server = _Server(config, on_stopping)
+    sockets = [
+        socket.socket(fileno=FIRST_INHERITED_FD + offset) for offset in range(count_inherited_sockets())
+    ]
+    server_task = asyncio.create_task(server.serve(sockets or None))
+    while not server.started and not server_task.done():  # noqa: ASYNC110 - uvicorn has no event for it
         await asyncio.sleep(0.01)
     if server.started:
-        where = [describe_address(held) for held in sockets] or [f"http://{host}:{port}"]
-        log.info("serving", extra={"address": ", ".join(where)})
-        tell_ready()
-        await started()
-    await serving
+        addresses = [describe_address(listener) for listener in sockets] or [f"http://{host}:{port}"]
+        log.info("serving", extra={"address": ", ".join(addresses)})
+        notify_systemd_ready()
+        await on_started()
+    await server_task

@@ -1,4 +1,10 @@
-"""Settings from the environment and a TOML file. All errors are reported at once."""
+"""Reads the operator's settings from the environment and a file, and reports all errors at once.
+
+The field `smtp_url` is the variable `PLENARY_SMTP_URL`, or the key `smtp_url` at the top of the TOML file.
+Each Slack workspace or Teams bot is a connection with a section of its own, such as `[[slack]]`. Variables
+such as `SLACK_BOT_TOKEN` can describe one more connection per platform. A `tree` is the settings as nested
+dictionaries and lists, in the structure of the file.
+"""
 
 from __future__ import annotations
 
@@ -27,26 +33,35 @@ from adapters.chat.platform import ChatPlatform
 from adapters.files import replace_private_file
 from adapters.mail import MailServer, parse_server
 from adapters.microsoft import ExpiryDate
-from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.chat_platforms import CHAT_PLATFORMS
 from adapters.text_files import decode_text, get_error_line
 from bot.domain.people.people import IdentityKey, Platform
 
 C = TypeVar("C")
 
-_CHATS = {chat.platform.value: chat for chat in PLATFORMS}
-USUAL_FILE = "plenary.toml"
-_DESCRIBING = ("PLENARY_COMMUNITY", "PLENARY_SECRETARIES")
-LAST_PORT = 65535
+_CHATS_BY_SECTION = {chat.platform.value: chat for chat in CHAT_PLATFORMS}
+DEFAULT_SETTINGS_FILE = "plenary.toml"
+_COMMUNITY_VARIABLES = ("PLENARY_COMMUNITY", "PLENARY_SECRETARIES")
+"""If the environment sets one of these, the default settings file is not read."""
+MAX_PORT = 65535
 _HOST = re.compile(r"([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?")
-_VARIABLE = re.compile(r"(?:export\s+)?([A-Z][A-Z0-9_]*)\s*=\s*(.*)")
-_AT_LINE = re.compile(r"at line (\d+)")
-_PAIRS = ('""', "''", "“”", "””", "„“", "‘’")
-_SECRET = re.compile(
+"""A host name, or an IPv6 address in brackets, with an optional port."""
+_VARIABLE_LINE = re.compile(r"(?:export\s+)?([A-Z][A-Z0-9_]*)\s*=\s*(.*)")
+"""A line of an environment file: `NAME=value` or `export NAME=value`."""
+_TOML_ERROR_LINE = re.compile(r"at line (\d+)")
+_QUOTE_PAIRS = ('""', "''", "“”", "””", "„“", "‘’")
+_SECRET_ASSIGNMENT = re.compile(
     r"""(\w*(?:secret(?!ar)|token|password|smtp_url|database_url)\w*\s*=\s*)("[^"]*"|'[^']*'|[^\s,}]+)""",
     re.IGNORECASE,
 )
-_TYPESET = re.compile(r"[“”„\u00a0]|=\s*‘")
-_SECRETARY = re.compile(rf"(?:({'|'.join(_CHATS)}):([^/\s]+)/([^/\s]+)|web:(\S+@\S+))")
+"""Matches `name = value` if the name suggests a secret, which “secretaries” does not.
+
+The first group is everything before the value.
+"""
+_TYPOGRAPHIC_CHARACTER = re.compile(r"[“”„\u00a0]|=\s*‘")
+"""Curly quotation marks and no-break spaces. A single quotation mark counts only after `=`."""
+_SECRETARY_ACCOUNT = re.compile(rf"(?:({'|'.join(_CHATS_BY_SECTION)}):([^/\s]+)/([^/\s]+)|web:(\S+@\S+))")
+"""Matches `PLATFORM:TENANT/USER` (groups 1 to 3) or `web:EMAIL` (group 4)."""
 
 
 class SettingsErrors(Exception):
@@ -58,21 +73,27 @@ class SettingsErrors(Exception):
 
 
 class Settings(BaseModel):
-    """The settings of `plenary`. `read_settings` adds a field for the connections of each chat platform."""
+    """The settings of `plenary`, as docs/settings.md describes them.
+
+    `read_settings` returns a subclass, which also has a field for the connections of each chat platform.
+    """
 
     model_config = ConfigDict(extra="forbid", frozen=True)
 
     data: Path = Path("data")
+    """The folder for the database and the keys, unless other settings put them elsewhere."""
     database_url: str = ""
     community: str = "logistics"
+    """The path of a community file, or the name of a built-in community."""
     secretaries: tuple[str, ...] = ()
     url: str = ""
+    """The public URL that members open, or "" if there is none."""
     board: Literal["off", "members", "public"] = "members"
     metrics: str = "127.0.0.1:9464"
-    """an address, or empty without metrics"""
+    """HOST:PORT at which metrics are served, or "" to turn them off."""
     keys: Path | None = None
     file_quota: int = 0
-    """megabytes for members' files; with 0, new files stay links"""
+    """The megabytes available for members' files. With 0, new files are kept only as links."""
     secret_key: SecretStr = SecretStr("")
     webhook_hosts: tuple[str, ...] = ()
     smtp_url: SecretStr = SecretStr("")
@@ -84,7 +105,7 @@ class Settings(BaseModel):
     def _check_secretaries(cls, values: tuple[str, ...]) -> tuple[str, ...]:
         keys = tuple(f"web:{value}" if "@" in value and ":" not in value else value for value in values)
         for key in keys:
-            if not _SECRETARY.fullmatch(key):
+            if not _SECRETARY_ACCOUNT.fullmatch(key):
                 raise ValueError(f"{key!r} is not an email address, slack:TEAM/USER or teams:TENANT/OBJECTID")
         return keys
 
@@ -100,7 +121,7 @@ class Settings(BaseModel):
     @classmethod
     def _check_metrics(cls, value: str) -> str:
         port = re.fullmatch(r"[^\s/]+:(\d{1,5})", value)
-        if value and not (port and int(port[1]) <= LAST_PORT):
+        if value and not (port and int(port[1]) <= MAX_PORT):
             raise ValueError(
                 "use ADDRESS:PORT, such as 127.0.0.1:9464, or leave it empty to turn metrics off"
             )
@@ -115,29 +136,31 @@ class Settings(BaseModel):
 
     @field_validator("webhook_hosts")
     @classmethod
-    def _check_hosts(cls, values: tuple[str, ...], known: ValidationInfo) -> tuple[str, ...]:
+    def _check_hosts(cls, values: tuple[str, ...], info: ValidationInfo) -> tuple[str, ...]:
         for host in values:
             if not _HOST.fullmatch(host):
                 raise ValueError(
                     f"{host!r} is not a host name; use tools.example.org or tools.example.org:8443"
                 )
-        if values and not known.data.get("secret_key", SecretStr("unknown")).get_secret_value():
+        # A setting that is itself invalid is missing from `info.data`. "unknown" avoids a second error.
+        if values and not info.data.get("secret_key", SecretStr("unknown")).get_secret_value():
             raise ValueError("also needs PLENARY_SECRET_KEY, which encrypts webhook secrets")
         return tuple(host.lower() for host in values)
 
     @field_validator("smtp_url")
     @classmethod
-    def _check_smtp(cls, value: SecretStr, known: ValidationInfo) -> SecretStr:
+    def _check_smtp(cls, value: SecretStr, info: ValidationInfo) -> SecretStr:
         if value.get_secret_value():
+            # The sender is a placeholder. `_check_sender` checks the real one.
             parse_server(value.get_secret_value(), "Plenary <plenary@example.org>")
-            if not known.data.get("url", "unknown"):
+            if not info.data.get("url", "unknown"):
                 raise ValueError("also needs PLENARY_URL, for the links in emails")
         return value
 
     @field_validator("mail_from")
     @classmethod
-    def _check_sender(cls, value: str, known: ValidationInfo) -> str:
-        url = known.data.get("smtp_url")
+    def _check_sender(cls, value: str, info: ValidationInfo) -> str:
+        url = info.data.get("smtp_url")
         if url and url.get_secret_value():
             parse_server(url.get_secret_value(), value)
         return value
@@ -154,11 +177,12 @@ class Settings(BaseModel):
         return value
 
     def connections(self, chat: ChatPlatform[C]) -> tuple[C, ...]:
+        """Returns the credentials of each workspace or bot that is configured for this platform."""
         connections: tuple[C, ...] = getattr(self, chat.platform.value, ())
         return connections
 
-    def address(self) -> str:
-        """The address that members use; raises SettingsErrors if it is not set."""
+    def require_url(self) -> str:
+        """Returns the public URL. Raises `SettingsErrors` if it is not set."""
         if not self.url:
             raise SettingsErrors(["PLENARY_URL: is missing; the platforms need to know the URL"])
         return self.url
@@ -180,7 +204,7 @@ class Settings(BaseModel):
 
     @property
     def keys_folder(self) -> Path:
-        """The folder for the keys of sealed votes. The default is in the data folder."""
+        """The folder for the keys of encrypted votes. The default is inside the data folder."""
         return self.keys or self.data / "keys"
 
     @property
@@ -190,68 +214,80 @@ class Settings(BaseModel):
 
     @property
     def stores_files(self) -> bool:
-        """Without a URL, nobody could download them."""
+        """Whether members' files are stored. That needs a URL, from which they can be downloaded."""
         return bool(self.file_quota and self.url)
 
     @property
-    def mails(self) -> bool:
+    def sends_email(self) -> bool:
         return bool(self.smtp_url.get_secret_value())
 
     @property
     def mail_server(self) -> MailServer | None:
-        return parse_server(self.smtp_url.get_secret_value(), self.mail_from) if self.mails else None
+        return parse_server(self.smtp_url.get_secret_value(), self.mail_from) if self.sends_email else None
 
-    def secretary_keys(self) -> tuple[IdentityKey, ...]:
-        """The identities that become secretaries while there is none."""
-        matches = (_SECRETARY.fullmatch(value) for value in self.secretaries)
+    def list_secretary_identities(self) -> tuple[IdentityKey, ...]:
+        """Returns the accounts that become secretaries if there is no secretary yet."""
+        matches = (_SECRETARY_ACCOUNT.fullmatch(value) for value in self.secretaries)
         return tuple(
-            IdentityKey(Platform(m[1]), m[2], m[3]) if m[1] else IdentityKey(Platform.WEB, "web", m[4])
-            for m in matches
-            if m
+            IdentityKey(Platform(match[1]), match[2], match[3])
+            if match[1]
+            else IdentityKey(Platform.WEB, "web", match[4])
+            for match in matches
+            if match
         )
 
 
-_PLAIN = {f"PLENARY_{field.upper()}": field for field in Settings.model_fields}
-_LISTS = {"secretaries", "service_hosts", "webhook_hosts"}
-VARIABLES = (*_PLAIN, "PLENARY_SETTINGS", *(name for chat in PLATFORMS for name in chat.variables))
+_FIELDS_BY_VARIABLE = {f"PLENARY_{field.upper()}": field for field in Settings.model_fields}
+"""The top-level settings, such as {"PLENARY_URL": "url"}."""
+_LIST_FIELDS = {"secretaries", "service_hosts", "webhook_hosts"}
+"""The settings whose list may be written as one text, separated by commas, semicolons or spaces."""
+ENVIRONMENT_VARIABLES = (
+    *_FIELDS_BY_VARIABLE,
+    "PLENARY_SETTINGS",
+    *(name for chat in CHAT_PLATFORMS for name in chat.variables),
+)
 """All variables that Plenary reads. docs/settings.md describes them."""
-_SECTIONS: dict[str, Any] = {name: (chat.connections, ()) for name, chat in _CHATS.items()}
-_TOP = "at the top of the file, above the first section"
-_WHOLE = create_model("Settings", __base__=Settings, **_SECTIONS)
+_SECTION_FIELDS: dict[str, Any] = {name: (chat.connections, ()) for name, chat in _CHATS_BY_SECTION.items()}
+"""The type and the default of each chat platform's field, as `create_model` takes them."""
+_AT_TOP_OF_FILE = "at the top of the file, above the first section"
+_SETTINGS_MODEL = create_model("Settings", __base__=Settings, **_SECTION_FIELDS)
 
 
 def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
-    """Reads the settings; raises SettingsErrors with all errors. The environment overrides the file.
+    """Reads the settings, or raises `SettingsErrors` with all errors. The environment overrides the file.
 
-    By default it reads the program's environment. If that names no file and no community, it also reads
-    `plenary.toml` in the current folder.
+    `environ` defaults to the program's environment. Only in that case, and only if the environment names no
+    settings file, community or secretaries, does it read `plenary.toml` in the current folder.
     """
-    is_described = environ is not None or any(map(os.environ.get, _DESCRIBING))
-    usual = USUAL_FILE if not is_described and os.access(USUAL_FILE, os.F_OK) else ""
+    skips_default_file = environ is not None or any(map(os.environ.get, _COMMUNITY_VARIABLES))
+    default_file = (
+        DEFAULT_SETTINGS_FILE if not skips_default_file and os.access(DEFAULT_SETTINGS_FILE, os.F_OK) else ""
+    )
     # A byte order mark at the start of an environment file ends up in the first variable's name.
-    given = os.environ if environ is None else environ
-    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in given.items()}
-    path = environ.get("PLENARY_SETTINGS") or usual
-    tree, variables = _read_file(path) if path else ({}, {})
-    tree = _drop_empty(tree)
-    environ = {**{name: strip_quotes(value) for name, value in variables.items()}, **environ}
+    raw_environ = os.environ if environ is None else environ
+    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in raw_environ.items()}
+    path = environ.get("PLENARY_SETTINGS") or default_file
+    tree, file_variables = _read_settings_file(path) if path else ({}, {})
+    tree = _clean_values(tree)
+    environ = {**{name: strip_quotes(value) for name, value in file_variables.items()}, **environ}
     problems = [
         f"{name}: there is no such setting"
         for name in environ
-        if name.startswith("PLENARY_") and name not in VARIABLES
+        if name.startswith("PLENARY_") and name not in ENVIRONMENT_VARIABLES
     ]
+    # A variable replaces the file's value, but a connection is added to those in the file.
     for name, value in nest_variables(environ).items():
-        own = tree.get(name, []) if name in _CHATS else []
+        file_connections = tree.get(name, []) if name in _CHATS_BY_SECTION else []
         tree[name] = (
-            [*own, *(connection for connection in value if connection not in own)]
-            if name in _CHATS
+            [*file_connections, *(connection for connection in value if connection not in file_connections)]
+            if name in _CHATS_BY_SECTION
             else value
         )
     try:
-        settings = _WHOLE.model_validate(tree)
+        settings = _SETTINGS_MODEL.model_validate(tree)
     except ValidationError as error:
-        for one in error.errors():
-            problems += _describe_misplaced(one) or [_describe_error(one)]
+        for detail in error.errors():
+            problems += _describe_misplaced(detail) or [_describe_error(detail)]
         raise SettingsErrors(problems) from None
     if problems:
         raise SettingsErrors(problems)
@@ -260,48 +296,62 @@ def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
 
 def nest_variables(environ: Mapping[str, str]) -> dict[str, Any]:
     """Converts variables to the structure of the settings file."""
-    singles = {section: _read_variables(environ, chat.variables) for section, chat in _CHATS.items()}
+    singles = {
+        section: _read_variables(environ, chat.variables) for section, chat in _CHATS_BY_SECTION.items()
+    }
     connections = {section: [single] for section, single in singles.items() if single}
-    return {**_read_variables(environ, _PLAIN), **connections}
+    return {**_read_variables(environ, _FIELDS_BY_VARIABLE), **connections}
 
 
 def _read_variables(environ: Mapping[str, str], names: Mapping[str, str]) -> dict[str, Any]:
-    return _drop_empty({field: environ[name] for name, field in names.items() if name in environ})
+    """Returns the values of the variables that are set, by field. `names` maps variables to fields."""
+    return _clean_values({field: environ[name] for name, field in names.items() if name in environ})
 
 
-def _drop_empty(tree: Mapping[str, Any]) -> dict[str, Any]:
-    """The values that are set. An empty one is the default, except that it switches metrics off."""
+def _clean_values(tree: Mapping[str, Any]) -> dict[str, Any]:
+    """Strips texts, splits lists, and drops empty values so that their defaults apply.
+
+    An empty `metrics` is kept, because it turns metrics off.
+    """
     values = {name: value.strip() if isinstance(value, str) else value for name, value in tree.items()}
-    for name in _LISTS & values.keys():
+    for name in _LIST_FIELDS & values.keys():
         if isinstance(values[name], str):
             values[name] = [*filter(None, re.split(r"[,;\s]+", values[name]))]
     return {name: value for name, value in values.items() if value not in ("", []) or name == "metrics"}
 
 
-def _read_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
-    """Returns the TOML tree, or the variables if the file consists of NAME=value lines."""
+def _read_settings_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
+    """Returns the file's TOML tree and its variables, one of which is empty.
+
+    If the first line with content has the form NAME=value, the file is read as variables.
+    """
     try:
         lines = decode_text(Path(path).read_bytes()).replace("\r\n", "\n").replace("\r", "\n").split("\n")
     except OSError as error:
-        raise _file_error(f"{path} cannot be read ({error.strerror})") from None
+        raise _build_file_error(f"{path} cannot be read ({error.strerror})") from None
     except UnicodeDecodeError as error:
-        place = f"{path}, line {get_error_line(error)}"
-        raise _file_error(f"{place}: not UTF-8; save the file as UTF-8") from None
-    first = next((line for line in map(str.strip, lines) if line and line[0] != "#"), "")
-    if _VARIABLE.fullmatch(first):
+        location = f"{path}, line {get_error_line(error)}"
+        raise _build_file_error(f"{location}: not UTF-8; save the file as UTF-8") from None
+    first_line = next(
+        (line_number for line_number in map(str.strip, lines) if line_number and line_number[0] != "#"), ""
+    )
+    if _VARIABLE_LINE.fullmatch(first_line):
         return {}, _parse_variables(path, lines)
     try:
         return tomllib.loads("\n".join(lines)), {}
     except tomllib.TOMLDecodeError as error:
-        at = _AT_LINE.search(str(error))
-        line = int(at[1]) if at else len("\n".join(lines).rstrip().split("\n"))
-        if _TYPESET.search(lines[line - 1]):
-            what = f"{path}, line {line}: found curly quotation marks or no-break spaces; use plain ones"
-            raise _file_error(what) from None
-        raise _file_error(f"{path} is not valid TOML: {error}") from None
+        match = _TOML_ERROR_LINE.search(str(error))
+        # An error without a line number is at the end of the file.
+        line_number = int(match[1]) if match else len("\n".join(lines).rstrip().split("\n"))
+        if _TYPOGRAPHIC_CHARACTER.search(lines[line_number - 1]):
+            what = (
+                f"{path}, line {line_number}: found curly quotation marks or no-break spaces; use plain ones"
+            )
+            raise _build_file_error(what) from None
+        raise _build_file_error(f"{path} is not valid TOML: {error}") from None
 
 
-def _file_error(what: str) -> SettingsErrors:
+def _build_file_error(what: str) -> SettingsErrors:
     return SettingsErrors([f"PLENARY_SETTINGS: {what}"])
 
 
@@ -309,78 +359,85 @@ def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
     variables = {}
     for number, line in enumerate(map(str.strip, lines), 1):
         if line and line[0] != "#":
-            variable = _VARIABLE.fullmatch(line)
+            variable = _VARIABLE_LINE.fullmatch(line)
             if not variable:
-                raise _file_error(f"{path}, line {number}: use NAME=value, as on the previous lines")
+                raise _build_file_error(f"{path}, line {number}: use NAME=value, as on the previous lines")
             variables[variable[1]] = variable[2]
     return variables
 
 
 def _describe_misplaced(error: Any) -> list[str]:  # noqa: ANN401 - pydantic's own shape
-    """Says where settings belong that are in the wrong section, or in an invented one such as `[mail]`."""
+    """Returns where settings belong that are in the wrong section, or in an invented one such as `[mail]`.
+
+    `error` is one entry of a pydantic `ValidationError`. For other errors the list is empty.
+    """
     if error["type"] not in ("extra_forbidden", "unexpected_keyword_argument"):
         return []
-    *outer, name = error["loc"]
+    *parents, name = error["loc"]
     value = error["input"]
     tables = [value] if isinstance(value, dict) else _list_tables(value)
     if tables:
         section = f"in [{name}]"
         names = [key for table in tables for key in table]
     else:
-        section = f"in [[{outer[0]}]]" if outer else _TOP
+        section = f"in [[{parents[0]}]]" if parents else _AT_TOP_OF_FILE
         names = [name]
-    homes = {key: _list_homes(key) for key in names}
+    locations_by_key = {key: _list_valid_locations(key) for key in names}
     return [
-        f"{key}: belongs {' or '.join(places)}, not {section}"
-        for key, places in homes.items()
-        if places and section not in places
+        f"{key}: belongs {' or '.join(locations)}, not {section}"
+        for key, locations in locations_by_key.items()
+        if locations and section not in locations
     ]
 
 
-def _list_homes(name: str) -> list[str]:
-    """Where the file can have a setting with this name."""
+def _list_valid_locations(name: str) -> list[str]:
+    """Returns where in the file a setting with this name is allowed, such as “in [[slack]]”."""
     sections = [
         f"in [[{section}]]"
-        for section, chat in _CHATS.items()
+        for section, chat in _CHATS_BY_SECTION.items()
+        # `chat.connections` is the type `tuple[C, ...]`, so this looks among the fields of `C`.
         if name in get_annotations(get_args(chat.connections)[0])
     ]
-    return [_TOP] if name in Settings.model_fields else sections
+    return [_AT_TOP_OF_FILE] if name in Settings.model_fields else sections
 
 
 def _describe_error(error: Any) -> str:  # noqa: ANN401 - pydantic's own shape
     """Describes an error under the name that the operator used. Leaves out the value, which may be secret."""
-    where = [str(part) for part in error["loc"]]
-    fields = _CHATS[where[0]].variables if where[0] in _CHATS else _PLAIN
-    names = [name for name, field in fields.items() if field in (where[0], where[-1])]
+    path = [str(part) for part in error["loc"]]
+    fields = _CHATS_BY_SECTION[path[0]].variables if path[0] in _CHATS_BY_SECTION else _FIELDS_BY_VARIABLE
+    names = [name for name, field in fields.items() if field in (path[0], path[-1])]
     message = "is missing" if error["type"] == "missing" else error["msg"].removeprefix("Value error, ")
-    return f"{names[0] if names else '.'.join(where)}: {message}"
+    return f"{names[0] if names else '.'.join(path)}: {message}"
 
 
 def strip_quotes(value: str) -> str:
     """Removes quotation marks around a value, because some programs pass them on."""
     value = value.strip()
-    return value[1:-1].strip() if len(value) > 1 and value[0] + value[-1] in _PAIRS else value
+    return value[1:-1].strip() if len(value) > 1 and value[0] + value[-1] in _QUOTE_PAIRS else value
 
 
 def hide_secrets(text: str) -> str:
-    """Replaces all secrets in a settings file, to show it to somebody."""
-    return _SECRET.sub(r"\1…", text)
+    """Returns the text of a settings file with “…” in place of each secret, so that it can be shown."""
+    return _SECRET_ASSIGNMENT.sub(r"\1…", text)
 
 
 def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
-    """Writes a TOML file that only its owner can read, whole or not at all; raises OSError."""
-    plain = [(name, value) for name, value in tree.items() if not _list_tables(value)]
-    parts = ["".join(_write_lines(plain))]
+    """Atomically writes a TOML file that only its owner can read. Raises OSError if that fails."""
+    top_level_values = [(name, value) for name, value in tree.items() if not _list_tables(value)]
+    parts = ["".join(_format_toml_lines(top_level_values))]
     for name, value in tree.items():
-        parts += [f"[[{name}]]\n{''.join(_write_lines(table.items()))}" for table in _list_tables(value)]
+        parts += [
+            f"[[{name}]]\n{''.join(_format_toml_lines(table.items()))}" for table in _list_tables(value)
+        ]
     replace_private_file(path, "\n".join(parts).encode())
 
 
 def _list_tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values
-    return [each for each in value if isinstance(each, dict)] if isinstance(value, list) else []
+    """Returns the tables of a `[[section]]`, or an empty list for any other value."""
+    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
 
 
-def _write_lines(values: Iterable[tuple[str, Any]]) -> Iterator[str]:
-    """Writes texts and lists of texts, which look the same in TOML and JSON."""
+def _format_toml_lines(values: Iterable[tuple[str, Any]]) -> Iterator[str]:
+    """Yields a `name = value` line for each text or list of texts. These look the same in TOML and JSON."""
     for name, value in values:
         yield f"{name} = {json.dumps(value, ensure_ascii=False)}\n"

@@ -1,4 +1,8 @@
-"""Writes the first file of a new community."""
+"""Generates the community file for a new community, from the answers in `plenary setup`.
+
+Meeting dates are iCalendar recurrence rules. `FREQ=MONTHLY;BYDAY=2TH` is the second Thursday of each month,
+and `BYDAY=-1FR` would be the last Friday.
+"""
 
 from __future__ import annotations
 
@@ -14,19 +18,19 @@ from bot.domain import zones
 from bot.domain.rhythms import LAST_IN_MONTH
 from bot.domain.spelling import fold_text
 
-FILE = "community.yaml"
-RHYTHMS = {
+COMMUNITY_FILE_NAME = "community.yaml"
+MEETING_RHYTHMS = {
     "monthly": ("FREQ=MONTHLY", "every month"),
     "quarterly": ("FREQ=YEARLY;BYMONTH=3,6,9,12", "March, June, September and December"),
     "twice a year": ("FREQ=YEARLY;BYMONTH=4,10", "April and October"),
 }
-"""The rule of each rhythm without its day, and its months in words."""
-IRREGULAR = "not regularly"
-NOTICE = timedelta(weeks=3)
+"""For each rhythm, its recurrence rule without the day, and a description of its months."""
+IRREGULAR_RHYTHM = "not regularly"
+FIRST_MEETING_NOTICE = timedelta(weeks=3)
 """The first meeting is at least this far away, so that people have time to join and to prepare it."""
-LONGEST_SLUG = 30
+MAX_SLUG_LENGTH = 30
 
-_COMMUNITY = """\
+_COMMUNITY_TEMPLATE = """\
 # Your community. Edit this file, check it with “plenary community check {file}”, and restart Plenary.
 # docs/community-file.md describes all keys. In chat, “settings” sets the meeting day, reminders and quorum.
 community: "{slug}"
@@ -44,7 +48,7 @@ groups:
     kind: plenary
     name: {plenary}
 """
-_CALENDAR = """
+_CALENDAR_TEMPLATE = """
 # You meet on the {day_name} ({day}) of {months}. “first” must be one of these dates.
 calendar:
   name: {title}
@@ -53,72 +57,88 @@ calendar:
   at: "{at}"
   lasts: 2h
 """
-MEETINGS = {"people": ("members’ meeting", "18:00"), "organisations": ("general meeting", "14:00")}
-"""The name and the hour of the meeting of all, by who votes."""
-_PLACES = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
+MEETING_DEFAULTS = {"people": ("members’ meeting", "18:00"), "organisations": ("general meeting", "14:00")}
+"""The name and the start time of the meeting of all members, by who votes."""
+_ORDINALS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
 _WEEKDAYS = {name[:2].upper(): name for name in calendar.day_name}
+"""The days from Monday on, by their codes in a rule: {"MO": "Monday", …}."""
 
 
 @dataclass(frozen=True, slots=True)
 class NewCommunity:
+    """The operator's description of a new community."""
+
     name: str
     members: str = "people"
-    rhythm: str = IRREGULAR
+    """Who votes: "people" or "organisations"."""
+    rhythm: str = IRREGULAR_RHYTHM
     zone: str = "UTC"
     day: str = "2TH"
-    """the day of the month, as a rule has it"""
+    """The day of the meeting, as the BYDAY value of a rule."""
     hour: str = ""
-    """empty for the usual one"""
+    """The start time as HH:MM, or "" for the default."""
 
     @property
-    def at(self) -> str:
-        return self.hour or MEETINGS[self.members][1]
+    def start_time(self) -> str:
+        return self.hour or MEETING_DEFAULTS[self.members][1]
 
     @property
     def day_name(self) -> str:
-        return f"{_PLACES[self.day[:-2]]} {_WEEKDAYS[self.day[-2:]]}"
+        """The day in words, such as “second Thursday”."""
+        return f"{_ORDINALS[self.day[:-2]]} {_WEEKDAYS[self.day[-2:]]}"
 
-    def _write_rule(self) -> str:
-        return f"{RHYTHMS[self.rhythm][0]};BYDAY={self.day}"
+    def _format_rule(self) -> str:
+        return f"{MEETING_RHYTHMS[self.rhythm][0]};BYDAY={self.day}"
 
     def find_first_meeting(self, today: date) -> date | None:
-        return find_first_day(self._write_rule(), today + NOTICE) if self.rhythm in RHYTHMS else None
+        """Returns the date of the first meeting, or None if the community does not meet regularly."""
+        return (
+            find_first_day(self._format_rule(), today + FIRST_MEETING_NOTICE)
+            if self.rhythm in MEETING_RHYTHMS
+            else None
+        )
 
-    def write(self, today: date) -> str:
-        meeting, _ = MEETINGS[self.members]
-        text = _COMMUNITY.format(
-            file=FILE,
+    def format_file(self, today: date) -> str:
+        """Returns the text of the community file."""
+        meeting_name, _ = MEETING_DEFAULTS[self.members]
+        text = _COMMUNITY_TEMPLATE.format(
+            file=COMMUNITY_FILE_NAME,
             slug=_make_slug(self.name),
             name=json.dumps(self.name, ensure_ascii=False),
             zone=self.zone,
             members=self.members,
-            plenary=f"the {meeting}",
+            plenary=f"the {meeting_name}",
         )
-        if first := self.find_first_meeting(today):
-            text += _CALENDAR.format(
+        if first_date := self.find_first_meeting(today):
+            text += _CALENDAR_TEMPLATE.format(
                 day_name=self.day_name,
                 day=self.day,
-                months=RHYTHMS[self.rhythm][1],
-                title=meeting.capitalize(),
-                rule=self._write_rule(),
-                first=first,
-                at=self.at,
+                months=MEETING_RHYTHMS[self.rhythm][1],
+                title=meeting_name.capitalize(),
+                rule=self._format_rule(),
+                first=first_date,
+                at=self.start_time,
             )
         return text
 
 
-def write_day(place: int, weekday: int) -> str:
-    """A weekday (0 for Monday) with its place in the month, as a rule has it."""
-    return f"{-1 if place == LAST_IN_MONTH else place}{[*_WEEKDAYS][weekday]}"
+def format_rule_day(ordinal: int, weekday: int) -> str:
+    """Returns a BYDAY value: 1TU for `ordinal` 1 (the first in the month) and `weekday` 1 (Monday is 0)."""
+    return f"{-1 if ordinal == LAST_IN_MONTH else ordinal}{[*_WEEKDAYS][weekday]}"
 
 
 def _make_slug(name: str) -> str:
-    words = "-".join(re.findall("[a-z0-9]+", fold_text(name)))
-    return words.lstrip("-0123456789")[:LONGEST_SLUG].rstrip("-") or "community"
+    slug = "-".join(re.findall("[a-z0-9]+", fold_text(name)))
+    return slug.lstrip("-0123456789")[:MAX_SLUG_LENGTH].rstrip("-") or "community"
 
 
 def find_local_zone() -> str:
-    """The time zone of this machine; UTC if it has no name."""
-    named = os.environ.get("TZ", "").removeprefix(":") or "/etc/localtime"
-    zone = os.path.realpath(named).rpartition("/zoneinfo/")[2] if named.startswith("/") else named
+    """Returns the name of this machine's time zone, or "UTC" if it has none."""
+    name_or_path = os.environ.get("TZ", "").removeprefix(":") or "/etc/localtime"
+    # A path is usually a link to a file such as /usr/share/zoneinfo/Europe/Rome.
+    zone = (
+        os.path.realpath(name_or_path).rpartition("/zoneinfo/")[2]
+        if name_or_path.startswith("/")
+        else name_or_path
+    )
     return zone if zones.is_iana_zone(zone) and not zone.startswith("Etc/") else "UTC"

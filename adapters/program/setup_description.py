@@ -1,4 +1,7 @@
-"""Reads what an operator says about a new community, in an answer or an option."""
+"""Parses the operator's description of a new community, from the questions or options of `plenary setup`.
+
+Each parser turns typed text into the value of one field of `NewCommunity`, or raises `WrongAnswer`.
+"""
 
 from __future__ import annotations
 
@@ -9,78 +12,99 @@ from functools import partial
 from adapters.clock import Clock
 from adapters.formats.community import CommunityErrors, read_community
 from adapters.program.settings import SettingsErrors
-from adapters.program.setup_community import FILE, IRREGULAR, MEETINGS, RHYTHMS, NewCommunity, write_day
-from adapters.program.setup_terminal import WrongAnswer, read_choice
+from adapters.program.setup_community import (
+    COMMUNITY_FILE_NAME,
+    IRREGULAR_RHYTHM,
+    MEETING_DEFAULTS,
+    MEETING_RHYTHMS,
+    NewCommunity,
+    format_rule_day,
+)
+from adapters.program.setup_terminal import WrongAnswer, parse_choice
 from adapters.text.catalogues import load_localizers
 from bot.domain import zones
 from bot.domain.dates import find_dates
 from bot.domain.rhythm_grammar import parse_repetition
 
 
-def read_name(typed: str) -> str:
+def parse_name(typed: str) -> str:
+    """Returns the name unchanged if a community file with this name would be valid."""
     try:
-        read_community(NewCommunity(typed).write(Clock().now().date()), FILE)
+        read_community(NewCommunity(typed).format_file(Clock().now().date()), COMMUNITY_FILE_NAME)
     except CommunityErrors:
         raise WrongAnswer("Enter a name of at most 100 characters.") from None
     return typed
 
 
-def read_day(typed: str) -> str:
-    """Returns “first Tuesday” as a rule has it: 1TU."""
-    meant = parse_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
-    if not meant.rhythms or meant.ordinal is None or meant.weekday is None:
+def parse_day(typed: str) -> str:
+    """Converts a day such as “first Tuesday” to its form in a recurrence rule: 1TU."""
+    repetition = parse_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
+    if not repetition.rhythms or repetition.ordinal is None or repetition.weekday is None:
         raise WrongAnswer("Enter only the day of the month, such as “first Tuesday” or “last Friday”.")
-    return write_day(meant.ordinal, meant.weekday)
+    return format_rule_day(repetition.ordinal, repetition.weekday)
 
 
-def read_hour(typed: str) -> str:
-    """Returns “7pm” as 19:00."""
+def parse_hour(typed: str) -> str:
+    """Converts a time such as “7pm” to 19:00."""
     now = Clock().now()
-    day = f"{now.year + 1}-06-15"  # after a day, “19h” is no length of time
-    meant = find_dates(f"{day} {typed}", now, "UTC", load_localizers()("en").vocabulary)
-    hour = re.fullmatch(rf"{day} (\d\d:\d\d)", " ".join(meant))
-    if hour is None:
+    day = f"{now.year + 1}-06-15"  # after a date, “19h” is a time of day and not a duration
+    dates = find_dates(f"{day} {typed}", now, "UTC", load_localizers()("en").vocabulary)
+    match = re.fullmatch(rf"{day} (\d\d:\d\d)", " ".join(dates))
+    if match is None:
         raise WrongAnswer("Enter a time without a time zone, such as 7pm, 9am or 19:30.")
-    return hour[1]
+    return match[1]
 
 
-def read_zone(typed: str) -> str:
-    meant = zones.find_zones(typed, Clock().now())
-    if len(meant) != 1:
-        examples = ", ".join(meant[:5]) or "Europe/Rome or Nairobi"
+def parse_zone(typed: str) -> str:
+    candidates = zones.find_zones(typed, Clock().now())
+    if len(candidates) != 1:
+        examples = ", ".join(candidates[:5]) or "Europe/Rome or Nairobi"
         raise WrongAnswer(f"Enter a time zone or a large city in that zone, such as {examples}.")
-    return meant[0]
+    return candidates[0]
 
 
-READERS: Mapping[str, Callable[[str], str]] = {
-    "name": read_name,
-    "members": partial(read_choice, choices=(*MEETINGS,), default="people"),
-    "rhythm": partial(read_choice, choices=(*RHYTHMS, IRREGULAR), default="quarterly"),
-    "day": read_day,
-    "hour": read_hour,
-    "zone": read_zone,
+FIELD_PARSERS: Mapping[str, Callable[[str], str]] = {
+    "name": parse_name,
+    "members": partial(parse_choice, choices=(*MEETING_DEFAULTS,), default="people"),
+    "rhythm": partial(parse_choice, choices=(*MEETING_RHYTHMS, IRREGULAR_RHYTHM), default="quarterly"),
+    "day": parse_day,
+    "hour": parse_hour,
+    "zone": parse_zone,
 }
-"""By the field of `NewCommunity`, which is also the name of its option."""
+"""The parser for each field of `NewCommunity`. The field's option has the same name."""
 
 
-def read_description(options: Mapping[str, str | None], *, has_file: bool, asks: bool) -> dict[str, str]:
-    """Reads the options that are given; raises SettingsErrors with all that are wrong."""
-    given = {option: typed for option, typed in options.items() if typed is not None}
-    described = {}
+def parse_community_options(
+    options: Mapping[str, str | None], *, has_file: bool, is_interactive: bool
+) -> dict[str, str]:
+    """Returns the fields of `NewCommunity` that the options set. An option is None if it was not given.
+
+    `has_file` means that the operator has also named an existing community. Raises `SettingsErrors` with all
+    options that are wrong.
+    """
+    given_options = {option: typed for option, typed in options.items() if typed is not None}
+    fields = {}
     problems = []
-    for option, typed in given.items():
+    for option, typed in given_options.items():
         try:
-            described[option] = READERS[option](typed)
-        except WrongAnswer as wrong:
-            problems.append(f"--{option}: {wrong}")
-    if given and has_file:
+            fields[option] = FIELD_PARSERS[option](typed)
+        except WrongAnswer as error:
+            problems.append(f"--{option}: {error}")
+    if given_options and has_file:
         problems.append(
-            f"--{next(iter(given))}: describes a new community, so it cannot be used with --community."
+            f"--{next(iter(given_options))}: describes a new community, "
+            "so it cannot be used with --community."
         )
-    elif given and not asks and "name" not in given:
+    elif given_options and not is_interactive and "name" not in given_options:
         problems.append("--name: is missing. A new community needs a name.")
-    if given.keys() & {"day", "hour"} and described.get("rhythm", "" if asks else IRREGULAR) == IRREGULAR:
-        problems.append(f"--rhythm: is required with --day or --hour. Use one of: {', '.join(RHYTHMS)}.")
+    # A day or an hour needs regular meetings. In a terminal, a missing rhythm can still be asked for.
+    if (
+        given_options.keys() & {"day", "hour"}
+        and fields.get("rhythm", "" if is_interactive else IRREGULAR_RHYTHM) == IRREGULAR_RHYTHM
+    ):
+        problems.append(
+            f"--rhythm: is required with --day or --hour. Use one of: {', '.join(MEETING_RHYTHMS)}."
+        )
     if problems:
         raise SettingsErrors(problems)
-    return described
+    return fields

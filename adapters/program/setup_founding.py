@@ -1,4 +1,8 @@
-"""Creates the database of a new installation, and the ways in for its first secretary."""
+"""Creates the database of a new installation, and gives its first secretary access.
+
+A secretary with an email address gets a sign-in link. In Slack or Teams they type a setup code instead, which
+is called a start code here, because they type it after the command `start`.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from adapters.chat.http_client import create_http_session
 from adapters.encryption.key_folder import KeyFolder
 from adapters.formats import community
 from adapters.program.database import run_in_store
-from adapters.program.maintenance import SECRETARY_CODE
+from adapters.program.maintenance import SECRETARY_CODE_LIFETIME
 from adapters.program.settings import Settings
 from adapters.slack.platform import SLACK
 from adapters.slack.tokens import inspect_token
@@ -23,62 +27,71 @@ from bot.ports.messenger import Connection
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
-    """A workspace or tenant in the settings."""
+class Workspace:
+    """A Slack workspace or a Teams tenant in the settings, where the setup code can be typed."""
 
     connection: Connection
     prefix: str = ""
-    """what people type there before a command"""
+    """What people type there before a command, such as "/wg ". Empty in Teams."""
 
 
 @dataclass(frozen=True, slots=True)
 class StartCode:
     code: str
-    places: list[Place]
+    workspaces: list[Workspace]
     secretary: str
-    """the secretary who gets another account with it; empty if it names the first one"""
+    """The name of the secretary to whom the code adds a chat account, or "" if it appoints the first one."""
 
 
-async def list_places(settings: Settings) -> list[Place]:
-    """Leaves out a workspace if Slack does not say whose token it is."""
-    places = []
+async def list_workspaces(settings: Settings) -> list[Workspace]:
+    """Returns the configured workspaces and tenants.
+
+    A Slack workspace is left out if its id is neither in the settings nor available from Slack.
+    """
+    workspaces = []
     async with create_http_session() as session:
         for workspace in settings.connections(SLACK):
             if token := workspace.bot_token.get_secret_value():
                 with suppress(Undelivered):
                     team = workspace.team or (await inspect_token(session, workspace.api_url, token)).team
-                    places.append(Place((Platform.SLACK, team), f"{workspace.command} "))
+                    workspaces.append(Workspace((Platform.SLACK, team), f"{workspace.command} "))
     tenants = [bot.tenant.lower() for bot in settings.connections(TEAMS) if bot.tenant]
-    return [*places, *(Place((Platform.TEAMS, tenant)) for tenant in tenants)]
+    return [*workspaces, *(Workspace((Platform.TEAMS, tenant)) for tenant in tenants)]
 
 
-async def found_community(settings: Settings) -> str:
-    """Loads the community and names the secretaries in the settings. Returns the link for a new one."""
+async def create_community(settings: Settings) -> str:
+    """Loads the community, and appoints the secretaries in the settings if there is none yet.
 
-    def found(tx: Transaction) -> str:
+    Returns the sign-in link for a new secretary with an email address, or "" if there is no such secretary.
+    """
+
+    def create(tx: Transaction) -> str:
         source, label = community.load_community_text(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
         link = ""
-        for member in founding.appoint_first_secretaries(tx, settings.secretary_keys(), load_localizers()):
+        for member in founding.appoint_first_secretaries(
+            tx, settings.list_secretary_identities(), load_localizers()
+        ):
             if member.mail:
                 code = make_code()
-                payload = {"member": member.id, "address": member.mail}  # from then on they get mail there
-                tx.codes.issue(code, "sign-in", payload, tx.now + SECRETARY_CODE)
+                # Once they have signed in, they get email at this address.
+                payload = {"member": member.id, "address": member.mail}
+                tx.codes.issue(code, "sign-in", payload, tx.now + SECRETARY_CODE_LIFETIME)
                 link = f"{settings.url}/sign-in?code={code}"
         return link
 
-    KeyFolder(settings.keys_folder)  # creates the folder that keeps the database's highest numbers
-    return await run_in_store(settings, found)
+    KeyFolder(settings.keys_folder)  # creates the folder in which the database's highest ids are saved
+    return await run_in_store(settings, create)
 
 
-async def issue_start_code(settings: Settings, places: list[Place]) -> StartCode | None:
-    """None if a secretary is in a chat already."""
+async def issue_start_code(settings: Settings, workspaces: list[Workspace]) -> StartCode | None:
+    """Issues a setup code for these workspaces. Returns None if a secretary already has a chat account."""
 
     def issue(tx: Transaction) -> StartCode | None:
         if start_codes.has_secretary_in_chat(tx):
             return None
-        awaited = start_codes.find_sole_secretary(tx)
-        code = start_codes.issue_start_code(tx, [place.connection for place in places])
-        return StartCode(code, places, awaited.name if awaited else "")
+        secretary = start_codes.find_sole_secretary(tx)
+        code = start_codes.issue_start_code(tx, [workspace.connection for workspace in workspaces])
+        return StartCode(code, workspaces, secretary.name if secretary else "")
 
     return await run_in_store(settings, issue)

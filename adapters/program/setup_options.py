@@ -1,4 +1,4 @@
-"""The options of `plenary setup` and `plenary start-code`. `setup_command.py` carries them out."""
+"""Declares `plenary setup` and `plenary start-code` with their options. `setup_command` carries them out."""
 
 from __future__ import annotations
 
@@ -10,8 +10,9 @@ import typer
 from adapters.program.setup_questions import QUESTIONS
 
 
-def _option(name: str) -> Any:  # noqa: ANN401 - as typer.Option is typed
-    return typer.Option(f"--{name}", help=QUESTIONS[name].why)
+def _build_option(name: str) -> Any:  # noqa: ANN401 - as typer.Option is typed
+    """Returns the option that answers one of `QUESTIONS`, with the question's help text."""
+    return typer.Option(f"--{name}", help=QUESTIONS[name].help_text)
 
 
 FileOption = Annotated[
@@ -25,17 +26,17 @@ YesOption = Annotated[
 def add_commands(app: typer.Typer) -> None:
     @app.command()
     def setup(
-        community: Annotated[str | None, _option("community")] = None,
-        url: Annotated[str | None, _option("url")] = None,
-        secretary: Annotated[str | None, _option("secretary")] = None,
-        smtp_url: Annotated[str | None, _option("smtp-url")] = None,
-        mail_from: Annotated[str | None, _option("mail-from")] = None,
-        slack_signing_secret: Annotated[str | None, _option("slack-signing-secret")] = None,
-        slack_app_token: Annotated[str | None, _option("slack-app-token")] = None,
-        slack_bot_token: Annotated[str | None, _option("slack-bot-token")] = None,
-        teams_app_id: Annotated[str | None, _option("teams-app-id")] = None,
-        teams_password: Annotated[str | None, _option("teams-password")] = None,
-        teams_tenant: Annotated[str | None, _option("teams-tenant")] = None,
+        community: Annotated[str | None, _build_option("community")] = None,
+        url: Annotated[str | None, _build_option("url")] = None,
+        secretary: Annotated[str | None, _build_option("secretary")] = None,
+        smtp_url: Annotated[str | None, _build_option("smtp-url")] = None,
+        mail_from: Annotated[str | None, _build_option("mail-from")] = None,
+        slack_signing_secret: Annotated[str | None, _build_option("slack-signing-secret")] = None,
+        slack_app_token: Annotated[str | None, _build_option("slack-app-token")] = None,
+        slack_bot_token: Annotated[str | None, _build_option("slack-bot-token")] = None,
+        teams_app_id: Annotated[str | None, _build_option("teams-app-id")] = None,
+        teams_password: Annotated[str | None, _build_option("teams-password")] = None,
+        teams_tenant: Annotated[str | None, _build_option("teams-tenant")] = None,
         name: Annotated[
             str | None, typer.Option(help="Create a community file for a new community with this name.")
         ] = None,
@@ -60,6 +61,7 @@ def add_commands(app: typer.Typer) -> None:
 
         Setup skips any question that you have answered with an option or an environment variable.
         """
+        # These must be in the same order as `QUESTIONS`.
         given = (
             community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_app_token,
             slack_bot_token, teams_app_id, teams_password, teams_tenant,
@@ -76,7 +78,7 @@ def add_commands(app: typer.Typer) -> None:
             "hour": hour,
             "zone": zone,
         }
-        is_healthy = setup_command.set_up(options, description, file.absolute(), yes=yes)
+        is_healthy = setup_command.run_setup(options, description, file.absolute(), yes=yes)
         raise typer.Exit(0 if is_healthy else 1)
 
     @app.command("start-code")

@@ -1,4 +1,4 @@
-"""The settings that `plenary setup` needs, by the options that answer them."""
+"""Lists the settings that `plenary setup` needs, with their options, help texts and defaults."""
 
 from __future__ import annotations
 
@@ -7,27 +7,28 @@ from dataclasses import dataclass
 from manifest import list_communities
 
 Answers = dict[str, str]
-"""Answers by the variable that they set."""
+"""The operator's answers by the environment variable that each sets, such as `PLENARY_URL`."""
 
-TRIAL = "http://127.0.0.1:3978"
-"""The address of `plenary serve` on this machine."""
-SLACK = ("SLACK_SIGNING_SECRET", "SLACK_APP_TOKEN")
-TEAMS = ("MICROSOFT_APP_ID",)
-"""Each of these variables says that the community uses the platform."""
+LOCAL_URL = "http://127.0.0.1:3978"
+"""The default URL of `plenary serve`, for trying Plenary on this machine."""
+SLACK_VARIABLES = ("SLACK_SIGNING_SECRET", "SLACK_APP_TOKEN")
+"""If any of these is set, the community uses Slack."""
+TEAMS_VARIABLES = ("MICROSOFT_APP_ID",)
+"""If any of these is set, the community uses Teams."""
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """A setting, and what it is if nobody can be asked."""
+    """A setting that setup needs, and how to fill it in if the operator cannot be asked."""
 
     variable: str
-    why: str
+    help_text: str
     default: str | None = None
-    """the value with `--yes`; "" makes it optional, None requires an answer"""
-    after: tuple[str, ...] = ()
-    """it is needed only with one of these variables"""
-    unless: tuple[str, ...] = ()
-    """each of these variables makes it optional"""
+    """The value that `--yes` uses. With "" the setting is optional, and with None it needs an answer."""
+    only_with: tuple[str, ...] = ()
+    """If there are any, the question applies only when one of these variables is set."""
+    optional_with: tuple[str, ...] = ()
+    """The setting is optional when one of these variables is set."""
 
 
 QUESTIONS = {
@@ -37,12 +38,14 @@ QUESTIONS = {
         "logistics",
     ),
     "url": Question(
-        "PLENARY_URL", "The URL that members use. The default is for trying Plenary on this machine.", TRIAL
+        "PLENARY_URL",
+        "The URL that members use. The default is for trying Plenary on this machine.",
+        LOCAL_URL,
     ),
     "secretary": Question(
         "PLENARY_SECRETARIES",
         "Email address of the first secretary. With Slack or Teams, they can use a setup code instead.",
-        unless=(*SLACK, *TEAMS),
+        optional_with=(*SLACK_VARIABLES, *TEAMS_VARIABLES),
     ),
     "smtp-url": Question(
         "PLENARY_SMTP_URL",
@@ -53,7 +56,7 @@ QUESTIONS = {
         "PLENARY_MAIL_FROM",
         "The sender that members see in their emails.",
         "Plenary <plenary@{host}>",
-        after=("PLENARY_SMTP_URL",),
+        only_with=("PLENARY_SMTP_URL",),
     ),
     "slack-signing-secret": Question(
         "SLACK_SIGNING_SECRET",
@@ -65,7 +68,9 @@ QUESTIONS = {
         "SLACK_APP_TOKEN", "xapp-…, from “Basic Information”, for Socket Mode without a public URL.", ""
     ),
     "slack-bot-token": Question(
-        "SLACK_BOT_TOKEN", "xoxb-…, from “OAuth & Permissions” after you have installed the app.", after=SLACK
+        "SLACK_BOT_TOKEN",
+        "xoxb-…, from “OAuth & Permissions” after you have installed the app.",
+        only_with=SLACK_VARIABLES,
     ),
     "teams-app-id": Question(
         "MICROSOFT_APP_ID",
@@ -73,13 +78,16 @@ QUESTIONS = {
         "",
     ),
     "teams-password": Question(
-        "MICROSOFT_APP_PASSWORD", "From “Certificates & secrets” of the bot's registration.", after=TEAMS
+        "MICROSOFT_APP_PASSWORD",
+        "From “Certificates & secrets” of the bot's registration.",
+        only_with=TEAMS_VARIABLES,
     ),
     "teams-tenant": Question(
-        "MICROSOFT_APP_TENANT_ID", "The tenant in which the bot is registered.", after=TEAMS
+        "MICROSOFT_APP_TENANT_ID", "The tenant in which the bot is registered.", only_with=TEAMS_VARIABLES
     ),
 }
+"""The questions by the name of the option that answers each."""
 
 
-def has_any(answers: Answers, variables: tuple[str, ...]) -> bool:
+def has_any_answer(answers: Answers, variables: tuple[str, ...]) -> bool:
     return any(answers.get(variable) for variable in variables)

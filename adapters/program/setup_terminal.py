@@ -1,4 +1,4 @@
-"""Asks questions on a terminal, and asks again until the answer is right."""
+"""Asks questions in a terminal, and repeats each one until its answer is valid."""
 
 from __future__ import annotations
 
@@ -12,44 +12,51 @@ from adapters.program.settings import strip_quotes
 
 
 class WrongAnswer(Exception):
-    """Says what is wrong with an answer, and what to do."""
+    """An answer is not valid. The message says why, and what to do."""
 
 
-def say(text: str) -> None:
+def print_line(text: str) -> None:
     typer.echo(text)
 
 
 def ask(
-    question: str, read: Callable[[str], str], default: str | None = None, *, hidden: bool = False
+    question: str, parse: Callable[[str], str], default: str | None = None, *, hidden: bool = False
 ) -> str:
-    """Returns what `read` makes of the answer. Without a `default`, an answer is required."""
+    """Asks until `parse` does not raise `WrongAnswer`, and returns its result.
+
+    If `default` is None, an answer is required. With `hidden`, the typed text is not shown.
+    """
     indent = question.removesuffix(question.lstrip())
     suffix = " " if question.endswith("?") else ": "
     while True:
         typed = typer.prompt(question, default, hidden, prompt_suffix=suffix, show_default=bool(default))
         try:
-            return read(strip_quotes(typed))
-        except WrongAnswer as wrong:
-            say(f"{indent}✗ {wrong}")
+            return parse(strip_quotes(typed))
+        except WrongAnswer as error:
+            print_line(f"{indent}✗ {error}")
 
 
-def choose(question: str, choices: Sequence[str], default: str) -> str:
-    return ask(question, lambda typed: read_choice(typed, choices, default), "")
+def ask_choice(question: str, choices: Sequence[str], default: str) -> str:
+    return ask(question, lambda typed: parse_choice(typed, choices, default), "")
 
 
-def read_choice(typed: str, choices: Sequence[str], default: str) -> str:
-    """Returns the choice that the answer begins, or one word of which it begins: “org”, “email”."""
-    words = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
-    words = re.sub(r"\b(e-)?mail", "email", words)
-    meant = [choice for choice in choices if choice.startswith(words)]
-    meant = meant or [choice for choice in choices if words in choice.split()]
-    if len(meant) != 1:
+def parse_choice(typed: str, choices: Sequence[str], default: str) -> str:
+    """Returns the one choice that the answer means, or raises `WrongAnswer`.
+
+    The answer may be the beginning of a choice (“org” for “organisations”), or one of its words (“email” for
+    “only email”). An empty answer means `default`.
+    """
+    answer = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
+    answer = re.sub(r"\b(e-)?mail", "email", answer)
+    matches = [choice for choice in choices if choice.startswith(answer)]
+    matches = matches or [choice for choice in choices if answer in choice.split()]
+    if len(matches) != 1:
         raise WrongAnswer(f"Enter one of: {', '.join(choices)}.")
-    return meant[0]
+    return matches[0]
 
 
-def may_write(file: Path) -> bool:
-    """Whether the file is new, or the operator agrees to overwrite it."""
+def confirm_writing(file: Path) -> bool:
+    """Returns True if the file is new. Otherwise it asks the operator whether to overwrite it."""
     return not file.exists() or typer.confirm(f"{file.name} already exists. Overwrite it?")
 
 

@@ -1,4 +1,8 @@
-"""`plenary chat`: connects the terminal to the demonstration's community, in a temporary folder."""
+"""Runs `plenary chat`: connects the terminal to the demo's fictional community, in a temporary folder.
+
+The `Stage` first plays the community's story, moving the clock from its founding to the present. The `Shell`
+then reads the user's lines and shows the replies.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +21,7 @@ from adapters.encryption.key_folder import KeyFolder
 from adapters.program.community_loading import set_up_community
 from adapters.program.database import open_checked_store
 from adapters.program.logs import configure_logging
-from adapters.program.server import run
+from adapters.program.server import run_async
 from adapters.program.settings import Settings
 from adapters.terminal.entries import Screen
 from adapters.terminal.messenger import CardMessenger
@@ -33,15 +37,15 @@ from bot.service.dispatch import Dispatcher
 from bot.service.messages.button_check import ButtonCheck
 from bot.service.scheduling.jobs import ScheduledJobs
 
-URL = "https://plenary.invalid"
+PLACEHOLDER_URL = "https://plenary.invalid"
 """No server runs, so messages leave out the links to this URL."""
 
 
 def run_chat(*, as_json: bool) -> int:
-    """Returns the exit code: 1 if a line of a script was refused."""
+    """Runs the chat, and returns the exit code: 1 if a line of a script was refused, and otherwise 0."""
     configure_logging(logging.WARNING, is_plain=True, stream=sys.stderr)
-    for number in (signal.SIGHUP, signal.SIGTERM):  # otherwise the folder would stay
-        signal.signal(number, lambda received, _: sys.exit(128 + received))
+    for signal_number in (signal.SIGHUP, signal.SIGTERM):  # exit normally, so that the folder is deleted
+        signal.signal(signal_number, lambda received, _: sys.exit(128 + received))
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="replace")
     is_interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json
@@ -49,31 +53,38 @@ def run_chat(*, as_json: bool) -> int:
         InteractiveScreen() if is_interactive else ScriptScreen(sys.stdin.buffer, sys.stdout, as_json=as_json)
     )
     with TemporaryDirectory(prefix="plenary-chat-") as folder:
-        is_accepted = run(chat(Path(folder), screen, greets=is_interactive))
-    return 0 if is_accepted or is_interactive else 1
+        are_all_accepted = run_async(chat(Path(folder), screen, should_greet=is_interactive))
+    return 0 if are_all_accepted or is_interactive else 1
 
 
-async def chat(folder: Path, screen: Screen, *, greets: bool) -> bool:
-    """Plays the story up to its present, and runs the shell. Returns whether no line was refused."""
+async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
+    """Plays the story up to its present, and runs the shell. Returns True if no line was refused."""
     settings = Settings(data=folder)
     clock = founding_clock()
-    seals = KeyFolder(settings.keys_folder)
+    key_folder = KeyFolder(settings.keys_folder)
     localizers = load_localizers()
     registry = all_commands(map(localizers, list_shipped_languages()))
     without_pages = frozenset(Platform)
     messenger = CardMessenger(clock.now)
     progress = Progress(sys.stderr, clock.now)
-    async with open_checked_store(settings, clock, staged=True) as store:
+    async with open_checked_store(settings, clock, is_demo=True) as store:
         dispatcher = Dispatcher(
-            store, seals, registry, localizers, URL, wake=lambda: None,
+            store, key_folder, registry, localizers, PLACEHOLDER_URL, wake=lambda: None,
             without_pages=without_pages, occurrences=list_occurrences,
         )  # fmt: skip
         stage = Stage(store, dispatcher, clock, messenger)
         sender = Sender(RetryingStore(store), stage.messengers, stage.seconds)
         jobs = ScheduledJobs(
-            store, seals, sender, localizers, list_occurrences, URL, on_change=lambda: None,
-            without_pages=without_pages, find_refused=ButtonCheck(registry, seals, localizers).find_refused,
-        )  # fmt: skip
+            store,
+            key_folder,
+            sender,
+            localizers,
+            list_occurrences,
+            PLACEHOLDER_URL,
+            on_change=lambda: None,
+            without_pages=without_pages,
+            find_refused=ButtonCheck(registry, key_folder, localizers).find_refused,
+        )
 
         async def tick() -> None:
             await jobs.tick()
@@ -81,7 +92,9 @@ async def chat(folder: Path, screen: Screen, *, greets: bool) -> bool:
 
         with progress.measure(localizers(NEWCOMER.language).words("Preparing the demo"), PRESENT):
             await store.run(
-                lambda tx: set_up_community(tx, settings, localizers, URL, seals.signer.public_key)
+                lambda tx: set_up_community(
+                    tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key
+                )
             )
             await stage.open(tick)
-        return await Shell(dispatcher, stage, messenger, screen, progress).run(greets=greets)
+        return await Shell(dispatcher, stage, messenger, screen, progress).run(greets=should_greet)

@@ -94,7 +94,9 @@ def found(crowd: Crowd, dice: Dice, *, is_club: bool) -> None:
 
 def _start_club(secretary: Sitting) -> tuple[str, str]:
     world, person = secretary.crowd.world, secretary.person
-    source = NewCommunity("Riverside Makers", "people", "monthly", "Europe/Dublin").write(world.now.date())
+    source = NewCommunity("Riverside Makers", "people", "monthly", "Europe/Dublin").format_file(
+        world.now.date()
+    )
     world.start(editing.vary(source, secretary.dice, world.now))
     code = world.do(lambda tx: issue_start_code(tx, [(Platform.SLACK, person.tenant)]))
     _say(secretary, f"start {code}")

@@ -24,7 +24,7 @@ from tests.rigs.recorder import Sent
 
 FILE = (
     NewCommunity("Elm Street", "people", "monthly")
-    .write(NOW.date())
+    .format_file(NOW.date())
     .replace("groups:\n", "groups:\n  woodwork: {name: Woodwork}\n")
 )
 QUESTION = "Does this resolve your objection?"

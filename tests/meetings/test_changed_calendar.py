@@ -13,7 +13,7 @@ import pytest
 
 from adapters.clock import list_occurrences
 from adapters.formats.community import load_community_text, read_community
-from adapters.program.file_changes import describe_changes
+from adapters.program.community_changes import describe_changes
 from adapters.program.setup_community import NewCommunity
 from bot.domain.expecting import expect
 from bot.domain.people.people import Platform
@@ -26,7 +26,7 @@ from tests.rigs.recorder import Recorder
 
 pytestmark = pytest.mark.slow
 
-FILE = NewCommunity("Riverside Makers", "people", "monthly", "UTC").write(
+FILE = NewCommunity("Riverside Makers", "people", "monthly", "UTC").format_file(
     datetime(2026, 9, 15, tzinfo=UTC).date()
 )
 """Its meetings are on 8 October and 12 November."""

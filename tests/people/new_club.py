@@ -22,7 +22,7 @@ class NewClub(LivelyClub):
 
     def __init__(self, folder: Path) -> None:
         file = folder / "community.yaml"
-        source = NewCommunity("Makers", "people", "monthly", "UTC").write(NOW.date())
+        source = NewCommunity("Makers", "people", "monthly", "UTC").format_file(NOW.date())
         file.write_text(source, "utf-8")
         super().__init__(folder, file=str(file))
         self.do(lambda tx: tx.load_community(described(source), source))  # so that it runs itself

@@ -10,7 +10,7 @@ import pytest
 
 from adapters.clock import list_occurrences
 from adapters.formats.community import read_stored_community
-from adapters.program.file_changes import describe_loading
+from adapters.program.community_changes import describe_loading
 from adapters.program.setup_community import NewCommunity
 from bot.domain.community import Setting
 from bot.domain.settings import describe_settings, format_quorum_setting
@@ -23,7 +23,7 @@ from tests.rigs.office import as_form
 
 FILE = (
     NewCommunity("Elm Street", "people", "monthly")
-    .write(date(2026, 9, 15))
+    .format_file(date(2026, 9, 15))
     .replace("groups:\n", "groups:\n  woodwork: {name: Woodwork}\n")
 )
 """Its meetings are on Thursday 8 October and 12 November. It ends within its `calendar`."""

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.program.organisation_lists import ListOptions, OptionsRefused, plan_list
+from adapters.program.organisation_lists import ListOptions, OptionsRefused, plan_list_import
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.list_plans import ImportPlan
 from bot.people.list_planning import plan_import
@@ -188,4 +188,4 @@ def test_a_first_name_next_to_a_surname_is_no_organisation(staffed: Office) -> N
 
 def test_a_similar_name_stops_the_operator_at_a_terminal(staffed: Office) -> None:
     with pytest.raises(OptionsRefused, match="is similar to"):
-        staffed.do(lambda tx: plan_list(tx, "Blue Ridge Releif,ngo", ListOptions(has_terminal=True)))
+        staffed.do(lambda tx: plan_list_import(tx, "Blue Ridge Releif,ngo", ListOptions(has_terminal=True)))

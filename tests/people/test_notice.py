@@ -17,7 +17,7 @@ from tests.rigs.office import as_form
 
 FILE = (
     NewCommunity("Elm Street", "people", "monthly")
-    .write(date(2026, 9, 1))
+    .format_file(date(2026, 9, 1))
     .replace("groups:\n", "groups:\n  woodwork: {name: Woodwork}\n")
 )
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import read_stored_community, write_community
-from adapters.program.file_changes import describe_changes
+from adapters.program.community_changes import describe_changes
 from adapters.program.maintenance import Maintenance
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import VoteState

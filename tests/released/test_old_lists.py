@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 
 import bot.__main__ as root
 from adapters.program import cli
-from adapters.program.organisation_lists import ListOptions, describe_plan, plan_list, suggest_options
+from adapters.program.organisation_lists import ListOptions, describe_plan, plan_list_import, suggest_options
 from adapters.program.startup import Program
 from bot.domain.people.organisation_import import ListUnclear
 from tests.rigs.club import CLUB, Club
@@ -33,12 +33,12 @@ def write_list(lines: str) -> str:
 
 
 def read_names(club: Office, lines: str) -> list[str]:
-    _, plan = club.do(lambda tx: plan_list(tx, write_list(lines), ListOptions()))
+    _, plan = club.do(lambda tx: plan_list_import(tx, write_list(lines), ListOptions()))
     return [entry.name for entry in plan.people]
 
 
 def describe(club: Office, lines: str, roles: Sequence[str] = ()) -> str:
-    listed, plan = club.do(lambda tx: plan_list(tx, write_list(lines), ListOptions(roles=roles)))
+    listed, plan = club.do(lambda tx: plan_list_import(tx, write_list(lines), ListOptions(roles=roles)))
     return "\n".join(describe_plan("list.csv", listed, plan, is_done=True))
 
 
@@ -168,7 +168,7 @@ def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> Non
     file = tmp_path / "list.csv"
     file.write_text(write_list("Member,Email|Ada Quill,ada@|Bo Marsh,bo@"), "utf-8")
     environment = {"PLENARY_DATA": str(tmp_path / "data"), "PLENARY_COMMUNITY": CLUB}
-    program = cli.build(cast(Program, root.LazyProgram()))
+    program = cli.build_cli(cast(Program, root.LazyProgram()))
 
     def load(*options: str) -> str:
         return (

@@ -12,7 +12,7 @@ from starlette.routing import Match, Route
 
 from adapters.demo.pages import Demo
 from adapters.demo.web_stage import WebStage
-from adapters.program.chat_platforms import PLATFORMS
+from adapters.program.chat_platforms import CHAT_PLATFORMS
 from adapters.web.site import BoardVisibility
 from tests.rights.readers import BOARDS, READERS
 from tests.rights.routes import DEMO_ROUTES, PLATFORM_ROUTES, ROWS, SECRETS, Row
@@ -80,7 +80,7 @@ def test_every_route_has_a_row_and_every_row_a_route(web_world: WebWorld, client
 
 
 def test_the_route_of_every_platform_is_listed() -> None:
-    assert {platform.route for platform in PLATFORMS} == set(PLATFORM_ROUTES)
+    assert {platform.route for platform in CHAT_PLATFORMS} == set(PLATFORM_ROUTES)
 
 
 def test_only_the_demonstration_has_its_routes(web_world: WebWorld, client: WebClient) -> None:

@@ -24,7 +24,7 @@ from adapters.chat.rate_limits import RateLimits
 from adapters.demo.pages import Demo
 from adapters.encryption.vault import Vault
 from adapters.program.readiness import Readiness
-from adapters.program.server import Front
+from adapters.program.server import RootApp
 from adapters.uploads.storage import DatabaseFiles
 from adapters.web import session
 from adapters.web.app import WebApp
@@ -131,7 +131,7 @@ class WebClient:
         self._database = cast("sqlite3.Connection", self._store._connection.connection.driver_connection)
         self.webs = {board: build_web(office, board) for board in BOARDS}
         self._fronts = {
-            board: Front({}, web.asgi, Readiness(office.store)) for board, web in self.webs.items()
+            board: RootApp({}, web.asgi, Readiness(office.store)) for board, web in self.webs.items()
         }
         self._store.save_beginning()
         self._beginning = self._read_tables()

@@ -11,7 +11,7 @@ from pathlib import Path
 from adapters.clock import Clock
 from adapters.program.logs import configure_logging
 from adapters.program.metrics import serve_metrics
-from adapters.program.server import run
+from adapters.program.server import run_async
 from adapters.program.settings import read_settings
 from adapters.program.startup import serve
 
@@ -35,7 +35,7 @@ def main() -> None:
     configure_logging()
     settings = read_settings()
     serve_metrics(settings.metrics)
-    run(serve(settings, FileClock(Path(os.environ["CLOCK_OFFSET"])), given.host, given.port))
+    run_async(serve(settings, FileClock(Path(os.environ["CLOCK_OFFSET"])), given.host, given.port))
 
 
 if __name__ == "__main__":

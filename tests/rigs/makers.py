@@ -20,7 +20,7 @@ from tests.rigs.club import Club
 from tests.rigs.office import NOW
 from tests.rigs.timely import Timely
 
-FILE = NewCommunity("Riverside Makers", "people", "monthly", "Europe/Dublin").write(NOW.date())
+FILE = NewCommunity("Riverside Makers", "people", "monthly", "Europe/Dublin").format_file(NOW.date())
 PEOPLE = ("Sam", "Ana", "Ben", "Cleo", "Dev", "Eli")
 
 

@@ -92,7 +92,7 @@ def test_a_request_that_has_begun_is_answered_before_the_end(tmp_path: Path) -> 
 
 IMPATIENT = """
 import asyncio, os, signal, sys
-from adapters.program.server import run, serve
+from adapters.program.server import run_async, serve
 
 async def app(scope, receive, send): ...
 async def started(): os.kill(os.getpid(), signal.SIGTERM)
@@ -103,7 +103,7 @@ async def main():
     await asyncio.sleep(0.1)
     print("closed the store")
 
-run(main())
+run_async(main())
 """
 
 

@@ -1,4 +1,9 @@
-"""The command line for operators. `startup.Program` carries out most commands."""
+"""Builds the `plenary` command line with Typer.
+
+The commands only parse options and print results, and `startup.Program` does most of the work. They import
+what they need inside their functions, so that small commands start quickly. The docstring of a command is its
+`--help` text.
+"""
 
 from __future__ import annotations
 
@@ -27,16 +32,16 @@ VersionOption = Annotated[
 ]
 
 
-def build(program: Program) -> typer.Typer:
+def build_cli(program: Program) -> typer.Typer:
     app = typer.Typer(no_args_is_help=True, add_completion=False, pretty_exceptions_enable=False,
                       rich_markup_mode=None,  # loading Rich takes longer than everything else in --help
                       help="Working groups and formal votes across Slack, Teams and the web.")  # fmt: skip
-    _add_about(app)
+    _add_version_option(app)
     setup_options.add_commands(app)
     running.add_commands(app, program)
     community.add_commands(app, program)
     organisations.add_commands(app, program)
-    _add_secretary(app, program)
+    _add_secretary_command(app, program)
     database.add_commands(app, program)
     record.add_commands(app, program)
     manifests.add_commands(app)
@@ -46,31 +51,35 @@ def build(program: Program) -> typer.Typer:
     return app
 
 
-def _add_about(app: typer.Typer) -> None:
+def _add_version_option(app: typer.Typer) -> None:
     @app.callback()
     def main(version: VersionOption = False) -> None:
         pass
 
 
-def _print_version(asked: bool) -> None:
-    if asked:
+def _print_version(is_requested: bool) -> None:
+    if is_requested:
         typer.echo(f"plenary {version('plenary-bot')}")
         raise typer.Exit
 
 
-def _add_secretary(app: typer.Typer, program: Program) -> None:
+def _add_secretary_command(app: typer.Typer, program: Program) -> None:
     @app.command("invite-secretary")
     def invite_secretary(name: str) -> None:
         """Print an invitation code for a new secretary, valid for 24 hours."""
         typer.echo(program.invite_secretary(name))
 
 
-def run(app: typer.Typer, anticipated: Callable[[], tuple[type[Exception], ...]]) -> None:
-    """Runs the command line. For anticipated errors it prints only the message and exits with code 2."""
+def run_cli(app: typer.Typer, list_operator_errors: Callable[[], tuple[type[Exception], ...]]) -> None:
+    """Runs the command line.
+
+    `list_operator_errors` returns the types of error that an operator can fix. For these it prints only the
+    message, and exits with code 2.
+    """
     try:
         app()
     except Exception as error:
-        if not isinstance(error, anticipated()):
+        if not isinstance(error, list_operator_errors()):
             raise
         typer.echo(str(error), err=True)
         sys.exit(2)

@@ -1,4 +1,7 @@
-"""`plenary community`: checks, loads and exports the community file."""
+"""Declares `plenary community`, which checks, loads and exports a community file.
+
+`find` returns the text (`source`) and the name (`label`) of a file or of a built-in community.
+"""
 
 from __future__ import annotations
 

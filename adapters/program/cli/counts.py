@@ -1,4 +1,4 @@
-"""`plenary count`: counts files of ballots."""
+"""Declares `plenary count`, which counts the ballots of an election from files."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SeatsOption = Annotated[
     int | None, typer.Option(help="Number of seats to fill. Defaults to the number in the file.", min=1)
 ]
 JsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per file.")]
-LotOption = Annotated[
+DrawKeyOption = Annotated[
     str | None,
     typer.Option(
         help=(
@@ -33,7 +33,7 @@ def add_commands(app: typer.Typer) -> None:
         method: MethodOption,
         seats: SeatsOption = None,
         json: JsonOption = False,
-        lot: LotOption = None,
+        lot: DrawKeyOption = None,
     ) -> None:
         """Count the ballots in each file. Exits with code 2 if a file has errors, but counts the others."""
         from adapters.formats.ballot_files import BallotErrors

@@ -1,4 +1,4 @@
-"""The commands that migrate, back up and restore the database."""
+"""Declares the commands that migrate, back up and restore the database."""
 
 from __future__ import annotations
 
@@ -33,15 +33,16 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     def backup(file: Path, rotate: RotateOption = False) -> None:
         """Back up the database to a new FILE. This works while Plenary is running."""
         back_up = program.rotate_backups if rotate else program.backup
-        typer.echo(back_up(file, _make_progress()))
+        typer.echo(back_up(file, _build_progress_printer()))
 
     @app.command()
     def restore(file: FileArgument, replace: ReplaceOption = False) -> None:
         """Restore the database from a backup. Stop Plenary first."""
-        typer.echo(program.restore(file, replace, _make_progress()))
+        typer.echo(program.restore(file, replace, _build_progress_printer()))
 
 
-def _make_progress() -> ProgressCallback:
+def _build_progress_printer() -> ProgressCallback:
+    """Returns a callback that shows the percentage on standard error, if that is a terminal."""
     last_percent = -1
 
     def show(done: int, total: int) -> None:

@@ -1,4 +1,4 @@
-"""`plenary manifest`: writes the files that create the app in Slack or Teams."""
+"""Declares `plenary manifest`, which writes the files that create the app in Slack or Teams."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from adapters.program.setup_questions import TRIAL
+from adapters.program.setup_questions import LOCAL_URL
 
 SocketModeOption = Annotated[
     bool, typer.Option("--socket-mode", help="Use Socket Mode, for when Slack cannot reach your server.")
@@ -31,7 +31,7 @@ def add_commands(app: typer.Typer) -> None:
         from adapters.slack.manifest import build_manifest
 
         settings = read_settings()
-        url = (settings.url or TRIAL) if socket_mode else settings.address()
+        url = (settings.url or LOCAL_URL) if socket_mode else settings.require_url()
         typer.echo(build_manifest(url, socket_mode=socket_mode), nl=False)
 
     @manifest.command("teams")
@@ -54,7 +54,7 @@ def add_commands(app: typer.Typer) -> None:
             target = file if len(bots) == 1 else file.with_stem(f"{file.stem}-{bot.app_id}")
             try:
                 package = build_package(
-                    settings.address(),
+                    settings.require_url(),
                     bot.app_id,
                     bot.name,
                     at=real_now(),

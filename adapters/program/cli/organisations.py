@@ -1,4 +1,4 @@
-"""`plenary organisations`: loads a list of organisations or people."""
+"""Declares `plenary organisations`, which imports a list of organisations or people, or prints a sample."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ RolesOption = Annotated[
 SameOption = Annotated[
     list[str] | None, typer.Option(metavar="NAME=OTHER", help="Treat a name on the list as an existing name.")
 ]
-ReadingsOption = Annotated[
+LinesOption = Annotated[
     list[str] | None,
     typer.Option("--line", metavar="NUMBER=READING", help="How to read a line: load, headings or none."),
 ]
@@ -60,7 +60,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         class_: ClassesOption = None,
         role: RolesOption = None,
         same: SameOption = None,
-        line: ReadingsOption = None,
+        line: LinesOption = None,
         all_new: AllNewOption = False,
         skip_problems: SkipOption = False,
         dry_run: DryRunOption = False,

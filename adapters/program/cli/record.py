@@ -1,4 +1,4 @@
-"""The commands that export the record of votes and check it."""
+"""Declares the commands that export the record of votes and verify such an export."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ if TYPE_CHECKING:
     from adapters.program.startup import Program
 
 
-class What(StrEnum):
+class ExportScope(StrEnum):
     COMMUNITY = "community"
     MEETING = "meeting"
     VOTE = "vote"
 
 
-WhatArgument = Annotated[
-    What, typer.Argument(help="What to export: all votes, the votes of one meeting, or one vote.")
+ScopeArgument = Annotated[
+    ExportScope, typer.Argument(help="What to export: all votes, the votes of one meeting, or one vote.")
 ]
 NumberArgument = Annotated[int, typer.Argument(help="Number of the meeting or vote.", min=0, max=2**31 - 1)]
 FolderOption = Annotated[Path, typer.Option("--to", help="The folder to create for the export.")]
@@ -29,7 +29,9 @@ FolderOption = Annotated[Path, typer.Option("--to", help="The folder to create f
 
 def add_commands(app: typer.Typer, program: Program) -> None:
     @app.command()
-    def export(to: FolderOption, what: WhatArgument = What.COMMUNITY, number: NumberArgument = 0) -> None:
+    def export(
+        to: FolderOption, what: ScopeArgument = ExportScope.COMMUNITY, number: NumberArgument = 0
+    ) -> None:
         """Export the signed voting record, which anyone can use to verify the results."""
         if to.exists():
             raise typer.BadParameter(f"{to} already exists; choose a new folder")
@@ -39,6 +41,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         typer.echo(confirmation)
 
     @app.command(
+        # The verifier parses its own arguments, including `--help`.
         "verify",
         add_help_option=False,
         context_settings={"allow_extra_args": True, "ignore_unknown_options": True},

@@ -1,4 +1,4 @@
-"""The commands that run Plenary and watch it."""
+"""Declares the commands that run Plenary, and those that inspect an installation."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 HostOption = Annotated[str, typer.Option(help="Address to listen on.")]
 PortOption = Annotated[int, typer.Option(help="Port to listen on.", min=1, max=65535)]
-DiagnosisOption = Annotated[bool, typer.Option("--json", help="Print the result as JSON.")]
+DoctorJsonOption = Annotated[bool, typer.Option("--json", help="Print the result as JSON.")]
 TryOption = Annotated[
     bool, typer.Option("--try", help="Also test the public URL, and send the secretary a test message.")
 ]
@@ -28,8 +28,8 @@ WaitOption = Annotated[
     ),
 ]
 WeeksOption = Annotated[int, typer.Option(help="Number of weeks to look ahead.", min=1, max=104)]
-LinesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per reminder.")]
-MessagesOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per message.")]
+ReportJsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per reminder.")]
+ChatJsonOption = Annotated[bool, typer.Option("--json", help="Print one line of JSON per message.")]
 
 
 def add_commands(app: typer.Typer, program: Program) -> None:
@@ -44,7 +44,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         program.demo(port)
 
     @app.command()
-    def chat(json: MessagesOption = False) -> None:
+    def chat(json: ChatJsonOption = False) -> None:
         """Talk to Plenary in this terminal, in the demo's fictional community.
 
         No setup is needed, and nothing is sent or stored. If you pipe lines to standard input, it prints
@@ -57,29 +57,29 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         """Run the scheduler once: close votes that are due, schedule reminders and send queued messages."""
         program.tick()
 
-    _add_checks(app, program)
+    _add_inspection_commands(app, program)
 
 
-def _add_checks(app: typer.Typer, program: Program) -> None:
+def _add_inspection_commands(app: typer.Typer, program: Program) -> None:
     @app.command()
-    def report(weeks: WeeksOption = 4, json: LinesOption = False) -> None:
+    def report(weeks: WeeksOption = 4, json: ReportJsonOption = False) -> None:
         """List upcoming reminders and data erasures, without changing anything."""
         from adapters.program import forecasts
 
         prompts = program.forecast_prompts(weeks)
-        typer.echo(forecasts.write_json(prompts) if json else forecasts.describe_prompts(prompts))
+        typer.echo(forecasts.format_prompts_as_json(prompts) if json else forecasts.describe_prompts(prompts))
         if not json:
             typer.echo(forecasts.describe_erasures(program.forecast_erasures(weeks)))
 
     @app.command()
     def doctor(
-        json: DiagnosisOption = False, tries: TryOption = False, to: ToOption = "", wait: WaitOption = None
+        json: DoctorJsonOption = False, tries: TryOption = False, to: ToOption = "", wait: WaitOption = None
     ) -> None:
         """List problems and how to fix them. Changes nothing, and exits with code 1 if it finds any."""
         if tries:
-            from adapters.program.trial import run_trial
+            from adapters.program.delivery_checks import run_delivery_checks
 
-            diagnosis = run_trial(to, wait or 180, lambda line: typer.echo(line, err=True))
+            diagnosis = run_delivery_checks(to, wait or 180, lambda line: typer.echo(line, err=True))
             text = diagnosis.as_checklist()
         elif to or wait:
             raise typer.BadParameter("--to and --wait require --try")

@@ -1,7 +1,7 @@
 """Removes the links to Plenary's web pages from cards and forms, for readers who cannot reach those pages.
 
 Where a command shows the same content in the chat, a button for it replaces the link. Members' own links
-stay. `adapters/program/page_readers.py` decides who these readers are.
+stay. `adapters/program/page_access.py` decides who these readers are.
 """
 
 from __future__ import annotations

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("ballots_folder")
 
 def plenary(words: str) -> Result:
     """Runs the command line without a store, because counting needs none."""
-    return CliRunner().invoke(cli.build(cast(Any, None)), words.split())
+    return CliRunner().invoke(cli.build_cli(cast(Any, None)), words.split())
 
 
 def counted(words: str) -> dict[str, Any]:

@@ -70,8 +70,8 @@ def test_a_club_that_runs_on_a_doubtful_file_can_export_it_and_print_a_list(tmp_
     file.write_text(source, "utf-8")
     runner = CliRunner(env={"PLENARY_COMMUNITY": str(file)})
 
-    exported = runner.invoke(cli.build(Mock()), ["community", "export", str(file)])
-    sample = runner.invoke(cli.build(Mock()), ["organisations", "sample"])
+    exported = runner.invoke(cli.build_cli(Mock()), ["community", "export", str(file)])
+    sample = runner.invoke(cli.build_cli(Mock()), ["organisations", "sample"])
 
     assert read(exported.stdout) == read_stored_community(source)
     assert sample.exit_code == 0

@@ -9,7 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 from adapters.program import cli
-from adapters.program.backup_rotation import delete_old_backups, name_backup
+from adapters.program.backup_rotation import delete_old_backups, format_backup_name
 from adapters.program.startup import Program
 from store import BackupRefused
 from store.engine.backup import verify_backup
@@ -19,7 +19,7 @@ HOUR = timedelta(hours=1)
 
 
 def back_up_at(folder: Path, now: datetime) -> list[str]:
-    (folder / name_backup(now)).touch()
+    (folder / format_backup_name(now)).touch()
     delete_old_backups(folder, now)
     return sorted(file.name for file in folder.iterdir())
 
@@ -35,14 +35,18 @@ def test_an_hourly_schedule_keeps_six_hours_and_seven_days(tmp_path: Path) -> No
 
 
 def test_other_files_stay_except_for_abandoned_drafts(tmp_path: Path) -> None:
-    others = {"before-upgrade.plenary", f".{name_backup(NOW - HOUR)}.ab", name_backup(NOW + 999 * HOUR)}
-    abandoned = f".{name_backup(NOW - 25 * HOUR)}.ab"
-    for name in (*others, abandoned, *(name_backup(NOW - hours * HOUR) for hours in range(8))):
+    others = {
+        "before-upgrade.plenary",
+        f".{format_backup_name(NOW - HOUR)}.ab",
+        format_backup_name(NOW + 999 * HOUR),
+    }
+    abandoned = f".{format_backup_name(NOW - 25 * HOUR)}.ab"
+    for name in (*others, abandoned, *(format_backup_name(NOW - hours * HOUR) for hours in range(8))):
         (tmp_path / name).touch()
 
     left = back_up_at(tmp_path, NOW)
 
-    assert {*left} == others | {name_backup(NOW - hours * HOUR) for hours in range(6)}
+    assert {*left} == others | {format_backup_name(NOW - hours * HOUR) for hours in range(6)}
 
 
 @pytest.mark.usefixtures("open_database")
@@ -60,7 +64,7 @@ def test_the_command_deletes_old_backups_only_after_a_new_one(
     assert len(list(folder.iterdir())) == 20
 
     monkeypatch.setenv("PLENARY_DATA", str(tmp_path))
-    result = CliRunner().invoke(cli.build(Program()), ["backup", "--rotate", str(folder)])
+    result = CliRunner().invoke(cli.build_cli(Program()), ["backup", "--rotate", str(folder)])
     assert "Old backups deleted: 8." in result.output
     assert verify_backup(max(folder.iterdir())).rows
     with pytest.raises(BackupRefused, match="cannot be used as a backup folder"):

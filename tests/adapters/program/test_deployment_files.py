@@ -15,7 +15,7 @@ from typer.main import get_command
 
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import cli, metrics
-from adapters.program.settings import VARIABLES
+from adapters.program.settings import ENVIRONMENT_VARIABLES
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE
 
@@ -31,14 +31,14 @@ def unit(name: str) -> configparser.ConfigParser:
 
 
 def commands() -> set[str]:
-    return set(get_command(cli.build(None)).commands)  # type: ignore[arg-type, attr-defined]
+    return set(get_command(cli.build_cli(None)).commands)  # type: ignore[arg-type, attr-defined]
 
 
 @pytest.mark.parametrize("file", sorted(path.name for path in DEPLOY.iterdir()))
 def test_only_settings_that_there_are_are_named(file: str) -> None:
     named = set(re.findall(r"PLENARY_[A-Z_]+", (DEPLOY / file).read_text("utf-8")))
 
-    assert named <= set(VARIABLES)
+    assert named <= set(ENVIRONMENT_VARIABLES)
     assert (files("manifest") / "deploy" / file).is_file()
 
 

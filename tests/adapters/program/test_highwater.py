@@ -151,7 +151,7 @@ def test_without_marks_it_starts_and_says_what_cannot_be_told(
     bot = Installation(tmp_path)
     bot.drafts()
     (mark,) = bot.keys.iterdir()
-    monkeypatch.setattr("adapters.program.doctor.JUST_BEGUN", timedelta(0))
+    monkeypatch.setattr("adapters.program.doctor.FIRST_MARK_GRACE", timedelta(0))
 
     mark.write_text("{")
     assert bot.problems() == ["numbers"]
@@ -172,7 +172,7 @@ def test_marks_that_cannot_be_written_keep_nobody_from_anything(
     def full(folder: Path, reached: object) -> None:
         raise OSError("no space left")
 
-    monkeypatch.setattr("adapters.program.highwater.raise_mark", full)
+    monkeypatch.setattr("adapters.program.highwater.save_mark", full)
 
     assert [bot.drafts(), bot.drafts()] == [1, 2]
     assert "no space left" in caplog.messages[0]
@@ -182,7 +182,7 @@ def test_a_demonstration_leaves_no_mark(tmp_path: Path) -> None:
     bot = Installation(tmp_path)
 
     async def played() -> None:
-        async with open_checked_store(bot.settings, Clock(), staged=True) as store:
+        async with open_checked_store(bot.settings, Clock(), is_demo=True) as store:
             await store.run(lambda tx: tx.log.append("something", "vote:1", {}))
 
     asyncio.run(played())
@@ -203,7 +203,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
         async with open_checked_store(bot.settings, Clock()) as store:
             before, number = mark.read_text(), await store.run(drafted)
             await asyncio.to_thread(until, lambda: mark.read_text() != before)
-            monkeypatch.setattr("adapters.program.highwater.raise_mark", lambda *_: None)
+            monkeypatch.setattr("adapters.program.highwater.save_mark", lambda *_: None)
         return number
 
     number = asyncio.run(killed())

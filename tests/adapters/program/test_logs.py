@@ -10,14 +10,14 @@ from contextlib import closing
 
 import pytest
 
-from adapters.program.logs import DiskTrouble, JsonLines, PlainLines, configure_logging
+from adapters.program.logs import DiskErrorFilter, JsonFormatter, PlainFormatter, configure_logging
 from tests.rigs.canaries import CANARIES
 
 
 def line(message: str, *args: object, **extra: object) -> str:
     record = logging.LogRecord("plenary", logging.ERROR, __file__, 1, message, args, None)
     record.__dict__.update(extra)
-    return JsonLines().format(record)
+    return JsonFormatter().format(record)
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_secrets_are_taken_out_wherever_they_stand(words: str) -> None:
     except RuntimeError:
         record = logging.LogRecord("plenary", logging.ERROR, __file__, 1, "failed", (), sys.exc_info())
 
-    shown = [line(said), line("%s", said), line("x", reason=said), JsonLines().format(record)]
+    shown = [line(said), line("%s", said), line("x", reason=said), JsonFormatter().format(record)]
 
     assert not [secret for secret in CANARIES.values() for text in shown if secret in text]
     assert all("[redacted]" in text for text in shown)
@@ -47,12 +47,12 @@ def test_secrets_are_taken_out_wherever_they_stand(words: str) -> None:
 def test_a_full_disk_gets_one_line_per_minute_and_one_per_request() -> None:
     with closing(sqlite3.connect(":memory:")) as full, pytest.raises(sqlite3.OperationalError) as raised:
         full.executescript("PRAGMA max_page_count = 1; CREATE TABLE votes (id)")
-    failed, trouble = RuntimeError(), DiskTrouble()
+    failed, trouble = RuntimeError(), DiskErrorFilter()
     failed.__cause__ = raised.value
 
     def log(second: int, **given: object) -> str:
         record = logging.makeLogRecord({"created": second, "msg": "failed", **given})
-        return JsonLines().format(record) if trouble.filter(record) else ""
+        return JsonFormatter().format(record) if trouble.filter(record) else ""
 
     first = log(0, exc_info=(RuntimeError, failed, None))
     assert "disk is full" in first
@@ -77,7 +77,7 @@ def test_a_plain_line_has_its_level_and_reason_but_no_secret_and_no_control_char
     record = logging.LogRecord("plenary", logging.WARNING, __file__, 1, words, (), None)
     record.reason = "too old"
 
-    assert PlainLines().format(record)[9:] == "Warning: refused [redacted]  [2J (reason: too old)"
+    assert PlainFormatter().format(record)[9:] == "Warning: refused [redacted]  [2J (reason: too old)"
 
 
 def test_a_terminal_gets_warnings_and_the_programs_own_lines(

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from adapters.program.highwater import raise_mark, read_marks
+from adapters.program.highwater import read_marks, save_mark
 from bot.domain.high_water import HighWaterMark
 
 AT = datetime(2026, 11, 24, 9, 0, 0, 5, tzinfo=UTC)
@@ -21,17 +21,17 @@ def reached(life: str = "a1", entries: int = 9, **numbers: int) -> HighWaterMark
 def test_what_was_noted_is_read_again_by_the_life_of_each_database(tmp_path: Path) -> None:
     one, other = reached("a1", votes=12), reached("b2", votes=3)
     for mark in (one, other):
-        raise_mark(tmp_path, mark)
+        save_mark(tmp_path, mark)
 
-    assert read_marks(tmp_path).known == {"a1": one, "b2": other}
+    assert read_marks(tmp_path).by_life_id == {"a1": one, "b2": other}
     assert {stat.S_IMODE(file.stat().st_mode) for file in tmp_path.iterdir()} == {0o600}
 
 
 def test_a_replica_that_looked_earlier_lowers_no_mark(tmp_path: Path) -> None:
-    raise_mark(tmp_path, reached(entries=9, votes=12))
-    raise_mark(tmp_path, reached(entries=8, votes=11, members=2))
+    save_mark(tmp_path, reached(entries=9, votes=12))
+    save_mark(tmp_path, reached(entries=8, votes=11, members=2))
 
-    assert read_marks(tmp_path).known == {"a1": reached(entries=9, votes=12, members=2)}
+    assert read_marks(tmp_path).by_life_id == {"a1": reached(entries=9, votes=12, members=2)}
 
 
 @pytest.mark.parametrize(
@@ -40,17 +40,17 @@ def test_a_replica_that_looked_earlier_lowers_no_mark(tmp_path: Path) -> None:
 def test_a_damaged_mark_is_named_and_replaced_by_the_next(tmp_path: Path, content: str) -> None:
     file = tmp_path / "numbers-a1.json"
     file.write_text(content)
-    assert (read_marks(tmp_path).known, read_marks(tmp_path).unreadable) == ({}, (file,))
+    assert (read_marks(tmp_path).by_life_id, read_marks(tmp_path).unreadable_files) == ({}, (file,))
 
-    raise_mark(tmp_path, reached(votes=1))
+    save_mark(tmp_path, reached(votes=1))
 
-    assert read_marks(tmp_path).known == {"a1": reached(votes=1)}
+    assert read_marks(tmp_path).by_life_id == {"a1": reached(votes=1)}
 
 
 def test_a_folder_that_is_not_there_has_no_marks_and_is_not_made(tmp_path: Path) -> None:
-    raise_mark(tmp_path / "keys", reached())
+    save_mark(tmp_path / "keys", reached())
 
-    assert read_marks(tmp_path / "keys").known == {}
+    assert read_marks(tmp_path / "keys").by_life_id == {}
     assert not (tmp_path / "keys").exists()
 
 
@@ -64,14 +64,14 @@ def test_what_a_crash_left_and_the_keys_are_no_marks(tmp_path: Path) -> None:
 def test_a_mark_that_cannot_be_written_leaves_the_one_before_and_nothing_else(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    raise_mark(tmp_path, reached(votes=1))
+    save_mark(tmp_path, reached(votes=1))
 
     def full(descriptor: int) -> None:
         raise OSError("no space left")
 
     monkeypatch.setattr("os.fsync", full)
     with pytest.raises(OSError, match="no space"):
-        raise_mark(tmp_path, reached(votes=2))
+        save_mark(tmp_path, reached(votes=2))
 
-    assert read_marks(tmp_path).known == {"a1": reached(votes=1)}
+    assert read_marks(tmp_path).by_life_id == {"a1": reached(votes=1)}
     assert len(list(tmp_path.iterdir())) == 1

@@ -10,7 +10,7 @@ from typing import Any, cast
 import pytest
 from prometheus_client import REGISTRY
 
-from adapters.program.logs import FIELDS
+from adapters.program.logs import EXTRA_FIELDS
 from adapters.program.metrics import count_messages
 from bot import ports
 from bot.domain.people.people import Platform
@@ -75,7 +75,16 @@ def test_the_loggers_and_the_keys_of_a_log_line_keep_their_names() -> None:
     names = re.findall(r'getLogger\("plenary\.([\w.]+)"\)', read_source())
 
     assert set(names) >= set(LOGGERS.split())
-    assert set(FIELDS) >= {"reference", "command", "duty", "timer", "reason", "setting", "address", "version"}
+    assert set(EXTRA_FIELDS) >= {
+        "reference",
+        "command",
+        "duty",
+        "timer",
+        "reason",
+        "setting",
+        "address",
+        "version",
+    }
 
 
 @pytest.mark.parametrize("message", ["duty failed", "timer failed", "claiming failed"])

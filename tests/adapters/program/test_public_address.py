@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from adapters.program.page_readers import list_platforms_without_pages
+from adapters.program.page_access import list_platforms_without_pages
 from adapters.program.settings import read_settings
 from bot.domain.people.people import Platform
 

@@ -22,7 +22,7 @@ def answer(process: RefusedRequests, status: int = 401, reason: str = BAD_SIGNAT
         await HttpResponse.json({"error": reason}, status).send(send)
 
     async def ask() -> None:
-        await process.watch(SLACK, gate)({}, AsyncMock(), AsyncMock())
+        await process.wrap_gate(SLACK, gate)({}, AsyncMock(), AsyncMock())
         await process.save()
 
     asyncio.run(ask())

@@ -10,7 +10,7 @@ import pytest
 from apscheduler.schedulers import base
 
 from adapters.program import scheduler
-from adapters.program.scheduler import REST, Scheduler
+from adapters.program.scheduler import WAKE_DEBOUNCE_SECONDS, Scheduler
 from tests.rigs.waiting import PATIENCE, comes
 
 
@@ -69,7 +69,7 @@ async def _woken_until(enough: int) -> tuple[int, float]:
 
 def test_who_wakes_gets_a_round_and_a_thousand_who_wake_get_no_more_than_one_each_rest() -> None:
     rounds, took = asyncio.run(_woken_until(4))
-    assert 4 <= rounds <= 1 + took / REST
+    assert 4 <= rounds <= 1 + took / WAKE_DEBOUNCE_SECONDS
 
 
 @pytest.mark.parametrize("step", [timedelta(hours=-1), timedelta(days=3650)])
@@ -96,7 +96,7 @@ def test_the_ticking_goes_on_when_the_clock_is_set(monkeypatch: pytest.MonkeyPat
         await comes(lambda: rounds >= before + 3)
         await ticker.stop()
 
-    monkeypatch.setattr(scheduler, "GUARD_SECONDS", 0.05)
+    monkeypatch.setattr(scheduler, "WATCHDOG_SECONDS", 0.05)
     asyncio.run(tick())
 
 
@@ -125,20 +125,20 @@ def test_a_clock_that_jumps_ahead_is_believed_only_after_some_minutes(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     difference, now = 1000.0, 0.0
-    monkeypatch.setattr(scheduler, "_read_difference", lambda: difference)
+    monkeypatch.setattr(scheduler, "_read_clock_offset", lambda: difference)
     monkeypatch.setattr(scheduler.time, "monotonic", lambda: now)
-    jumps = scheduler.Jumps()
+    jumps = scheduler.ClockJumpDetector()
 
     difference += 60  # NTP corrects it
-    assert not jumps.is_doubtful()
+    assert not jumps.has_jumped_recently()
     difference += 86_400
-    assert jumps.is_doubtful()
+    assert jumps.has_jumped_recently()
     difference -= 86_400
-    assert not jumps.is_doubtful()
+    assert not jumps.has_jumped_recently()
     difference += 86_400
-    assert jumps.is_doubtful()
-    now += scheduler.DOUBT
-    assert not jumps.is_doubtful()
+    assert jumps.has_jumped_recently()
+    now += scheduler.JUMP_DISTRUST_SECONDS
+    assert not jumps.has_jumped_recently()
     assert caplog.text.count("jumped ahead") == 2
 
 
@@ -149,11 +149,11 @@ def test_nothing_final_is_done_while_the_clock_is_doubtful(monkeypatch: pytest.M
         async def do(what: str) -> None:
             done.append(what)
 
-        monkeypatch.setattr(scheduler, "_read_difference", lambda: 0)
+        monkeypatch.setattr(scheduler, "_read_clock_offset", lambda: 0)
         ticker = Scheduler()
-        ticker.repeat(partial(do, "closed a vote"), 0.01, is_final=True)
+        ticker.repeat(partial(do, "closed a vote"), 0.01, is_irreversible=True)
         ticker.repeat(partial(do, "measured"), 0.01)
-        monkeypatch.setattr(scheduler, "_read_difference", lambda: jump)
+        monkeypatch.setattr(scheduler, "_read_clock_offset", lambda: jump)
         ticker.start()
         await comes(lambda: done.count("measured") >= 3)
         await ticker.stop()

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from adapters.program.metrics import serve_metrics
-from adapters.program.settings import VARIABLES, Settings, SettingsErrors, read_settings
+from adapters.program.settings import ENVIRONMENT_VARIABLES, Settings, SettingsErrors, read_settings
 from bot.domain.people.people import IdentityKey, Platform
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.forker import Forker
@@ -122,7 +122,7 @@ def test_an_empty_address_switches_metrics_off(tmp_path: Path, content: str) -> 
     assert not read_settings({"PLENARY_METRICS": ""}).metrics
 
 
-@pytest.mark.parametrize("name", sorted({*VARIABLES} - {"PLENARY_METRICS"}))
+@pytest.mark.parametrize("name", sorted({*ENVIRONMENT_VARIABLES} - {"PLENARY_METRICS"}))
 def test_every_other_empty_variable_is_the_default(name: str) -> None:
     for empty in ("", " ", '""'):
         assert read_settings({name: empty}) == read_settings({})
@@ -240,7 +240,7 @@ def test_what_a_file_of_variables_adds_to_them_is_taken_off() -> None:
 
 def test_secretaries_are_named_by_their_accounts() -> None:
     settings = Settings(secretaries=("slack:T1/U1", "teams:tenant/object", "web:sol@example.org"))
-    assert settings.secretary_keys() == (
+    assert settings.list_secretary_identities() == (
         IdentityKey(Platform.SLACK, "T1", "U1"),
         IdentityKey(Platform.TEAMS, "tenant", "object"),
         IdentityKey(Platform.WEB, "web", "sol@example.org"),
@@ -266,7 +266,7 @@ def test_a_taken_port_for_metrics_is_a_setting_to_change() -> None:
 def test_every_variable_is_on_the_page_about_settings() -> None:
     docs = ROOT / "docs"
     page = "".join((docs / name).read_text("utf-8") for name in ("settings.md", "slack.md", "teams.md"))
-    assert [name for name in VARIABLES if f"`{name}`" not in page] == []
+    assert [name for name in ENVIRONMENT_VARIABLES if f"`{name}`" not in page] == []
 
 
 def test_files_are_stored_only_with_a_quota() -> None:

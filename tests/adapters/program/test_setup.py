@@ -16,7 +16,7 @@ from urllib.parse import unquote
 import pytest
 
 from adapters.program.settings import read_settings
-from adapters.program.setup_terminal import read_choice
+from adapters.program.setup_terminal import parse_choice
 from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker
 from tests.rigs.server import free_port
@@ -88,7 +88,7 @@ def test_without_a_terminal_it_names_the_options_that_are_missing_and_writes_not
 
 @pytest.mark.parametrize("typed", ["only email", "Email", "e-mail", "only mail", "mail"])
 def test_every_spelling_of_email_is_the_same_choice(typed: str) -> None:
-    assert read_choice(typed, ("slack", "only email"), default="slack") == "only email"
+    assert parse_choice(typed, ("slack", "only email"), default="slack") == "only email"
 
 
 def test_it_asks_one_thing_at_a_time_and_again_where_an_answer_is_wrong(tmp_path: Path) -> None:

@@ -8,23 +8,23 @@ import pytest
 
 from adapters.formats.community import read_community
 from adapters.program.settings import SettingsErrors
-from adapters.program.setup_community import IRREGULAR, RHYTHMS, NewCommunity, find_local_zone
-from adapters.program.setup_description import read_day, read_description, read_hour
+from adapters.program.setup_community import IRREGULAR_RHYTHM, MEETING_RHYTHMS, NewCommunity, find_local_zone
+from adapters.program.setup_description import parse_community_options, parse_day, parse_hour
 from bot.domain.expecting import expect
 
 TODAY = date(2026, 12, 27)
 
 
 @pytest.mark.parametrize("members", ["people", "organisations"])
-@pytest.mark.parametrize("rhythm", [*RHYTHMS, IRREGULAR])
+@pytest.mark.parametrize("rhythm", [*MEETING_RHYTHMS, IRREGULAR_RHYTHM])
 def test_every_choice_gives_a_short_file_with_only_the_meeting_of_all(members: str, rhythm: str) -> None:
-    text = NewCommunity("Riverside Makers", members, rhythm, "Europe/Dublin").write(TODAY)
+    text = NewCommunity("Riverside Makers", members, rhythm, "Europe/Dublin").format_file(TODAY)
 
     community = read_community(text, "community.yaml")
 
     assert (community.slug, community.zone) == ("riverside-makers", "Europe/Dublin")
     assert (community.is_club, len(community.groups)) == (members == "people", 1)
-    assert (community.calendar is None) == (rhythm == IRREGULAR)
+    assert (community.calendar is None) == (rhythm == IRREGULAR_RHYTHM)
     assert len(text.splitlines()) < 25
 
 
@@ -32,11 +32,11 @@ def test_every_choice_gives_a_short_file_with_only_the_meeting_of_all(members: s
     "name", ['M&E: "the #1" {club}', "no", "2027", "東京クラブ", "Café 🙂", "a\\b", "x " * 49 + "y"]
 )
 def test_any_name_stays_as_it_was_typed(name: str) -> None:
-    assert dict(read_community(NewCommunity(name).write(TODAY), "community.yaml").names) == {"en": name}
+    assert dict(read_community(NewCommunity(name).format_file(TODAY), "community.yaml").names) == {"en": name}
 
 
 def test_the_first_meeting_is_at_least_three_weeks_away() -> None:
-    first = [NewCommunity("A", rhythm=rhythm).find_first_meeting(TODAY) for rhythm in RHYTHMS]
+    first = [NewCommunity("A", rhythm=rhythm).find_first_meeting(TODAY) for rhythm in MEETING_RHYTHMS]
 
     assert first == [date(2027, 2, 11), date(2027, 3, 11), date(2027, 4, 8)]
 
@@ -60,9 +60,9 @@ def test_the_usual_zone_is_the_machines(monkeypatch: pytest.MonkeyPatch, variabl
 def test_the_day_and_the_hour_are_read_as_people_type_them(
     day: str, hour: str, first: date, at: time
 ) -> None:
-    new = NewCommunity("A", rhythm="monthly", day=read_day(day), hour=read_hour(hour))
+    new = NewCommunity("A", rhythm="monthly", day=parse_day(day), hour=parse_hour(hour))
 
-    calendar = expect(read_community(new.write(TODAY), "community.yaml").calendar)
+    calendar = expect(read_community(new.format_file(TODAY), "community.yaml").calendar)
 
     assert (calendar.first, calendar.at) == (first, at)
 
@@ -78,4 +78,6 @@ def test_the_day_and_the_hour_are_read_as_people_type_them(
 )
 def test_an_unclear_option_is_refused(options: dict[str, str | None], problem: str) -> None:
     with pytest.raises(SettingsErrors, match=problem):
-        read_description({"name": "A", "rhythm": "monthly", **options}, has_file=False, asks=False)
+        parse_community_options(
+            {"name": "A", "rhythm": "monthly", **options}, has_file=False, is_interactive=False
+        )

@@ -174,7 +174,7 @@ def test_the_command_writes_a_package_with_the_configured_name_that_reads_only_m
     settings = {"PLENARY_URL": URL, **{f"MICROSOFT_APP_{name}": value for name, value in bot.items()}}
     arguments = ["manifest", "teams", "--mentions-only", "--file", str(tmp_path / "app.zip")]
 
-    CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+    CliRunner().invoke(cli.build_cli(Mock()), arguments, env=settings, catch_exceptions=False)
 
     manifest = json.loads(_open((tmp_path / "app.zip").read_bytes())["manifest.json"])
     assert manifest["name"]["short"] == "Cluster"
@@ -187,7 +187,7 @@ def test_slash_commands_are_an_option_that_needs_a_newer_manifest(tmp_path: Path
     settings = {"PLENARY_URL": URL, **{f"MICROSOFT_APP_{name}": value for name, value in bot.items()}}
     arguments = ["manifest", "teams", "--slash-commands", "--file", str(tmp_path / "app.zip")]
 
-    CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+    CliRunner().invoke(cli.build_cli(Mock()), arguments, env=settings, catch_exceptions=False)
 
     parts = _open((tmp_path / "app.zip").read_bytes())
     manifest = json.loads(parts["manifest.json"])
@@ -252,7 +252,7 @@ def test_a_changed_package_has_a_higher_version(tmp_path: Path) -> None:
     for number, options in enumerate(([], ["--slash-commands"], ["--mentions-only"], [])):
         file = tmp_path / f"{number}.zip"
         arguments = ["manifest", "teams", *options, "--file", str(file)]
-        result = CliRunner().invoke(cli.build(Mock()), arguments, env=settings, catch_exceptions=False)
+        result = CliRunner().invoke(cli.build_cli(Mock()), arguments, env=settings, catch_exceptions=False)
         assert "must allow ChannelMember.Read.Group" in result.output
         assert ("ChatMessage.Read.Chat" in result.output) == ("--mentions-only" not in options)
         versions.append(read_version(file.read_bytes()))

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from adapters.mail.render import EmailRenderer
-from adapters.program.logs import JsonLines
+from adapters.program.logs import JsonFormatter
 from adapters.uploads.storage import CHUNK_BYTES
 from bot.domain.files import MAX_FILE_BYTES, FileProblem
 from bot.files.cards import render_files
@@ -250,7 +250,7 @@ def test_the_log_never_has_the_secret_of_a_picture(site: Website, caplog: pytest
     site.visitor().get(picture.picture_path)
     logging.getLogger("plenary").warning("Slack cannot fetch https://x.test%s", picture.picture_path)
 
-    lines = [JsonLines().format(record) for record in caplog.records]
+    lines = [JsonFormatter().format(record) for record in caplog.records]
     assert len(lines) >= 2
     assert picture.secret[:16] not in "".join(lines)
 

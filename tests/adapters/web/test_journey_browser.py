@@ -70,7 +70,7 @@ class Secretary:
 def test_a_secretary_needs_no_command_and_few_presses(
     forker: Forker, tmp_path: Path, chromium: Browser
 ) -> None:
-    community = NewCommunity("River Health", "organisations").write(datetime.now(UTC).date())
+    community = NewCommunity("River Health", "organisations").format_file(datetime.now(UTC).date())
     with install(forker, tmp_path, community) as (office, printed), context(chromium, "en") as window:
         sol = Secretary(window.new_page())
         sol.page.goto(office.server.url + find_in(printed, r"(/sign-in\?code=[\w-]+)"))

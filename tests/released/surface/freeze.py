@@ -70,7 +70,7 @@ ADDRESS = re.compile(r'(?<=["}])/[\w.{}:/-]*(?:\?\w+(?==))?')
 
 def write(surface: ModuleType, folder: Path, data: Path) -> None:
     """Asks the version that `surface` has imported, and stores its answers."""
-    from adapters.program.settings import VARIABLES
+    from adapters.program.settings import ENVIRONMENT_VARIABLES
 
     communities = folder / "communities"
     communities.mkdir(parents=True, exist_ok=True)
@@ -87,7 +87,7 @@ def write(surface: ModuleType, folder: Path, data: Path) -> None:
         "lines": surface.served(environment, examples),
     }
     answers = surface.answers({**asked, "pages": addresses(surface.sources())}, environment)
-    unasked = [name for name in VARIABLES if f"{name}=" not in SETTINGS]
+    unasked = [name for name in ENVIRONMENT_VARIABLES if f"{name}=" not in SETTINGS]
     unasked += [name for name, taken in answers["programs"].items() if "--json" in taken and name not in JSON]
     if unasked:
         sys.exit(f"Add a line to {__file__} for {', '.join(unasked)}")

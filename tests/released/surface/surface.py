@@ -101,7 +101,7 @@ def answers(asked: Questions, environment: Mapping[str, str]) -> Tree:
         "times": _understood(asked["times"], _time),
         "settings": _understood(asked["settings"], _settings),
         "files": {"settings": _keys(type(read_settings({}))), "community": _keys(CommunityShape)},
-        "programs": dict(_programs("plenary", get_command(root.cli.build(root.LazyProgram())))),
+        "programs": dict(_programs("plenary", get_command(root.cli.build_cli(root.LazyProgram())))),
         **served(environment, partial(_served, asked)),
         "json": _understood(asked["json"], lambda line: _json(printed(line, environment))),
         "monitoring": {"metrics": _metrics(), "doctor": _problems()},
@@ -199,7 +199,7 @@ def printed(line: str, environment: Mapping[str, str]) -> str:
     # Ignores a developer's own settings. They may name platforms, which `plenary doctor` would contact.
     others = {name: None for name in os.environ if name.startswith(("PLENARY_", "SLACK_", "MICROSOFT_"))}
     done = CliRunner().invoke(
-        root.cli.build(root.LazyProgram()), words[len(own) + 1 :], env={**others, **environment, **own}
+        root.cli.build_cli(root.LazyProgram()), words[len(own) + 1 :], env={**others, **environment, **own}
     )
     if done.exception and not isinstance(done.exception, SystemExit):
         raise done.exception
@@ -269,7 +269,7 @@ def served(environment: Mapping[str, str], work: Callable[..., Awaitable[T]]) ->
 
     with patch.multiple(startup, serve_http=serve, Dispatcher=composed):
         settings = read_settings({**environment, **PLATFORMS})
-        startup.run(startup.serve(settings, clock, "127.0.0.1", 3978))
+        startup.run_async(startup.serve(settings, clock, "127.0.0.1", 3978))
     return found[0]
 
 

@@ -1,0 +1,20 @@
+"""Decides on which chat platforms members cannot open Plenary's web pages, so that links are left out."""
+
+from __future__ import annotations
+
+from adapters.program.settings import Settings
+from adapters.slack.platform import SLACK
+from adapters.text.local_urls import is_local_url
+from bot.domain.people.people import Platform
+
+
+def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Platform]:
+    """Returns Slack if it uses Socket Mode and `url` works only on this machine, and otherwise nothing.
+
+    In Socket Mode, Plenary opens the connection itself. Without it, Slack can reach this machine, so the
+    pages may be reachable too.
+    """
+    uses_socket_mode = any(
+        workspace.app_token.get_secret_value() for workspace in settings.connections(SLACK)
+    )
+    return frozenset({Platform.SLACK} if uses_socket_mode and is_local_url(url) else ())
