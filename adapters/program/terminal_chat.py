@@ -25,7 +25,7 @@ from adapters.program.server import run_async
 from adapters.program.settings import Settings
 from adapters.terminal.entries import Screen
 from adapters.terminal.messenger import CardMessenger
-from adapters.terminal.progress import Progress
+from adapters.terminal.progress import ProgressBar
 from adapters.terminal.screen import InteractiveScreen
 from adapters.terminal.script import ScriptScreen
 from adapters.terminal.shell import Shell
@@ -66,7 +66,7 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
     registry = all_commands(map(localizers, list_shipped_languages()))
     without_pages = frozenset(Platform)
     messenger = CardMessenger(clock.now)
-    progress = Progress(sys.stderr, clock.now)
+    progress = ProgressBar(sys.stderr, clock.now)
     async with open_checked_store(settings, clock, is_demo=True) as store:
         dispatcher = Dispatcher(
             store, key_folder, registry, localizers, PLACEHOLDER_URL, wake=lambda: None,
@@ -88,9 +88,9 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
 
         async def tick() -> None:
             await jobs.tick()
-            progress.draw()
+            progress.refresh()
 
-        with progress.measure(localizers(NEWCOMER.language).words("Preparing the demo"), PRESENT):
+        with progress.track(localizers(NEWCOMER.language).words("Preparing the demo"), PRESENT):
             await store.run(
                 lambda tx: set_up_community(
                     tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key

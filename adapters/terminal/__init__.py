@@ -1,1 +1,1 @@
-"""`plenary chat`: the demonstration's community in a terminal."""
+"""`plenary chat`: a chat with Plenary in a terminal, as a member of the demo's fictional community."""

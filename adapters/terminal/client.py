@@ -20,7 +20,7 @@ from bot.views import Button, Form
 
 @dataclass(frozen=True, slots=True)
 class Client:
-    """One person in one conversation."""
+    """Sends the requests of one of the demo's fictional members in one conversation."""
 
     dispatch: Dispatch
     messenger: CardMessenger
@@ -28,15 +28,16 @@ class Client:
     person: Persona
     conversation: ConversationKey
 
-    async def say(self, line: str) -> Reply:
+    async def send_text(self, line: str) -> Reply:
         """Sends a line, with or without `/wg` before it. In a channel, every line is meant for Plenary."""
         command, args = split_command(line)
         request = replace(self._build_request(command, args), is_addressed=not self.conversation.personal)
         return await self._send(drop_slash_command(request))
 
     async def press(self, button: Button, message: Message | None) -> Reply:
-        """Presses a button of a message, or of a form."""
+        """Presses a button of `message`, or of a form if that is None."""
         request = self._build_request(button.command, Args.from_button(*button.args))
+        # A step is a private preview, question or form, which its result replaces.
         from_step = message is None or message.card.is_step
         return await self._send(replace(request, clicked_at=self.now(), from_step=from_step), message)
 
@@ -56,15 +57,19 @@ class Client:
         )
 
     async def _send(self, request: Request, pressed: Message | None = None) -> Reply:
-        """Dispatches the request. If the reply is a card, it becomes a message; the caller shows a form."""
+        """Dispatches the request, and stores a card in the reply as a message. The caller has to show a form.
+
+        `pressed` is the message whose button was pressed, which the reply may replace.
+        """
         reply = await self.dispatch(request)
         if pressed and reply.pressed_card:
             pressed.card = reply.pressed_card
-        if isinstance(reply.view, Form) or reply.posted:  # what is `posted` arrives through the messenger
+        if isinstance(reply.view, Form) or reply.posted:  # a `posted` result comes through the outbox
             return reply
         if pressed and (reply.replaces or reply.settles):
             message = pressed
             message.card = reply.view
+            # As an unread message, it is printed again.
             message.read_by.discard(self.person)
         else:
             message = Message(

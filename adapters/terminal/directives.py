@@ -1,4 +1,8 @@
-"""The lines that begin with a colon: their names, their help, and what their words mean."""
+"""The directives of `plenary chat`: their names, their help, and the parsing of their arguments.
+
+A directive is a line that begins with a colon, such as `:as Aïssa` or `:wait 2 weeks`. It controls the
+terminal chat itself, and is not sent to Plenary. The users that it offers are the demo's fictional members.
+"""
 
 from __future__ import annotations
 
@@ -19,9 +23,12 @@ from bot.phrases import Localizer
 from bot.requests import ConversationKey
 from bot.views import plain
 
-PRIVATE = "private"
+PRIVATE_CHAT_NAME = "private"
 SHARED_CHANNELS = {channel.id: channel for channel in CHANNELS if channel.platform is Platform.SLACK}
-"""In the terminal, the whole cast meets in these, whatever their platform."""
+"""The channels by name.
+
+In the terminal, all users meet in the demo's Slack channels, whatever their platform.
+"""
 
 
 class Directive(StrEnum):
@@ -34,13 +41,13 @@ class Directive(StrEnum):
     QUIT = ":quit"
 
 
-HELP = {
+HELP_BY_EXAMPLE = {
     f"{SLASH_COMMAND} help": phrase(
         "List Plenary’s commands. You can also type what you want as a sentence."
     ),
     "2": phrase("Press the button with this number."),
     f"{Directive.AS} Aïssa": phrase("Switch to another user. Leave out the name to list all users."),
-    f"{Directive.IN} {PRIVATE}": phrase("Switch to a channel or to your private chat."),
+    f"{Directive.IN} {PRIVATE_CHAT_NAME}": phrase("Switch to a channel or to your private chat."),
     f"{Directive.WAIT} 2 weeks": phrase(
         "Move the clock forward. If you do not enter a duration, the clock jumps to when your "
         "next message is due."
@@ -54,36 +61,43 @@ HELP = {
 
 
 def split_directive(line: str) -> tuple[Directive | None, str]:
-    """The directive with which the line begins, and its other words."""
+    """Returns the directive that the first word names, or None, and the rest of the line."""
     name, *rest = line.split(maxsplit=1) or [""]
-    directive = next((one for one in Directive if one == name.casefold()), None)
+    directive = next((candidate for candidate in Directive if candidate == name.casefold()), None)
     return directive, "".join(rest).strip()
 
 
-def name_person(persona: Persona) -> str:
-    """The name without the surname."""
+def get_first_name(persona: Persona) -> str:
+    """Returns the name without the surname, such as “Wei Lin”."""
     return persona.name.rpartition(" ")[0]
 
 
-def name_conversation(conversation: ConversationKey) -> str:
-    return PRIVATE if conversation.personal else conversation.id
+def get_conversation_name(conversation: ConversationKey) -> str:
+    return PRIVATE_CHAT_NAME if conversation.personal else conversation.id
 
 
-def find_person(words: str) -> Persona:
-    """The one person who has a name that begins like this."""
-    named = [persona for persona in CAST if f" {fold_text(words)}" in f" {fold_text(persona.name)}"]
-    if len(named) != 1:
-        names = ", ".join(map(name_person, named or CAST))
+def parse_person(text: str) -> Persona:
+    """Returns the persona who has a first name or surname that begins with `text`.
+
+    Refuses unless there is exactly one.
+    """
+    matches = [persona for persona in CAST if f" {fold_text(text)}" in f" {fold_text(persona.name)}"]
+    if len(matches) != 1:
+        names = ", ".join(map(get_first_name, matches or CAST))
         raise Refusal(
             "I do not know who you mean.", remedy=phrase("Choose one of these: {names}", names=names)
         )
-    return named[0]
+    return matches[0]
 
 
-def find_conversation(words: str, person: Persona) -> ConversationKey:
-    conversations = {**SHARED_CHANNELS, PRIVATE: person.session.conversation}
+def parse_conversation(text: str, person: Persona) -> ConversationKey:
+    """Returns the channel that `text` names, with or without “#”, or the person's private chat.
+
+    Refuses other names.
+    """
+    conversations = {**SHARED_CHANNELS, PRIVATE_CHAT_NAME: person.session.conversation}
     for name, conversation in conversations.items():
-        if name.removeprefix("#") == words.casefold().removeprefix("#"):
+        if name.removeprefix("#") == text.casefold().removeprefix("#"):
             return conversation
     names = ", ".join(conversations)
     raise Refusal(
@@ -91,21 +105,23 @@ def find_conversation(words: str, person: Persona) -> ConversationKey:
     )
 
 
-def read_end_of_wait(words: str, now: datetime, zone: str) -> datetime:
-    end = parse_instant(words, now, zone)
+def parse_end_of_wait(text: str, now: datetime, zone: str) -> datetime:
+    """Returns the time to which `:wait` moves the clock. Refuses one that is more than a year away."""
+    end = parse_instant(text, now, zone)
     if end - now > YEAR:
         raise Refusal("You can move the clock forward by up to one year at a time.")
     return end
 
 
 def list_completions(commands: Iterable[Command], l10n: Localizer) -> Completions:
+    """Returns the lines that tab completion offers, each with its explanation."""
     verbs = {
         f"{SLASH_COMMAND} {l10n.name('verb', command.name)}": l10n.words(command.summary)
         for command in commands
         if not command.hidden
     }
-    examples = (example for example in HELP if example.startswith(":"))
-    directives = {example.split()[0]: plain(l10n.phrase(HELP[example])) for example in examples}
-    people = {f"{Directive.AS} {name_person(persona)}": persona.organisation for persona in CAST}
-    places = {f"{Directive.IN} {name}": "" for name in (*SHARED_CHANNELS, PRIVATE)}
-    return dict(sorted(verbs.items())) | directives | people | places
+    examples = (example for example in HELP_BY_EXAMPLE if example.startswith(":"))
+    directives = {example.split()[0]: plain(l10n.phrase(HELP_BY_EXAMPLE[example])) for example in examples}
+    people = {f"{Directive.AS} {get_first_name(persona)}": persona.organisation for persona in CAST}
+    conversations = {f"{Directive.IN} {name}": "" for name in (*SHARED_CHANNELS, PRIVATE_CHAT_NAME)}
+    return dict(sorted(verbs.items())) | directives | people | conversations

@@ -1,4 +1,8 @@
-"""Asks the questions of a form, one by one."""
+"""Fills in a `Form` in the terminal, by asking for its inputs one by one.
+
+Options are numbered, and the user answers with their numbers. An empty line keeps an input's current value.
+After the last question, the user chooses whether to submit, edit or cancel the form.
+"""
 
 from __future__ import annotations
 
@@ -9,26 +13,27 @@ from typing import Protocol, assert_never
 
 from adapters.chat.form_values import is_folded
 from adapters.terminal.directives import Directive
-from adapters.terminal.entries import Fragment, Look, Row
-from adapters.terminal.render import flow_choices, render_number
+from adapters.terminal.entries import Fragment, Row, TextStyle
+from adapters.terminal.render import render_numbered_label, wrap_choices
 from bot.domain.refusal import Refusal, phrase
 from bot.domain.spelling import fold_text, read_number
 from bot.phrases import Localizer
 from bot.views import Button, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 
-NOTHING = "-"
+CLEAR_ANSWER = "-"
 """The answer that empties an input."""
-GAP = "."
-"""Stands for an empty line within a text, because a real one ends it."""
+EMPTY_LINE_MARK = "."
+"""Typed in place of an empty line within a text, because a real empty line ends the text."""
 _HOW_TO_LEAVE = phrase("To exit the form, type {line}", line=Directive.CANCEL)
 Answers = dict[str, str]
+"""The form's values by field name. A `Ranking` has one field for each option."""
 
 
 class Dialogue(Protocol):
-    """The person who fills in the form."""
+    """The input and output through which the user fills in the form."""
 
     def show_question(self, rows: Sequence[Row], labels: Sequence[str]) -> None:
-        """`labels` are the numbered choices in the rows."""
+        """Prints the rows. `labels` are the numbered choices that appear in them."""
 
     def show_refusal(self, refusal: Refusal) -> None: ...
 
@@ -37,30 +42,43 @@ class Dialogue(Protocol):
 
 @dataclass(slots=True)
 class FormFiller:
+    """Collects the answers to one form, starting from its default values."""
+
     form: Form
     dialogue: Dialogue
     l10n: Localizer
     answers: Answers = field(init=False)
 
     def __post_init__(self) -> None:
-        self.answers = {name: text for one in self.form.inputs for name, text in _list_defaults(one).items()}
+        self.answers = {
+            name: text for question in self.form.inputs for name, text in _list_defaults(question).items()
+        }
 
-    async def fill_in(self, refused: str = "") -> Answers | Button | None:
-        """Returns the answers, or another button that was pressed, or None after *Cancel*.
+    async def fill_in(self, refused_input: str = "") -> Answers | Button | None:
+        """Returns the answers to submit, or another button of the form that was pressed, or None after
+        *Cancel*.
 
-        If the form comes back because of one input, only this `refused` one is asked again.
+        If the form has come back because one input was refused, `refused_input` is its name, and only that
+        one is asked again.
         """
-        folded = [one for one in self.form.inputs if is_folded(self.form, one)]
-        usual = [one for one in self.form.inputs if one not in folded]
-        questions = [one for one in self.form.inputs if one.name == refused] or usual
+        # Folded inputs are only asked for after *More options*.
+        folded_inputs = [form_input for form_input in self.form.inputs if is_folded(self.form, form_input)]
+        visible_inputs = [form_input for form_input in self.form.inputs if form_input not in folded_inputs]
+        questions = [
+            form_input for form_input in self.form.inputs if form_input.name == refused_input
+        ] or visible_inputs
         while True:
             for question in questions:
                 await self._ask(question)
-            more = {self.l10n.words("More options"): folded, self.l10n.words("Edit answers"): usual}
+            inputs_by_label = {
+                self.l10n.words("More options"): folded_inputs,
+                self.l10n.words("Edit answers"): visible_inputs,
+            }
+            # Each label leads to the value to return, or to a list of inputs to ask for next.
             choices: dict[str, Answers | Button | list[Input] | None] = {
                 self.form.submit: self.answers,
                 **{button.label: button for button in self.form.others},
-                **{label: inputs for label, inputs in more.items() if inputs},
+                **{label: inputs for label, inputs in inputs_by_label.items() if inputs},
                 self.l10n.words("Cancel"): None,
             }
             choice = choices[await self._choose(list(choices))]
@@ -69,21 +87,23 @@ class FormFiller:
             questions = choice
 
     async def _choose(self, labels: Sequence[str]) -> str:
+        """Asks until the user has chosen one of the labels, and returns it."""
         self.dialogue.show_question(_render_choices(labels), labels)
         while True:
             try:
-                return labels[_find_choice(await self.dialogue.read_answer(), labels)]
+                return labels[_parse_choice(await self.dialogue.read_answer(), labels)]
             except Refusal as refusal:
                 self.dialogue.show_refusal(refusal)
 
     async def _ask(self, question: Input) -> None:
+        """Asks for one input until the answer is valid, and stores it in `answers`."""
         if isinstance(question, Choice) and len(question.options) == 1 and not question.optional:
             self._choose_only_option(question)
             return
         labels = [] if isinstance(question, Line | Paragraph) else [label for _, label in question.options]
-        optional = f" ({self.l10n.words('optional')})" if question.optional else ""
-        title = (Fragment(Look.STRONG, question.label), Fragment(Look.MUTED, optional))
-        hints = [(Fragment(Look.MUTED, hint),) for hint in self._list_hints(question) if hint]
+        optional_note = f" ({self.l10n.words('optional')})" if question.optional else ""
+        title = (Fragment(TextStyle.STRONG, question.label), Fragment(TextStyle.MUTED, optional_note))
+        hints = [(Fragment(TextStyle.MUTED, hint),) for hint in self._list_hints(question) if hint]
         self.dialogue.show_question([title, *_render_choices(labels), *hints], labels)
         while True:
             try:
@@ -95,7 +115,7 @@ class FormFiller:
     def _choose_only_option(self, question: Choice) -> None:
         value, label = question.options[0]
         self.answers[question.name] = value
-        title = (Fragment(Look.STRONG, question.label), Fragment(Look.PLAIN, f" · {label}"))
+        title = (Fragment(TextStyle.STRONG, question.label), Fragment(TextStyle.PLAIN, f" · {label}"))
         self.dialogue.show_question([title], [])
 
     def _list_hints(self, question: Input) -> list[str]:
@@ -117,13 +137,16 @@ class FormFiller:
                         "Type the numbers in order of preference, with = for a tie. For example: 2 1=3"
                     )
                 )
-        if current := self._describe_answer(question):
-            hints.append(l10n.words("Press Enter to keep the current answer: {answer}", answer=current))
-        if current and question.optional:
+        if current_answer := self._describe_answer(question):
+            hints.append(
+                l10n.words("Press Enter to keep the current answer: {answer}", answer=current_answer)
+            )
+        if current_answer and question.optional:
             hints.append(l10n.words("Type - to clear the answer."))
         return hints
 
     def _describe_answer(self, question: Input) -> str:
+        """Returns the input's current answer as the user reads it; "" if it has none."""
         match question:
             case Line() | Paragraph():
                 return self.answers[question.name]
@@ -133,16 +156,17 @@ class FormFiller:
                 chosen = self.answers[question.name].split(",")
                 return ", ".join(label for value, label in question.options if value in chosen)
             case Ranking():
-                places = (
-                    (self.answers[ranking_field(question.name, v)], label) for v, label in question.options
+                ranks = (
+                    (self.answers[ranking_field(question.name, option_value)], label)
+                    for option_value, label in question.options
                 )
-                return ", ".join(f"{label} ({place})" for place, label in places if place)
+                return ", ".join(f"{label} ({rank})" for rank, label in ranks if rank)
 
     async def _read_answer(self, question: Input) -> Answers:
-        """The fields that the answer changes."""
+        """Reads the answer to one input, and returns the fields that it changes."""
         typed = await self.dialogue.read_answer()
         is_kept = not typed.strip()
-        is_removed = typed.strip() == NOTHING
+        is_removed = typed.strip() == CLEAR_ANSWER
         if not question.optional and (is_removed or (is_kept and not self._describe_answer(question))):
             raise Refusal("An answer is required.", remedy=_HOW_TO_LEAVE)
         if is_kept:
@@ -152,12 +176,13 @@ class FormFiller:
         if isinstance(question, Paragraph):
             lines = [typed]
             while (line := await self.dialogue.read_answer()).strip():
-                lines.append("" if line.strip() == GAP else line)
+                lines.append("" if line.strip() == EMPTY_LINE_MARK else line)
             typed = "\n".join(lines)
-        return _read_fields(question, typed)
+        return _parse_answer(question, typed)
 
 
 def _list_defaults(question: Input) -> Answers:
+    """Returns the input's fields with their initial values."""
     match question:
         case Line() | Paragraph():
             return {question.name: question.value}
@@ -168,57 +193,61 @@ def _list_defaults(question: Input) -> Answers:
                 question.name: ",".join(value for value, _ in question.options if value in question.values)
             }
         case Ranking():
-            places = dict(question.places)
+            ranks = dict(question.places)
             return {
-                ranking_field(question.name, value): places.get(value, "") for value, _ in question.options
+                ranking_field(question.name, value): ranks.get(value, "") for value, _ in question.options
             }
         case _:
             assert_never(question)
 
 
-def _read_fields(question: Input, typed: str) -> Answers:
+def _parse_answer(question: Input, typed: str) -> Answers:
+    """Converts a typed answer into the values of the input's fields."""
     if isinstance(question, Line | Paragraph):
         return {question.name: typed}
     values = [value for value, _ in question.options]
     labels = [label for _, label in question.options]
     match question:
         case Choice():
-            return {question.name: values[_find_choice(typed, labels)]}
+            return {question.name: values[_parse_choice(typed, labels)]}
         case Several():
-            chosen = {_find_numbered(word, labels) for word in _split_numbers(typed)}
+            chosen = {_parse_choice_number(word, labels) for word in _split_numbers(typed)}
             return {question.name: ",".join(values[index] for index in sorted(chosen))}
         case Ranking():
-            places = _read_places(typed, labels)
+            ranks = _parse_ranks(typed, labels)
             return {
-                ranking_field(question.name, value): places.get(at, "") for at, value in enumerate(values)
+                ranking_field(question.name, value): ranks.get(option_index, "")
+                for option_index, value in enumerate(values)
             }
 
 
-def _read_places(typed: str, labels: Sequence[str]) -> dict[int, str]:
-    """The place of each option that an order such as “2 1=3” names, by the option's index."""
-    places: dict[int, str] = {}
-    joined = "=".join(part.strip() for part in typed.split("="))
-    for place, equals in enumerate(_split_numbers(joined), 1):
-        for word in equals.split("="):
-            index = _find_numbered(word, labels)
-            if index in places:
+def _parse_ranks(typed: str, labels: Sequence[str]) -> dict[int, str]:
+    """Returns the rank of each option in an order such as “2 1=3”, by the option's index."""
+    ranks: dict[int, str] = {}
+    compact_order = "=".join(part.strip() for part in typed.split("="))
+    for rank, tied_numbers in enumerate(_split_numbers(compact_order), 1):
+        for word in tied_numbers.split("="):
+            index = _parse_choice_number(word, labels)
+            if index in ranks:
                 raise Refusal("Number {number} appears twice.", number=word)
-            places[index] = str(place)
-    return places
+            ranks[index] = str(rank)
+    return ranks
 
 
 def _split_numbers(typed: str) -> list[str]:
+    """Splits at spaces, commas and “>”. A text with nothing else stays whole, so that it is refused later."""
     return re.findall(r"[^\s,>]+", typed) or [typed]
 
 
-def _find_choice(typed: str, labels: Sequence[str]) -> int:
-    """The index of the choice with this number or this label. A number is never read as a label."""
-    named = [at for at, label in enumerate(labels) if fold_text(label) == fold_text(typed.strip())]
-    is_named = len(named) == 1 and not typed.strip().isdecimal()
-    return named[0] if is_named else _find_numbered(typed.strip(), labels)
+def _parse_choice(typed: str, labels: Sequence[str]) -> int:
+    """Returns the index of the choice with this number or this label. A number is never read as a label."""
+    matches = [index for index, label in enumerate(labels) if fold_text(label) == fold_text(typed.strip())]
+    is_label = len(matches) == 1 and not typed.strip().isdecimal()
+    return matches[0] if is_label else _parse_choice_number(typed.strip(), labels)
 
 
-def _find_numbered(word: str, labels: Sequence[str]) -> int:
+def _parse_choice_number(word: str, labels: Sequence[str]) -> int:
+    """Converts a choice's number, counted from 1, into its index. Refuses anything else."""
     number = read_number(word)
     if not number or number > len(labels):
         raise Refusal("Type a number from 1 to {last}.", last=len(labels), remedy=_HOW_TO_LEAVE)
@@ -226,4 +255,4 @@ def _find_numbered(word: str, labels: Sequence[str]) -> int:
 
 
 def _render_choices(labels: Sequence[str]) -> list[Row]:
-    return flow_choices(render_number(number, label) for number, label in enumerate(labels, 1))
+    return wrap_choices(render_numbered_label(number, label) for number, label in enumerate(labels, 1))

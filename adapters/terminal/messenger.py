@@ -1,4 +1,8 @@
-"""A messenger that keeps the cards themselves, for the terminal to show."""
+"""The messenger of `plenary chat`, which stores cards in a list instead of sending them to a platform.
+
+The outbox posts and edits its messages here, and `Client` adds the replies. The terminal prints those that
+the current user has not read yet. A user is a `Persona`, one of the demo's fictional members.
+"""
 
 from __future__ import annotations
 
@@ -19,20 +23,20 @@ class Message:
     conversation: ConversationKey
     at: datetime
     only_for: Persona | None = None
-    """who alone sees it, if it is a private answer in a channel"""
+    """The only user who sees it, if it is a private reply."""
     is_reply: bool = False
-    """whether it answers a request. Other messages come from the outbox"""
+    """Whether it answers a request. Other messages come from the outbox."""
     is_refusal: bool = False
     read_by: set[Persona] = field(default_factory=set)
-    first_card: Card = field(init=False)
-    """how it read before any edit"""
+    original_card: Card = field(init=False)
+    """The card as it was before any edit."""
 
     def __post_init__(self) -> None:
-        self.first_card = self.card
+        self.original_card = self.card
 
 
 class CardMessenger(CastMessenger):
-    """All messages of all conversations, the oldest first. A message's reference is its index."""
+    """Holds the messages of all conversations, the oldest first. A message's reference is its index."""
 
     def __init__(self, now: Callable[[], datetime]) -> None:
         self._now = now
@@ -46,12 +50,14 @@ class CardMessenger(CastMessenger):
         self.messages[int(reference)].card = card
 
     def list_visible(self, reader: Persona, conversation: ConversationKey) -> list[Message]:
-        """What the reader sees in a conversation, together with their private messages."""
-        places = (conversation, reader.session.conversation)
+        """Returns the messages that the reader sees in a conversation, together with those of their private
+        chat.
+        """
+        conversations = (conversation, reader.session.conversation)
         return [
             message
             for message in self.messages
-            if message.conversation in places and message.only_for in (None, reader)
+            if message.conversation in conversations and message.only_for in (None, reader)
         ]
 
     def list_unread(self, reader: Persona, conversation: ConversationKey) -> list[Message]:

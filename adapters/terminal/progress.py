@@ -1,4 +1,4 @@
-"""Shows how far the clock has moved, in one line that disappears afterwards."""
+"""Shows a progress bar while the demo's clock moves forward, in one line that disappears afterwards."""
 
 from __future__ import annotations
 
@@ -10,32 +10,39 @@ from typing import TextIO
 from adapters.text.bars import format_bar
 
 
-class Progress:
-    """Writes nothing unless the stream is a terminal."""
+class ProgressBar:
+    """A progress bar that follows the demo's clock, `now`.
+
+    It writes nothing unless the stream is a terminal.
+    """
 
     def __init__(self, stream: TextIO, now: Callable[[], datetime]) -> None:
         self._stream = stream
         self._now = now
-        self._journey: tuple[str, datetime, datetime] | None = None
+        self._current_move: tuple[str, datetime, datetime] | None = None
+        """The label, the start and the end of the clock's move; None outside `track`."""
         self._line = ""
 
     @contextmanager
-    def measure(self, label: str, end: datetime) -> Iterator[None]:
-        self._journey = (label, self._now(), end)
-        self.draw()
+    def track(self, label: str, end: datetime) -> Iterator[None]:
+        """Shows the bar inside the `with` block. It is full when the clock reaches `end`."""
+        self._current_move = (label, self._now(), end)
+        self.refresh()
         try:
             yield
         finally:
-            self._journey = None
+            self._current_move = None
             self._write("")
 
-    def draw(self) -> None:
-        if self._journey:
-            label, start, end = self._journey
+    def refresh(self) -> None:
+        """Updates the bar to the clock's time. Outside `track` it does nothing."""
+        if self._current_move:
+            label, start, end = self._current_move
             percent = min(int(100 * ((self._now() - start) / (end - start))), 100)
             self._write(f"{label} {format_bar(percent, 100)} {percent} %")
 
     def _write(self, line: str) -> None:
+        """Overwrites the previous line."""
         if self._stream.isatty() and line != self._line:
             self._stream.write(f"\r{' ' * len(self._line)}\r{line}")
             self._stream.flush()

@@ -1,4 +1,4 @@
-"""The screen of a person at a terminal, with history, completion and colour."""
+"""The interactive screen of `plenary chat`, with history, tab completion and colour."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from prompt_toolkit.formatted_text import FormattedText
 from prompt_toolkit.styles import Style
 
 from adapters.terminal.directives import Directive
-from adapters.terminal.entries import Completions, Entry, Fragment, Kind, Look
+from adapters.terminal.entries import Completions, Entry, EntryKind, Fragment, TextStyle
 from bot.domain.spelling import strip_accents
 
 _STYLE = Style.from_dict(
     {
-        Look.STRONG: "bold",
-        Look.MUTED: "ansibrightblack",
-        Look.NOTICE: "ansiyellow",
-        Look.CODE: "ansigreen",
-        Look.NUMBER: "ansicyan bold",
+        TextStyle.STRONG: "bold",
+        TextStyle.MUTED: "ansibrightblack",
+        TextStyle.NOTICE: "ansiyellow",
+        TextStyle.CODE: "ansigreen",
+        TextStyle.NUMBER: "ansicyan bold",
         "prompt": "ansimagenta bold",
     }
 )
@@ -31,6 +31,7 @@ _STYLE = Style.from_dict(
 
 
 def complete_line(completions: Completions, typed: str) -> list[Completion]:
+    """Returns the completions that begin with the typed text, ignoring accents."""
     return [
         Completion(line, -len(typed), display_meta=explanation)
         for line, explanation in completions.items()
@@ -53,14 +54,14 @@ class InteractiveScreen:
         self._session = PromptSession[str](style=_STYLE, complete_while_typing=False)
 
     def show(self, entry: Entry) -> None:
-        if entry.kind is Kind.TYPED:  # it is still where it was typed
+        if entry.kind is EntryKind.TYPED:  # the terminal already shows it
             return
-        fragments = [Fragment(Look.MUTED, entry.prefix), *entry.fragments]
+        fragments = [Fragment(TextStyle.MUTED, entry.prefix), *entry.fragments]
         styled = FormattedText((f"class:{look}", text) for look, text in fragments)
         print_formatted_text(styled, style=_STYLE)
 
     async def read(self, prompt: str, completions: Completions) -> str:
-        """Ctrl+C drops the line, and leaves a form."""
+        """Returns the next line. Ctrl+C discards the line and returns `:cancel`, which leaves a form."""
         try:
             styled = FormattedText([("class:prompt", prompt)])
             return await self._session.prompt_async(styled, completer=_LineCompleter(completions))

@@ -1,4 +1,4 @@
-"""The screen of a script: it reads lines from a stream, and prints plain text or JSON."""
+"""The screen of `plenary chat` for scripts: it reads lines from a stream, and prints plain text or JSON."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class ScriptScreen:
         self._as_json = as_json
 
     def show(self, entry: Entry) -> None:
-        text = _write_json(entry) if self._as_json else f"{entry.prefix}{entry.text}"
+        text = _format_json(entry) if self._as_json else f"{entry.prefix}{entry.text}"
         self._output.write(f"{text}\n")
         self._output.flush()  # the program at the other end may wait for it
 
@@ -28,21 +28,24 @@ class ScriptScreen:
         line = self._lines.readline()
         if not line:
             raise EOFError
-        not_text = Refusal("This line is not UTF-8 text.", remedy="Save the script as UTF-8.")
+        encoding_refusal = Refusal("This line is not UTF-8 text.", remedy="Save the script as UTF-8.")
         if b"\0" in line:  # UTF-16 would pass as UTF-8
-            raise not_text
+            raise encoding_refusal
         try:
             return line.decode("utf-8-sig").rstrip("\r\n")
         except UnicodeDecodeError:
-            raise not_text from None
+            raise encoding_refusal from None
 
     def watch_interrupt(self) -> AbstractContextManager[Event]:
-        """Ctrl+C ends a script."""
+        """Returns an event that is never set, so that Ctrl+C ends the script."""
         return nullcontext(Event())
 
 
-def _write_json(entry: Entry) -> str:
-    """Escapes everything but printable ASCII, so that the labels cannot control a terminal either."""
+def _format_json(entry: Entry) -> str:
+    """Returns the entry as one line of JSON.
+
+    Everything but printable ASCII is escaped, so that the buttons' labels cannot control a terminal either.
+    """
     return json.dumps(
         {
             "kind": entry.kind,

@@ -1,4 +1,9 @@
-"""Reads line after line, and does what each one says."""
+"""The main loop of `plenary chat`: reads one line after another, and executes each.
+
+A line is a *directive* for the shell itself (such as `:as Aïssa`), the number or label of a button, a
+comment, or a message for Plenary. The visitor acts as one of the demo's fictional members (personas) at a
+time. `Stage` moves the demo's clock and runs the scheduled jobs, and `Transcript` prints the output.
+"""
 
 from __future__ import annotations
 
@@ -12,10 +17,10 @@ from adapters.demo.story import find_member
 from adapters.terminal import directives
 from adapters.terminal.client import Client
 from adapters.terminal.directives import Directive, split_directive
-from adapters.terminal.entries import Fragment, Look, Row, Screen
+from adapters.terminal.entries import Fragment, Row, Screen, TextStyle
 from adapters.terminal.forms import FormFiller
 from adapters.terminal.messenger import CardMessenger, Message
-from adapters.terminal.progress import Progress
+from adapters.terminal.progress import ProgressBar
 from adapters.terminal.render import get_label
 from adapters.terminal.transcript import Transcript
 from bot.domain.refusal import Refusal, phrase
@@ -25,16 +30,16 @@ from bot.requests import ConversationKey, Reply
 from bot.service.dispatch import Dispatcher
 from bot.views import Button, Form, plain
 
-LATEST = 5
+SHOW_MESSAGE_COUNT = 5
 """How many messages `:show` prints."""
 ANSWER_PROMPT = "> "
-COMMENT = "# "
-ENDINGS = ("exit", "quit", "/quit")
-"""They end other shells, so they end this one too."""
+COMMENT_PREFIX = "# "
+EXIT_WORDS = ("exit", "quit", "/quit")
+"""These words end other shells, so they end this one too."""
 
 
-class FormLeft(Exception):
-    """A command has come in place of an answer."""
+class FormAbandoned(Exception):
+    """The visitor has typed a command or a directive, `line`, instead of answering a form's question."""
 
     def __init__(self, line: str) -> None:
         super().__init__()
@@ -42,7 +47,10 @@ class FormLeft(Exception):
 
 
 class Shell:
-    """The visitor begins as the demonstration's newcomer, in the channel of a group."""
+    """One chat session. The visitor begins as the demo's newcomer, in the channel of a group.
+
+    It is also the `Dialogue` through which a `FormFiller` asks its questions.
+    """
 
     def __init__(
         self,
@@ -50,7 +58,7 @@ class Shell:
         stage: Stage,
         messenger: CardMessenger,
         screen: Screen,
-        progress: Progress,
+        progress: ProgressBar,
     ) -> None:
         self._dispatcher = dispatcher
         self._stage = stage
@@ -59,64 +67,68 @@ class Shell:
         self._progress = progress
         l10n = dispatcher.speeches(NEWCOMER.language)
         self._transcript = Transcript(screen, lambda: stage.now, NEWCOMER, CHANNELS[0], l10n, NEWCOMER.zone)
-        self._waiting_line = ""
-        """the command with which the visitor has left a form"""
+        self._pending_line = ""
+        """The line with which the visitor has left a form. It is executed next."""
 
     @property
     def _l10n(self) -> Localizer:
         return self._transcript.l10n
 
     async def run(self, *, greets: bool) -> bool:
-        """Runs until the lines end. Returns whether none of them was refused."""
+        """Runs until the input ends or the visitor quits. Returns True if no line was refused.
+
+        `greets` says whether to print a welcome first.
+        """
         self._messenger.mark_all_read()
         if greets:
             self._greet()
         with suppress(EOFError):
             while True:
-                await self._take_line()
+                await self._handle_next_line()
         return not self._transcript.has_refusals
 
-    async def _take_line(self) -> None:
+    async def _handle_next_line(self) -> None:
         try:
-            line = self._waiting_line or await self._read(self._transcript.prompt)
-            self._waiting_line = ""
-            await self._carry_out(line.strip())
-        except FormLeft as left:
-            self._waiting_line = left.line
+            line = self._pending_line or await self._read_line(self._transcript.prompt)
+            self._pending_line = ""
+            await self._execute_line(line.strip())
+        except FormAbandoned as abandoned:
+            self._pending_line = abandoned.line
         except Refusal as refusal:
             self._transcript.show_refusal(refusal)
 
-    async def _read(self, prompt: str) -> str:
+    async def _read_line(self, prompt: str) -> str:
         completions = directives.list_completions(self._dispatcher.registry.commands.values(), self._l10n)
         line = await self._screen.read(prompt, completions)
         self._transcript.show_typed(prompt, line)
         return line
 
-    async def _carry_out(self, line: str) -> None:
-        directive, words = split_directive(line)
+    async def _execute_line(self, line: str) -> None:
+        directive, argument = split_directive(line)
         if directive:
-            await self._follow(directive, words)
+            await self._execute_directive(directive, argument)
         elif line.startswith(":") and line[1:2].isalpha():
             remedy = phrase("To see what you can do, type {line}", line=Directive.HELP)
             raise Refusal("I do not recognise this command.", remedy=remedy)
-        elif line.casefold() in ENDINGS:
+        elif line.casefold() in EXIT_WORDS:
             raise EOFError
         elif number := self._find_button_number(line):
             await self._press(number)
-        elif line and not line.startswith(COMMENT):
+        elif line and not line.startswith(COMMENT_PREFIX):
             client = self._make_client(self._transcript.conversation)
-            await self._show_reply(client, await client.say(line))
+            await self._show_reply(client, await client.send_text(line))
 
     def _find_button_number(self, line: str) -> str:
-        """Reads “2”, “[2]”, or the label of exactly one button."""
+        """Returns the button's number for “2”, “[2]” or the label of exactly one button; otherwise ""."""
         if (number := line.removeprefix("[").removesuffix("]")).isdecimal():
             return number
         labels = (fold_text(get_label(button)) for button, _ in self._transcript.buttons)
         numbers = [str(number) for number, label in enumerate(labels, 1) if label == fold_text(line)]
         return numbers[0] if line and len(numbers) == 1 else ""
 
-    async def _press(self, word: str) -> None:
-        number = read_number(word)
+    async def _press(self, typed_number: str) -> None:
+        """Presses the button with this number, or opens the menu."""
+        number = read_number(typed_number)
         if not number or number > len(self._transcript.buttons):
             remedy = phrase("To see the latest buttons again, type {line}", line=Directive.SHOW)
             raise Refusal("There is no button with this number.", remedy=remedy)
@@ -128,7 +140,7 @@ class Shell:
             self._transcript.show_menu(button, message)
 
     async def _show_reply(self, client: Client, reply: Reply) -> None:
-        """Fills in the forms that the reply leads to, and then prints the messages that have come."""
+        """Fills in the forms that the reply leads to, and then prints the new messages."""
         self._transcript.has_refusals |= reply.refused
         while isinstance(form := reply.view, Form):
             self._transcript.show_form(form, is_refusal=reply.refused)
@@ -141,15 +153,18 @@ class Shell:
                 reply = await client.submit(form, answer)
             self._transcript.has_refusals |= reply.refused
         await self._stage.settle()
-        await self._show_unread(are_dated=False)
+        await self._show_unread(show_arrival=False)
 
-    async def _show_unread(self, *, are_dated: bool) -> None:
-        """Also looks up the reader's language and time zone, which their last line may have changed."""
+    async def _show_unread(self, *, show_arrival: bool) -> None:
+        """Prints the unread messages; if `show_arrival` is set, with when and where each arrived.
+
+        It first reloads the reader's language and time zone, which their last line may have changed.
+        """
         person = self._transcript.person
         member = await self._stage.store.read(lambda tx: find_member(tx, person))
         self._transcript.l10n = self._dispatcher.speeches(member.language if member else person.language)
         self._transcript.zone = member.zone if member else person.zone
-        self._transcript.show_messages(self._list_unread(), are_dated=are_dated)
+        self._transcript.show_messages(self._list_unread(), show_arrival=show_arrival)
 
     def _list_unread(self) -> list[Message]:
         return self._messenger.list_unread(self._transcript.person, self._transcript.conversation)
@@ -165,25 +180,28 @@ class Shell:
         self._transcript.show_refusal(refusal)
 
     async def read_answer(self) -> str:
-        """A command is never taken as an answer, because a script may not expect the form."""
-        unsent = Refusal("The form was not submitted.")
+        """Reads the answer to a form's question. Raises `FormAbandoned` for a `/wg` command or a directive.
+
+        A command is never taken as an answer, because a script may not expect the form.
+        """
+        not_submitted = Refusal("The form was not submitted.")
         try:
-            line = await self._read(ANSWER_PROMPT)
+            line = await self._read_line(ANSWER_PROMPT)
         except EOFError:
-            self.show_refusal(unsent)
+            self.show_refusal(not_submitted)
             raise
         directive, _ = split_directive(line)
         if directive is None and line.casefold().split()[:1] != [SLASH_COMMAND]:
             return line
         if directive is not Directive.CANCEL:
-            self.show_refusal(unsent)
-        raise FormLeft(line)
+            self.show_refusal(not_submitted)
+        raise FormAbandoned(line)
 
-    async def _follow(self, directive: Directive, words: str) -> None:
+    async def _execute_directive(self, directive: Directive, argument: str) -> None:
         transcript = self._transcript
         match directive:
-            case Directive.AS if words:
-                person = directives.find_person(words)
+            case Directive.AS if argument:
+                person = directives.parse_person(argument)
                 is_private = transcript.conversation.personal
                 await self._switch(
                     person, person.session.conversation if is_private else transcript.conversation
@@ -191,12 +209,14 @@ class Shell:
             case Directive.AS:
                 transcript.show_note(*map(self._render_person, CAST))
             case Directive.IN:
-                await self._switch(transcript.person, directives.find_conversation(words, transcript.person))
+                await self._switch(
+                    transcript.person, directives.parse_conversation(argument, transcript.person)
+                )
             case Directive.WAIT:
-                await self._wait(words)
+                await self._wait(argument)
             case Directive.SHOW:
                 visible = self._messenger.list_visible(transcript.person, transcript.conversation)
-                transcript.show_messages(visible[-LATEST:], are_dated=True)
+                transcript.show_messages(visible[-SHOW_MESSAGE_COUNT:], show_arrival=True)
             case Directive.HELP:
                 self._show_help()
             case Directive.QUIT:
@@ -205,24 +225,29 @@ class Shell:
                 pass  # `read_answer` has left the form
 
     async def _switch(self, person: Persona, conversation: ConversationKey) -> None:
+        """Changes the current user and conversation, and prints their unread messages."""
         self._transcript.person = person
         self._transcript.conversation = conversation
         self._transcript.buttons = []
-        await self._show_unread(are_dated=True)
+        await self._show_unread(show_arrival=True)
 
-    async def _wait(self, words: str) -> None:
+    async def _wait(self, argument: str) -> None:
+        """Moves the clock to the time in `argument`.
+
+        Without one, it moves until the user gets a message, for up to a year.
+        """
         now = self._stage.now
-        end = directives.read_end_of_wait(words, now, self._transcript.zone) if words else now + YEAR
+        end = directives.parse_end_of_wait(argument, now, self._transcript.zone) if argument else now + YEAR
 
-        def is_enough() -> bool:
-            return interrupt.is_set() or (not words and bool(self._list_unread()))
+        def should_stop() -> bool:
+            return interrupt.is_set() or (not argument and bool(self._list_unread()))
 
         label = self._l10n.words("Moving the clock forward")
-        with self._screen.watch_interrupt() as interrupt, self._progress.measure(label, end):
-            await self._stage.move(end, is_enough)
-        self._transcript.show_messages(self._list_unread(), are_dated=True, are_unedited=True)
-        time = self._l10n.words("It is now {time}.", time=self._transcript.write_now())
-        self._transcript.show_note((Fragment(Look.MUTED, time),))
+        with self._screen.watch_interrupt() as interrupt, self._progress.track(label, end):
+            await self._stage.move(end, should_stop)
+        self._transcript.show_messages(self._list_unread(), show_arrival=True, show_original=True)
+        time = self._l10n.words("It is now {time}.", time=self._transcript.format_now())
+        self._transcript.show_note((Fragment(TextStyle.MUTED, time),))
 
     def _greet(self) -> None:
         welcome = self._l10n.words(
@@ -233,19 +258,24 @@ class Shell:
         first_step = self._l10n.words(
             "Try {command}, or type {line}", command=f"{SLASH_COMMAND} join training", line=Directive.HELP
         )
-        self._transcript.show_note((Fragment(Look.STRONG, welcome),), (Fragment(Look.PLAIN, first_step),))
+        self._transcript.show_note(
+            (Fragment(TextStyle.STRONG, welcome),), (Fragment(TextStyle.PLAIN, first_step),)
+        )
 
     def _show_help(self) -> None:
-        width = max(map(len, directives.HELP)) + 2
+        width = max(map(len, directives.HELP_BY_EXAMPLE)) + 2
         rows = (
-            (Fragment(Look.CODE, example.ljust(width)), Fragment(Look.PLAIN, plain(self._l10n.phrase(text))))
-            for example, text in directives.HELP.items()
+            (
+                Fragment(TextStyle.CODE, example.ljust(width)),
+                Fragment(TextStyle.PLAIN, plain(self._l10n.phrase(text))),
+            )
+            for example, text in directives.HELP_BY_EXAMPLE.items()
         )
         self._transcript.show_note(*rows)
 
     def _render_person(self, persona: Persona) -> Row:
         office = f" · {self._l10n.name('office', persona.office)}" if persona.office else ""
         return (
-            Fragment(Look.STRONG, persona.name),
-            Fragment(Look.PLAIN, f" · {persona.organisation}{office}"),
+            Fragment(TextStyle.STRONG, persona.name),
+            Fragment(TextStyle.PLAIN, f" · {persona.organisation}{office}"),
         )
