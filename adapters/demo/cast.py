@@ -1,4 +1,7 @@
-"""The cast of the demonstration: invented people on different platforms, in several zones and languages."""
+"""The demo's fictional members (the cast), with their organisations and channels.
+
+They use different platforms, time zones and languages. The demo's visitor acts as one of them at a time.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,7 @@ from bot.requests import ConversationKey
 
 @dataclass(frozen=True, slots=True)
 class Persona:
-    """An invented member with an account on one platform."""
+    """A fictional member with an account on one platform."""
 
     name: str
     organisation: str
@@ -24,24 +27,31 @@ class Persona:
     zone: str
     language: str = "en"
     rank: Rank | None = Rank.DELEGATE
-    """their role in their organisation's votes"""
+    """Their role in their organisation's votes; None if they have none."""
     office: str = ""
-    """secretary or chair"""
+    """Their office in the community: "secretary", "chair" or empty."""
 
     @property
     def session(self) -> Session:
-        """Their account and their private conversation with the bot."""
+        """Their account and their private conversation with the bot.
+
+        The ids come from their first name, such as "U-ANA" and "D-ANA".
+        """
         user = self.name.split()[0].upper()
         identity = IdentityKey(self.platform, self.tenant, f"U-{user}")
         return Session(identity, ConversationKey(self.platform, self.tenant, f"D-{user}", personal=True))
 
     @property
-    def clock(self) -> ZoneInfo:
+    def zone_info(self) -> ZoneInfo:
         return ZoneInfo(self.zone)
 
     @property
     def tenant(self) -> str:
-        """Their organisation's workspace or tenant. The web has only one."""
+        """The id of their organisation's Slack workspace or Teams tenant, made of its initials, such as
+        "T-CR".
+
+        All web users share one tenant.
+        """
         if self.platform is Platform.WEB:
             return "web"
         return "T-" + "".join(word[0] for word in self.organisation.split())
@@ -59,7 +69,7 @@ ORGANISATIONS = {
     "Institute of Field Logistics": "academia",
     "Tamarind Freight": "ngo",
 }
-"""Their classes by their names."""
+"""The kind of each organisation, by its name."""
 
 CAST = (
     Persona("Ana Reyes", "Cordillera Relief", Platform.SLACK, "America/Panama"),
@@ -75,22 +85,27 @@ CAST = (
     Persona("Ingrid Solberg", "Open Corridor Programme", Platform.SLACK, "Europe/Oslo", office="secretary"),
     Persona("Helena Brandt", "Open Corridor Programme", Platform.SLACK, "Europe/Rome", "en", None, "chair"),
 )
-"""Addresses name them by their place in this list, from 1."""
+"""URLs and forms identify a persona by their position in this list, counted from 1.
+
+`LEAD` and `NEWCOMER` are the two whom the tour follows.
+"""
 
 CHANNELS = (
     ConversationKey(Platform.SLACK, LEAD.tenant, "#training", personal=False),
     ConversationKey(Platform.TEAMS, NEWCOMER.tenant, "Training", personal=False),
     ConversationKey(Platform.SLACK, "T-OCP", "#global-meeting", personal=False),
 )
+"""The Training group's channels in Slack and in Teams, and the global meeting's channel in Slack."""
 
 
 @dataclass(frozen=True, slots=True)
 class ChatPerson:
-    """One of the cast in a conversation of a chat program; `personal` if it is private."""
+    """A persona in one Slack or Teams conversation. Its subclasses simulate those two platforms."""
 
     persona: Persona
     localizers: Localizers
     now: Callable[[], datetime]
     personal: bool
+    """Whether the conversation is their private one with the bot."""
     is_ephemeral: bool
-    """whether only they can see the message that they press"""
+    """Whether only they can see the message whose button they press."""

@@ -1,4 +1,10 @@
-"""The conversations of the demonstration, as Slack and Teams would keep them."""
+"""Stores the demo's conversations in memory, as Slack and Teams would store them.
+
+`Chats` is the outbox's messenger in the web demo. It also takes what a visitor presses or types, and passes
+it through the simulated platform to the real adapter. A visitor can view any conversation as Slack or as
+Teams, so each message from the outbox is stored in both formats. A *payload* is a message or form in the JSON
+format of one platform.
+"""
 
 from __future__ import annotations
 
@@ -20,41 +26,46 @@ from bot.service.dispatch import Dispatch
 from bot.views import Card
 
 Payload = dict[str, Any]
-MOST_MESSAGES = 8
-"""Messages that a conversation keeps and a window shows, so that pages stay small."""
-FORM = -1
-"""The number of the form in front, among those of messages."""
-_PREFIX = re.compile(r"^(/wg|@plenary)(\s+|$)", re.IGNORECASE)
+MAX_MESSAGES = 8
+"""How many messages a conversation keeps and a window shows. The limit keeps pages small."""
+FORM_NUMBER = -1
+"""Used in place of a message's number to mean the topmost open form."""
+_BOT_PREFIX = re.compile(r"^(/wg|@plenary)(\s+|$)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
 class Chat:
-    """A conversation as one of the cast sees it in a chat program."""
+    """A conversation as one persona sees it in Slack or in Teams."""
 
     persona: Persona
     conversation: ConversationKey
     program: Platform
+    """The chat app in which it is displayed. This need not be the persona's own platform."""
 
     @property
-    def reader(self) -> str:
+    def reader_key(self) -> str:
+        """The key of this persona and chat app in `Message.own`."""
         return f"{self.persona.name} in {self.program}"
 
 
 @dataclass(slots=True)
 class Message:
-    """A message of the bot, or a line that somebody has `typed`."""
+    """A message from the bot, or a line that a persona has typed."""
 
     number: int
+    """Counts upwards across all conversations, so it also gives the order of messages."""
     at: str
+    """When it was posted, in ISO 8601 format."""
     payloads: Mapping[str, Payload] = field(default_factory=dict)
-    """what each program shows to everybody"""
+    """What everybody sees, by platform. It is empty if the message is only for one reader."""
     own: dict[str, Payload] = field(default_factory=dict)
-    """what single readers see instead"""
+    """What individual readers see instead, by `Chat.reader_key`. A typed line has an empty payload here."""
     typed: str = ""
+    """The text of a typed line; empty for a message from the bot."""
 
 
 class Chats(CastMessenger):
-    """The latest messages of each conversation, and open forms."""
+    """The latest messages of each conversation, and the open forms. Implements `Messenger`."""
 
     def __init__(self, dispatch: Dispatch, localizers: Localizers, now: Callable[[], datetime]) -> None:
         self._dispatch = dispatch
@@ -62,118 +73,153 @@ class Chats(CastMessenger):
         self._now = now
         self._messages: defaultdict[str, list[Message]] = defaultdict(list)
         self.forms: dict[Chat, list[Payload]] = {}
-        """the last of each list is in front"""
-        self._openers: dict[Chat, int] = {}
-        """the number of the message whose button was pressed last, which may have opened the form"""
-        self.posted = 0
-        """number of messages so far"""
+        """The open forms of each chat, the topmost last."""
+        self._last_pressed: dict[Chat, int] = {}
+        """For each chat, the number of the message whose button was pressed last.
+
+        It may have opened the form.
+        """
+        self.message_count = 0
+        """The number of messages so far, which is also the `number` of the latest."""
         self.version = 0
-        """grows with every change, so that open pages notice it"""
+        """Increases with every change, so that open pages notice it."""
 
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
-        return str(self._add(find_conversation(address).id, payloads=self._write(card, address)))
+        return str(
+            self._add_message(find_conversation(address).id, payloads=self._render_payloads(card, address))
+        )
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
-        if message := self._find(find_conversation(address).id, int(reference)):
-            message.payloads, message.own = self._write(card, address), {}
+        if message := self._find_message(find_conversation(address).id, int(reference)):
+            message.payloads, message.own = self._render_payloads(card, address), {}
             self.version += 1
 
-    async def show(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
-        """The messages of a chat, each in the form that this person sees."""
+    async def list_messages(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
+        """Returns the messages that are visible in a chat, each with the payload that its persona sees."""
         messages, person = [], self._make_person(chat)
         for message in tuple(self._messages[chat.conversation.id]):
-            if chat.reader in message.own:
-                messages.append((message, message.own[chat.reader]))
-            elif shared := message.payloads.get(chat.program):
-                messages.append((message, await person.refresh(self._act(chat), shared) or shared))
+            if chat.reader_key in message.own:
+                messages.append((message, message.own[chat.reader_key]))
+            elif shared_payload := message.payloads.get(chat.program):
+                messages.append(
+                    (
+                        message,
+                        await person.refresh(self._make_dispatch(chat), shared_payload) or shared_payload,
+                    )
+                )
         return messages
 
     async def press(self, chat: Chat, number: int, action: Payload, fields: Mapping[str, str]) -> None:
-        """Presses a button of a message, or of the form in front."""
-        place, views = chat.conversation.id, self.forms.get(chat, []) if number == FORM else []
-        if number != FORM:
-            self._openers[chat] = number
-        message = self._find(place, self._openers.get(chat, FORM))
-        is_own = message is not None and not message.payloads
-        person = self._make_person(chat, is_ephemeral=is_own)
-        answer, self.forms[chat] = await person.press(self._act(chat, number), action, fields, views)
+        """Presses a button of the message `number`, or of the topmost form if that is `FORM_NUMBER`.
+
+        `action` is the button's data in the platform's format, and `fields` has the values of the inputs.
+        """
+        conversation_id, open_forms = (
+            chat.conversation.id,
+            self.forms.get(chat, []) if number == FORM_NUMBER else [],
+        )
+        if number != FORM_NUMBER:
+            self._last_pressed[chat] = number
+        message = self._find_message(conversation_id, self._last_pressed.get(chat, FORM_NUMBER))
+        is_ephemeral = message is not None and not message.payloads
+        person = self._make_person(chat, is_ephemeral=is_ephemeral)
+        answer, self.forms[chat] = await person.press(
+            self._make_dispatch(chat, number), action, fields, open_forms
+        )
         self.version += 1
+        # None means that there is no private answer. An empty answer deletes the pressed message.
         if answer is None:
             return
         if message and not answer:
-            self._messages[place].remove(message)
+            self._messages[conversation_id].remove(message)
         elif message and answer.get("replace_original"):
-            message.own[chat.reader] = answer
+            message.own[chat.reader_key] = answer
         elif answer:
-            self._add(place, own={chat.reader: answer})
+            self._add_message(conversation_id, own={chat.reader_key: answer})
 
-    async def say(self, chat: Chat, text: str) -> None:
-        """Types a line to the bot, with or without `/wg` or `@Plenary` before it."""
-        self._add(chat.conversation.id, own={chat.reader: {}}, typed=text)
-        words = _PREFIX.sub("", text) or "home"
-        is_addressed = bool(_PREFIX.match(text)) or not chat.conversation.personal
-        act = self._act(chat)
-        answer, self.forms[chat] = await self._make_person(chat).say(
-            lambda request: act(replace(request, is_addressed=is_addressed)), words
+    async def send_text(self, chat: Chat, text: str) -> None:
+        """Sends a typed line to the bot, with or without `/wg` or `@Plenary` before it."""
+        self._add_message(chat.conversation.id, own={chat.reader_key: {}}, typed=text)
+        command_line = _BOT_PREFIX.sub("", text) or "home"
+        is_addressed = bool(_BOT_PREFIX.match(text)) or not chat.conversation.personal
+        dispatch = self._make_dispatch(chat)
+        answer, self.forms[chat] = await self._make_person(chat).send_text(
+            lambda request: dispatch(replace(request, is_addressed=is_addressed)), command_line
         )
         if answer:
-            self._add(chat.conversation.id, own={chat.reader: answer})
+            self._add_message(chat.conversation.id, own={chat.reader_key: answer})
 
     def clear(self, conversations: Iterable[ConversationKey]) -> None:
         for conversation in conversations:
             self._messages[conversation.id].clear()
 
     def dump(self) -> Payload:
-        """Returns the messages as values that JSON can hold."""
-        return {place: [*map(asdict, messages)] for place, messages in self._messages.items()}
+        """Returns the messages by conversation id, as values that can be stored as JSON."""
+        return {
+            conversation_id: [*map(asdict, messages)] for conversation_id, messages in self._messages.items()
+        }
 
     def load(self, dumped: Mapping[str, Sequence[Payload]]) -> None:
-        """Continues with what `dump` has returned."""
+        """Replaces all messages with those that `dump` has returned, and closes all forms."""
         self._messages.clear()
         self.forms.clear()
-        for place, messages in dumped.items():
-            self._messages[place] = [Message(**message) for message in messages]
-            self.posted = max([self.posted, *(message["number"] for message in messages)])
+        for conversation_id, messages in dumped.items():
+            self._messages[conversation_id] = [Message(**message) for message in messages]
+            self.message_count = max([self.message_count, *(message["number"] for message in messages)])
 
-    def _add(self, place: str, **content: Any) -> int:  # noqa: ANN401 - fields of a message
-        self.posted += 1
+    def _add_message(self, conversation_id: str, **content: Any) -> int:  # noqa: ANN401 - fields of a message
+        """Appends a message with these fields, drops the oldest beyond the limit, and returns the new one's
+        number.
+        """
+        self.message_count += 1
         self.version += 1
-        self._messages[place].append(Message(self.posted, self._now().isoformat(), **content))
-        del self._messages[place][:-MOST_MESSAGES]
-        return self.posted
+        self._messages[conversation_id].append(
+            Message(self.message_count, self._now().isoformat(), **content)
+        )
+        del self._messages[conversation_id][:-MAX_MESSAGES]
+        return self.message_count
 
-    def _find(self, place: str, number: int) -> Message | None:
-        return next((message for message in self._messages[place] if message.number == number), None)
+    def _find_message(self, conversation_id: str, number: int) -> Message | None:
+        return next(
+            (message for message in self._messages[conversation_id] if message.number == number), None
+        )
 
-    def _write(self, card: Card, address: Address) -> Mapping[str, Payload]:
+    def _render_payloads(self, card: Card, address: Address) -> Mapping[str, Payload]:
         return {
-            Platform.SLACK.value: slack.write_message(card, address, self._localizers),
-            Platform.TEAMS.value: teams.write_message(card, address, self._localizers, self._now()),
+            Platform.SLACK.value: slack.render_payload(card, address, self._localizers),
+            Platform.TEAMS.value: teams.render_payload(card, address, self._localizers, self._now()),
         }
 
     def _make_person(
         self, chat: Chat, *, is_ephemeral: bool = False
     ) -> slack.SlackPerson | teams.TeamsPerson:
-        person = teams.TeamsPerson if chat.program is Platform.TEAMS else slack.SlackPerson
-        return person(chat.persona, self._localizers, self._now, chat.conversation.personal, is_ephemeral)
+        """Returns the simulator of the chat app in which this chat is displayed."""
+        person_class = teams.TeamsPerson if chat.program is Platform.TEAMS else slack.SlackPerson
+        return person_class(
+            chat.persona, self._localizers, self._now, chat.conversation.personal, is_ephemeral
+        )
 
-    def _act(self, chat: Chat, number: int = 0) -> Dispatch:
-        """Sends requests to the core as the persona, and shows public answers to everybody.
+    def _make_dispatch(self, chat: Chat, number: int = 0) -> Dispatch:
+        """Returns a function that dispatches requests as the chat's persona, and shows public replies to
+        everybody.
 
-        A visitor may look at any conversation in any program, so the account is the persona's own.
+        A visitor may view any conversation in either chat app, so the function replaces the request's account
+        and conversation with those of `chat`. `number` is the pressed message, which a reply may replace.
         """
-        here = Address(chat.conversation, "", chat.persona.zone)
+        address = Address(chat.conversation, "", chat.persona.zone)
 
         async def dispatch(request: Request) -> Reply:
-            who, where = chat.persona.session.identity, chat.conversation
-            asked = replace(
-                request, identity=who, conversation=where, hints=Hints(), homes=None, in_chat=True
+            identity, conversation = chat.persona.session.identity, chat.conversation
+            persona_request = replace(
+                request, identity=identity, conversation=conversation, hints=Hints(), homes=None, in_chat=True
             )
-            reply = await self._dispatch(asked)
+            reply = await self._dispatch(persona_request)
             if reply.replaces and isinstance(reply.view, Card):
-                await self.edit(here, str(number), reply.view)
-            elif reply.public and not (reply.posted or where.personal) and isinstance(reply.view, Card):
-                await self.post(here, reply.view, "", repeat=False)
+                await self.edit(address, str(number), reply.view)
+            elif (
+                reply.public and not (reply.posted or conversation.personal) and isinstance(reply.view, Card)
+            ):
+                await self.post(address, reply.view, "", repeat=False)
             return reply
 
         return dispatch

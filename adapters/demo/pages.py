@@ -1,4 +1,9 @@
-"""Pages that only the demonstration has: the tour, the chats of the cast, and the clock."""
+"""The pages that only the demo has: the tour, the personas' chats, and the controls for the clock.
+
+A persona is one of the fictional members in `CAST`, and a visitor can sign in as any of them. The *stage*
+holds the demo's chats and its clock. Moving the clock can take a while, so it runs in the background, and the
+page reloads itself until the clock has stopped.
+"""
 
 from __future__ import annotations
 
@@ -18,9 +23,9 @@ from adapters.chat.asgi import RequestRejected
 from adapters.demo import slack, teams
 from adapters.demo.cast import CAST, CHANNELS, Persona
 from adapters.demo.chats import Chat
-from adapters.demo.panes import build_pane, find_page, number_chat
-from adapters.demo.stage import YEAR, find_close
-from adapters.demo.tour import BRIEFING, CHATS, MEETING, STEPS, VOTE, Tour
+from adapters.demo.panes import build_chat_fields, build_pane, find_page
+from adapters.demo.stage import YEAR, find_next_deadline
+from adapters.demo.tour import BRIEFING_PATH, MEETING_ID, STEPS, TOUR_CHATS, VOTE_ID, Tour
 from adapters.demo.web_stage import WebStage
 from adapters.web import session
 from adapters.web.language import COOKIE_LIFETIME_SECONDS
@@ -34,8 +39,8 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import plain
 
-PEOPLE = {persona.session.identity.user: persona.name for persona in CAST}
-"""Names by the ids in mentions."""
+NAMES_BY_USER_ID = {persona.session.identity.user: persona.name for persona in CAST}
+"""The templates use it for mentions and for lists in which a person is picked."""
 
 
 class Demo:
@@ -54,134 +59,170 @@ class Demo:
         return [
             Route("/", partial(self._show_tour, site)),
             Route("/demo", partial(self._show_chat, site)),
-            Route("/demo/stepping", partial(self._wait, site)),
+            Route("/demo/stepping", partial(self._wait_for_clock, site)),
             Route("/demo/board", partial(_show_board, site)),
-            Route("/demo/tour/{number:int}", partial(self._go, site), methods=["POST"]),
-            Route("/demo/press", partial(self._press, site), methods=["POST"]),
-            Route("/demo/as/{number:int}", partial(self._become, site), methods=["POST"]),
-            Route("/demo/step/{to}", partial(self._step, site), methods=["POST"]),
+            Route("/demo/tour/{number:int}", partial(self._go_to_step, site), methods=["POST"]),
+            Route("/demo/press", partial(self._handle_chat_form, site), methods=["POST"]),
+            Route("/demo/as/{number:int}", partial(self._switch_persona, site), methods=["POST"]),
+            Route("/demo/step/{to}", partial(self._skip_ahead, site), methods=["POST"]),
         ]
 
     async def _show_tour(self, site: Site, request: HttpRequest) -> Response:
-        """The script of an open page names the version that it has `seen`, and gets only a newer one."""
-        visit, seen = await site.start_visit(request), request.query_params.get("seen")
+        """Shows the tour's current step, with the chats of its two personas.
+
+        The script of an open page sends the version that it shows in the query parameter `seen`. If nothing
+        has changed since then, the answer is 204.
+        """
+        visit, seen_version = await site.start_visit(request), request.query_params.get("seen")
         if (language := request.query_params.get("language")) in visit.languages:
             response = site.redirect("/")
             site.set_cookie(response, LANGUAGE_COOKIE, language, COOKIE_LIFETIME_SECONDS)
             return response
         visit = replace(visit, l10n=site.localizers(choose_visitor_language(request, visit.languages)))
-        has_arrived = await self.stage.has_arrived()
-        if has_arrived and seen is None:
-            await self._tour.greet(visit.l10n)
-        version = f"{self.stage.chats.version}" if has_arrived else "moving"
-        if has_arrived and seen == version:
+        has_stopped = await self.stage.has_stopped()
+        if has_stopped and seen_version is None:
+            await self._tour.adopt_language(visit.l10n)
+        version = f"{self.stage.chats.version}" if has_stopped else "moving"
+        if has_stopped and seen_version == version:
             return Response(status_code=204)
         content = await site.store.read(lambda tx: self._read_tour(tx, visit))
-        task = content["task"] if has_arrived else None
-        panes = [await build_pane(self.stage.chats, chats, task) for chats in CHATS.values()]
-        response = await self._draw(site, visit, "demo/tour.html", panes=panes, version=version, **content)
-        if not has_arrived:
-            response.headers["refresh"] = "0"  # works without a script
+        task = content["task"] if has_stopped else None
+        panes = [await build_pane(self.stage.chats, chats, task) for chats in TOUR_CHATS.values()]
+        response = await self._render_page(
+            site, visit, "demo/tour.html", panes=panes, version=version, **content
+        )
+        if not has_stopped:
+            response.headers["refresh"] = "0"  # reloads the page even without JavaScript
         return response
 
     def _read_tour(self, tx: Transaction, visit: Visit) -> dict[str, Any]:
-        place = self._tour.find_step(tx)
+        """Returns the template's values for the current step. "place" is the step's index in `STEPS`."""
+        step_index = self._tour.find_step_index(tx)
         return {
-            "place": place,
-            "task": next(iter(self._tour.list_tasks(tx, place)), None),
-            "date": _write_date(tx, visit.l10n),
-            "result": f"/votes/{VOTE}",
+            "place": step_index,
+            "task": next(iter(self._tour.list_tasks(tx, step_index)), None),
+            "date": _describe_date(tx, visit.l10n),
+            "result": f"/votes/{VOTE_ID}",
         }
 
-    async def _go(self, site: Site, request: HttpRequest) -> Response:
-        visit, place = await site.start_visit(request), request.path_params["number"] - 1
+    async def _go_to_step(self, site: Site, request: HttpRequest) -> Response:
+        """Starts moving the tour to the step in the URL, which counts from 1."""
+        visit, step_index = await site.start_visit(request), request.path_params["number"] - 1
         await site.read_form(request, visit)
-        if not 0 <= place < len(STEPS):
+        if not 0 <= step_index < len(STEPS):
             raise RequestRejected(404, "the tour has no such step")
         l10n = site.localizers(choose_visitor_language(request, visit.languages))
-        self.stage.begin(partial(self._tour.go, place, l10n))
+        self.stage.start_moving(partial(self._tour.go_to_step, step_index, l10n))
         return site.redirect("/")
 
     async def _show_chat(self, site: Site, request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
         if (persona := _find_persona(visit)) is None:
             return site.redirect("/")
-        pane = await build_pane(self.stage.chats, [_find_chat(persona, request.query_params)])
-        return await self._draw(site, visit, "demo/chat.html", pane=pane, channels=CHANNELS)
+        pane = await build_pane(self.stage.chats, [_parse_chat(persona, request.query_params)])
+        return await self._render_page(site, visit, "demo/chat.html", pane=pane, channels=CHANNELS)
 
-    async def _draw(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
-        def write_time(at: str | int, persona: Persona) -> str:
+    async def _render_page(self, site: Site, visit: Visit, template: str, **content: Any) -> Response:  # noqa: ANN401
+        """Renders a template with `content`, and with the helper functions that chat windows need."""
+
+        def format_time(at: str | int, persona: Persona) -> str:
             instant = datetime.fromisoformat(at) if isinstance(at, str) else datetime.fromtimestamp(at, UTC)
             return Reader(visit.l10n, persona.zone, self.stage.now).format_time(instant)
 
         return await site.render_response(
-            visit, template, people=PEOPLE, time=write_time, number_chat=number_chat,
-            markdown=teams.read_markdown, editable=slack.write_editable, split_url=urlsplit, **content,
+            visit, template, people=NAMES_BY_USER_ID, time=format_time, number_chat=build_chat_fields,
+            markdown=teams.read_markdown, editable=slack.format_initial_value, split_url=urlsplit, **content,
         )  # fmt: skip
 
-    async def _press(self, site: Site, request: HttpRequest) -> Response:
-        """Carries out a form of a chat. The tour's forms say who presses; otherwise the session does."""
+    async def _handle_chat_form(self, site: Site, request: HttpRequest) -> Response:
+        """Handles a submission from a chat window: a pressed button, a typed line, or the closing of a form.
+
+        On the tour's page, the field "as" says which persona acts. Otherwise it is the one who is signed in.
+        """
         visit = await site.start_visit(request)
         fields, chats = await site.read_form(request, visit), self.stage.chats
         if (persona := _get_persona(fields["as"]) if "as" in fields else _find_persona(visit)) is None:
             raise RequestRejected(403, "nobody was chosen")
-        chat = _find_chat(persona, fields)
+        chat = _parse_chat(persona, fields)
         try:
             number, action = int(fields["message"]), dict(orjson.loads(fields.get("press", "{}")))
             page = find_page(action)
         except (KeyError, TypeError, ValueError):
             raise RequestRejected(400, "not a form of the chat") from None
         if page:
-            self._tour.has_read |= page == f"/{BRIEFING}"
-            return await self._enter(site, visit, persona, page)
+            self._tour.has_read_briefing |= page == f"/{BRIEFING_PATH}"
+            return await self._sign_in(site, visit, persona, page)
         if "press" not in fields:
-            await self.stage.wait_for_arrival()  # a step may clear the chat, or push the line out of it
-        async with self.stage.ticking:  # the answer comes first, then what the bot sends by itself
+            await self.stage.wait_until_stopped()  # a move may clear the chat, or push the line out
+        async with self.stage.tick_lock:  # the answer comes first, then what the bot sends by itself
             if "close" in fields:
                 del chats.forms.get(chat, [])[-1:]  # a second press finds nothing left
             elif "press" in fields:
                 await chats.press(chat, number, action, fields)
             elif text := fields.get("text", "").strip():
-                await chats.say(chat, text)
+                await chats.send_text(chat, text)
         await self.stage.settle()
         if "as" in fields:
             return site.redirect(f"/#{chat.program}")
-        return site.redirect(f"/demo?chat={number_chat(chat)['chat']}&program={chat.program}")
+        return site.redirect(f"/demo?chat={build_chat_fields(chat)['chat']}&program={chat.program}")
 
-    async def _become(self, site: Site, request: HttpRequest) -> Response:
+    async def _switch_persona(self, site: Site, request: HttpRequest) -> Response:
+        """Signs the visitor in as the persona in the URL, and redirects to the form's path "to" or to their
+        chat.
+        """
         visit = await site.start_visit(request)
         fields = await site.read_form(request, visit)
         persona = _get_persona(str(request.path_params["number"]))
-        usual = "/chat" if persona.platform is Platform.WEB else "/demo"
-        return await self._enter(site, visit, persona, sanitise_path(fields.get("to", "")) or usual)
+        default_path = "/chat" if persona.platform is Platform.WEB else "/demo"
+        return await self._sign_in(site, visit, persona, sanitise_path(fields.get("to", "")) or default_path)
 
-    async def _enter(self, site: Site, visit: Visit, persona: Persona, path: str) -> Response:
-        """Signs in as a persona. The browser keeps its token, so that its open pages go on working."""
+    async def _sign_in(self, site: Site, visit: Visit, persona: Persona, path: str) -> Response:
+        """Signs in as a persona, and redirects to `path`.
 
-        def begin(tx: Transaction) -> None:
+        The browser keeps its session token, so that its open pages continue to work.
+        """
+
+        def store_session(tx: Transaction) -> None:
             if tx.accounts.get(persona.session.identity) is None:
                 raise RequestRejected(410, "forgotten")
             session.store_under_token(tx, visit.token, persona.session)
 
-        await site.store.run(begin)
+        await site.store.run(store_session)
         return site.redirect(path)
 
-    async def _step(self, site: Site, request: HttpRequest) -> Response:
-        """Moves the clock to the next message, the next close or the next meeting."""
-        stage, name = self.stage, request.path_params["to"]
+    async def _skip_ahead(self, site: Site, request: HttpRequest) -> Response:
+        """Starts moving the clock to the next message, the next deadline of a vote, or the next meeting."""
+        stage, target = self.stage, request.path_params["to"]
         form = await site.read_form(request, await site.start_visit(request))
-        finders = {"prompt": lambda tx: tx.now + YEAR, "close": find_close, "meeting": _find_meeting}
-        if name not in finders:
+        # For the next message ("prompt"), the clock heads for next year and stops as soon as one is posted.
+        finders = {
+            "prompt": lambda tx: tx.now + YEAR,
+            "close": find_next_deadline,
+            "meeting": _find_next_meeting_start,
+        }
+        if target not in finders:
             raise RequestRejected(404, "the clock does not step there")
-        before = stage.chats.posted
-        if to := await site.store.read(finders[name]):
-            stage.begin(lambda: stage.move(to, lambda: name == "prompt" and stage.chats.posted > before))
+        posted_before = stage.chats.message_count
+        if end := await site.store.read(finders[target]):
+            stage.start_moving(
+                lambda: stage.move_clock(
+                    end, lambda: target == "prompt" and stage.chats.message_count > posted_before
+                )
+            )
         return site.redirect(f"/demo/stepping?{urlencode({'to': form.get('from', '')})}")
 
-    async def _wait(self, site: Site, request: HttpRequest) -> Response:
-        if await self.stage.has_arrived():
-            visit, to = await site.start_visit(request), sanitise_path(request.query_params.get("to", ""))
-            return site.redirect(to if to.startswith("/demo") else "/chat" if visit.session else "/")
+    async def _wait_for_clock(self, site: Site, request: HttpRequest) -> Response:
+        """Shows the chat as a page that reloads itself while the clock moves, and redirects once it has
+        stopped.
+        """
+        if await self.stage.has_stopped():
+            visit, return_path = (
+                await site.start_visit(request),
+                sanitise_path(request.query_params.get("to", "")),
+            )
+            return site.redirect(
+                return_path if return_path.startswith("/demo") else "/chat" if visit.session else "/"
+            )
         response = await self._show_chat(site, request)
         response.headers["refresh"] = "0"
         return response
@@ -193,36 +234,45 @@ async def _show_board(site: Site, request: HttpRequest) -> Response:
 
 
 def _find_persona(visit: Visit) -> Persona | None:
-    """Who the visitor is. The store numbers members as the cast does."""
+    """Returns the persona who is signed in, or None. A member's id is their position in `CAST`, from 1."""
     return CAST[visit.member.id - 1] if visit.member and visit.member.id <= len(CAST) else None
 
 
 def _get_persona(number: str) -> Persona:
-    if persona := {str(place): persona for place, persona in enumerate(CAST, 1)}.get(number):
+    """Returns the persona at this position in `CAST`, counted from 1, or refuses with 404."""
+    if persona := {str(position): persona for position, persona in enumerate(CAST, 1)}.get(number):
         return persona
     raise RequestRejected(404, "there is nobody of this number")
 
 
-def _find_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
-    """The chat that a page or form names."""
+def _parse_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
+    """Returns the chat that a query or form names in "chat" and "program", or refuses with 404."""
     conversations = (persona.session.conversation, *CHANNELS)
     programs = {program.value: program for program in (Platform.SLACK, Platform.TEAMS)}
-    own = persona.platform if persona.platform in programs else Platform.SLACK
+    default_program = persona.platform if persona.platform in programs else Platform.SLACK
     try:
-        return Chat(persona, conversations[int(values.get("chat", 0))], programs[values.get("program", own)])
+        return Chat(
+            persona,
+            conversations[int(values.get("chat", 0))],
+            programs[values.get("program", default_program)],
+        )
     except (LookupError, ValueError):
         raise RequestRejected(404, "there is no such chat") from None
 
 
-def _find_meeting(tx: Transaction) -> datetime | None:
+def _find_next_meeting_start(tx: Transaction) -> datetime | None:
     return next((meeting.starts_at for meeting in list_coming_meetings(tx)), None)
 
 
-def _write_date(tx: Transaction, l10n: Localizer) -> str:
-    """Today, and how far away the meeting is."""
-    meeting = read_meeting(tx, MEETING)
+def _describe_date(tx: Transaction, l10n: Localizer) -> str:
+    """Returns today's date, followed by the number of weeks until the tour's meeting if there are
+    any left.
+    """
+    meeting = read_meeting(tx, MEETING_ID)
     today = l10n.weekday(tx.now.date())
     if weeks := max(round((meeting.starts_at - tx.now) / timedelta(weeks=1)), 0):
-        far = l10n.count("{count} week before the meeting", "{count} weeks before the meeting", weeks)
-        return f"{today} · {plain(far)}"
+        weeks_left_text = l10n.count(
+            "{count} week before the meeting", "{count} weeks before the meeting", weeks
+        )
+        return f"{today} · {plain(weeks_left_text)}"
     return today

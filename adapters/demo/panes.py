@@ -1,4 +1,9 @@
-"""Puts chats together for a page: their messages in order, the form in front, and the marked button."""
+"""Builds the chat windows (panes) of the demo's pages.
+
+A pane shows the messages of one fictional member in order, or the form that they have open. During the tour,
+it also *marks* (highlights) the button that the visitor should press for their current `Task`. A payload is a
+message or form in the JSON format of Slack or Teams.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from adapters.demo.cast import CAST, CHANNELS
-from adapters.demo.chats import FORM, MOST_MESSAGES, Chat, Chats, Message, Payload
+from adapters.demo.chats import FORM_NUMBER, MAX_MESSAGES, Chat, Chats, Message, Payload
 from adapters.demo.tour import Task
 from adapters.slack.button_data import parse_button_value
 from adapters.web.visits import sanitise_path
@@ -24,42 +29,57 @@ class Entry:
 
 @dataclass(frozen=True, slots=True)
 class Pane:
-    """The window of a chat program. People type into its `chat`."""
+    """One window of Slack or Teams."""
 
     chat: Chat
+    """The chat to which typed lines are sent."""
     entries: Sequence[Entry]
     form: Entry | None
+    """The topmost open form, if any."""
     task: Task | None
+    """What the tour asks the visitor to do in this window, if anything."""
     marked: Payload | None
-    """the button that the visitor should press, as a part of a payload"""
+    """The button that the visitor should press, as a part of a message's payload."""
 
     @property
     def is_marked(self) -> bool:
-        """Whether it has the marked button: in a message, in the form, or next to the line to send."""
+        """Whether the button to press is in this window: in a message, in the form, or next to the
+        text box.
+        """
         return self.task is not None and bool(self.marked or self.form or not self.task.button)
 
 
 async def build_pane(chats: Chats, visible: Sequence[Chat], task: Task | None = None) -> Pane:
-    """One person's chats in one window. It gets the task only if it is theirs."""
-    entries = [Entry(chat, *seen) for chat in visible for seen in await chats.show(chat)]
-    entries = sorted(entries, key=lambda entry: entry.message.number)[-MOST_MESSAGES:]
-    forms = [Entry(chat, Message(FORM, ""), view) for chat in visible for view in chats.forms.get(chat, ())]
+    """Merges one persona's `visible` chats into one window, which sends typed lines to the first of them.
+
+    The window gets `task` only if the task is for that persona.
+    """
+    entries = [
+        Entry(chat, *message_and_payload)
+        for chat in visible
+        for message_and_payload in await chats.list_messages(chat)
+    ]
+    entries = sorted(entries, key=lambda entry: entry.message.number)[-MAX_MESSAGES:]
+    forms = [
+        Entry(chat, Message(FORM_NUMBER, ""), view) for chat in visible for view in chats.forms.get(chat, ())
+    ]
     task = task if task and task.persona == visible[0].persona else None
     buttons = _list_buttons([entry.payload for entry in entries]) if task and not forms else ()
-    marked = [button for button in buttons if task and _is_wanted(button, task)]
-    return Pane(visible[0], entries, forms[-1] if forms else None, task, marked[-1] if marked else None)
+    matches = [button for button in buttons if task and _is_task_button(button, task)]
+    return Pane(visible[0], entries, forms[-1] if forms else None, task, matches[-1] if matches else None)
 
 
 def _list_buttons(part: object) -> Iterator[Payload]:
-    """The buttons in a part of a payload."""
-    if isinstance(part, dict) and _read_button(part):
+    """Yields the buttons in a part of a payload, at any depth."""
+    if isinstance(part, dict) and _parse_button_payload(part):
         yield part
     elif isinstance(part, dict | list):
         for inner in part.values() if isinstance(part, dict) else part:
             yield from _list_buttons(inner)
 
 
-def _read_button(button: Payload) -> Button | None:
+def _parse_button_payload(button: Payload) -> Button | None:
+    """Returns the command and arguments of a Slack button or a Teams action; None for any other payload."""
     match button:
         case {"action_id": _, "value": str(value)}:
             return Button("", *parse_button_value(value))
@@ -69,18 +89,28 @@ def _read_button(button: Payload) -> Button | None:
             return None
 
 
-def _is_wanted(part: Payload, task: Task) -> bool:
-    button = _read_button(part)
+def _is_task_button(part: Payload, task: Task) -> bool:
+    """Whether the part is a button with the task's command, and with its last argument if the task
+    names one.
+    """
+    button = _parse_button_payload(part)
     return button is not None and task.button in ((button.command,), (button.command, *button.args[-1:]))
 
 
 def find_page(action: Payload) -> str:
-    """The page to which a button leads. The demonstration opens it without the private link."""
-    button = _read_button(action)
+    """Returns the path of the web page that a button leads to, or "" if it leads to none.
+
+    In a real chat such a button returns a private link. The demo opens the page directly.
+    """
+    button = _parse_button_payload(action)
     return sanitise_path(f"/{button.page}") if button and button.page else ""
 
 
-def number_chat(chat: Chat) -> dict[str, int | str]:
-    """How forms and addresses name a chat. Number 0 is the private one."""
-    place = 0 if chat.conversation.personal else CHANNELS.index(chat.conversation) + 1
-    return {"chat": place, "program": chat.program.value, "as": CAST.index(chat.persona) + 1}
+def build_chat_fields(chat: Chat) -> dict[str, int | str]:
+    """Returns the fields that identify a chat in forms and URLs.
+
+    "chat" is 0 for the private conversation, and otherwise the position in `CHANNELS`. "as" is the persona's
+    position in `CAST`. Both positions count from 1.
+    """
+    position = 0 if chat.conversation.personal else CHANNELS.index(chat.conversation) + 1
+    return {"chat": position, "program": chat.program.value, "as": CAST.index(chat.persona) + 1}

@@ -1,4 +1,9 @@
-"""Plays the part of Slack: sends what people press and type, and receives the answers."""
+"""Simulates Slack for the demo, without any network traffic.
+
+`SlackPerson` builds the payload that Slack would send for a button press or a slash command, and passes it to
+the real Slack adapter. The parts of that adapter that would call Slack's API are replaced by the subclasses
+here, which record the answer. A *view* is a modal in Slack's JSON format.
+"""
 
 from __future__ import annotations
 
@@ -30,36 +35,45 @@ from bot.service.dispatch import Dispatch
 from bot.views import Card, View
 
 Payload = dict[str, Any]
-USER = "U1"
-"""Everybody's id, because Slack's ids have no accents. The stage puts the persona's account in its place."""
-ANSWER_SECONDS = 10.0
-"""Seconds to wait for an answer that the bot sends after Slack has its 200."""
+USER_ID = "U1"
+"""The id that every persona has in payloads, because Slack's ids cannot contain accents.
+
+`Chats` replaces it with the persona's account.
+"""
+ANSWER_TIMEOUT_SECONDS = 10.0
+"""How long to wait for an answer that the bot sends after it has acknowledged the request."""
 _NO_NETWORK: Any = None
-"""Takes the place of a session or a client, which the demonstration never uses."""
-_CHOSEN = {
+"""Passed in place of an HTTP session or API client, which the demo never uses."""
+_PICKER_VALUE_KEYS = {
     "datepicker": "selected_date", "timepicker": "selected_time", "users_select": "selected_user",
 }  # fmt: skip
+"""The key under which Slack reports the value of each type of picker."""
 
 
-def write_message(card: Card, address: Address, localizers: Localizers) -> Payload:
-    """The message that Slack receives for a card."""
+def render_payload(card: Card, address: Address, localizers: Localizers) -> Payload:
+    """Returns the message that Slack would receive for a card."""
     return render_message(card, RenderTarget(address.conversation.tenant, localizers, address.zone))
 
 
-def write_editable(value: Payload | str) -> str:
-    """The first value of an input. Rich text is edited as Markdown, because the page has no script."""
+def format_initial_value(value: Payload | str) -> str:
+    """Returns an input's initial value as text.
+
+    Rich text is edited as Markdown, because the page has no script.
+    """
     return value if isinstance(value, str) else write_markdown(rich_text.read_rich_text(value))
 
 
 class _KnownPeople(People):
-    """The bot has met the cast before, and asks for no profiles."""
+    """Fetches no profiles, because all personas are already in the store."""
 
     async def get_profile(self, user: str) -> Profile:  # noqa: ARG002
         return Profile()
 
 
 class _KnownChannels(Channels):
-    """The only direct message is the chat with the bot, and there is no Slack to ask for names."""
+    """Looks nothing up, because there is no Slack to ask, and the only direct message is the chat with the
+    bot.
+    """
 
     async def classify_direct_message(self, request: Request) -> None:
         """Does nothing."""
@@ -69,15 +83,19 @@ class _KnownChannels(Channels):
 
 
 class _Replies(Replies):
-    """Keeps what the bot would send to Slack for one person. `views` are their open modals."""
+    """Records what the bot would send to Slack for one person's request.
+
+    `views` are their open modals, the topmost last. `private_answer` is the message that only they see: None
+    if there is none, and empty if the pressed message was deleted.
+    """
 
     def __init__(self, workspace: Workspace, localizers: Localizers, views: list[Payload]) -> None:
         super().__init__(workspace.connection, _NO_NETWORK, workspace.channels, localizers)
         self.views = views
-        self.note: Payload | None = None
+        self.private_answer: Payload | None = None
 
     async def respond(self, url: str, content: Payload) -> None:  # noqa: ARG002
-        self.keep(content)
+        self.record_private_answer(content)
 
     async def open_modal(
         self, reply: Reply, request: Request, trigger_id: str, response_url: str, step_url: str = ""
@@ -92,36 +110,48 @@ class _Replies(Replies):
         return {**super().render_modal(view, request, step_url), "hash": secrets.token_hex(8)}
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
-        """Does nothing, because the stage shows public answers to everybody."""
+        """Does nothing, because `Chats` shows public answers to everybody."""
 
     async def try_post_permanently(self, reply: Reply, request: Request) -> bool:  # noqa: ARG002
-        """Posts nothing, because the stage keeps one private answer for each person."""
+        """Posts nothing and returns False, so that the adapter sends an ephemeral message, which `Chats`
+        keeps.
+        """
         return False
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:  # noqa: ARG002
         return reply
 
-    def keep(self, message: Payload) -> None:
-        """Keeps a message that only this person sees; an empty one if it was deleted."""
+    def record_private_answer(self, message: Payload) -> None:
+        """Records an ephemeral message, or the deletion of the pressed message.
+
+        It ignores public messages.
+        """
         if message.get("delete_original"):
-            self.note = {}
+            self.private_answer = {}
         elif message["response_type"] == "ephemeral":
-            self.note = message
+            self.private_answer = message
 
 
 class SlackPerson(ChatPerson):
-    """Somebody who uses the bot in Slack, in one conversation."""
+    """A persona who uses the bot in one Slack conversation.
+
+    `press` and `send_text` return the private answer and the modals that are open afterwards. The answer is
+    None if there is none, and empty if the pressed message was deleted.
+    """
 
     async def press(
         self, dispatch: Dispatch, action: Payload, fields: Mapping[str, str], views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
-        """Presses a button, or submits the modal in front. Returns the private answer and the open modals."""
+        """Presses a button.
+
+        With an empty `action`, it submits the topmost of the open `views` with `fields`.
+        """
         payload: Payload = {"view": {**views[-1], "id": "V1"}} if views else {}
         if not action and "submit" not in payload.get("view", ()):
-            return None, list(views)  # a second press finds the answer in the form's place
+            return None, list(views)  # a repeated press: the answer has already replaced the form
         if not action:
             payload["type"] = "view_submission"
-            payload["view"]["state"] = {"values": _read_state(views[-1], fields, self.persona)}
+            payload["view"]["state"] = {"values": _build_view_state(views[-1], fields, self.persona)}
         else:
             payload["type"] = "block_actions"
             payload["container"] = {"is_ephemeral": self.is_ephemeral}
@@ -131,16 +161,17 @@ class SlackPerson(ChatPerson):
     async def refresh(self, dispatch: Dispatch, message: Payload) -> None:
         """Does nothing, because Slack shows everybody the same message."""
 
-    async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
-        """Types the slash command."""
+    async def send_text(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
+        """Sends the text as the bot's slash command."""
         return await self._send(dispatch, {"command": DEFAULT_SLASH_COMMAND, "text": text}, ())
 
     async def _send(
         self, dispatch: Dispatch, payload: Payload, views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
+        """Passes a payload to the Slack adapter, and waits for its answers."""
         team, channel = self.persona.tenant, "D1" if self.personal else "C1"
-        everywhere = {
-            "user": {"id": USER}, "user_id": USER, "team": {"id": team}, "team_id": team,
+        common_fields = {
+            "user": {"id": USER_ID}, "user_id": USER_ID, "team": {"id": team}, "team_id": team,
             "channel": {"id": channel}, "channel_id": channel,
             "trigger_id": secrets.token_hex(8), "response_url": "demo",
         }  # fmt: skip
@@ -151,17 +182,17 @@ class SlackPerson(ChatPerson):
         workspace.channels = _KnownChannels(_NO_NETWORK, self.now)
         workspace.replies = replies = _Replies(workspace, self.localizers, list(views))
         handlers = Handlers(dispatch)
-        answer = await Listeners(handlers, RateLimits()).answer(workspace, {**everywhere, **payload})
-        await handlers.close(ANSWER_SECONDS)
+        answer = await Listeners(handlers, RateLimits()).answer(workspace, {**common_fields, **payload})
+        await handlers.close(ANSWER_TIMEOUT_SECONDS)
         _apply_answer(replies, orjson.loads(answer.body or b"{}"))
-        return replies.note, replies.views
+        return replies.private_answer, replies.views
 
 
 def _apply_answer(replies: _Replies, answer: Payload) -> None:
-    """Does what the answer to a command or a modal asks Slack to do."""
+    """Does what Slack would do with the HTTP response to a command or to a submitted modal."""
     match answer.get("response_action"):
         case None if answer:
-            replies.keep(answer)
+            replies.record_private_answer(answer)
         case "errors":
             replies.views[-1] = {**replies.views[-1], "errors": answer["errors"]}
         case "update":
@@ -172,16 +203,19 @@ def _apply_answer(replies: _Replies, answer: Payload) -> None:
             replies.views.clear()
 
 
-def _read_state(view: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:
-    """The inputs of a modal as Slack reports them."""
+def _build_view_state(view: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:
+    """Converts the HTML form's `fields` into the values that Slack would report for the modal's inputs."""
     return {
-        block["block_id"]: {block["element"]["action_id"]: _read_input(block["element"], fields, persona)}
+        block["block_id"]: {
+            block["element"]["action_id"]: _build_input_state(block["element"], fields, persona)
+        }
         for block in view["blocks"]
         if block["type"] == "input"
     }
 
 
-def _read_input(element: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:
+def _build_input_state(element: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:
+    """Returns one input's value in Slack's format."""
     kind, name = element["type"], element["action_id"]
     value = fields.get(name) or None
     match kind:
@@ -196,13 +230,14 @@ def _read_input(element: Payload, fields: Mapping[str, str], persona: Persona) -
             return {"type": kind, "selected_option": value and {"value": value}}
         case "checkboxes" | "multi_static_select":
             options = [option["value"] for option in element["options"]]
+            # The page has one checkbox for each option, named "input=option".
             chosen = [{"value": option} for option in options if f"{name}={option}" in fields]
             return {"type": kind, "selected_options": chosen}
         case "datetimepicker":
             try:
-                at = value and datetime.fromisoformat(value).replace(tzinfo=persona.clock).astimezone(UTC)
+                at = value and datetime.fromisoformat(value).replace(tzinfo=persona.zone_info).astimezone(UTC)
             except (ValueError, OverflowError):
                 raise RequestRejected(400, "nothing that this field can hold") from None
             return {"type": kind, "selected_date_time": at and int(at.timestamp())}
         case _:
-            return {"type": kind, _CHOSEN[kind]: value}
+            return {"type": kind, _PICKER_VALUE_KEYS[kind]: value}

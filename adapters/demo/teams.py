@@ -1,4 +1,9 @@
-"""Plays the part of Microsoft Teams: sends what people press and type, and receives the answers."""
+"""Simulates Microsoft Teams for the demo, without any network traffic.
+
+`TeamsPerson` builds the activity that Teams would send for a button press or a message, and passes it to the
+real Teams adapter. `_Connector` replaces that adapter's API client, and records the answer. An *invoke* is an
+activity whose answer Teams expects in the HTTP response.
+"""
 
 from __future__ import annotations
 
@@ -31,19 +36,27 @@ from bot.views import Card
 
 Payload = dict[str, Any]
 CONNECTION = TeamsConnection("demo", "demo", "demo")
-_IN_PLACE = {"replace_original": True}
-ANSWER_SECONDS = 10.0
-"""Seconds to wait for an answer that the bot sends after Teams has its 200."""
+_REPLACE_ORIGINAL = {"replace_original": True}
+"""Added to an answer that replaces the pressed message.
+
+It is Slack's key, which `Chats` reads for both platforms.
+"""
+ANSWER_TIMEOUT_SECONDS = 10.0
+"""How long to wait for an answer that the bot sends after it has acknowledged the activity."""
 
 
 def read_markdown(text: str) -> Sequence[tuple[Run, bool]]:
-    """The runs of a TextBlock, each with whether it is a mention."""
+    """Splits the text of a TextBlock into runs of one style, each with whether it is a mention."""
+    # Mentions are between unescaped <at> and </at> tags, so every second piece is one.
     pieces = enumerate(re.split(r"(?<!\\)</?at>", text))
-    return [(run, at % 2 == 1) for at, piece in pieces for run in parse_runs(piece)]
+    return [(run, index % 2 == 1) for index, piece in pieces for run in parse_runs(piece)]
 
 
-def write_message(card: Card, address: Address, localizers: Localizers, now: datetime) -> Payload:
-    """The Adaptive Card that Teams receives. People who have their own view of it are named in it."""
+def render_payload(card: Card, address: Address, localizers: Localizers, now: datetime) -> Payload:
+    """Returns the Adaptive Card that Teams would receive.
+
+    It lists the users who have a personal view of it.
+    """
     is_private = address.person is not None or address.conversation.personal
     voters = tuple(user for *_, user in card.own.readers) if card.own and not is_private else None
     reader = Audience(
@@ -57,75 +70,97 @@ def write_message(card: Card, address: Address, localizers: Localizers, now: dat
 
 
 class _Connector(Connector):
-    """Keeps the cards that the bot would send to Teams for one person."""
+    """Records the private card that the bot would send to Teams for one person's request."""
 
     def __init__(self, now: Callable[[], datetime]) -> None:
-        nothing = cast("Any", None)  # it never reaches the network
-        super().__init__(CONNECTION, nothing, nothing, now)
-        self.note: Payload | None = None
-        """a new message, or with `replace_original` the one that takes the place of the pressed one"""
+        no_network = cast("Any", None)  # it never reaches the network
+        super().__init__(CONNECTION, no_network, no_network, now)
+        self.private_answer: Payload | None = None
+        """The card, if any. It has the key "replace_original" if it replaces the pressed message."""
 
     async def call(self, method: str, target: Reference, path: str, body: Payload | None = None) -> Payload:
         if body and "attachments" in body and (target.kind == PERSONAL or "isTargetedActivity" in path):
-            self.note = {**body["attachments"][0]["content"], **(_IN_PLACE if method == "PUT" else {})}
+            self.private_answer = {
+                **body["attachments"][0]["content"],
+                **(_REPLACE_ORIGINAL if method == "PUT" else {}),
+            }
         return {"id": "1"}
 
 
 class TeamsPerson(ChatPerson):
-    """Somebody who uses the bot in Teams, in one conversation."""
+    """A persona who uses the bot in one Teams conversation.
+
+    `press` and `send_text` return the private answer, or None if there is none, and the dialogs that are open
+    afterwards.
+    """
 
     async def press(
         self, dispatch: Dispatch, action: Payload, fields: Mapping[str, str], views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
-        """Presses a button. Returns the private answer and the open dialogs."""
+        """Presses a button, and sends the input `fields` with it. `views` are the dialogs that are open."""
         if not isinstance(action.get("data"), dict):
             raise RequestRejected(400, "nothing that Teams sends")
         data = {**action["data"], **fields}
         if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
         name = "task/submit" if views else "task/fetch"
-        response, note = await self._invoke(dispatch, name, {"data": data})
-        return note, [response["task"]["value"]["card"]["content"]] if response else []
+        response, private_answer = await self._invoke(dispatch, name, {"data": data})
+        return private_answer, [response["task"]["value"]["card"]["content"]] if response else []
 
     async def refresh(self, dispatch: Dispatch, card: Payload) -> Payload | None:
-        """The person's own view of a card, for which Teams asks by itself. Without ids, it asks for all."""
+        """Returns the persona's personal view of a shared card; None if they have none.
+
+        Teams requests it automatically for the users that the card lists, or for everybody if it has no list.
+        """
         user = self.persona.session.identity.user
         if "refresh" not in card or user not in card["refresh"].get("userIds", [user]):
             return None
         return await self._execute(dispatch, card["refresh"]["action"], trigger="automatic")
 
-    async def say(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
-        """Writes to the bot. In a channel, people mention it."""
+    async def send_text(self, dispatch: Dispatch, text: str) -> tuple[Payload | None, list[Payload]]:
+        """Sends a message to the bot. In a channel, it begins with a mention of the bot."""
         mention = {"type": "mention", "text": f"<at>{DEFAULT_APP_NAME}</at>", "mentioned": {"id": "28:demo"}}
         line = text if self.personal else f"<at>{DEFAULT_APP_NAME}</at> {text}"
-        arrival = self._arrive({"type": "message", "text": line}, () if self.personal else (mention,))
-        handlers, connector = self._answer(dispatch)
+        arrival = self._build_arrival({"type": "message", "text": line}, () if self.personal else (mention,))
+        handlers, connector = self._make_handlers(dispatch)
         if reply := await handlers.answer_typed(arrival):
             await handlers.replies.send_reply(arrival, reply)
-        return connector.note, []
+        return connector.private_answer, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
+        """Sends an `Action.Execute`.
+
+        Returns the card that replaces the message, or otherwise any private answer.
+        """
         value = {"action": action, "trigger": trigger}
-        response, note = await self._invoke(dispatch, "adaptiveCard/action", value)
-        return {**response["value"], **_IN_PLACE} if response["type"] == CARD_CONTENT_TYPE else note
+        response, private_answer = await self._invoke(dispatch, "adaptiveCard/action", value)
+        return (
+            {**response["value"], **_REPLACE_ORIGINAL}
+            if response["type"] == CARD_CONTENT_TYPE
+            else private_answer
+        )
 
     async def _invoke(self, dispatch: Dispatch, name: str, value: Payload) -> tuple[Payload, Payload | None]:
-        """Returns the answer to an invoke, and the message that the bot has sent or edited for it."""
-        handlers, connector = self._answer(dispatch)
-        arrival = self._arrive({"type": "invoke", "name": name, "value": value, "replyToId": "1"})
-        response: Payload = orjson.loads((await answer_invoke(arrival, handlers)).body)
-        await handlers.replies.close(ANSWER_SECONDS)
-        return response, connector.note
+        """Sends an invoke.
 
-    def _answer(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
+        Returns its response, and the private message that the bot has sent or edited, if any.
+        """
+        handlers, connector = self._make_handlers(dispatch)
+        arrival = self._build_arrival({"type": "invoke", "name": name, "value": value, "replyToId": "1"})
+        response: Payload = orjson.loads((await answer_invoke(arrival, handlers)).body)
+        await handlers.replies.close(ANSWER_TIMEOUT_SECONDS)
+        return response, connector.private_answer
+
+    def _make_handlers(self, dispatch: Dispatch) -> tuple[Handlers, _Connector]:
         connector = _Connector(self.now)
         messengers = {CONNECTION.app_id: TeamsMessenger(connector, self.localizers, self.now)}
         return Handlers(dispatch, self.now, self.localizers, messengers, ProfileCache(self.now)), connector
 
-    def _arrive(self, activity: Payload, mentions: Sequence[Payload] = ()) -> IncomingActivity:
+    def _build_arrival(self, activity: Payload, mentions: Sequence[Payload] = ()) -> IncomingActivity:
+        """Adds the fields that every activity has, and parses the result as the Teams adapter does."""
         user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}
         client = {"type": "clientInfo", "timezone": self.persona.zone, "locale": self.persona.language}
-        everywhere = {
+        common_fields = {
             "id": secrets.token_hex(8),
             "timestamp": self.now().isoformat(),
             "from": {"id": f"29:{user}", "aadObjectId": user},
@@ -134,4 +169,4 @@ class TeamsPerson(ChatPerson):
             "channelData": {"tenant": tenant},
             "entities": [client, *mentions],
         }
-        return read_activity({**everywhere, **activity}, CONNECTION)
+        return read_activity({**common_fields, **activity}, CONNECTION)

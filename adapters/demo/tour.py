@@ -1,4 +1,9 @@
-"""The tour: five steps through the six weeks around a meeting, each with the buttons to press."""
+"""The demo's guided tour: five steps through the six weeks around a meeting, and then the result.
+
+The visitor acts as two fictional members (personas): `LEAD` in Slack and `NEWCOMER` in Teams. Each step has a
+time and some tasks, for which the page highlights the button to press. When the visitor moves on, the tour
+types the commands of the skipped tasks itself, and moves the clock to the next step.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +14,7 @@ from functools import partial
 
 from adapters.demo.cast import CHANNELS, LEAD, NEWCOMER, Persona
 from adapters.demo.chats import Chat
-from adapters.demo.story import PRESENT, Line, find_member
+from adapters.demo.story import VISITOR_ARRIVAL, StoryLine, find_member
 from adapters.demo.web_stage import WebStage
 from bot.domain.expecting import expect
 from bot.domain.groups.updates import ReportState
@@ -19,42 +24,51 @@ from bot.groups.cards.replies import REPLY_COMMAND
 from bot.phrases import Localizer
 from bot.ports import Transaction
 
-GROUP, MEETING, VOTE = "training", 2, 3
+GROUP_SLUG, MEETING_ID, VOTE_ID = "training", 2, 3
 """What the tour is about, as `story.txt` names it."""
-BRIEFING = f"meetings/{MEETING}/briefing"
+BRIEFING_PATH = f"meetings/{MEETING_ID}/briefing"
 
 
 @dataclass(frozen=True, slots=True)
 class Task:
-    """Something for the visitor to do. If they skip it, the persona types the line that it can `write`."""
+    """Something that the visitor should do as `persona`."""
 
     persona: Persona
     button: tuple[str, ...] | None
-    """the marked button's command, and perhaps its last argument; None if the visitor sends that line"""
-    write: Callable[[Localizer], str] | None
+    """The command of the button to highlight, and perhaps its last argument.
+
+    None if the visitor should send the text of `build_line` instead.
+    """
+    build_line: Callable[[Localizer], str] | None
+    """Returns the typed command that does the task.
+
+    The tour sends it if the visitor skips the task. None if a skipped task is left undone.
+    """
     is_done: Callable[[Transaction, Member], object]
-    choice: str = ""
-    """what is chosen in advance in its form"""
-    draft: Callable[[Localizer], str] | None = None
-    """writes the text that its form suggests"""
+    """Returns a true value once the persona's member has done the task."""
+    preselected_value: str = ""
+    """The option that is preselected in the form that the button opens."""
+    build_draft: Callable[[Localizer], str] | None = None
+    """Returns the text that is filled into the form that the button opens."""
 
 
 @dataclass(frozen=True, slots=True)
 class Step:
     at: datetime
+    """The time on the demo's clock at which the step begins."""
     tasks: tuple[Task, ...] = ()
 
 
-def _write_news(l10n: Localizer) -> str:
+def _build_update_text(l10n: Localizer) -> str:
     return l10n.words("We can host a course in Goma in November.")
 
 
 def _find_group_id(tx: Transaction) -> int:
-    return expect(tx.groups.find_by_slug(GROUP)).id
+    return expect(tx.groups.find_by_slug(GROUP_SLUG)).id
 
 
 def _has_voted(tx: Transaction, member: Member) -> bool:
-    return any(ballot.member_id == member.id for ballot in tx.ballots.list_current(VOTE))
+    return any(ballot.member_id == member.id for ballot in tx.ballots.list_current(VOTE_ID))
 
 
 def _has_replied(tx: Transaction, member: Member) -> bool:
@@ -64,115 +78,125 @@ def _has_replied(tx: Transaction, member: Member) -> bool:
     )
 
 
-JOIN = Task(
+JOIN_TASK = Task(
     NEWCOMER,
-    ("join", GROUP),
-    lambda _: f"join {GROUP}",
+    ("join", GROUP_SLUG),
+    lambda _: f"join {GROUP_SLUG}",
     lambda tx, member: _find_group_id(tx) in tx.memberships.list_group_ids(member.id),
 )
-POST = Task(
+POST_UPDATE_TASK = Task(
     NEWCOMER,
     None,
-    lambda l10n: f"{l10n.name('verb', 'update')} {l10n.words('Training:')} {_write_news(l10n)}",
+    lambda l10n: f"{l10n.name('verb', 'update')} {l10n.words('Training:')} {_build_update_text(l10n)}",
     lambda tx, member: member.id in {update.member_id for update in tx.updates.list_latest(None, 100)},
 )
-ANSWER = Task(
+REPLY_TASK = Task(
     LEAD,
     (REPLY_COMMAND,),
     None,
     _has_replied,
-    draft=lambda l10n: l10n.words("Thank you. We can send two trainers."),
+    build_draft=lambda l10n: l10n.words("Thank you. We can send two trainers."),
 )
-REPORT = Task(
+REPORT_TASK = Task(
     LEAD,
-    ("report", GROUP),
-    lambda l10n: f"report {GROUP} on track: {_write_news(l10n)}",
-    lambda tx, _: tx.updates.find_report(_find_group_id(tx), MEETING),
+    ("report", GROUP_SLUG),
+    lambda l10n: f"report {GROUP_SLUG} on track: {_build_update_text(l10n)}",
+    lambda tx, _: tx.updates.find_report(_find_group_id(tx), MEETING_ID),
     ReportState.ON_TRACK,
 )
-SIGN_UP = Task(
+SIGN_UP_TASK = Task(
     NEWCOMER,
     ("attend", "online"),
-    lambda _: f"attend {MEETING} online",
-    lambda tx, member: find_own_answer(tx, read_meeting(tx, MEETING), member),
+    lambda _: f"attend {MEETING_ID} online",
+    lambda tx, member: find_own_answer(tx, read_meeting(tx, MEETING_ID), member),
 )
-READ = Task(NEWCOMER, ("web", BRIEFING), None, lambda *_: False)
+READ_BRIEFING_TASK = Task(NEWCOMER, ("web", BRIEFING_PATH), None, lambda *_: False)
+"""The store cannot tell whether this is done, so `Tour.has_read_briefing` does."""
 
-BALLOTS = tuple(
-    Task(who, ("vote", "1"), lambda _: f"vote {VOTE} yes", _has_voted) for who in (LEAD, NEWCOMER)
+VOTE_TASKS = tuple(
+    Task(who, ("vote", "1"), lambda _: f"vote {VOTE_ID} yes", _has_voted) for who in (LEAD, NEWCOMER)
 )
 
 STEPS = (
-    Step(PRESENT, (JOIN,)),
-    Step(PRESENT, (POST, ANSWER)),
-    Step(datetime(2026, 9, 22, 13, tzinfo=UTC), (REPORT, SIGN_UP)),
-    Step(datetime(2026, 10, 14, 8, tzinfo=UTC), (READ,)),
-    Step(datetime(2026, 10, 21, 8, tzinfo=UTC), BALLOTS),
+    Step(VISITOR_ARRIVAL, (JOIN_TASK,)),
+    Step(VISITOR_ARRIVAL, (POST_UPDATE_TASK, REPLY_TASK)),
+    Step(datetime(2026, 9, 22, 13, tzinfo=UTC), (REPORT_TASK, SIGN_UP_TASK)),
+    Step(datetime(2026, 10, 14, 8, tzinfo=UTC), (READ_BRIEFING_TASK,)),
+    Step(datetime(2026, 10, 21, 8, tzinfo=UTC), VOTE_TASKS),
     Step(datetime(2026, 10, 30, 14, tzinfo=UTC)),
 )
 """Their texts are in `templates/demo/tour.html`."""
 
-CHATS = {
+TOUR_CHATS = {
     persona: (
         Chat(persona, persona.session.conversation, persona.platform),
         Chat(persona, place, persona.platform),
     )
     for persona, place in zip((LEAD, NEWCOMER), CHANNELS, strict=False)
 }
-"""The private chat of each of the two, and the group's channel in their program."""
+"""For each of the tour's two personas: their private chat, and the group's channel on their platform."""
 
 
 class Tour:
-    """Leads through the steps. The clock and the store say how far it has come."""
+    """Takes the visitor through the steps. The current step follows from the clock and the store."""
 
     def __init__(self, stage: WebStage) -> None:
         self._stage = stage
         self._language = ""
-        self.has_read = False
-        """whether the visitor has opened the briefing"""
+        self.has_read_briefing = False
+        """Whether the visitor has opened the briefing."""
 
-    def find_step(self, tx: Transaction) -> int:
-        """The place of the current step in `STEPS`."""
-        reached = max(place for place, step in enumerate(STEPS) if step.at <= tx.now)
-        return 0 if reached == 1 and self.list_tasks(tx, 0) else reached
+    def find_step_index(self, tx: Transaction) -> int:
+        """Returns the index of the current step in `STEPS`."""
+        latest_index = max(index for index, step in enumerate(STEPS) if step.at <= tx.now)
+        # The first two steps have the same time, so the first one lasts until its task is done.
+        return 0 if latest_index == 1 and self.list_tasks(tx, 0) else latest_index
 
-    def list_tasks(self, tx: Transaction, place: int) -> list[Task]:
-        """The tasks of a step that are still to do."""
+    def list_tasks(self, tx: Transaction, step_index: int) -> list[Task]:
+        """Returns the tasks of a step that are not done yet, without those of erased personas."""
         return [
             task
-            for task in STEPS[place].tasks
+            for task in STEPS[step_index].tasks
             if (member := find_member(tx, task.persona))
-            and not (task.is_done(tx, member) or (task is READ and self.has_read))
+            and not (task.is_done(tx, member) or (task is READ_BRIEFING_TASK and self.has_read_briefing))
         ]
 
-    async def greet(self, l10n: Localizer) -> None:
-        """Lets the two speak the visitor's language. In the first step it begins their conversations."""
+    async def adopt_language(self, l10n: Localizer) -> None:
+        """Switches the two personas and their channels to the visitor's language, if it has changed.
+
+        In the first step it also restarts their private chats, with the newcomer asking for the list of
+        groups.
+        """
         if l10n.language == self._language:
             return
         self._language = l10n.language
         await self._stage.store.run(lambda tx: _set_language(tx, l10n.language))
         await self._stage.settle()
-        if await self._stage.store.read(self.find_step) == 0:
-            self._stage.chats.clear(chat.conversation for chat, _ in CHATS.values())
-            await self._stage.chats.say(CHATS[NEWCOMER][0], l10n.name("verb", "groups"))
+        if await self._stage.store.read(self.find_step_index) == 0:
+            self._stage.chats.clear(chat.conversation for chat, _ in TOUR_CHATS.values())
+            await self._stage.chats.send_text(TOUR_CHATS[NEWCOMER][0], l10n.name("verb", "groups"))
 
-    async def go(self, place: int, l10n: Localizer) -> None:
-        """Does what the visitor has skipped, and moves the clock. An earlier step begins the tour again."""
+    async def go_to_step(self, step_index: int, l10n: Localizer) -> None:
+        """Goes to a step: does the tasks that the visitor has skipped, and moves the clock.
+
+        For the first step or an earlier one than the current, it first rewinds the demo to the visitor's
+        arrival.
+        """
         stage = self._stage
-        if place == 0 or place < await stage.store.read(self.find_step):
+        if step_index == 0 or step_index < await stage.store.read(self.find_step_index):
             await stage.rewind()
-            self._language, self.has_read = "", False
-            await self.greet(l10n)
+            self._language, self.has_read_briefing = "", False
+            await self.adopt_language(l10n)
         stage.chats.forms.clear()
-        for passed in range(await stage.store.read(self.find_step), place):
-            for task in await stage.store.read(partial(self.list_tasks, place=passed)):
-                if task.write:
-                    await stage.play(Line(task.persona, task.write(l10n)))
-            await stage.move(STEPS[passed + 1].at)
+        for passed_index in range(await stage.store.read(self.find_step_index), step_index):
+            for task in await stage.store.read(partial(self.list_tasks, step_index=passed_index)):
+                if task.build_line:
+                    await stage.play(StoryLine(task.persona, task.build_line(l10n)))
+            await stage.move_clock(STEPS[passed_index + 1].at)
 
 
 def _set_language(tx: Transaction, language: str) -> None:
-    for persona, (_, channel) in CHATS.items():
+    for persona, (_, channel) in TOUR_CHATS.items():
         if member := find_member(tx, persona):
             tx.people.set(member.id, language=language)
         if conversation := tx.conversations.get(channel.conversation):

@@ -1,4 +1,8 @@
-"""The stage of the demonstration's web pages. It survives a restart, and moves time in the background."""
+"""The stage of the web demo, which survives a restart and moves the clock in the background.
+
+A `Stage` plays the scripted story of the fictional community and moves its clock. This one also holds the
+simulated Slack and Teams chats, and can rewind to the point in the story at which the visitor arrives.
+"""
 
 from __future__ import annotations
 
@@ -10,20 +14,21 @@ from typing import Any, Protocol
 
 from adapters.clock import Clock
 from adapters.demo.chats import Chats
-from adapters.demo.stage import MOMENT, YEAR, Stage
-from adapters.demo.story import PRESENT
+from adapters.demo.stage import ONE_SECOND, YEAR, Stage
+from adapters.demo.story import VISITOR_ARRIVAL
 from adapters.web import session
 from bot.phrases import Localizers
 from bot.ports import Store
 from bot.service.dispatch import Dispatch
 
-AT_ONCE = 0.5
-"""Seconds to wait for the clock before a page says that it takes longer."""
-_KEPT = "demonstration"
+MOVE_WAIT_SECONDS = 0.5
+"""How long a page waits for the clock to stop before it says that the clock is still moving."""
+_STATE_KEY = "demonstration"
+"""The kind and the key under which the stage's state is saved in `tx.codes`."""
 
 
 class RewindingStore(Store, Protocol):
-    """A store that can return to an earlier state."""
+    """A store that `rewind` returns to the state that it had at `save_beginning`."""
 
     def save_beginning(self) -> None: ...
 
@@ -43,8 +48,11 @@ class WebStage(Stage):
         self._moving: asyncio.Task[None] | None = None
 
     @asynccontextmanager
-    async def perform(self, jobs: Callable[[], Awaitable[None]]) -> AsyncIterator[None]:
-        """Opens the stage, or continues where it stopped. Saves its state at the end."""
+    async def running(self, jobs: Callable[[], Awaitable[None]]) -> AsyncIterator[None]:
+        """Plays the story up to the visitor's arrival, or resumes a saved demo. Saves the state on exit.
+
+        `jobs` runs everything that is due, once.
+        """
         if await self._resume():
             self._jobs = jobs
         else:
@@ -56,37 +64,43 @@ class WebStage(Stage):
             if self._moving:
                 self._moving.cancel()
                 await asyncio.wait({self._moving})
-            await self.keep()
+            await self.save_state()
 
-    async def keep(self) -> None:
-        """Saves the time and the messages, so that the demonstration continues there after a restart."""
+    async def save_state(self) -> None:
+        """Saves the time and the messages, so that the demo continues from there after a restart."""
         state = {"at": self.now.isoformat(), "chats": self.chats.dump()}
-        await self.store.run(lambda tx: tx.codes.issue(_KEPT, _KEPT, state, tx.now + 10 * YEAR))
+        await self.store.run(lambda tx: tx.codes.issue(_STATE_KEY, _STATE_KEY, state, tx.now + 10 * YEAR))
 
     async def _resume(self) -> bool:
-        """Takes up the saved time and messages. Returns whether there are any."""
-        if state := await self.store.read(lambda tx: tx.codes.peek(_KEPT, _KEPT)):
+        """Restores the saved time and messages. Returns False if nothing was saved."""
+        if state := await self.store.read(lambda tx: tx.codes.peek(_STATE_KEY, _STATE_KEY)):
             self._clock.offset += datetime.fromisoformat(state["at"]) - self.now
             self.chats.load(state["chats"])
         return bool(state)
 
     async def rewind(self) -> None:
-        """Forgets everything that has happened since the visitor arrived."""
-        async with self.ticking:
+        """Undoes everything that has happened since the visitor arrived."""
+        async with self.tick_lock:
             self.store.rewind()
-            self._clock.offset += PRESENT - self.now
+            self._clock.offset += VISITOR_ARRIVAL - self.now
             await self._resume()
 
-    async def move(self, to: datetime, is_enough: Callable[[], bool] = lambda: False) -> None:
-        """Visitors stay signed in, however far the clock moves."""
-        await self.store.run(
-            lambda tx: tx.codes.extend_all(session.BROWSER_CODE_KINDS, max(to - tx.now, MOMENT))
-        )
-        await super().move(to, is_enough)
-        await self.keep()
+    async def move_clock(self, end: datetime, should_stop: Callable[[], bool] = lambda: False) -> None:
+        """Moves the clock, and saves the state.
 
-    def begin(self, work: Callable[[], Coroutine[Any, Any, None]]) -> None:
-        """Starts work that moves the clock, unless it is already moving."""
+        It first extends the sessions, so that visitors stay signed in.
+        """
+        await self.store.run(
+            lambda tx: tx.codes.extend_all(session.BROWSER_CODE_KINDS, max(end - tx.now, ONE_SECOND))
+        )
+        await super().move_clock(end, should_stop)
+        await self.save_state()
+
+    def start_moving(self, work: Callable[[], Coroutine[Any, Any, None]]) -> None:
+        """Runs `work`, which moves the clock, in the background.
+
+        Does nothing if the clock is already moving.
+        """
         if not self.is_moving:
             self._moving = asyncio.create_task(work())
 
@@ -94,14 +108,17 @@ class WebStage(Stage):
     def is_moving(self) -> bool:
         return self._moving is not None and not self._moving.done()
 
-    async def wait_for_arrival(self) -> None:
+    async def wait_until_stopped(self) -> None:
         if self._moving:
             await asyncio.wait({self._moving})
 
-    async def has_arrived(self) -> bool:
-        """Whether the clock has stopped moving; waits a moment for that."""
+    async def has_stopped(self) -> bool:
+        """Whether the clock has stopped moving, after a short wait.
+
+        If the move has failed, this raises its error.
+        """
         if moving := self._moving:
-            await asyncio.wait({moving}, timeout=AT_ONCE)
+            await asyncio.wait({moving}, timeout=MOVE_WAIT_SECONDS)
             if not moving.done():
                 return False
             self._moving = None

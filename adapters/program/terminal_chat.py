@@ -15,8 +15,8 @@ from tempfile import TemporaryDirectory
 
 from adapters.clock import list_occurrences
 from adapters.demo.cast import NEWCOMER
-from adapters.demo.stage import Stage, founding_clock
-from adapters.demo.story import PRESENT
+from adapters.demo.stage import Stage, make_story_clock
+from adapters.demo.story import VISITOR_ARRIVAL
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program.community_loading import set_up_community
 from adapters.program.database import open_checked_store
@@ -60,7 +60,7 @@ def run_chat(*, as_json: bool) -> int:
 async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
     """Plays the story up to its present, and runs the shell. Returns True if no line was refused."""
     settings = Settings(data=folder)
-    clock = founding_clock()
+    clock = make_story_clock()
     key_folder = KeyFolder(settings.keys_folder)
     localizers = load_localizers()
     registry = all_commands(map(localizers, list_shipped_languages()))
@@ -73,7 +73,7 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
             without_pages=without_pages, occurrences=list_occurrences,
         )  # fmt: skip
         stage = Stage(store, dispatcher, clock, messenger)
-        sender = Sender(RetryingStore(store), stage.messengers, stage.seconds)
+        sender = Sender(RetryingStore(store), stage.messengers, stage.read_rate_limit_clock)
         jobs = ScheduledJobs(
             store,
             key_folder,
@@ -90,7 +90,7 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
             await jobs.tick()
             progress.refresh()
 
-        with progress.track(localizers(NEWCOMER.language).words("Preparing the demo"), PRESENT):
+        with progress.track(localizers(NEWCOMER.language).words("Preparing the demo"), VISITOR_ARRIVAL):
             await store.run(
                 lambda tx: set_up_community(
                     tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key

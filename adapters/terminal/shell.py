@@ -244,7 +244,7 @@ class Shell:
 
         label = self._l10n.words("Moving the clock forward")
         with self._screen.watch_interrupt() as interrupt, self._progress.track(label, end):
-            await self._stage.move(end, should_stop)
+            await self._stage.move_clock(end, should_stop)
         self._transcript.show_messages(self._list_unread(), show_arrival=True, show_original=True)
         time = self._l10n.words("It is now {time}.", time=self._transcript.format_now())
         self._transcript.show_note((Fragment(TextStyle.MUTED, time),))

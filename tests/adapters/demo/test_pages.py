@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from adapters.demo.cast import CAST
-from adapters.demo.story import PRESENT
+from adapters.demo.story import VISITOR_ARRIVAL
 from bot.people import erasure
 from store.engine.inline import BEGINNING_FILE_NAME, move_aside_if_not_rewindable
 from tests.adapters.web.rig import Browser, Page, Website, events, website
@@ -211,7 +211,7 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
     browser, _ = become(demo, 4)
     step(browser, "prompt")
     assert "Lakeshore Medical Aid has not voted yet." in browser.get("/messages").text
-    assert demo.clock.now() - PRESENT < timedelta(days=1)
+    assert demo.clock.now() - VISITOR_ARRIVAL < timedelta(days=1)
 
     step(browser, "close")
     assert "4 of 4 voted" in browser.get("/votes/4").text
@@ -225,7 +225,7 @@ def test_the_clock_steps_to_the_next_message_the_close_and_the_meeting(demo: Web
 
     def list_days(member: int, *kinds: str) -> list[str]:
         sent = demo.run(lambda tx: tx.messages.list_sent_to(member, 20, kinds))
-        return [f"{at:%d %b}" for at in sorted(at for _, at in sent if at > PRESENT)]
+        return [f"{at:%d %b}" for at in sorted(at for _, at in sent if at > VISITOR_ARRIVAL)]
 
     assert list_days(3, "update") == ["22 Sep", "04 Oct"]  # the second reminder and the last one
     assert list_days(10, "registration") == ["22 Sep", "18 Oct"]
@@ -236,7 +236,7 @@ def test_a_page_says_that_the_clock_is_moving(demo: Website, monkeypatch: pytest
     browser, _ = become(demo, 10)
     token = browser.get("/").form("token").fields["token"]
     with monkeypatch.context() as patch:
-        patch.setattr("adapters.demo.web_stage.AT_ONCE", 0)
+        patch.setattr("adapters.demo.web_stage.MOVE_WAIT_SECONDS", 0)
         page = browser.post("/demo/step/close", {"token": token})
 
     assert "Moving the clock forward" in page.text

@@ -9,8 +9,8 @@ from datetime import UTC, datetime, timedelta
 
 from adapters.clock import Clock
 from adapters.demo import cast
-from adapters.demo.stage import find_close
-from adapters.demo.story import register
+from adapters.demo.stage import find_next_deadline
+from adapters.demo.story import register_cast
 from bot.domain.community import Names
 from bot.domain.counting.choices import build_option_key
 from bot.domain.counting.motion import MOTION_CHOICES
@@ -195,7 +195,7 @@ class Story:
     motion: int = 0
 
     async def play(self) -> None:
-        await self.store.run(lambda tx: register(tx, ORGANISATIONS, CAST))
+        await self.store.run(lambda tx: register_cast(tx, ORGANISATIONS, CAST))
         for name, groups in GROUPS.items():
             for group in groups.split():
                 await self.say(Said(name, f"join {group}"))
@@ -238,7 +238,7 @@ class Story:
         """Moves from one due time to the next, but by at least this part of the remaining time."""
         while True:
             await self.tick()
-            due, closes = await self.store.read(lambda tx: (tx.timers.next_due(), find_close(tx)))
+            due, closes = await self.store.read(lambda tx: (tx.timers.next_due(), find_next_deadline(tx)))
             if due is None or due > at or (now := self.clock.now()) > at:
                 break
             stop = min(now + max(timedelta(minutes=5), (at - now) * hurry), closes or at)
