@@ -52,7 +52,7 @@ def test_a_file_from_before_who_votes_starts_until_it_is_edited(tmp_path: Path) 
             office.do(lambda tx: load_configured_community(tx, settings))
 
 
-def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Office) -> None:
+def test_a_reminder_about_a_removed_group_does_not_break_home_or_desk(office: Office) -> None:
     clerk = office.member("clerk", "secretary")
 
     def leave_out(tx: Transaction) -> None:
@@ -67,7 +67,9 @@ def test_a_question_about_a_group_that_is_gone_takes_no_page_with_it(office: Off
         assert "Something went wrong" not in office.says("clerk", page), page
 
 
-def test_a_broken_part_takes_no_page_with_it(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failing_section_does_not_break_home_or_desk(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
     clerk = office.member("clerk", "secretary")
 
     def fail(*_: object) -> None:

@@ -61,7 +61,7 @@ def test_the_rest_keeps_its_own_lines_and_spacing() -> None:
     assert args.text_from(99) == ""
 
 
-def test_a_last_passage_loses_its_marks_only_when_it_stands_alone() -> None:
+def test_the_rest_loses_its_quotation_marks_only_if_all_of_it_is_quoted() -> None:
     assert Args.from_text("training “All of it”").text_from(1) == "All of it"
     assert Args.from_text("training “Some” of it").text_from(1) == "“Some” of it"
 
@@ -126,7 +126,7 @@ PLACES = st.dictionaries(st.sampled_from("abcdef"), st.integers(1, 6), min_size=
 
 
 @given(PLACES, st.randoms(use_true_random=False))
-def test_the_places_of_a_form_become_one_order(places: dict[str, int], random: Any) -> None:
+def test_the_rank_fields_of_a_form_are_combined_into_one_ranking(places: dict[str, int], random: Any) -> None:
     fields = [(ranking_field("vote12", value), f"{place:02}") for value, place in places.items()]
     random.shuffle(fields)
 
@@ -137,7 +137,7 @@ def test_the_places_of_a_form_become_one_order(places: dict[str, int], random: A
 
 
 @pytest.mark.parametrize("place", ["0", "-1", "1.5", "x", "2,?", "٣", "9999999"])
-def test_a_place_that_is_no_number_marks_its_option_so_that_it_is_refused(place: str) -> None:
+def test_an_invalid_rank_marks_its_option_for_refusal(place: str) -> None:
     fields = Args.from_form({"o#a": "1", "o#b": place, "o#c": "", "o#d": NO_OPINION}).fields
 
     assert fields == {"o": "a > #b ? d"}

@@ -386,24 +386,16 @@ class Renderer:
             for row in options.rows
         ]
         return self._call_macro(
-            "options",
-            rows=rows,
-            choose=options.choose,
-            keys=self.keys if offered else None,
-            root=self._root,
-            form_id=self._form_id,
-            lang=self._lang_attribute(options.language),
-        )
+            "options", rows=rows, choose=options.choose, keys=self.keys if offered else None,
+            root=self._root, form_id=self._form_id, lang=self._lang_attribute(options.language),
+        )  # fmt: skip
 
     def _render_table(self, table: views.Table) -> str:
         rows = [[self.spans_with_links(cell) for cell in row] for row in table.rows]
         return self._call_macro(
-            "table",
-            header=table.header,
-            rows=rows,
-            lang=self._lang_attribute(table.language),
+            "table", header=table.header, rows=rows, lang=self._lang_attribute(table.language),
             label=", ".join(table.header),
-        )
+        )  # fmt: skip
 
     def form(self, form: views.Form, level: int = 0, input_errors: Mapping[str, str] | None = None) -> str:
         """Renders a form, with `input_errors` next to the inputs that they name. Level 0 omits the title."""

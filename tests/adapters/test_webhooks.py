@@ -137,7 +137,7 @@ def test_news_of_an_update_has_no_name_of_its_files(office: Office) -> None:
     assert "attendance" not in str(tool.requests)
 
 
-def test_each_hears_only_what_was_chosen_for_it_and_its_own_tests(office: Office) -> None:
+def test_a_webhook_gets_only_its_subscribed_events_and_its_own_pings(office: Office) -> None:
     with receiving(Receiver()) as one, receiving(Receiver()) as other:
         tools = Tools(office, one, other)
         first, second = tools.stored()
@@ -174,7 +174,7 @@ def test_what_failed_comes_again_first_with_the_same_id_and_later_each_time(offi
     assert [one.trouble for one in tools.stored()] == [""]
 
 
-def test_after_two_days_it_is_paused_until_somebody_tries_again(office: Office) -> None:
+def test_a_webhook_is_paused_after_two_days_of_failures_until_a_manual_retry(office: Office) -> None:
     with receiving(Receiver([503])) as tool:
         tools = Tools(office, tool)
         tools.happens("vote-opened")
@@ -212,7 +212,7 @@ def test_it_is_paused_when_its_maker_leaves_until_a_secretary_takes_it_over(offi
     assert [one["type"] for one in tool.heard] == ["vote.opened"]
 
 
-def test_who_is_gone_is_told_nothing_more(office: Office) -> None:
+def test_a_410_response_pauses_the_webhook(office: Office) -> None:
     with receiving(Receiver([410])) as tool:
         tools = Tools(office, tool)
         tools.happens("vote-opened")
@@ -285,7 +285,7 @@ def test_a_port_on_which_nobody_listens_is_told_so() -> None:
     assert unheard.value.trouble == WebhookFailure.UNREACHABLE
 
 
-def test_a_host_that_the_operator_took_out_is_told_nothing() -> None:
+def test_a_host_that_is_not_on_the_allowlist_is_not_called() -> None:
     with receiving(Receiver()) as tool, pytest.raises(WebhookCallFailed) as unheard:
         told(tool, f"http://127.0.0.1:{tool.port + 1}/")
 
@@ -307,7 +307,7 @@ class Book(AbstractResolver):
     async def close(self) -> None: ...
 
 
-def test_of_the_numbers_behind_a_name_only_those_outside_are_left() -> None:
+def test_the_resolver_drops_private_and_loopback_ip_addresses() -> None:
     hosts = ("tools.example.org",)
     found = asyncio.run(
         CheckedResolver(hosts, Book("10.0.0.1", "93.184.216.34")).resolve("tools.example.org", 443)
@@ -319,7 +319,7 @@ def test_of_the_numbers_behind_a_name_only_those_outside_are_left() -> None:
     assert unheard.value.trouble == WebhookFailure.INSIDE
 
 
-def test_secrets_are_sealed_for_their_address_and_anew_by_a_newer_key(office: Office) -> None:
+def test_webhook_secrets_are_re_encrypted_when_the_key_is_rotated(office: Office) -> None:
     with receiving(Receiver()) as tool:
         tools = Tools(office, tool)
         hosts = [f"127.0.0.1:{tool.port}"]

@@ -40,7 +40,9 @@ def language(office: Office) -> str:
     return office.do(lambda tx: next(m for m in tx.people.find_by_name("Ana")).language)
 
 
-def test_a_command_runs_once_where_it_belongs(office: Office, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_command_runs_once_and_uses_a_write_transaction_only_if_it_writes(
+    office: Office, monkeypatch: pytest.MonkeyPatch
+) -> None:
     seen: list[str] = []
 
     def handler(ctx: Context) -> Reply:
@@ -106,7 +108,7 @@ def test_a_yes_never_answers_an_older_question_because_the_store_was_busy(
 
 
 @pytest.mark.parametrize("number", ["#9999", "#99999999999999"])
-def test_the_number_of_nobody_is_refused_like_an_unknown_name(office: Office, number: str) -> None:
+def test_an_unknown_member_number_is_refused_like_an_unknown_name(office: Office, number: str) -> None:
     office.member("Clerk", "secretary")
 
     assert f"No one called “{number}” was found" in office.says(

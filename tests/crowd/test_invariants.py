@@ -456,7 +456,7 @@ def test_a_private_text_does_not_make_the_name_of_a_group_private() -> None:
     assert list_broken_invariants(quote_group) == set()
 
 
-def test_a_role_takes_no_vote_in_the_meeting() -> None:
+def test_a_guest_role_in_the_assembly_breaks_no_invariant_when_its_holder_votes() -> None:
     assert list_broken_invariants(partial(vote_as_guest, group="assembly")) == set()
 
 

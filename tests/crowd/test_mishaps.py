@@ -43,7 +43,7 @@ def test_deleted_messages_break_no_invariant() -> None:
     assert list_breaches(change_deleted_messages) == []
 
 
-def test_old_news_and_a_lost_reader_are_breaches() -> None:
+def test_reposting_a_deleted_message_and_marking_its_reader_unreachable_are_breaches() -> None:
     names = {breach.name.partition(":")[0] for breach in list_breaches(change_deleted_messages, plant_faults)}
 
     assert names >= {"posted again", "counts as unreachable"}

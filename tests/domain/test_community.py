@@ -25,13 +25,13 @@ COMMUNITY = Community(
 )  # fmt: skip
 
 
-def test_each_is_found_by_its_own_short_name() -> None:
+def test_profiles_seats_and_groups_are_found_by_slug() -> None:
     assert [COMMUNITY.find_profile(profile.slug) for profile in PROFILES] == [*PROFILES]
     assert [COMMUNITY.find_seat(seat.slug) for seat in SEATS] == [*SEATS]
     assert [COMMUNITY.find_group(group.slug) for group in GROUPS] == [*GROUPS]
 
 
-def test_there_is_none_of_another_things_short_name() -> None:
+def test_a_lookup_by_the_slug_of_another_kind_of_entry_returns_none() -> None:
     assert COMMUNITY.find_profile("training") is None
     assert COMMUNITY.find_seat("motion") is None
     assert COMMUNITY.find_group("seat") is None

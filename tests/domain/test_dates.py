@@ -191,7 +191,7 @@ def test_other_remarks_leave_the_hour_in_the_own_zone(remark: str) -> None:
 
 
 @pytest.mark.parametrize("words", ["by two weeks", "two weeks later", "back by 2 weeks", "de 2 semaines"])
-def test_a_length_may_say_that_it_moves_a_date(words: str) -> None:
+def test_phrases_such_as_two_weeks_later_are_read_as_a_shift(words: str) -> None:
     assert meanings("en", words) == meanings("fr", words) == ("by 2w",)
 
 
@@ -255,7 +255,7 @@ def test_an_hour_may_have_its_part_of_the_day_in_words(language: str, words: str
         ("es", "2 meses", "2mo"),
     ],
 )
-def test_lengths_of_time_are_said_in_letters(language: str, words: str, meant: str) -> None:
+def test_duration_units_are_abbreviated(language: str, words: str, meant: str) -> None:
     assert shorten_units(words, WORDS(language).vocabulary) == meant
 
 
@@ -269,7 +269,7 @@ def test_lengths_of_time_are_said_in_letters(language: str, words: str, meant: s
         ("tuesday", {"2026-09-01", "2026-09-08"}),
     ],
 )
-def test_what_can_mean_two_dates_has_both(words: str, meant: set[str]) -> None:
+def test_an_ambiguous_date_returns_both_meanings(words: str, meant: set[str]) -> None:
     assert set(meanings("en", words)) == meant
 
 

@@ -62,7 +62,7 @@ def test_a_length_counts_from_now_in_both_languages(
         ("2026-11-02", "2026-11-02 17:00"),
     ],
 )
-def test_by_counts_from_what_is_moved_and_days_keep_the_hour_over_a_change_of_clocks(
+def test_a_shift_counts_from_the_planned_time_and_days_keep_the_hour_across_dst(
     words: str, moved_to: str
 ) -> None:
     now, planned = datetime(2026, 10, 20, 7, 30, tzinfo=UTC), datetime(2026, 10, 24, 15, tzinfo=UTC)
@@ -77,7 +77,7 @@ def test_a_month_ends_with_the_last_day_of_a_shorter_one() -> None:
     assert parse_new_time("by 13mo", january, NOW, ROME) == datetime(2029, 2, 28, 9, tzinfo=UTC)
 
 
-def test_whole_days_end_at_a_usual_hour_and_hours_do_not() -> None:
+def test_an_offset_in_days_gets_the_default_hour_and_one_in_hours_is_exact() -> None:
     night = datetime(2026, 4, 21, 1, 2, tzinfo=UTC)
 
     assert parse_instant("in 3 days", night, ROME, time(9)) == datetime(2026, 4, 24, 7, tzinfo=UTC)
@@ -125,7 +125,7 @@ def test_a_date_alone_ends_at_five_and_a_zone_may_be_named(words: str, expected:
     assert parse_instant(words, NOW, ROME) == expected
 
 
-def test_in_a_gap_the_later_reading_and_in_a_fold_the_first() -> None:
+def test_a_time_skipped_by_dst_moves_later_and_a_repeated_one_means_the_first() -> None:
     assert parse_instant("2027-03-28 02:30", NOW, ROME) == datetime(2027, 3, 28, 1, 30, tzinfo=UTC)
     assert parse_instant("2026-10-25 02:30", NOW, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)
 
@@ -176,9 +176,7 @@ def test_whatever_is_typed_gives_a_later_instant_or_a_refusal(words: str, zone: 
 @pytest.mark.slow
 @given(st.integers(1971, 2060), st.integers(-90, 150))
 @settings(max_examples=2)
-def test_wall_times_are_read_as_by_hand_around_every_change_of_every_zones_clocks(
-    year: int, minutes: int
-) -> None:
+def test_local_time_conversion_matches_a_reference_around_every_clock_change(year: int, minutes: int) -> None:
     for zone in sorted(available_timezones()):
         for change in transitions(zone, year):
             local = shows(zone, change - SECOND).replace(second=0) + minutes * MINUTE
@@ -186,7 +184,7 @@ def test_wall_times_are_read_as_by_hand_around_every_change_of_every_zones_clock
             assert to_local(change, zone) == shows(zone, change)
 
 
-def test_the_second_of_two_readings_is_meant_where_it_is_asked_for() -> None:
+def test_fold_selects_the_second_occurrence_of_a_repeated_local_time() -> None:
     twice = datetime(2026, 10, 25, 2, 30)  # noqa: DTZ001 - what clocks show
 
     assert from_local(twice, ROME) == datetime(2026, 10, 25, 0, 30, tzinfo=UTC)

@@ -59,7 +59,7 @@ def test_marks_and_commas_are_no_part_of_an_item(marks: tuple[str, ...], end: st
         ("-5 °C", "-10 °C"),
     ],
 )
-def test_what_only_looks_like_a_mark_stays(items: tuple[str, ...]) -> None:
+def test_text_that_only_looks_like_a_bullet_or_list_number_is_kept(items: tuple[str, ...]) -> None:
     assert split_items("\n".join(items)) == items
 
 
@@ -79,7 +79,7 @@ def test_another_heading_is_refused(text: str) -> None:
         split_items(text)
 
 
-def test_an_item_in_quotation_marks_is_what_they_hold() -> None:
+def test_quotation_marks_around_an_item_are_removed() -> None:
     assert split_items("1. “New York”\n2. « Rome »\n3. The “old” town") == (
         "New York",
         "Rome",

@@ -136,7 +136,7 @@ def applies(word: str, actor: Actor, target: Target) -> bool:
     }[word]
 
 
-def test_every_action_is_in_the_table_and_names_who_may_in_its_order() -> None:
+def test_the_allowed_roles_of_every_action_match_the_table_in_order() -> None:
     assert {action.value: " ".join(list_allowed_relations(action)) for action in Action} == TABLE
 
 
@@ -205,7 +205,7 @@ def test_a_vote_of_a_group_needs_a_lead_and_a_ballot_needs_an_organisation() -> 
     assert not can_be_allowed(replace(member, organisation_id=None), Action.CAST)
 
 
-def test_a_related_delegate_names_one_only_while_the_unit_has_none() -> None:
+def test_a_related_delegate_may_appoint_the_units_delegate_only_during_a_vacancy() -> None:
     actor = Actor(admitted=True, organisation_id=ORGANISATION + 1, delegate_of=frozenset({ORGANISATION + 1}))
     unit = frozenset({ORGANISATION, ORGANISATION + 1})
 

@@ -14,7 +14,7 @@ SHARES = st.builds(Share, st.fractions(min_value=0, max_value=1, max_denominator
 
 
 @given(SHARES, st.integers(1, 10**6))
-def test_needed_is_the_least_part_that_meets_a_share(share: Share, whole: int) -> None:
+def test_count_needed_is_the_smallest_count_that_meets_the_share(share: Share, whole: int) -> None:
     needed = share.count_needed(whole)
 
     assert share.is_met(needed, whole)
@@ -22,12 +22,12 @@ def test_needed_is_the_least_part_that_meets_a_share(share: Share, whole: int) -
 
 
 @given(SHARES, st.integers(1, 1000), st.integers(0, 1000))
-def test_a_larger_part_meets_what_a_smaller_one_does(share: Share, whole: int, part: int) -> None:
+def test_a_share_that_is_met_stays_met_with_a_higher_count(share: Share, whole: int, part: int) -> None:
     assert not share.is_met(part, whole) or share.is_met(part + 1, whole)
 
 
 @given(SHARES, st.integers(0, 5))
-def test_no_part_of_nothing_meets_a_share(share: Share, part: int) -> None:
+def test_a_share_of_a_total_of_zero_is_never_met(share: Share, part: int) -> None:
     assert not share.is_met(part, 0)
 
 
@@ -45,7 +45,9 @@ def test_no_part_of_nothing_meets_a_share(share: Share, part: int) -> None:
         (Share(Fraction(1), at_least=False), 7, 8),
     ],
 )
-def test_what_shares_of_a_whole_need(share: Share, whole: int, needed: int) -> None:
+def test_count_needed_rounds_correctly_for_strict_and_inclusive_shares(
+    share: Share, whole: int, needed: int
+) -> None:
     assert share.count_needed(whole) == needed
 
 
@@ -62,7 +64,7 @@ def test_what_shares_of_a_whole_need(share: Share, whole: int, needed: int) -> N
         (Kind.CONSENSUS, BallotForm.NOTHING, False),
     ],
 )
-def test_what_ballots_of_a_kind_say_and_whether_it_may_come_to_a_lot(
+def test_each_kind_of_vote_defines_its_ballot_form_and_whether_it_draws_lots(
     kind: Kind, says: BallotForm, draws_lots: bool
 ) -> None:
     assert (kind.ballot_form, kind.may_need_draw) == (says, draws_lots)

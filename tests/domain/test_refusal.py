@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.domain.refusal import Phrase, Refusal, phrase
 
 
-def test_a_refusal_says_what_stands_against_it_and_offers_what_helps_in_the_order_given() -> None:
+def test_a_refusal_keeps_its_reason_its_remedy_and_its_buttons_in_order() -> None:
     refusal = Refusal("{group} is closed.", group="Training", remedy=phrase("Try {what}.", what="groups"))
 
     assert str(refusal) == "{group} is closed."

@@ -44,7 +44,7 @@ def test_a_rhythm_is_understood_in_every_language(rhythm: Rhythm) -> None:
         assert (read(line).rhythms, read(line).is_clear) == ((rhythm,), True), line
 
 
-def test_a_rhythm_that_cannot_be_kept_is_found_and_means_none() -> None:
+def test_an_unsupported_rhythm_is_detected_but_yields_no_schedule() -> None:
     for line in REFUSED.split(" | "):
         assert not read(line).rhythms, line
 

@@ -17,7 +17,7 @@ from bot.domain.spelling import clean_text, find_nearest, is_printable, quote_te
         ("\u00a0Qui\u00a0?\u00a0", "\u00a0Qui\u00a0?\u00a0"),
     ],
 )
-def test_what_is_stored_is_composed_on_one_line_and_keeps_its_no_break_spaces(text: str, stored: str) -> None:
+def test_clean_text_normalises_to_one_line_and_keeps_no_break_spaces(text: str, stored: str) -> None:
     assert clean_text(text) == stored
 
 
@@ -33,7 +33,7 @@ def test_a_quotation_is_short_and_harmless() -> None:
     assert quote_text("é" * 61) == f"`{'é' * 60}…`"
 
 
-def test_the_nearest_of_the_known_words_is_meant_in_any_case() -> None:
+def test_find_nearest_returns_the_closest_known_word_ignoring_case() -> None:
     known = ("Delegate", "delegation", "alternate")
 
     assert find_nearest("DELEGTE", known) == "Delegate"
@@ -53,5 +53,5 @@ def test_the_nearest_of_the_known_words_is_meant_in_any_case() -> None:
         ("a <@U1> b | c <d>", "a <@U1> b | c <d>"),
     ],
 )
-def test_mentions_are_shown_as_names_where_they_bring_one(text: str, shown: str) -> None:
+def test_a_mention_is_replaced_by_its_name_if_it_contains_one(text: str, shown: str) -> None:
     assert spell_out_markup(text) == shown

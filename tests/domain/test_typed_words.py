@@ -25,7 +25,7 @@ def test_words_are_compared_without_case_accents_and_marks(line: str, words: tup
     assert tuple(word.text for word in split_words(line)) == words
 
 
-def test_a_word_knows_where_it_stands() -> None:
+def test_split_words_records_the_position_of_each_word() -> None:
     line = "  Où  est-ce ?"
 
     assert [line[word.start : word.end] for word in split_words(line)] == ["Où", "est", "ce"]
@@ -45,7 +45,7 @@ def test_a_word_knows_where_it_stands() -> None:
         ("12", "12"),
     ],
 )
-def test_a_slip_is_mended_where_one_word_alone_is_a_letter_away(typed: str, meant: str) -> None:
+def test_a_typo_is_corrected_if_exactly_one_known_word_is_one_edit_away(typed: str, meant: str) -> None:
     slips = TypoCorrector(["vote", "update", "group", "groups", "no", "yes"])
 
     assert slips.correct(typed) == (meant if typed != "grou" else "group")
@@ -65,7 +65,7 @@ CITIES = build_name_index({"a": ["Dakar, Senegal"], "b": ["Lima, Peru"], "c": ["
         ("Oslo", []),
     ],
 )
-def test_a_word_that_one_name_alone_has_is_enough(line: str, named: list[set[str]]) -> None:
+def test_a_word_that_is_unique_to_one_name_identifies_it(line: str, named: list[set[str]]) -> None:
     assert [set(mention.keys) for mention in CITIES.find_mentions(split_normalised(line))] == named
 
 

@@ -31,7 +31,7 @@ def test_hours_ahead_of_utc_are_counted_as_people_count_them(words: str, hours: 
     assert parse_utc_offset(words) == (None if hours is None else timedelta(hours=hours))
 
 
-def test_an_instant_may_name_them() -> None:
+def test_a_typed_time_may_include_a_utc_offset() -> None:
     assert parse_instant("2027-05-14 17:00 GMT+3", SUMMER, "Europe/Rome") == datetime(
         2027, 5, 14, 14, tzinfo=UTC
     )
@@ -70,7 +70,7 @@ def test_a_country_has_a_zone_for_each_of_its_times(country: str, zones: list[st
     assert list(find_zones(country, SUMMER, load_localizers()("en").zones_of)) == zones
 
 
-def test_hours_ahead_of_utc_are_the_time_of_several_places_by_the_season() -> None:
+def test_a_utc_offset_matches_several_zones_depending_on_the_season() -> None:
     assert {"Africa/Nairobi", "Europe/Istanbul"} <= set(find_zones("GMT+3", SUMMER))
     assert "Europe/Paris" in find_zones("UTC+1", WINTER)
     assert "Europe/Paris" not in find_zones("UTC+1", SUMMER)
@@ -83,7 +83,7 @@ def test_an_abbreviation_means_the_clocks_of_a_place_with_its_summer_time() -> N
 
 
 @pytest.mark.parametrize("words", ["", "what time is it in Nairobi", "Atlantis"])
-def test_other_words_name_none(words: str) -> None:
+def test_unrecognised_words_match_no_time_zone(words: str) -> None:
     assert find_zones(words, SUMMER) == ()
 
 

@@ -30,7 +30,7 @@ def renamed(harbour: Harbour) -> None:
     harbour.do(lambda tx: [tx.people.set(tx.people.find_by_name(k)[0].id, name=v) for k, v in NAMES.items()])
 
 
-def test_an_election_is_its_winners_and_its_turnout_without_a_stored_name(founded: Founded) -> None:
+def test_minutes_show_winners_and_turnout_without_storing_names(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("pilot until “in 2d” as plain", "a", "b", "c")
@@ -107,7 +107,7 @@ def test_a_replaced_draft_does_not_keep_the_election_open(founded: Founded) -> N
     assert "Still open" not in harbour.do(draft)
 
 
-def test_the_only_election_needs_no_number_and_a_first_place_is_not_shared(founded: Founded) -> None:
+def test_nominate_defaults_to_the_only_election_and_a_tied_first_rank_is_refused(founded: Founded) -> None:
     harbour = founded("abcde")
     renamed(harbour)
     election = harbour.call("pilot until “in 2d” as plain", "a", "b")

@@ -70,7 +70,7 @@ def test_an_election_held_now_ends_when_all_have_voted(club: Makers) -> None:
 
 
 @pytest.mark.parametrize("language", ["en", "fr", "es"])
-def test_an_office_changes_hands_without_the_words_of_coalitions(tmp_path: Path, language: str) -> None:
+def test_messages_about_a_clubs_election_use_no_coalition_terms(tmp_path: Path, language: str) -> None:
     read: list[str] = []
     with Makers(tmp_path, f"{FILE}languages: [{language}]\n") as club:
 
@@ -311,7 +311,7 @@ def test_the_secretary_gets_no_second_message_about_who_is_elected(club: Makers)
     assert not club.do(lambda tx: tx.deliveries.list_about(("election-settled",), election))
 
 
-def test_the_room_hears_who_has_no_rival_and_the_minutes_have_it_under_its_item(club: Makers) -> None:
+def test_an_unopposed_winner_is_announced_and_minuted_under_the_agenda_item(club: Makers) -> None:
     meeting = club.meeting
     club.call("Treasurer", "Ana", when=meeting.id)
     club.go_to(meeting.starts_at)
@@ -333,7 +333,7 @@ def test_the_button_that_begins_an_election_promises_no_vote(club: Makers) -> No
     assert club.do(lambda tx: build_start_button(tx, item, WORDS("en"))).label == "Start this item"
 
 
-def test_a_name_with_more_words_leads_to_the_person_with_whom_it_begins(club: Makers) -> None:
+def test_a_nomination_with_extra_words_after_the_name_suggests_that_person(club: Makers) -> None:
     club.call("Treasurer")
 
     asked = club.chats("Sam", "nominate Ana for treasurer")
@@ -386,7 +386,7 @@ def test_somebody_who_stays_out_gets_no_ballot_on_the_election(club: Makers) -> 
     assert not any(button.command in ("vote", "fill") for button in offered["Cleo"])
 
 
-def test_somebody_without_a_rival_is_among_what_the_meeting_has_decided(club: Makers) -> None:
+def test_an_unopposed_winner_is_listed_in_the_meetings_decisions(club: Makers) -> None:
     meeting = club.meeting
     election = club.call("Treasurer", "Ana", when=meeting.id)
     club.go_to(meeting.starts_at + timedelta(minutes=5))

@@ -17,7 +17,7 @@ from tests.rigs.guessing import save
 from tests.rigs.office import WORDS, as_form
 
 
-def test_the_cap_counts_seats_that_are_kept(founded: Founded) -> None:
+def test_the_limit_of_seats_per_organisation_includes_seats_already_held(founded: Founded) -> None:
     harbour = founded("abcde")
     harbour.says("clerk", "seat keeper-1 a")
     other = harbour.second_person("a")
@@ -42,7 +42,7 @@ def test_seats_of_a_constituency_are_for_its_organisations(founded: Founded) -> 
     assert "does not belong to the constituency for this seat" in answer
 
 
-def test_a_seat_is_called_once_and_only_when_it_is_up(founded: Founded) -> None:
+def test_an_election_is_refused_for_seats_that_are_filled_or_already_called(founded: Founded) -> None:
     harbour = founded("a")
     harbour.says("clerk", "seat pilot a")
     assert "None of these seats can be filled now" in harbour.says(

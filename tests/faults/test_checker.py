@@ -86,7 +86,7 @@ def rules(evidence: Evidence) -> set[str]:
     return {one.rule for one in violations([PRESS], evidence)}
 
 
-def test_a_correct_storm_violates_nothing_but_that_too_little_happened() -> None:
+def test_a_short_correct_run_violates_only_the_not_vacuous_rule() -> None:
     assert rules(CORRECT) == {"not vacuous"}
 
 

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.lab
 
 
 @pytest.mark.parametrize("name", [disks.FULL, "syncs fail"])
-def test_a_disk_that_takes_nothing_is_told_to_everybody_and_does_no_damage(
+def test_a_full_or_failing_disk_is_reported_to_users_and_corrupts_nothing(
     traced_hall: disks.Hall, name: str
 ) -> None:
     outcome = disks.run(traced_hall, name, seed=4)

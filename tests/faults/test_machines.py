@@ -57,7 +57,7 @@ def test_a_fail_over_to_a_synchronous_standby_loses_nothing(
     assert found.outcomes["200"] > 10
 
 
-def test_a_kill_is_over_with_the_next_start_and_loses_nothing(tmp_path: Path) -> None:
+def test_a_killed_server_recovers_on_restart_and_loses_nothing(tmp_path: Path) -> None:
     url = f"sqlite:///{tmp_path / 'plenary.db'}"
     with (
         crowd(url, tmp_path, voters=50, votes=4) as voting,

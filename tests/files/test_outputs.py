@@ -88,7 +88,7 @@ def test_a_sentence_publishes_its_file_after_a_question(club: FileClub, sentence
     assert get_file(club, version=2).is_kept
 
 
-def test_such_a_sentence_can_still_become_an_update_with_its_file(club: FileClub) -> None:
+def test_a_request_to_publish_can_be_posted_as_an_update_with_its_file_instead(club: FileClub) -> None:
     club.chats("Jo", PUBLISH)
 
     preview = press(club, club.sends("Jo", "publish our white paper", GUIDE), "Post as update")
@@ -226,7 +226,7 @@ def test_a_file_can_be_added_once(club: FileClub) -> None:
     assert club.host.downloaded == ["lathe-guide.pdf"]
 
 
-def test_a_file_that_is_not_kept_leaves_the_place_free(club: FileClub) -> None:
+def test_another_file_can_be_added_if_the_first_was_not_saved(club: FileClub) -> None:
     receipt = club.sends("Jo", PUBLISH, {"lathe-guide.pdf": b"no PDF"})
     assert "lathe-guide.pdf was not saved" in read_view(receipt.view)
     assert "https://files.example/lathe-guide.pdf" in repr(find_notice(club))

@@ -116,7 +116,9 @@ def test_editing_and_withdrawing_reach_every_copy(club: ChatClub) -> None:
 @pytest.mark.parametrize(
     ("name", "ending"), [("Kim", "office Kim as none"), ("Jo", "end role woodwork Jo as lead")]
 )
-def test_after_the_office_it_can_be_withdrawn_but_not_edited(club: ChatClub, name: str, ending: str) -> None:
+def test_a_former_officer_can_withdraw_their_announcement_but_not_edit_it(
+    club: ChatClub, name: str, ending: str
+) -> None:
     club.does("Sam", "office Kim as secretary")
     sending = club.chats(name, f"announce {NEWS}").buttons[0]
     club.chats(name, sending)
@@ -155,7 +157,7 @@ def test_a_former_secretary_still_edits_what_she_announced_to_the_group_that_she
     assert "Announcement changed" in club.does("Jo", "edit 1 The workshop is closed today")
 
 
-def test_it_is_nobodys_news(club: ChatClub) -> None:
+def test_an_announcement_does_not_count_as_an_update_or_appear_in_the_digest(club: ChatClub) -> None:
     club.jump_to("09-03 09:00")
     club.does("Jo", "ask for news woodwork every Friday 10:00")
     club.confirms("Jo", f"announce {NEWS}")

@@ -91,7 +91,7 @@ def test_an_old_change_does_not_mix_with_a_later_one(post: MailOffice) -> None:
     assert "Changed" not in post.do(redraw_first)
 
 
-def test_somebody_who_slept_gets_only_the_series_as_it_is_now(post: MailOffice) -> None:
+def test_changes_during_quiet_hours_are_sent_as_the_current_state_of_the_series(post: MailOffice) -> None:
     post.now = post.now.replace(hour=23)
     for line in (SERIES, "move call 1 2026-09-03 16:00", "cancel call 3"):
         post.does("lea", line)

@@ -123,7 +123,7 @@ def test_at_night_it_asks_and_can_be_sent_now(office: MailOffice) -> None:
     assert len(collect_letters(office)) == 1
 
 
-def test_a_correction_that_waits_says_what_is_so_when_it_goes_out(office: MailOffice) -> None:
+def test_a_queued_correction_reflects_a_later_withdrawal(office: MailOffice) -> None:
     office.now = office.now.replace(hour=22)
     press(office, press(office, change(office, EDIT)), "Send")
     assert collect_letters(office) == []
@@ -157,7 +157,7 @@ def test_somebody_who_only_got_the_email_for_invited_people_is_not_told(office: 
     assert office.waits("ivy") == []
 
 
-def test_after_the_office_only_the_withdrawal_can_be_told(office: MailOffice) -> None:
+def test_a_former_secretary_can_send_notice_of_a_withdrawal_but_not_of_an_edit(office: MailOffice) -> None:
     edited = change(office, EDIT)
     office.member("sol", "secretary")
     office.do(lambda tx: tx.people.remove_roles(tx.people.find_by_name("sam")[0].id))

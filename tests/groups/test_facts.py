@@ -40,7 +40,9 @@ def test_news_about_a_group_does_not_read_all_its_people(room: Room, monkeypatch
     assert room.office.do(lambda tx: tx.memberships.count_organisations(training.id)) == 1
 
 
-def test_votes_do_not_wait_for_a_look_at_who_takes_part(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_showing_participation_needs_no_write_transaction(
+    room: Room, monkeypatch: pytest.MonkeyPatch
+) -> None:
     room.says("clerk", "home")
     monkeypatch.setattr(room.office.store, "run", None)
 

@@ -173,7 +173,7 @@ def test_the_form_for_an_output_asks_before_it_makes_a_new_version(led: Timely) 
         ("lead", "review", {"group": "training"}, "Start the review of Training’s mandate?"),
     ],
 )
-def test_a_guess_names_its_act_and_waits_for_a_press(
+def test_a_guessed_command_is_described_and_runs_only_after_confirmation(
     led: Timely, name: str, command: str, values: dict[str, str], title: str
 ) -> None:
     def read_state() -> object:
@@ -188,7 +188,7 @@ def test_a_guess_names_its_act_and_waits_for_a_press(
     assert read_state() != before
 
 
-def test_leaving_without_a_group_leaves_none(led: Timely) -> None:
+def test_leave_without_a_group_name_only_offers_the_groups_to_leave(led: Timely) -> None:
     for line in ("leave", "leave yes"):
         assert "Leave Training" in reads(led, "member", line)
 

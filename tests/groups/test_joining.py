@@ -59,7 +59,7 @@ def test_the_welcome_says_from_when_the_organisation_can_vote(joinable: Timely) 
     assert "and cannot vote" in joinable.reads("clerk", "join procurement as observer")
 
 
-def test_a_wish_is_kept_until_the_person_is_confirmed(joinable: Timely) -> None:
+def test_a_request_to_join_is_kept_until_the_person_is_confirmed(joinable: Timely) -> None:
     assert "You will join Training once you have been confirmed" in joinable.reads("nadia", "join training")
     waiting = joinable.reads("nadia", f"organisation {HOME}")
 
@@ -79,7 +79,7 @@ def test_a_wish_is_kept_until_the_person_is_confirmed(joinable: Timely) -> None:
     assert "lead leads this group" in joinable.told("Nadia")
 
 
-def test_an_invitation_grants_the_wish_and_ends_the_claim(joinable: Timely) -> None:
+def test_an_invitation_completes_the_pending_join_and_closes_the_claim(joinable: Timely) -> None:
     joinable.says("nadia", "join training")
     joinable.says("nadia", f"organisation {HOME}")
     code = re.findall(r"\w{5}-\w{5}", joinable.reads("clerk", f"invite “{HOME}” Nadia n@example.org"))[0]
@@ -90,7 +90,7 @@ def test_an_invitation_grants_the_wish_and_ends_the_claim(joinable: Timely) -> N
     assert "No one is awaiting confirmation" in joinable.reads("ana", "claims")
 
 
-def test_a_wish_can_be_taken_back_and_ends_with_its_group(joinable: Timely) -> None:
+def test_a_request_to_join_can_be_cancelled_and_lapses_if_the_group_closes(joinable: Timely) -> None:
     for line in ("join procurement", "join training", f"organisation {HOME}"):
         joinable.says("nadia", line)
     assert "Your request to join Procurement has been cancelled" in joinable.reads(
@@ -164,7 +164,7 @@ def test_somebody_in_charge_of_a_group_keeps_their_role_when_they_join(joinable:
     assert _roles(joinable, "ana") == [role, Role.REPRESENTATIVE]
 
 
-def test_who_is_told_that_their_organisation_can_vote_is_able_to(office: Office) -> None:
+def test_joining_says_that_the_organisation_can_vote_only_if_it_has_a_voter(office: Office) -> None:
     office.member("ana")
     assert "No one has been appointed to vote on its behalf yet" in office.says("ana", "join training")
 

@@ -123,7 +123,7 @@ def test_a_name_of_another_group_in_any_language_is_refused(delegates: Timely, s
     assert len(delegates.do(lambda tx: tx.groups.all())) == before
 
 
-def test_a_proposal_takes_its_names_too(delegates: Timely) -> None:
+def test_the_names_of_a_proposed_group_are_reserved(delegates: Timely) -> None:
     proposed(delegates)
     for said in (FORM, {**FORM, "name": "Other", "name-fr": "ESPECES et marchés"}):
         assert "already used by another group" in delegates.fills("b", "propose", said)
@@ -193,7 +193,7 @@ def test_a_proposal_is_declined_with_a_reason(delegates: Timely) -> None:
     assert "is closed" in delegates.reads("b", "join cash-and-markets")
 
 
-def test_it_lives_on_when_the_file_is_loaded_again(delegates: Timely) -> None:
+def test_an_approved_group_survives_reloading_the_community_file(delegates: Timely) -> None:
     approved(delegates)
     before = delegates.do(cash)
     delegates.do(founding_again)

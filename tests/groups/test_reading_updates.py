@@ -173,7 +173,7 @@ def test_an_old_button_for_all_of_a_report_shows_that_report(room: Room) -> None
     assert "The end." in repr(card)
 
 
-def test_keep_it_puts_the_update_back_in_place_of_the_question(room: Room) -> None:
+def test_cancelling_a_withdrawal_shows_the_update_again(room: Room) -> None:
     posted = room.office.chats("ana", "update training: Tested in Dakar.")
     question = room.office.presses("ana", posted, "Withdraw")
 

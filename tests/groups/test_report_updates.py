@@ -129,7 +129,7 @@ def test_the_words_nothing_to_report_in_the_form_are_nothing_to_report(room: Roo
     assert find_report(room).is_nothing_to_report
 
 
-def test_in_short_can_be_emptied(room: Room) -> None:
+def test_the_summary_of_a_report_can_be_cleared(room: Room) -> None:
     send(room, state="on-track", text="We met.")
 
     send(room, text=" ")

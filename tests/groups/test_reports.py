@@ -331,7 +331,7 @@ def test_a_secretary_enters_a_report_and_the_focal_point_hears_of_trouble(room: 
 
 
 @pytest.mark.parametrize(("group", "acts"), [("training", 1), ("procurement", 0)])
-def test_an_entered_report_names_no_organisation_and_counts_only_for_that_of_a_lead(
+def test_a_report_entered_by_a_secretary_counts_only_for_the_leads_organisation(
     room: Room, group: str, acts: int
 ) -> None:
     room.reports("clerk", "It came by mail.", group)
@@ -341,7 +341,7 @@ def test_an_entered_report_names_no_organisation_and_counts_only_for_that_of_a_l
     assert len(room.office.do(lambda tx: tx.standings.list_acts(report.group_id, report.posted_at))) == acts
 
 
-def test_no_news_says_where_it_shows_and_does_not_replace_the_latest_news(room: Room) -> None:
+def test_nothing_to_report_is_listed_but_does_not_replace_the_latest_update(room: Room) -> None:
     room.says("lead", "update training We met.")
     room.office.now += DAY
 

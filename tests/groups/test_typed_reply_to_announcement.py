@@ -70,7 +70,7 @@ def test_a_later_question_of_plenary_gets_the_answer(club: ChatClub) -> None:
     assert write(club, "We have painted the shed").title == "Post this to Woodwork?"
 
 
-def test_it_ends_with_another_answer(club: ChatClub) -> None:
+def test_text_is_not_proposed_as_a_reply_once_another_command_was_answered(club: ChatClub) -> None:
     write(club, "groups")
 
     assert write(club, LATE).title != PROPOSAL

@@ -68,7 +68,7 @@ def test_a_text_for_two_other_groups_is_not_proposed_for_the_writers_own(room: R
     assert card.title == "Join Procurement and post this message?"
 
 
-def test_a_small_word_names_no_group(room: Room) -> None:
+def test_a_common_short_word_is_not_matched_to_a_group(room: Room) -> None:
     room.office.joins("ana", Role.REPRESENTATIVE, group="procurement")
 
     assert (
@@ -182,7 +182,7 @@ def test_a_sentence_of_somebody_in_no_group_can_still_be_posted(room: Room) -> N
     assert text in words(room.office.presses("ana", asked, "Post as update").body)
 
 
-def test_a_form_that_only_looks_shows_back_a_text_that_it_cannot_use(room: Room) -> None:
+def test_the_edit_preview_form_echoes_an_objective_that_it_cannot_use(room: Room) -> None:
     room.office.chats("ana", preview(room, "ana", NEWS).buttons[0])
     room.office.says("ana", "edit-preview")
     fields = Args.from_form({"number": "1", "group": "training", "objective": "A depot in Goma"})

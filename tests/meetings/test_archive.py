@@ -36,7 +36,7 @@ def test_the_five_best_come_with_what_they_are_and_a_link_to_all(archive: Room) 
         "find “les regles”",
     ],
 )
-def test_it_is_asked_in_either_language_with_and_without_accents(archive: Room, typed: str) -> None:
+def test_search_works_in_english_and_french_with_and_without_accents(archive: Room, typed: str) -> None:
     lines = archive.says("ana", typed).splitlines()
 
     assert lines[0].startswith("1 result for")

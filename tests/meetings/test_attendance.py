@@ -36,7 +36,7 @@ def test_a_meeting_shows_who_comes_in_the_room_and_who_online(
     assert "Expected online (1): Ridge Relief" in shown
 
 
-def test_before_the_session_it_registers_and_asks_who_votes(
+def test_attend_before_the_session_signs_up_and_says_who_votes(
     office: Office, organisations: Mapping[str, int]
 ) -> None:
     assert "You vote on behalf of Blue Ridge Relief." in reads(office, "delegate", "attend 1 online")
@@ -162,7 +162,7 @@ def test_while_a_session_is_on_a_person_checks_in_and_takes_it_back(
     assert answered(office)[organisations[HOME]] is Attendance.IN  # the organisation stays on the roll
 
 
-def test_who_checks_in_registers_an_organisation_that_was_not(
+def test_checking_in_signs_up_an_organisation_that_was_not_signed_up(
     office: Office, organisations: Mapping[str, int]
 ) -> None:
     office.confirms("delegate", f"signoff 1 {HOME}")
@@ -173,7 +173,9 @@ def test_who_checks_in_registers_an_organisation_that_was_not(
     assert answered(office)[organisations[HOME]] is Attendance.ONLINE
 
 
-def test_of_two_sessions_at_once_one_is_asked_for(office: Office, organisations: Mapping[str, int]) -> None:
+def test_checking_in_during_parallel_sessions_asks_which_one(
+    office: Office, organisations: Mapping[str, int]
+) -> None:
     start = now_is(office).starts_at
     reads(office, "clerk", f"session 1 “Second room” date {start:%Y-%m-%d} zone UTC lasts 2h")
     reads(office, "clerk", f"session 1 2 date {start:%Y-%m-%d %H:%M} zone UTC")

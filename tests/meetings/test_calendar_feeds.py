@@ -47,7 +47,7 @@ def test_a_new_address_asks_unless_its_button_has_a_warning_above_it(office: Off
     assert owner(office, first) is None
 
 
-def test_who_is_not_confirmed_gets_none(office: Office) -> None:
+def test_an_unconfirmed_person_gets_no_calendar_link(office: Office) -> None:
     assert "You have not chosen your organisation yet" in reads(office, "newcomer", "calendar new")
 
 
@@ -109,7 +109,7 @@ def test_an_action_stays_with_the_organisation_that_somebody_has_left(office: Of
     assert events(office, "ann") == []
 
 
-def test_a_question_gives_no_address(office: Office) -> None:
+def test_a_command_with_a_question_mark_creates_no_calendar_link(office: Office) -> None:
     office.member("ann")
 
     assert "You have not created a link to your personal calendar yet" in repr(

@@ -225,7 +225,7 @@ def test_without_an_address_the_press_gives_the_file(post: MailOffice) -> None:
 
 
 @pytest.mark.parametrize("event", ["calls/9", "nonsense", "meetings/99999999999999999999999"])
-def test_a_press_for_nothing_is_refused(post: MailOffice, event: str) -> None:
+def test_adding_an_unknown_event_to_the_calendar_is_refused(post: MailOffice, event: str) -> None:
     assert "ended or been cancelled" in post.says("sam", f"add-to-calendar {event}")
 
 

@@ -112,7 +112,7 @@ def test_length_days_and_name_follow_too(club: Office) -> None:
         ("plan-meeting Ours date 2026-10-06 19:00", ["3: 10-06 19:00", "1: 11-03 18:00", "2: 12-01 18:00"]),
     ],
 )
-def test_what_somebody_did_by_hand_stays_and_is_not_doubled(
+def test_manual_changes_to_meetings_survive_a_new_calendar_without_duplicates(
     club: Office, command: str, meetings: list[str]
 ) -> None:
     club.does("Sam", command)

@@ -299,7 +299,7 @@ def test_opening_a_vote_before_its_item_warns_if_later_arrivals_cannot_vote(
     assert read(club).state is VoteState.OPEN
 
 
-def test_an_export_does_not_make_the_usual_shortest_the_files_own() -> None:
+def test_vote_profiles_survive_an_export_and_reload_unchanged() -> None:
     community = read_stored_community(FILE)
 
     assert read_stored_community(write_community(community)).profiles == community.profiles

@@ -82,7 +82,7 @@ def test_after_going_back_the_item_that_was_left_comes_again(
     assert f"Next: {following}" in room.says("ana", "agenda")
 
 
-def test_only_those_who_lead_a_meeting_under_way_take_it_on(room: Room) -> None:
+def test_only_meeting_leaders_can_start_an_item_and_only_during_the_meeting(room: Room) -> None:
     room.says("lead", "item “Fleet” of training")
 
     assert "Rome is not in progress" in room.says("chair", "item 1 now")
@@ -126,7 +126,7 @@ def test_an_older_next_skips_nothing_after_the_room_has_gone_back(at_fleet: Room
     assert office.presses("chair", at_fuel, "Next item") == first
 
 
-def test_the_answer_to_a_note_leads_on(at_fleet: Room) -> None:
+def test_the_reply_to_a_note_has_a_button_for_the_next_item(at_fleet: Room) -> None:
     card = at_fleet.office.chats("chair", "discussion: The trucks are old.")
 
     assert card.title == "Saved under agenda item 1: Fleet"
@@ -165,7 +165,7 @@ def test_the_answers_about_a_vote_in_the_room_lead_on(at_fleet: Room) -> None:
         assert card.buttons[0].label == "Next: Fuel"
 
 
-def test_an_item_that_next_leaves_within_a_minute_was_reached(room: Room) -> None:
+def test_an_item_counts_as_reached_even_if_next_is_pressed_within_a_minute(room: Room) -> None:
     for title in ("Fleet", "Fuel"):
         room.says("clerk", f"item {title}")
     room.begins(room.first)

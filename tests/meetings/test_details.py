@@ -34,7 +34,7 @@ def autumn(office: Office) -> Office:
     return office
 
 
-def test_the_form_that_changes_them_begins_with_what_planning_was_told(autumn: Office) -> None:
+def test_the_details_form_is_prefilled_with_the_values_from_planning(autumn: Office) -> None:
     form = as_form(autumn.asks("clerk", *split_command("meeting 1 link")).view)
 
     assert read_untouched(form).items() >= DETAILS.items()
@@ -105,7 +105,7 @@ def test_an_erasure_takes_the_name_of_the_chair(autumn: Office) -> None:
         ("Limassol", "", ("Lima",), "Limassol, Lima and online", "Limassol, Lima"),
     ],
 )
-def test_the_place_comes_before_the_sites_that_it_does_not_name(
+def test_the_location_lists_the_place_first_and_then_the_other_venues(
     autumn: Office, place: str, link: str, sites: tuple[str, ...], name: str, location: str
 ) -> None:
     submit(autumn, "meeting 1 link", place=place, link=link)

@@ -94,7 +94,7 @@ def test_only_members_read_names_and_both_editions_have_one_hash(minuted: HeldMe
     assert content == canonical
 
 
-def test_a_name_that_the_register_has_no_more_is_nowhere_and_the_hash_stays(minuted: HeldMeeting) -> None:
+def test_a_cleared_name_disappears_from_the_minutes_without_changing_the_hash(minuted: HeldMeeting) -> None:
     before = minuted.note()
 
     minuted.office.do(lambda tx: tx.people.set(tx.people.find_by_name("Beni")[0].id, name=""))
@@ -115,7 +115,7 @@ def test_it_keeps_its_words_whatever_is_recorded_later(minuted: HeldMeeting) -> 
     assert [v.number for v in minuted.note().versions] == [1, 2]
 
 
-def test_it_is_drafted_by_itself_where_nobody_did_and_only_there(held: HeldMeeting) -> None:
+def test_minutes_are_drafted_automatically_if_nobody_has_drafted_them(held: HeldMeeting) -> None:
     held.passes(days=5)
 
     (version,) = held.note().versions
@@ -138,7 +138,7 @@ def test_the_secretariat_is_asked_to_read_the_note_then_to_correct_it_and_to_sen
     assert held.note().latest.hash not in read(card)
 
 
-def test_what_the_secretariat_drafted_before_is_left_to_it(minuted: HeldMeeting) -> None:
+def test_an_existing_draft_is_not_redrafted_automatically(minuted: HeldMeeting) -> None:
     minuted.says("chair", "decide 1 “We meet in Dakar as well.”")
 
     minuted.passes(days=5)
@@ -246,7 +246,9 @@ def test_what_cannot_be_corrected_or_published_is_refused(
     assert len(minuted.note().versions) == 1
 
 
-def test_silence_agrees_and_the_published_note_has_a_number_for_good(minuted: HeldMeeting) -> None:
+def test_minutes_without_objections_are_agreed_and_published_with_a_fixed_number(
+    minuted: HeldMeeting,
+) -> None:
     assert "The minutes will be agreed unless someone objects by" in minuted.office.confirms(
         "clerk", "note 1 circulate"
     )
@@ -368,7 +370,7 @@ def test_the_minutes_do_not_link_to_a_motion_that_is_still_a_draft(held: HeldMee
     assert f"/votes/{motion}" not in card
 
 
-def test_what_is_voted_on_after_an_objection_stays_as_it_is_until_the_result(held: HeldMeeting) -> None:
+def test_minutes_cannot_be_changed_while_a_vote_on_them_is_open(held: HeldMeeting) -> None:
     motion = objected_and_moved(held)
     held.says("clerk", "correct 1 agenda en Fuel was discussed.")
     held.office.does("clerk", "note 1 draft")

@@ -126,7 +126,9 @@ def test_without_attendance_the_minutes_claim_no_quorum(evening: Evening) -> Non
         (("Ana", "Ben", "Jo"), "It was met, with 3 present. This is a draft."),
     ],
 )
-def test_the_quorum_is_that_of_the_day(evening: Evening, names: tuple[str, ...], words: str) -> None:
+def test_the_minutes_use_the_quorum_rule_and_members_of_the_meeting_day(
+    evening: Evening, names: tuple[str, ...], words: str
+) -> None:
     evening.reach(1)
     evening.mark(*names)
     source = Path(CLUB).read_text("utf-8") + "votes: {quorum: at least 1/5}\n"

@@ -90,7 +90,7 @@ def test_a_voter_who_changes_their_ballot_at_home_has_still_been_there(office: O
     assert "4 of 5 organisations" in draft(held)
 
 
-def test_a_day_that_was_stored_while_the_clock_was_ahead_is_stored_again(office: Office) -> None:
+def test_a_snapshot_taken_while_the_clock_was_ahead_is_taken_again(office: Office) -> None:
     held = HeldMeeting(office)
     right = office.now
     held.passes(days=200)
@@ -124,7 +124,7 @@ def test_visitors_read_the_organisation_of_that_day(office: Office, *, is_ended_
     assert "We thank a representative of Blue Ridge Relief." in read(held.edition(Edition.PUBLIC))
 
 
-def test_an_owner_of_that_day_is_merged_and_erased(held: HeldMeeting) -> None:
+def test_an_actions_owner_in_the_minutes_follows_a_merge_and_an_erasure(held: HeldMeeting) -> None:
     held.says("clerk", "reassign 1 Cora")
     kept = held.office.do(lambda tx: add_person(tx, "Beni Okoro", None).id)
     held.office.do(lambda tx: tx.merge_members(tx.people.find_by_name("Beni")[0].id, kept))

@@ -21,7 +21,7 @@ def missing(room: Room) -> MeetingGaps:
     return room.office.do(lambda tx: find_meeting_gaps(tx, room.first))
 
 
-def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: Room) -> None:
+def test_sign_ups_reports_and_delegates_leave_the_missing_list_once_provided(room: Room) -> None:
     before = missing(room)
     room.says("ana", "attend 1 in")
     room.reports("lead", "Two modules are done.")
@@ -36,7 +36,7 @@ def test_whoever_answers_reports_and_names_a_delegate_is_missing_no_more(room: R
     assert {group.slug for group in before.updates} - {group.slug for group in after.updates} == {"training"}
 
 
-def test_a_role_is_wanted_until_somebody_holds_it_by_name(room: Room) -> None:
+def test_a_role_is_listed_as_vacant_until_somebody_holds_it(room: Room) -> None:
     def vacant(slug: str) -> list[Role]:
         return next((list(roles) for group, roles in missing(room).roles.items() if group.slug == slug), [])
 

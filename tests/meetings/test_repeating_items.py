@@ -94,7 +94,7 @@ def test_papers_and_later_changes_stay_with_their_meeting(club: Makers) -> None:
         assert not club.do(lambda tx, item=item: read_background(tx, item))  # type: ignore[misc]
 
 
-def test_an_item_that_is_removed_from_one_meeting_stays_away_and_goes_on(repeating: Makers) -> None:
+def test_an_item_removed_from_one_meeting_still_repeats_at_the_others(repeating: Makers) -> None:
     answer = repeating.chats("Sam", f"item {find_place(repeating, 2)} drop at 2")
     repeating.do(lambda tx: plan_calendar(tx, list_occurrences))
     plan_extra_meeting(repeating)

@@ -18,7 +18,7 @@ FIRST = "2027-04-20 14:00"
 SECOND = "2027-05-18 14:00"
 
 
-def test_chair_and_secretariat_are_told_of_votes_left_open_but_not_who_moved_it(office: Office) -> None:
+def test_a_move_warns_officers_of_open_votes_except_the_one_who_made_it(office: Office) -> None:
     office.open_motion("clerk", "“global meeting” “Shall we?”")
 
     assert "still close on" in office.confirms("clerk", f"meeting 1 date {SECOND}")
@@ -35,7 +35,7 @@ def test_a_call_that_an_objection_has_stopped_is_not_said_to_close_too_early(off
     assert "still close on" not in office.confirms("clerk", f"meeting 1 date {SECOND}")
 
 
-def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(office: Office) -> None:
+def test_without_open_votes_a_move_notifies_only_attendees_and_authors_of_drafts(office: Office) -> None:
     office.says("chair", "motion “global meeting” “Shall we?”")
 
     office.confirms("clerk", f"meeting 1 date {SECOND}")
@@ -44,7 +44,7 @@ def test_where_no_vote_is_open_only_those_are_told_who_registered_or_drafted(off
 
 
 @pytest.mark.parametrize("dates", [(SECOND,), (FIRST, SECOND, FIRST, SECOND)])
-def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
+def test_prompts_follow_the_new_date_and_do_not_repeat_after_several_moves(
     office: Office, dates: tuple[str, ...]
 ) -> None:
     for date in dates:
@@ -61,7 +61,7 @@ def test_wherever_it_has_been_each_prompt_comes_once_and_for_the_date_it_has(
     assert asked == 3  # two that are ignored, and the last
 
 
-def test_the_meeting_cannot_move_to_where_it_is(office: Office) -> None:
+def test_moving_a_meeting_to_its_current_date_is_refused(office: Office) -> None:
     office.confirms("clerk", f"meeting 1 date {SECOND}")
 
     assert "already" in office.says("clerk", f"meeting 1 date {SECOND}")
@@ -94,7 +94,7 @@ def _find_start(office: Office) -> datetime:
         ("es", "a las 16:00", "2027-04-20 16:00"),
     ],
 )
-def test_an_hour_keeps_the_day_and_a_length_counts_from_the_date(
+def test_a_new_time_keeps_the_day_and_a_duration_shifts_the_current_date(
     office: Office, language: str, words: str, moved_to: str
 ) -> None:
     office.confirms("clerk", f"meeting 1 date {FIRST}")

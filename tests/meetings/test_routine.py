@@ -228,7 +228,9 @@ def test_a_result_is_final_a_full_day_after_its_notice_has_arrived(closed: HeldM
 @pytest.mark.parametrize(
     ("name", "line"), [("clerk", "hold-step final 1"), ("Alba", "challenge 1 We could not vote.")]
 )
-def test_waiting_or_a_challenge_stops_the_step(closed: HeldMeeting, name: str, line: str) -> None:
+def test_a_hold_or_a_challenge_stops_a_result_from_becoming_final_automatically(
+    closed: HeldMeeting, name: str, line: str
+) -> None:
     assert closed.told("routine-final") == {"clerk"}
     closed.office.does(name, line)
     closed.passes(days=9)

@@ -93,7 +93,7 @@ def test_the_chair_reads_who_has_come_too_late_for_it(hall: HeldMeeting) -> None
     assert "has already opened" not in hall.says("clerk", "attendance 1 Late Aid absent")
 
 
-def test_going_on_takes_nobodys_vote_away(hall: HeldMeeting) -> None:
+def test_starting_another_agenda_item_leaves_the_vote_open(hall: HeldMeeting) -> None:
     hall.passes(minutes=1)
 
     answer = hall.says("chair", "item 1 now")

@@ -16,7 +16,7 @@ from bot.views import Button, Several
 from tests.rigs.office import WORDS, Office, add_delegate, as_form
 
 
-def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admitted: Office) -> None:
+def test_a_slack_user_has_a_placeholder_name_until_slack_provides_one(admitted: Office) -> None:
     first = admitted.writes("U0000001")
     assert "Somebody on Slack" in first
     assert "U0000001" not in first
@@ -24,7 +24,7 @@ def test_somebody_without_a_name_is_somebody_on_slack_until_slack_says_more(admi
     assert "Bea Slow" in admitted.writes("U0000001", name="Bea Slow")
 
 
-def test_what_somebody_has_said_of_themselves_slack_does_not_change(admitted: Office) -> None:
+def test_a_slack_profile_does_not_overwrite_a_name_that_the_member_chose(admitted: Office) -> None:
     admitted.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", None))
     admitted.writes("U1", name="bea", zone="Europe/Rome", mail="bea@x.example")
     assert "Your name is shown to others as " in admitted.writes("U1", "name: Bea Slow")
@@ -49,7 +49,7 @@ def test_the_secretariat_corrects_an_entry_and_sees_it(admitted: Office) -> None
     assert "Only " in admitted.writes("U1", "person bea@x.example name Eve")
 
 
-def test_whoever_an_earlier_version_called_by_an_id_is_called_so_no_more(admitted: Office) -> None:
+def test_ids_that_an_earlier_version_stored_as_names_are_replaced(admitted: Office) -> None:
     def as_it_was(tx: Transaction) -> None:
         for user in ("U0OLD", "U0OLD2"):
             member = tx.people.add(user, "fr", tx.community.zone)
@@ -140,7 +140,9 @@ def test_a_form_begins_with_what_is_stored(
         ),
     ],
 )
-def test_people_who_name_themselves_are_spoken_to(admitted: Office, typed: str, answer: str) -> None:
+def test_people_who_appoint_themselves_are_addressed_as_you(
+    admitted: Office, typed: str, answer: str
+) -> None:
     assert admitted.chats("sol", typed).title == answer
 
 

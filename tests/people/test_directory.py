@@ -55,7 +55,7 @@ def test_the_secretariat_adds_the_organisation_of_a_newcomer_with_one_press(dire
     assert "Groups: Training" in directory.reads("nadia", "people Atlas Aid")
 
 
-def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_list(
+def test_an_unlisted_organisation_is_deleted_with_its_last_claim_unless_added(
     directory: Timely,
 ) -> None:
     _names_unlisted(directory, "nadia", "Atlas Aid")
@@ -78,7 +78,9 @@ def test_a_named_organisation_is_forgotten_with_its_last_claim_or_taken_from_a_l
         ({"unlisted": "x" * 1000}, "This name cannot be used"),
     ],
 )
-def test_a_doubtful_name_reaches_nobody(directory: Timely, fields: dict[str, str], answer: str) -> None:
+def test_an_ambiguous_or_invalid_organisation_name_creates_no_claim(
+    directory: Timely, fields: dict[str, str], answer: str
+) -> None:
     assert answer in directory.fills("nadia", "organisation", fields)
     assert directory.do(lambda tx: (len(tx.organisations.by_id()), tx.claims.list_open())) == (1, [])
 

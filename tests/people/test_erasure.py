@@ -77,7 +77,7 @@ def test_nothing_is_left_of_their_names(database_url: str, tmp_path: Path) -> No
         assert [name for name in GONE if name.lower().encode() in content] == []
 
 
-def test_who_changes_their_mind_stays(office: Office) -> None:
+def test_cancelling_an_erasure_keeps_the_member(office: Office) -> None:
     for name in PEOPLE[:2]:
         office.member(name, "secretary")
     office.says(PEOPLE[1], "forget me yes")

@@ -14,7 +14,7 @@ from tests.rigs.room import Room
 from tests.store.scene import branch
 
 
-def test_related_organisations_are_one_unit_whose_delegate_those_below_may_name(office: Office) -> None:
+def test_a_branchs_delegate_may_fill_the_delegate_vacancy_of_the_parent_unit(office: Office) -> None:
     kenya, peru = office.member("kenya"), office.member("peru")
 
     def found(tx: Transaction) -> None:
@@ -54,7 +54,7 @@ def test_a_vote_waits_for_the_delegate_and_the_alternate_until_each_has_cast(roo
     assert waiting() == []
 
 
-def test_accounts_in_an_organisations_own_workspace_are_told_from_all_others(office: Office) -> None:
+def test_list_accounts_in_returns_only_accounts_in_the_organisations_workspace(office: Office) -> None:
     ana = office.member("ana")
 
     def found(tx: Transaction) -> None:

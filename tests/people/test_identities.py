@@ -72,7 +72,7 @@ def test_a_workspace_of_another_organisation_gives_nobody_a_mandate_and_the_secr
     assert HARBOUR in listed.writes("U1", name="Ana Reyes", mail=ANA)
 
 
-def test_a_workspace_of_the_same_organisation_speaks_for_its_delegate(listed: Office) -> None:
+def test_a_delegate_is_recognised_by_email_in_their_organisations_own_workspace(listed: Office) -> None:
     def owned(tx: Transaction) -> None:
         organisation = expect(tx.organisations.find_by_name(HARBOUR))
         tx.tenants.admit(Platform.SLACK, "T1", organisation.id)
@@ -82,7 +82,7 @@ def test_a_workspace_of_the_same_organisation_speaks_for_its_delegate(listed: Of
     assert HARBOUR in listed.writes("U1", name="ana", mail=ANA)
 
 
-def test_where_the_list_comes_later_the_secretariat_is_asked_then(office: Office) -> None:
+def test_a_match_with_a_later_import_goes_to_the_secretariat_at_the_next_message(office: Office) -> None:
     office.member("sol", "secretary")
     office.do(lambda tx: tx.tenants.admit(Platform.SLACK, "T1", office.home(tx).id))
     office.writes("U1", name="Ana Reyes", mail=ANA)
@@ -130,7 +130,7 @@ def test_a_list_loaded_after_somebody_wrote_finds_them(office: Office) -> None:
     assert len(called(office, "Ana")) == 1
 
 
-def test_an_address_said_by_a_workspace_that_is_not_admitted_opens_nothing(listed: Office) -> None:
+def test_an_email_address_from_a_workspace_that_is_not_admitted_links_no_account(listed: Office) -> None:
     listed.writes("U1", "help", tenant="T9", name="Eve", mail=ANA)
 
     assert platforms(listed, delegate(listed)) == set()
@@ -224,7 +224,7 @@ def test_confirming_or_naming_somebody_joins_them_with_their_line_on_the_list(
     assert len(called(listed, "Ben Okoro")) == 1
 
 
-def test_people_of_two_organisations_stay_two(listed: Office) -> None:
+def test_people_of_different_organisations_cannot_be_merged(listed: Office) -> None:
     listed.member("ana")
 
     answer = listed.says("sol", f"same #{called(listed, 'ana')[0].id} as #{delegate(listed).id} yes")

@@ -144,7 +144,7 @@ def test_namesakes_without_addresses_are_named(club: Club) -> None:
     assert "Line 2: `Jon Berg` already appears on line 1 –" in load(club, "Jon Berg\nJon Berg")
 
 
-def test_of_a_couple_only_the_first_has_the_address_in_any_later_list(club: Club) -> None:
+def test_a_shared_email_address_stays_with_the_first_person_in_later_imports(club: Club) -> None:
     assert "only `Priya Nair` will receive emails at this address and be able to sign in with it" in load(
         club, COUPLE
     )
@@ -173,7 +173,7 @@ def test_another_name_for_a_known_address_is_asked_about(club: Club, answer: str
     assert len(list_people(club)) == count
 
 
-def test_a_list_of_organisations_keeps_its_first_and_leaves_out_what_is_none(staffed: Office) -> None:
+def test_an_organisation_list_keeps_line_one_and_skips_headings_totals_and_repeats(staffed: Office) -> None:
     planned = plan(staffed, "Heron,ngo\nNew members,\nTotal,private\n3M,private\nTotal,3\nHeron,ngo\nNGOs,")
 
     assert [row.name for row in planned.new_organisations] == ["Heron", "Total", "3M"]

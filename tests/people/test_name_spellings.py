@@ -106,7 +106,7 @@ def test_every_spelling_goes_and_nothing_else(name: str) -> None:
         ('[{"text":"Marc"},{"text":" Diallo came"}]', '[{"text":"Former"},{"text":" member came"}]'),
     ],
 )
-def test_the_marks_inside_a_name_stay(text: str, erased: str) -> None:
+def test_markup_inside_an_erased_name_is_kept(text: str, erased: str) -> None:
     assert NameMatcher(["Marc Diallo (he/him)"], ["m_d@x.test"], []).replace(text, LABEL) == erased
 
 

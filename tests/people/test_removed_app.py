@@ -15,7 +15,7 @@ ANN = IdentityKey(*HERE, "ann")
 CHANNEL = ConversationKey(*HERE, "19:customs", personal=False)
 
 
-def test_what_a_channel_without_our_app_would_show_waits_until_somebody_writes_there(tmp_path: Path) -> None:
+def test_messages_for_a_channel_that_removed_the_app_wait_until_somebody_writes(tmp_path: Path) -> None:
     with Office(tmp_path) as office:
         office.gets(Request("1", ANN, CHANNEL, "help", Args()))
         channel = expect(office.do(lambda tx: tx.conversations.get(CHANNEL)))

@@ -41,7 +41,7 @@ def test_a_sentence_changes_a_setting_only_after_a_press(
     assert read_ana(directory) != before
 
 
-def test_an_absence_ends_when_its_proposal_said_so(directory: Timely) -> None:
+def test_a_proposed_absence_keeps_its_end_date_if_it_is_confirmed_later(directory: Timely) -> None:
     question = guess(directory, "ana", "away", answer="3d")
     directory.later(days=1)
 

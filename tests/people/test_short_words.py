@@ -35,7 +35,7 @@ def test_a_poll_of_a_group_is_for_its_people(office: Office) -> None:
     assert "You are not a member of Training" in office.says("eve", "askgroup training Coffee? Yes, No")
 
 
-def test_a_secretary_without_an_organisation_names_a_delegate_for_that_of_the_person(office: Office) -> None:
+def test_a_secretary_with_no_organisation_appoints_a_delegate_for_another_one(office: Office) -> None:
     clerk, ana = office.member("clerk", "secretary"), office.member("ana")
     office.do(lambda tx: tx.people.set(clerk.id, organisation_id=None))
 

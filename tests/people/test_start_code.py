@@ -162,7 +162,7 @@ def test_until_there_is_a_group_the_secretary_sees_the_first_steps(club: Office)
     assert WELCOME not in club.writes("U2", "")
 
 
-def test_with_groups_the_answer_leads_to_them_and_the_start_page_stays(office: Office) -> None:
+def test_if_groups_exist_the_code_leads_to_them_and_the_start_page_is_unchanged(office: Office) -> None:
     answer = office.writes("U1", f"start {issue(office)}")
 
     assert "You are the secretary of" in answer

@@ -41,7 +41,7 @@ def test_somebody_new_can_enter_a_code_or_choose_another_language(office: Office
     )
 
 
-def test_nothing_waits_only_until_the_plan_asks_for_something_before_the_meeting(office: Office) -> None:
+def test_the_start_page_says_nothing_to_do_until_a_report_is_requested(office: Office) -> None:
     office.member("lead")
     office.joins("lead", Role.LEAD)
     begins = office.now + timedelta(days=200)
@@ -54,7 +54,7 @@ def test_nothing_waits_only_until_the_plan_asks_for_something_before_the_meeting
     assert "Training’s report" in said
 
 
-def test_what_waits_for_their_hours_is_shown_to_whoever_looks_before(office: Office) -> None:
+def test_a_prompt_held_for_quiet_hours_already_appears_on_the_start_page(office: Office) -> None:
     lead = office.member("lead")
     training = office.do(lambda tx: find_group(tx).id)
     morning = office.now + timedelta(hours=10)
@@ -118,7 +118,7 @@ def test_the_secretariat_reads_its_most_urgent_task_and_how_many_more_there_are(
     assert said[-1] == f"and {int(tasks.title.split()[0]) - 1} more"
 
 
-def test_why_names_what_others_can_do_in_words_and_on_a_phone_only_examples(office: Office) -> None:
+def test_why_briefly_lists_restricted_commands_and_a_button_shows_more(office: Office) -> None:
     office.member("ana")
     brief = office.chats("ana", "why")
     said = [plain(part.spans) for part in brief.body if isinstance(part, Text)]

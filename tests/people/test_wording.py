@@ -62,7 +62,7 @@ def list_reached() -> Iterator[Entry]:
 
 
 @pytest.mark.parametrize("language", list_shipped_languages())
-def test_every_language_words_the_same_sentences_and_the_product_has_them(language: str) -> None:
+def test_every_language_overrides_the_same_texts_and_all_of_them_are_in_use(language: str) -> None:
     wording = read_wording(language)
 
     assert wording.keys() == read_wording(SOURCE_LANGUAGE).keys()

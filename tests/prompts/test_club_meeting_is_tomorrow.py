@@ -206,7 +206,7 @@ def test_an_export_keeps_it_on_or_off(more: str, is_on: bool) -> None:
 
 
 @pytest.mark.parametrize(("how", "count"), [("in", 3), ("online", 4), ("no", 1), ("", 2)])
-def test_a_member_gets_so_many_messages_for_one_meeting(club: ChatClub, how: str, count: int) -> None:
+def test_the_number_of_messages_per_meeting_matches_the_docs(club: ChatClub, how: str, count: int) -> None:
     """The numbers that docs/reminders.md promises to a member without a group."""
     club.members("Max")
     club.does("Sam", "meeting new “AGM” date 2026-09-22 19:00 Europe/Dublin")

@@ -60,7 +60,7 @@ def test_a_lead_who_has_reported_is_not_asked_again_before_that_meeting(led: Pro
     ] == []
 
 
-def test_a_report_counts_from_its_deadline_and_signing_up_from_the_meeting(led: Prompted) -> None:
+def test_report_reminders_count_from_the_deadline_and_sign_up_ones_from_the_start(led: Prompted) -> None:
     (begins,) = plan(led, 75)
 
     sent = led.until(begins)

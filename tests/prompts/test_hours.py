@@ -40,7 +40,7 @@ WRITES_HOURS = {
 _HOUR = re.compile(r"(?<![T%])%(H:%M|R)(?!.*UTC)|strftime")
 
 
-def test_only_known_files_write_an_hour_themselves() -> None:
+def test_only_listed_files_format_a_time_of_day_themselves() -> None:
     """Put an instant into a sentence as it is. For a title or label, use `Localizer.hour`."""
     files = (file for file in (ROOT / "bot").rglob("*.py") if _HOUR.search(file.read_text("utf-8")))
 

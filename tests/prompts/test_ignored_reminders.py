@@ -70,7 +70,7 @@ def test_an_ignored_review_goes_on_to_the_co_lead_and_stays_on_the_list(bot: Pro
     assert "Mandate review due: Training" in bot.says("lead", "todo")
 
 
-def test_what_plenary_will_do_leaves_out_the_third_request(with_ana: Prompted) -> None:
+def test_the_list_of_planned_reminders_omits_the_third_sign_up_request(with_ana: Prompted) -> None:
     begins = plan(with_ana, 75)
 
     def list_days(tx: Transaction) -> list[int]:
@@ -82,7 +82,7 @@ def test_what_plenary_will_do_leaves_out_the_third_request(with_ana: Prompted) -
     assert with_ana.do(list_days) == [28, 2]
 
 
-def test_a_rule_without_a_limit_keeps_all_its_times(bot: Prompted) -> None:
+def test_a_rule_without_stops_after_still_reminds_after_ignored_reminders(bot: Prompted) -> None:
     (rule,) = bot.do(lambda tx: [rule for rule in tx.community.prompts if rule.about == "registration"])
     deadline = Deadline(1, BEGINNING_OF_TIME, bot.now + 9 * DAY)
     third = SendTime.nominal("third", bot.now)

@@ -19,7 +19,9 @@ def list_commands(message: Sent) -> list[str]:
 
 
 @pytest.mark.parametrize("has_voted", [False, True])
-def test_a_former_delegate_has_no_ballot_and_no_turnout(with_ana: Prompted, has_voted: bool) -> None:
+def test_a_former_delegates_request_loses_its_ballot_and_stops_updating(
+    with_ana: Prompted, has_voted: bool
+) -> None:
     with_ana.person("ben", "B", "delegate")
     successor = with_ana.person("al", "A")
     with_ana.opens("Buy tents?")

@@ -160,7 +160,7 @@ def test_a_new_date_names_no_session_that_has_moved_along(briefed: Coming) -> No
         ("session 1 Dinner date 2026-10-27 21:00 lasts 1h", "session 1 Dinner drop"),
     ],
 )
-def test_a_change_that_is_taken_back_makes_no_message(briefed: Coming, commands: tuple[str, ...]) -> None:
+def test_a_reverted_change_sends_no_message(briefed: Coming, commands: tuple[str, ...]) -> None:
     assert change(briefed, *commands).keys() <= {"clerk"}  # who is reminded of what an earlier date needs
 
 
@@ -213,7 +213,7 @@ def test_travellers_hear_of_a_cancellation_in_the_night_before(briefed: Coming) 
     assert "cancelled" in change(briefed, "meeting 1 drop Storm")["al"][0].text
 
 
-def test_nobody_hears_of_a_meeting_that_nobody_knows(briefed: Coming) -> None:
+def test_changes_to_a_meeting_that_is_not_yet_announced_send_no_message(briefed: Coming) -> None:
     briefed.does("clerk", "meeting new Lima date 2027-10-01 09:00")
 
     assert change(briefed, "site 2 Lima", "meeting 2 drop Storm") == {}

@@ -71,7 +71,7 @@ def test_a_request_for_news_offers_no_update_once_the_group_has_closed(led: Comi
     assert "Write an update" not in repr(led.platform.edited[request.mark].card)
 
 
-def test_an_apology_keeps_its_words(led: Coming) -> None:
+def test_an_apology_is_not_edited_after_the_call(led: Coming) -> None:
     led.does("lea", "call training 2026-10-09 14:00")
     led.does("mo", "miss call 1")
     led.later(days=1)

@@ -63,7 +63,7 @@ def send_reminder(tx: Transaction, office: Office, name: str) -> tuple[Prompt, C
 
 
 @pytest.mark.parametrize("name", [*REMINDERS_BY_NAME, *WITHOUT_RULE])
-def test_every_kind_of_reminder_keeps_its_words(tmp_path: Path, name: str) -> None:
+def test_every_kind_of_reminder_keeps_its_text_when_it_is_outdated(tmp_path: Path, name: str) -> None:
     with Office(tmp_path) as office:
         office.add_voting_lead("Ana")
         office.member("Ben")
@@ -185,7 +185,7 @@ def test_an_old_request_shows_neither_a_replaced_question_nor_its_successor(club
     assert show_now(club, question).title == "Any updates for Woodwork?"
 
 
-def test_the_sentence_of_an_erased_lead_leaves_an_overtaken_request(club: ChatClub) -> None:
+def test_erasing_a_lead_removes_their_question_from_an_expired_request(club: ChatClub) -> None:
     club.does("Jo", "ask for news woodwork “Who has my chisel?”")
     club.jump_to("09-02 10:00")
     club.jump_to("09-25 10:00")

@@ -28,7 +28,7 @@ def add_delegates(bot: Prompted) -> None:
         bot.person(f"delegate{number}", f"Organisation {number}", "delegate")
 
 
-def test_nobody_is_read_for_a_reminder_that_is_days_away(with_ana: Prompted) -> None:
+def test_planning_loads_no_members_for_a_reminder_that_is_days_away(with_ana: Prompted) -> None:
     longest = max(
         before
         for rule in with_ana.do(lambda tx: tx.community.prompts)

@@ -103,7 +103,7 @@ def test_a_question_of_an_earlier_version_is_not_asked_again(
     assert answer in lines(reply.view)
 
 
-def test_what_tells_nobody_is_done_at_once(signed_up: Office) -> None:
+def test_a_change_that_notifies_nobody_needs_no_confirmation(signed_up: Office) -> None:
     for name in ("ana", "ben"):
         signed_up.says(name, "attend 1 no")
 
@@ -113,7 +113,7 @@ def test_what_tells_nobody_is_done_at_once(signed_up: Office) -> None:
     assert now_is(signed_up).link == "https://example.org/room"
 
 
-def test_a_long_text_stands_in_the_question_once_more(signed_up: Office) -> None:
+def test_a_long_text_is_an_input_of_the_confirmation_form_not_an_argument(signed_up: Office) -> None:
     reply = _fills(signed_up, "drop", "The hall is closed. " * 60)
 
     assert [field.name for field in as_form(reply.view).inputs] == ["drop"]

@@ -77,7 +77,7 @@ def test_nobody_is_to_be_reminded_five_months_early_or_once_the_meeting_has_begu
     assert read_titles(office)[0] == "Run the meeting"
 
 
-def test_a_step_that_plenary_takes_is_a_task_only_after_wait_for_me(office: Office) -> None:
+def test_an_automatic_step_becomes_a_task_only_when_it_is_put_on_hold(office: Office) -> None:
     office.do(lambda tx: tx.load_community(replace(tx.community, runs_itself=True), "itself"))
     plan(office, 1)
     office.now += timedelta(days=2)

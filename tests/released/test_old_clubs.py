@@ -48,7 +48,7 @@ def test_open_votes_keep_their_voters_and_a_draft_asks_everybody(tmp_path: Path)
         assert "Challenged" in club.reads(LEAD, "challenge 1 wrong count", is_sure=True)
 
 
-def test_minutes_that_go_round_are_published(tmp_path: Path) -> None:
+def test_minutes_in_review_at_the_upgrade_are_published(tmp_path: Path) -> None:
     with OldClub(tmp_path, "setup") as club:
         club.wait(10)
         club.wait(2)
@@ -57,7 +57,9 @@ def test_minutes_that_go_round_are_published(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("is_corrected", [False, True])
-def test_minutes_that_go_round_get_no_new_statement(tmp_path: Path, is_corrected: bool) -> None:
+def test_minutes_in_review_at_the_upgrade_mark_no_item_as_not_reached(
+    tmp_path: Path, is_corrected: bool
+) -> None:
     """The desk showed only item 1, so today's draft would call the others “not reached”."""
     with OldClub(tmp_path, "going-round", PACKED.with_name("more_clubs.tar.xz")) as club:
         assert "Nothing has changed" in club.reads(SECRETARY, "note 1 draft")
@@ -76,7 +78,7 @@ def test_minutes_that_go_round_get_no_new_statement(tmp_path: Path, is_corrected
 
 
 @pytest.mark.parametrize("line", ["change-meeting 1 chair Ines Duarte", f"attendance 1 {SILENT} online"])
-def test_a_correction_adds_no_hours_and_no_quorum_to_minutes_that_go_round(tmp_path: Path, line: str) -> None:
+def test_correcting_old_minutes_in_review_adds_no_times_or_quorum(tmp_path: Path, line: str) -> None:
     with OldClub(tmp_path, "going-round", PACKED.with_name("more_clubs.tar.xz")) as club:
         sent = club.reads(MEMBER, "read-minutes 1")
         club.does(SECRETARY, line)

@@ -55,7 +55,7 @@ def test_every_stored_notification_is_read_and_written_back_unchanged(upgraded: 
     assert [(kind, *KINDS_BY_NAME[kind].load(*stored).dump()) for kind, *stored in rows] == rows
 
 
-def test_every_fact_still_shows(upgraded: Opened, version: Path) -> None:
+def test_the_recorded_facts_are_still_shown_after_the_upgrade(upgraded: Opened, version: Path) -> None:
     upgraded.stage.plays((version / "facts.txt").read_text("utf-8"))
 
 

@@ -136,7 +136,7 @@ def test_a_list_without_evident_names_needs_the_option(club: Office, lines: str)
     assert '--column "HEADING=person"' in suggest_options(refused.value)
 
 
-def test_a_group_is_nobodys_name(club: Office) -> None:
+def test_a_group_column_is_not_read_as_names(club: Office) -> None:
     assert read_names(club, "Email,Group|ada@,Boats|bo@,Drones") == ["ada@example.org", "bo@example.org"]
 
 

@@ -90,7 +90,7 @@ def ask(world: WebWorld, reader: str, command: str, args: Args, *, in_chat: bool
 
 
 @pytest.mark.parametrize("reader", OUTSIDERS)
-def test_no_command_shows_them_what_members_write(web_world: WebWorld, reader: str) -> None:
+def test_no_command_shows_members_texts_to_outsiders(web_world: WebWorld, reader: str) -> None:
     leaks = []
     for command in REGISTRY.commands.values():
         for args, in_chat in product(list_arguments(command), (False, True) if command.reads else (False,)):
@@ -104,7 +104,9 @@ def test_no_command_shows_them_what_members_write(web_world: WebWorld, reader: s
 
 
 @pytest.mark.parametrize(("reader", "sentence"), [*product(OUTSIDERS, SENTENCES)])
-def test_no_sentence_shows_them_what_members_write(web_world: WebWorld, reader: str, sentence: str) -> None:
+def test_no_typed_sentence_shows_members_texts_to_outsiders(
+    web_world: WebWorld, reader: str, sentence: str
+) -> None:
     assert find_secrets(ask(web_world, reader, *split_command(sentence), in_chat=True), reader) == []
 
 
@@ -112,7 +114,9 @@ def test_no_sentence_shows_them_what_members_write(web_world: WebWorld, reader: 
     ("name", "words"),
     [("read-update", c.UPDATE), ("show", c.UPDATE), ("calls", c.CALL_LINK), ("outputs", c.SHARED_OUTPUT)],
 )
-def test_the_same_arguments_show_them_to_a_member(web_world: WebWorld, name: str, words: str) -> None:
+def test_the_arguments_tried_for_outsiders_do_show_the_texts_to_a_member(
+    web_world: WebWorld, name: str, words: str
+) -> None:
     arguments = list_arguments(REGISTRY.commands[name])
 
     assert any(words in repr(ask(web_world, "group-member", name, a, in_chat=False)) for a in arguments)

@@ -13,7 +13,7 @@ from tests.rigs.canaries import CANARIES, assert_no_canary
 pytestmark = pytest.mark.lab
 
 
-def test_what_tells_no_secret_passes() -> None:
+def test_output_without_a_secret_passes_the_canary_check() -> None:
     assert_no_canary(b"canary-plenary; SLACK_BOT_TOKEN is set; xoxb-...")
 
 

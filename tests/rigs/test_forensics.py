@@ -64,12 +64,12 @@ def shuffled(connection: Connection) -> None:
     run(connection, "INSERT INTO results VALUES (:ballots)", {"ballots": json.dumps(ballots)})
 
 
-def test_a_turnout_and_shuffled_ballots_tell_nothing(database_url: str) -> None:
+def test_turnout_and_shuffled_ballots_link_no_voter_to_a_choice(database_url: str) -> None:
     evidence = found(database_url, turnout, shuffled)
     assert links(evidence, SECRET) == []
 
 
-def test_sealed_ballots_tell_nothing_and_name_nothing(
+def test_sealed_ballots_reveal_neither_who_chose_what_nor_the_choices(
     database_url: str, tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     keys = KeyFolder(tmp_path_factory.mktemp("seals") / "keys")
@@ -152,7 +152,9 @@ NAIVE: dict[str, tuple[Storage, ...]] = {
 
 
 @pytest.mark.parametrize("storages", NAIVE.values(), ids=NAIVE)
-def test_naive_storage_is_seen_through(database_url: str, storages: tuple[Storage, ...]) -> None:
+def test_forensics_link_voters_to_choices_in_naive_storage(
+    database_url: str, storages: tuple[Storage, ...]
+) -> None:
     assert links(found(database_url, turnout, *storages), SECRET)
 
 
@@ -196,7 +198,7 @@ def base64(choice: str) -> str:
 
 
 @pytest.mark.parametrize("said", [str, str.upper, hexadecimal, base64])
-def test_a_choice_that_was_written_down_is_mentioned_more_often(
+def test_forensics_detect_stored_choices_even_when_encoded(
     database_url: str, said: Callable[[str], str]
 ) -> None:
     counted = mentions(found(database_url, turnout, column(said)), SECRET)

@@ -7,7 +7,7 @@ import pytest
 from tests.rigs.waiting import comes, until
 
 
-def test_a_wait_in_vain_names_its_condition() -> None:
+def test_a_wait_that_times_out_names_its_condition() -> None:
     letters: list[str] = []
 
     with pytest.raises(AssertionError, match=r"in vain for: .*receipt. in letters"):

@@ -64,7 +64,7 @@ def test_slacks_pickers_name_a_day_and_a_person(stage: Town) -> None:
     assert colleague.name in delegate.fills(**{"person.picked": colleague.user})
 
 
-def test_who_is_in_no_organisation_has_nothing_to_be_away_from(stage: Town) -> None:
+def test_setting_an_absence_is_refused_for_a_newcomer_without_an_organisation(stage: Town) -> None:
     assert "You have not chosen your organisation yet" in stage.newcomer("teams").says(
         "away until 2099-01-01"
     )

@@ -138,7 +138,7 @@ def test_all_open_ballots_are_cast_in_one_form_and_each_is_answered_for_itself(
     stage.later(days=4)
 
 
-def test_a_form_that_is_sent_after_the_close_counts_nothing_and_is_kept(stage: Town, platform: str) -> None:
+def test_a_ballot_form_sent_after_the_deadline_is_refused_and_shown_back(stage: Town, platform: str) -> None:
     group, question = GROUPS[platform], f"Too late, {platform}?"
     (voter,) = _voters(stage, group, platform)
     stage.settle()

@@ -59,7 +59,9 @@ def test_an_objection_stops_the_clock_until_it_is_withdrawn(stage: Town, platfor
     assert "est déjà clos" in delegate.says(f"objecter {number} Mais")
 
 
-def test_who_has_nothing_to_object_or_to_withdraw_is_told_so(stage: Town, platform: str) -> None:
+def test_invalid_votes_objections_and_withdrawals_are_refused_with_a_reason(
+    stage: Town, platform: str
+) -> None:
     person, other, outsider = (stage.delegate(one) for one in (platform, "slack", platform))
     number = _calls(stage, "training", f"Meet online, {platform}?", other, person)
     told(person, "unless someone objects")

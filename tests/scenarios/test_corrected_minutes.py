@@ -61,7 +61,7 @@ def send_minutes(town: NewTown, ruth: Person) -> None:
     sure(ruth, ruth.presses("Send for review", "Version 1"))
 
 
-def test_minutes_do_not_fail_for_a_mistake_that_is_gone(town: NewTown, chat: str) -> None:
+def test_an_objection_is_resolved_if_its_author_ignores_the_correction(town: NewTown, chat: str) -> None:
     ruth, ana, ben = (town.newcomer(chat, name=name, zone="Europe/Dublin") for name in NAMES)
     start(town, ruth, ana, ben)
     send_minutes(town, ruth)

@@ -32,7 +32,7 @@ def test_teams_leaves_out_the_year_of_plenarys_clock_and_not_the_machines(stage:
     assert "20 Feb, " in person.says("away until 2028-02-20 12:00")
 
 
-def test_the_weekend_is_that_of_the_place(stage: Town) -> None:
+def test_quiet_weekends_use_the_weekend_days_of_the_members_time_zone(stage: Town) -> None:
     person = stage.delegate("web")
     person.says("timezone Amman")
 

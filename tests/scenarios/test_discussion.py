@@ -15,7 +15,9 @@ DATABASES = ("sqlite", "postgres")
 ADDRESS = "https://example.org/d/7"
 
 
-def test_what_one_says_everybody_reads(stage: Town, circle: Circle, platform: str) -> None:
+def test_comments_reasons_and_unclear_flags_reach_every_platform(
+    stage: Town, circle: Circle, platform: str
+) -> None:
     person, question = circle.on(platform), f"Buy a van, {platform}?"
     number = circle.asks(question)
 

@@ -133,7 +133,7 @@ def test_a_club_on_a_laptop_is_well_and_only_its_secretary_gets_a_message(
         assert (code, "✗ Sent Sol a message in Slack. No button press was received." in said) == (1, True)
 
 
-def test_the_way_there_and_back_is_proven_in_slack_in_teams_and_by_mail(
+def test_the_doctor_verifies_a_round_trip_in_slack_teams_and_email(
     bot: ForkedServer, slack: FakeSlack, teams: FakeTeams, mail_settings: dict[str, str], mailboxes: MailHost
 ) -> None:
     bot.settings = {**bot.settings, **teams.environment(), **mail_settings, "PLENARY_URL": bot.url}

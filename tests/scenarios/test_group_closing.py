@@ -63,7 +63,7 @@ def test_a_group_with_a_lead_closes_with_a_final_report(stage: Town) -> None:
     assert "Final report" in told(lead, "Procurement: closed", REPORT)
 
 
-def test_a_group_without_a_lead_closes_for_a_reason_and_one_of_the_community_never(stage: Town) -> None:
+def test_closing_a_leaderless_group_needs_a_reason_and_permanent_groups_cannot_close(stage: Town) -> None:
     member, clerk = stage.delegate("web"), stage.secretary
     member.says("join partnerships")
 

@@ -105,7 +105,9 @@ def test_erasing_takes_a_name_out_of_the_answers_of_others(stage: Town, authors:
         await_loss(reader, leaver.name)
 
 
-def test_an_answer_that_is_sent_twice_loses_its_text_twice(stage: Town, authors: Authors) -> None:
+def test_the_answer_to_a_redelivered_message_also_omits_the_hidden_text(
+    stage: Town, authors: Authors
+) -> None:
     author = authors.teams
     typed = author.client.message(author.user, "update training: The convoy leaves from Depot Six.")
     hide_last(authors)

@@ -133,9 +133,7 @@ def test_a_seat_is_given_up_and_the_secretariat_is_told(stage: Town) -> None:
 
 
 @pytest.mark.parametrize("platform", ["slack", "teams"])
-def test_an_account_in_the_organisations_workspace_ends_and_a_code_leads_on(
-    stage: Town, platform: str
-) -> None:
+def test_leaving_unlinks_the_workspace_account_and_a_code_links_a_new_one(stage: Town, platform: str) -> None:
     left, joined = next(stage.organisations), next(stage.organisations)
     tenant = OTHER_TEAM if platform == "slack" else stage.teams.tenant
     member = stage.delegate(platform, left, **({"team": OTHER_TEAM} if platform == "slack" else {}))

@@ -228,9 +228,7 @@ def test_a_vote_closes_early_once_every_delegate_has_voted_and_three_days_are_ov
     assert "cannot be closed early" in stage.secretary.says(f"close {other} Now.")
 
 
-def test_a_lot_among_four_is_drawn_with_the_committed_number_and_the_chairs(
-    company: Company, stage: Town
-) -> None:
+def test_a_random_draw_uses_the_committed_number_and_the_chairs_number(company: Company, stage: Town) -> None:
     president, options = company.president, "“North” “East” “South” “West” as ranking"
     asked, unasked = "Which way first?", "Which way last?"
     drawn, silent = (company.opens("library", question, among=options) for question in (asked, unasked))

@@ -149,7 +149,7 @@ def test_of_two_who_break_a_tie_or_certify_at_once_one_does(company: Company, st
     assert company.result(adopted, "The result became final on").count(" certified ") <= 2
 
 
-def test_an_early_close_and_a_void_race_with_the_close_and_one_comes_true(
+def test_an_early_close_or_a_cancellation_racing_the_deadline_has_one_outcome(
     company: Company, stage: Town
 ) -> None:
     day = datetime.now(UTC) + timedelta(days=stage.days + 4)

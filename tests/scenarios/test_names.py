@@ -5,7 +5,7 @@ from __future__ import annotations
 from tests.scenarios.town import TEAM, Town
 
 
-def test_whom_slack_could_not_name_at_first_is_named_once_it_can(stage: Town) -> None:
+def test_a_failed_slack_profile_lookup_is_retried_later(stage: Town) -> None:
     stage.slack.fail("users.info", 2, error="internal_error")
     person = stage.newcomer("slack", name="Lea Late", zone="Asia/Manila")
     assert "Somebody on Slack" in person.says("me")

@@ -28,7 +28,9 @@ def talk(authors: Authors, channel: Channel, text: str, nadia: User) -> Message:
     return authors.town.teams.messages(channel.id, everyone=True)[-1]
 
 
-def test_a_typed_update_its_edit_and_a_reply(authors: Authors, channel: Channel, nadia: User) -> None:
+def test_a_typed_update_its_edit_and_a_reply_keep_a_mentioned_name(
+    authors: Authors, channel: Channel, nadia: User
+) -> None:
     client, user = authors.teams.client, authors.teams.user
 
     typed = client.mention(user, channel, "update training: @Nadia Haddad teaches.", mentioning=(nadia,))
@@ -43,7 +45,9 @@ def test_a_typed_update_its_edit_and_a_reply(authors: Authors, channel: Channel,
     assert "Thanks to @Nadia Haddad for it." in authors.teams.says(f"replies {update.id}")
 
 
-def test_a_message_that_is_posted_as_an_update(authors: Authors, channel: Channel, nadia: User) -> None:
+def test_a_message_posted_as_an_update_keeps_a_mentioned_name(
+    authors: Authors, channel: Channel, nadia: User
+) -> None:
     client, user = authors.teams.client, authors.teams.user
     message = talk(authors, channel, "@Nadia Haddad will teach the course.", nadia)
 
@@ -52,7 +56,9 @@ def test_a_message_that_is_posted_as_an_update(authors: Authors, channel: Channe
     assert authors.list_updates()[-1].text == "@Nadia Haddad will teach the course."
 
 
-def test_a_message_that_is_put_to_a_vote(authors: Authors, channel: Channel, nadia: User) -> None:
+def test_a_message_put_to_a_vote_keeps_a_mentioned_name(
+    authors: Authors, channel: Channel, nadia: User
+) -> None:
     message = talk(authors, channel, "Shall @Nadia Haddad teach the course?", nadia)
 
     form = authors.teams.client.open_action(authors.teams.user, message)

@@ -83,7 +83,7 @@ def _copy(request: pytest.FixtureRequest, server: ForkedServer) -> Callable[[], 
     return put_back
 
 
-def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
+def test_an_older_database_copy_reuses_no_vote_number_and_pauses_open_votes(
     own_town: Town, request: pytest.FixtureRequest
 ) -> None:
     copied = make_copy(own_town, request)
@@ -111,7 +111,7 @@ def test_no_number_is_given_twice_and_what_was_open_waits_for_a_word(
         assert counted(copied.voters[platform].presses("No", "Is this one kept?"), "No")
 
 
-def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_one(
+def test_an_undetected_copy_reuses_a_vote_number_but_refuses_the_old_buttons(
     own_town: Town, request: pytest.FixtureRequest
 ) -> None:
     copied = make_copy(own_town, request)
@@ -133,7 +133,7 @@ def test_without_the_marks_a_vote_gets_an_old_number_and_no_ballot_of_the_old_on
         assert counted(voter.presses("Yes", "Is this one new?"), "Yes")
 
 
-def test_without_the_marks_what_was_open_goes_on_and_a_form_is_for_the_votes_that_it_showed(
+def test_an_undetected_copy_keeps_votes_open_but_refuses_the_form_of_a_lost_vote(
     own_town: Town, request: pytest.FixtureRequest
 ) -> None:
     copied = make_copy(own_town, request)
@@ -155,7 +155,7 @@ def test_without_the_marks_what_was_open_goes_on_and_a_form_is_for_the_votes_tha
         assert counted(voter.presses("No", "Is this one kept?"), "No")
 
 
-def test_whoever_presses_a_button_from_before_there_were_stamps_is_asked(
+def test_a_ballot_button_without_a_stamp_asks_for_confirmation(
     own_town: Town, request: pytest.FixtureRequest
 ) -> None:
     copied = make_copy(own_town, request)

@@ -9,7 +9,7 @@ from tests.scenarios.town import Town
 DATABASES = ("sqlite", "postgres")
 
 
-def test_who_asks_to_be_forgotten_is_so_after_a_week_and_their_vote_stays(stage: Town, platform: str) -> None:
+def test_a_member_is_erased_a_week_after_asking_and_their_ballot_stays(stage: Town, platform: str) -> None:
     organisation = next(stage.organisations)
     delegate = stage.delegate(platform, organisation)
     colleague = stage.member("slack", organisation, "alternate")

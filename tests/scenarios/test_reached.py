@@ -30,7 +30,9 @@ def test_where_the_delegates_account_is_closed_the_alternate_is_asked_at_once(st
 
 
 @pytest.mark.parametrize("trouble", ["token_revoked", "org_login_required", "a password that has expired"])
-def test_a_workspace_that_takes_nothing_loses_nothing(stage: Town, trouble: str) -> None:
+def test_messages_for_a_disconnected_workspace_are_delivered_after_it_reconnects(
+    stage: Town, trouble: str
+) -> None:
     on_teams, question = trouble.startswith("a password"), f"While we were cut off by {trouble}?"
     voter = stage.delegate("teams" if on_teams else "slack")
     keeper: Person = stage.secretary if on_teams else stage.newcomer("teams")
@@ -64,7 +66,7 @@ def test_a_workspace_that_takes_nothing_loses_nothing(stage: Town, trouble: str)
     assert told() == before + 1
 
 
-def test_a_channel_that_was_archived_speaks_again(stage: Town) -> None:
+def test_an_unarchived_channel_gets_new_and_missed_messages(stage: Town) -> None:
     clerk, room = stage.secretary, "C0ROOM001"
     stage.slack.add_channel(TEAM, room, "room", [clerk.user])
     clerk.says("follow procurement in en", channel=room)

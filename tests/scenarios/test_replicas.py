@@ -104,7 +104,9 @@ def test_the_same_request_at_both_is_carried_out_once(replicas: tuple[Town, Serv
     assert drafts == (1,)
 
 
-def test_what_is_loaded_beside_them_is_known_to_both_at_once(replicas: tuple[Town, Server]) -> None:
+def test_a_community_file_loaded_by_the_cli_reaches_both_replicas_at_once(
+    replicas: tuple[Town, Server],
+) -> None:
     town, other = replicas
     file = town.server.folder / "renamed.yaml"
     file.write_text(

@@ -107,7 +107,7 @@ run_async(main())
 """
 
 
-def test_a_second_wish_to_stop_does_not_cut_the_end_short() -> None:
+def test_a_second_stop_signal_does_not_interrupt_the_shutdown() -> None:
     done = subprocess.run(
         [sys.executable, "-c", IMPATIENT, str(free_port())],
         cwd=ROOT, capture_output=True, text=True, check=False,

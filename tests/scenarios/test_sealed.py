@@ -109,7 +109,7 @@ def voted(town: Town, group: str, question: str) -> Ballots:
     return Ballots(number, question, voters, dict(zip(units, (*choices, BEECH), strict=True)))
 
 
-def test_who_voted_is_known_and_what_only_as_a_tally_after_the_close(town: Town) -> None:
+def test_a_sealed_vote_reveals_only_who_voted_and_the_final_tally(town: Town) -> None:
     since = wal_file(town.server.database_url)
     town.secretary.says("follow training in en", channel=CHANNEL)
     made = voted(town, "training", "Which trees are planted?")
@@ -190,7 +190,7 @@ def test_a_backup_opens_no_ballot(town: Town, tmp_path: Path, request: pytest.Fi
         ),
     ],
 )
-def test_of_few_ballots_only_the_outcome_is_shown_and_of_fewer_nothing(
+def test_fewer_than_five_ballots_hide_the_counts_and_fewer_than_three_cancel_the_vote(
     town: Town, cast: int, said: str
 ) -> None:
     voters = [town.delegate("slack") for _ in range(5)]

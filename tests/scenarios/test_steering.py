@@ -20,7 +20,7 @@ def _opens(stage: Town, motion: str) -> int:
     return open_motion(stage.secretary, f"maintainers {motion}")
 
 
-def test_a_candidate_of_whom_most_have_no_opinion_is_compared_with_nobody_by_them(
+def test_no_opinion_leaves_a_candidate_out_of_a_ballots_pairwise_comparisons(
     stage: Town, add_maintainers: AddPeople
 ) -> None:
     people = add_maintainers(*PLATFORMS)
@@ -78,7 +78,9 @@ def test_a_press_against_asks_for_the_reason_of_the_veto(
     assert "Passed. 4 for, 0 against" in stage.await_closing(mended)
 
 
-def test_fewer_than_the_minimum_for_do_not_pass(stage: Town, add_maintainers: AddPeople) -> None:
+def test_a_motion_with_fewer_yes_votes_than_the_minimum_is_rejected(
+    stage: Town, add_maintainers: AddPeople
+) -> None:
     people = add_maintainers("slack", "teams", "web")
     number = _opens(stage, "“Merge it?” as change")
     for person in people[:2]:
@@ -154,7 +156,7 @@ def test_two_people_on_a_roll_become_one_only_once_it_has_closed(
     )
 
 
-def test_a_mood_is_seen_while_it_is_open_and_decides_nothing(stage: Town, add_maintainers: AddPeople) -> None:
+def test_a_mood_poll_shows_live_counts_and_is_not_binding(stage: Town, add_maintainers: AddPeople) -> None:
     people = add_maintainers(*PLATFORMS)
     stage.secretary.says("follow maintainers", channel=CHANNEL)
     draft = stage.secretary.says("motion maintainers “Tabs or spaces?” “Tabs” “Spaces” as mood")

@@ -13,7 +13,7 @@ from tests.standins.mail import MailHost, read_text
 HAS_MAIL = True
 
 
-def test_she_is_known_or_the_secretariat_has_a_task(town: Town) -> None:
+def test_an_invitee_with_an_unverified_email_needs_confirmation_in_teams(town: Town) -> None:
     """A code that the secretary has passed on proves no address."""
     user = town.teams.add_user(town.teams.tenant, "Mei Tanaka", locale="en-GB", timezone="Europe/Rome")
     organisation = next(town.organisations)

@@ -22,7 +22,7 @@ def notice(stage: Town, channel: Channel, words: str) -> Message:
     return found
 
 
-def test_a_vote_stays_confirmed_for_whoever_gave_it(
+def test_a_refreshed_card_shows_each_voter_their_own_voting_status(
     stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
     first, second = teams_voters
@@ -41,7 +41,7 @@ def test_a_vote_stays_confirmed_for_whoever_gave_it(
     assert buttons(shown.seen_by(second.user))[:3] == ["Yes", "No", "Abstain"]
 
 
-def test_a_ballot_to_fill_in_lies_in_a_dialog_that_no_edit_reaches(
+def test_a_ranking_dialog_survives_an_edit_of_the_channel_card(
     stage: Town, teams_voters: list[TeamsPerson], teams_channel: Channel
 ) -> None:
     first, second = teams_voters
@@ -93,7 +93,7 @@ def test_a_bare_choice_under_the_notice_leads_to_its_button_and_other_talk_does_
     assert "You voted No" in second.presses("Vote No", "Shall we paint the van?")
 
 
-def test_who_has_no_vote_sees_the_card_of_all(stage: Town, teams_channel: Channel) -> None:
+def test_a_non_voter_gets_no_personal_refresh_of_the_card(stage: Town, teams_channel: Channel) -> None:
     stage.opens("procurement", "Shall we sell the van?")
     shown = notice(stage, teams_channel, "Shall we sell the van?")
     reader = teams_channel.team.members[-1]

@@ -40,7 +40,7 @@ def test_mail_goes_out_as_slowly_as_servers_take_it_and_the_web_does_not_wait_fo
     assert budgets.take(address("page", "web", Platform.WEB), 0.0) == 0
 
 
-def test_what_a_reader_waits_for_goes_before_the_next_notice_to_them_is_allowed() -> None:
+def test_an_awaited_email_bypasses_the_rate_limit_for_notices() -> None:
     budgets = CallBudgets()
     mailbox = address("ana@x.test", EMAIL_TENANT, Platform.WEB)
     while budgets.take(mailbox, 0.0) == 0:

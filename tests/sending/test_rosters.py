@@ -146,7 +146,7 @@ def test_a_list_outlasts_an_outage_for_a_day(office: Followed, failure: Undelive
     assert office.list_outside(hours=2) == {*NAMES}
 
 
-def test_a_parked_channel_reaches_nobody_when_it_gets_another_attempt(office: Followed) -> None:
+def test_members_of_a_parked_channel_count_as_unreached_during_a_retry(office: Followed) -> None:
     office.ticks()
     office.slack.failures = [Gone("restricted_action_read_only_channel")]
     office.says("ana", "update training The pilot is finished.")
@@ -209,7 +209,7 @@ def test_another_process_takes_over_only_after_the_lease_and_a_late_answer_is_ig
         (ChannelAccess(), ["ben"], {"channel_members"}),
     ],
 )
-def test_only_a_reading_with_news_makes_sent_messages_outdated(
+def test_refreshing_a_roster_marks_tables_as_changed_only_if_it_differs(
     office: Followed, entrance: ChannelAccess, users: list[str], changed: set[str]
 ) -> None:
     def read(tx: Transaction, entrance: ChannelAccess, users: list[str]) -> set[str]:

@@ -64,7 +64,7 @@ class Queue:
         await comes(lambda: set(done) <= set(self.done))
 
 
-def test_one_that_hangs_keeps_neither_its_own_connection_waiting_nor_another() -> None:
+def test_a_hanging_task_blocks_no_other_task_on_any_connection() -> None:
     async def work() -> None:
         queue = Queue(T1=["hangs", *"abc"], T2=["x"])
         workers = Workers(queue, (ONE, OTHER))
@@ -82,7 +82,7 @@ def test_one_that_hangs_keeps_neither_its_own_connection_waiting_nor_another() -
     asyncio.run(work())
 
 
-def test_a_thousand_that_wait_are_claimed_a_few_at_a_time() -> None:
+def test_a_long_queue_is_drained_within_the_concurrency_limit() -> None:
     async def work() -> None:
         names = [str(number) for number in range(1000)]
         queue = Queue(T1=names)
@@ -97,7 +97,7 @@ def test_a_thousand_that_wait_are_claimed_a_few_at_a_time() -> None:
     asyncio.run(work())
 
 
-def test_when_all_hang_nothing_more_is_taken_and_stopping_waits_for_them() -> None:
+def test_busy_workers_claim_no_more_tasks_and_stop_waits_for_them() -> None:
     async def work() -> None:
         queue = Queue(T1=["hangs"] * (MAX_CONCURRENT_SENDS + 5))
         workers = Workers(queue, (ONE,))
@@ -117,7 +117,7 @@ def test_when_all_hang_nothing_more_is_taken_and_stopping_waits_for_them() -> No
     asyncio.run(work())
 
 
-def test_when_more_came_than_there_was_room_for_nothing_is_claimed_until_there_is_room_again() -> None:
+def test_workers_over_their_concurrency_limit_claim_nothing_more() -> None:
     rooms = []
 
     class Generous(Queue):
@@ -155,7 +155,7 @@ def test_what_fails_is_logged_and_the_rest_goes_on(caplog: pytest.LogCaptureFixt
     assert [record.message for record in caplog.records] == ["claiming failed", "delivering failed"]
 
 
-def test_a_round_delivers_once_and_comes_back() -> None:
+def test_a_round_sends_one_batch_per_connection_and_returns() -> None:
     async def work() -> None:
         queue = Queue(T1=["a"] * (MAX_CONCURRENT_SENDS + 2), T2=["x", "fails"])
         await Workers(queue, (ONE, OTHER)).round()

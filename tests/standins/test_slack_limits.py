@@ -53,7 +53,7 @@ def test_requests_are_signed_as_slack_signs(slack: FakeSlack, people: Client, cl
     assert not is_genuine(slack, clock, people.command("U1", "/wg", at=clock.now - 301))
 
 
-def test_no_forgery_is_one_of_slacks(slack: FakeSlack, people: Client, clock: Hand) -> None:
+def test_no_forged_request_has_a_valid_slack_signature(slack: FakeSlack, people: Client, clock: Hand) -> None:
     forged = {name: people.command("U1", "/wg", tamper=forgery) for name, forgery in FORGERIES.items()}
 
     assert [name for name, delivery in forged.items() if is_genuine(slack, clock, delivery)] == []

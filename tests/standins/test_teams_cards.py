@@ -178,7 +178,7 @@ BROKEN = {
 
 
 @pytest.mark.parametrize(("broken", "said"), BROKEN.values(), ids=BROKEN.keys())
-def test_a_card_that_teams_shows_otherwise_is_noted(broken: object, said: str) -> None:
+def test_a_card_that_teams_would_render_wrongly_is_reported(broken: object, said: str) -> None:
     problems = card_violations(broken)
 
     assert len([problem for problem in problems if said in problem]) == 1, problems
@@ -197,7 +197,7 @@ def test_execute_is_noted_in_a_dialog() -> None:
     ]
 
 
-def test_words_in_a_run_mention_nobody_and_need_no_entity() -> None:
+def test_an_at_tag_in_a_rich_text_block_needs_no_mention_entity() -> None:
     assert card_violations(card({"type": "RichTextBlock", "inlines": ["<at>Everyone</at>"]})) == []
 
 

@@ -48,7 +48,7 @@ def noted(tx: Transaction, conversation: ConversationKey, hints: Hints) -> bool:
     return met.has_changed
 
 
-def test_using_an_identity_for_the_first_time_stores_where(database: Database) -> None:
+def test_the_first_use_of_an_account_stores_its_private_conversation(database: Database) -> None:
     database.run(lambda tx: person(tx, "Ann"))
     hints = Hints(zone="Africa/Nairobi", reference="https://there")
 
@@ -81,7 +81,7 @@ def test_using_it_again_writes_nothing_within_the_hour(database: Database) -> No
         (private("Ann"), Hints(), timedelta(hours=1)),
     ],
 )
-def test_something_new_is_written_once_and_never_on_a_snapshot(
+def test_changed_contact_details_are_written_once_and_never_on_a_snapshot(
     database: Database, conversation: ConversationKey, hints: Hints, later: timedelta
 ) -> None:
     database.run(lambda tx: person(tx, "Ann"))
@@ -111,7 +111,7 @@ def test_a_contact_from_another_tenants_channel_replaces_none_and_erasure_takes_
     assert database.read(lambda tx: tx.accounts.of_member(ann.id))[0].contact == ""
 
 
-def test_a_channel_is_no_home_and_keeps_its_first_zone(database: Database) -> None:
+def test_a_channel_is_not_stored_as_a_private_chat_and_keeps_its_first_zone(database: Database) -> None:
     database.run(lambda tx: person(tx, "Ann"))
     database.run(lambda tx: noted(tx, CHANNEL, Hints(zone="Asia/Tokyo")))
     database.run(lambda tx: noted(tx, CHANNEL, Hints(zone="Europe/Rome")))
@@ -140,7 +140,7 @@ def test_separating_gives_one_identity_to_another_member(database: Database, ann
     assert database.read(lambda tx: identity(tx, "Ann").member_id) == other.id
 
 
-def test_people_are_who_they_were_under_either_id(database: Database) -> None:
+def test_old_and_new_slack_ids_resolve_to_the_same_member(database: Database) -> None:
     database.run(found)
     ann, ben, stranger = (database.run(lambda tx, n=n: person(tx, n)) for n in ("Ann", "Ben", "WBen"))  # type: ignore[misc]
 

@@ -19,7 +19,7 @@ def meeting(tx: Transaction, key: str = "glm") -> Meeting:
     return tx.meetings.add("GLM", START, START + DAY, "UTC", key)
 
 
-def test_items_come_in_their_order_and_one_a_source(database: Database, ann: Member) -> None:
+def test_items_keep_their_order_and_each_source_is_suggested_once(database: Database, ann: Member) -> None:
     glm, other = (database.run(lambda tx, k=k: meeting(tx, k)) for k in ("glm", "other"))
 
     def proposed(tx: Transaction) -> None:
@@ -162,7 +162,7 @@ def test_a_member_has_caught_up_until_their_last_look(database: Database) -> Non
     assert database.read(lambda tx: tx.last_visits.get(bob.id)) is None
 
 
-def test_one_who_was_two_members_has_caught_up_until_the_later_look(database: Database) -> None:
+def test_merging_members_keeps_the_later_last_visit(database: Database) -> None:
     ann, bob = (database.run(lambda tx, name=name: person(tx, name)) for name in ("Ann", "Bob"))
     database.run(lambda tx: tx.last_visits.record_visit(bob.id))
     database.now = START + DAY

@@ -162,7 +162,9 @@ def test_a_vote_is_found_once_it_has_opened_and_dated_when_it_closes(database: D
     assert found(database, "")[0] == (VOTE, number)
 
 
-def test_what_was_there_before_is_found_as_if_it_were_new(database: Database, tmp_path: Path) -> None:
+def test_the_migration_indexes_existing_texts_exactly_like_new_ones(
+    database: Database, tmp_path: Path
+) -> None:
     """The migration and new texts use the same format."""
 
     def fill(tx: Transaction) -> None:

@@ -12,7 +12,9 @@ from tests.store.scene import DAY, START, Database, newcomer_chat
 MINUTE = timedelta(minutes=1)
 
 
-def test_the_oldest_of_each_kind_is_found_and_what_is_to_come_is_not(database: Database) -> None:
+def test_the_backlog_reports_the_longest_wait_of_each_kind_and_ignores_future_work(
+    database: Database,
+) -> None:
     def planned(tx: Transaction) -> None:
         tx.slots.show("vote:1", newcomer_chat(tx))
         for key, due in (("a", START + MINUTE), ("b", START + 2 * MINUTE), ("c", START + DAY)):
@@ -29,7 +31,7 @@ def test_the_oldest_of_each_kind_is_found_and_what_is_to_come_is_not(database: D
     assert found.parked == 0
 
 
-def test_what_is_done_or_parked_is_waited_for_no_more(database: Database) -> None:
+def test_finished_and_parked_work_has_no_waiting_time(database: Database) -> None:
     database.run(lambda tx: tx.slots.show("vote:1", newcomer_chat(tx)))
     database.run(lambda tx: tx.timers.set("a", "kind", 1, START))
     database.run(lambda tx: tx.deliveries.plan([Prompt("a", "vote", 1, START, START + DAY, "o1", None)]))

@@ -108,7 +108,7 @@ def test_while_the_delegate_is_away_the_alternate_replaces_their_ballot(
     assert ballot.choice == "no"
 
 
-def test_superseded_ballots_of_others_are_not_this_identitys(database: Database, motion: Vote) -> None:
+def test_the_click_history_is_separate_for_each_account_of_a_member(database: Database, motion: Vote) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann"))
     teams = database.run(lambda tx: tx.accounts.add(account("Ann", Platform.TEAMS), ann.member_id, Hints()))
     database.run(lambda tx: cast(tx, motion.id, "Ann", "yes", tx.now))
@@ -152,7 +152,9 @@ def test_of_a_press_that_does_not_count_nothing_stays(
     assert facts(database, motion, "Ann") == before
 
 
-def test_nobody_acts_who_is_named_by_no_unit_of_the_roll(database: Database, motion: Vote) -> None:
+def test_a_member_who_represents_no_unit_on_the_roll_has_no_unit_or_rank(
+    database: Database, motion: Vote
+) -> None:
     database.run(lambda tx: person(tx, "Bob", organisation(tx, "Harbour")))
     database.run(lambda tx: delegate(tx, "Cleo", "Outside"))
 
@@ -204,7 +206,7 @@ def test_a_ballots_transaction_does_not_wait_for_the_garbage_collector(
     assert database.run(work)() is None
 
 
-def test_whoever_has_cast_for_one_unit_has_cast_elsewhere_for_the_next(
+def test_a_delegate_who_votes_and_changes_unit_is_flagged_as_cast_elsewhere(
     database: Database, motion: Vote
 ) -> None:
     ann = database.read(lambda tx: identity(tx, "Ann")).member_id
@@ -267,7 +269,9 @@ def test_the_database_itself_refuses_a_unit_that_is_not_on_the_roll(database: Da
 
 
 @on_both
-def test_of_two_ballots_after_one_look_the_first_is_kept(database: Database, motion: Vote) -> None:
+def test_a_second_ballot_in_one_transaction_keeps_the_first_as_superseded(
+    database: Database, motion: Vote
+) -> None:
     def twice(tx: Transaction) -> None:
         facts = facts_for(tx, motion.id, "Ann")
         assert facts.unit is not None

@@ -76,7 +76,7 @@ def test_a_lost_sender_leaves_a_second_attempt(database: Database) -> None:
     assert [d.attempts for d in claim_prompts(database)] == [2]
 
 
-def test_a_postponed_prompt_comes_again_as_often_as_it_was_tried(database: Database) -> None:
+def test_a_retry_counts_as_an_attempt_only_if_sending_was_tried(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt()]))
     (delivery,) = claim_prompts(database)
     database.run(lambda tx: tx.deliveries.retry(delivery, START + SECOND, was_tried=False))
@@ -125,7 +125,7 @@ def test_what_became_of_each_prompt_is_known_by_subject_and_by_reader(database: 
     assert database.read(lambda tx: tx.deliveries.list_about(("another",), prompt().subject_id)) == []
 
 
-def test_whoever_was_joined_with_another_while_a_prompt_was_sent_has_been_sent_it(database: Database) -> None:
+def test_prompts_in_flight_during_a_member_merge_are_marked_as_sent(database: Database) -> None:
     gone, kept = (database.run(lambda tx, n=n: person(tx, n)) for n in ("Gone", "Kept"))
     database.run(lambda tx: tx.deliveries.plan([prompt("own", gone.id), prompt("of the unit")]))
     for_gone, for_unit = claim_prompts(database)
@@ -151,7 +151,9 @@ def test_what_somebody_was_sent_comes_newest_first(database: Database, ann: Memb
     ]
 
 
-def test_only_who_still_holds_a_prompt_says_what_came_of_it(database: Database, ann: Member) -> None:
+def test_only_the_current_lease_holder_can_record_the_outcome_of_a_prompt(
+    database: Database, ann: Member
+) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt()]))
     (slow,) = claim_prompts(database)
     database.now = START + LEASE
@@ -173,7 +175,7 @@ def test_only_who_still_holds_a_prompt_says_what_came_of_it(database: Database, 
     assert len(database.read(lambda tx: tx.messages.list_sent_to(ann.id, 5))) == 1
 
 
-def test_what_waits_for_a_platform_keeps_its_due_instant_and_its_turn(database: Database) -> None:
+def test_a_retry_keeps_the_due_time_and_postponing_moves_it(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([prompt("a"), prompt("b")]))
     first, second = claim_prompts(database)
     database.run(lambda tx: tx.deliveries.retry(first, START + SECOND))
@@ -185,7 +187,7 @@ def test_what_waits_for_a_platform_keeps_its_due_instant_and_its_turn(database: 
     ]  # fmt: skip
 
 
-def test_answers_to_what_somebody_did_go_before_ten_thousand_that_were_planned(database: Database) -> None:
+def test_a_high_priority_prompt_is_claimed_before_older_planned_ones(database: Database) -> None:
     def routed(tx: Transaction) -> None:
         tx.deliveries.plan([prompt(str(number), due=-DAY) for number in range(20)])
         tx.deliveries.plan([prompt("letter")])

@@ -7,14 +7,14 @@ from store.epochs import MIN_SKIPPED_IDS
 from tests.store.scene import DAY, START, Database, draft, on_both, organisation, person
 
 
-def test_a_new_database_has_no_life_and_has_given_nothing(database: Database) -> None:
+def test_a_new_database_has_no_life_id_log_entries_or_issued_numbers(database: Database) -> None:
     reached = database.read(lambda tx: tx.epochs.read_high_water_mark())
 
     assert (reached.life_id, reached.entry_count, reached.last_entry_at) == ("", 0, None)
     assert set(reached.highest_ids.values()) <= {0}
 
 
-def test_its_life_lasts_until_it_is_restored(database: Database) -> None:
+def test_the_life_id_of_a_database_changes_only_on_restore(database: Database) -> None:
     def noted(tx: Transaction) -> None:
         tx.log.append("something", "vote:1", {})
 
@@ -36,7 +36,7 @@ def test_its_life_lasts_until_it_is_restored(database: Database) -> None:
 
 
 @on_both
-def test_the_numbers_of_what_is_gone_or_came_to_nothing_count_too(database: Database) -> None:
+def test_progress_reports_the_highest_issued_id_of_each_table(database: Database) -> None:
     vote = database.run(draft)
     database.run(lambda tx: person(tx, "Ann"))
 
@@ -48,7 +48,7 @@ def test_the_numbers_of_what_is_gone_or_came_to_nothing_count_too(database: Data
 
 
 @on_both
-def test_it_goes_on_beyond_the_numbers_that_were_given_and_lowers_none(database: Database) -> None:
+def test_skip_numbers_advances_id_sequences_and_never_lowers_them(database: Database) -> None:
     for _ in range(3):
         database.run(draft)
 
@@ -61,7 +61,7 @@ def test_it_goes_on_beyond_the_numbers_that_were_given_and_lowers_none(database:
 
 
 @on_both
-def test_an_epoch_leaves_out_what_may_have_been_given_since_the_numbers_were_noted(
+def test_a_new_epoch_skips_a_margin_of_ids_beyond_the_last_known_one(
     database: Database,
 ) -> None:
     database.run(draft)

@@ -21,7 +21,7 @@ def test_a_member_has_one_calendar_under_the_newest_token(database: Database) ->
     assert database.read(lambda tx: tx.feeds.find_creation_time(ann.id)) == START + DAY
 
 
-def test_one_that_has_ended_is_nobodys(database: Database, ann: Member) -> None:
+def test_a_deleted_feed_token_has_no_owner(database: Database, ann: Member) -> None:
     database.run(lambda tx: tx.feeds.set_token(ann.id, "secret"))
 
     assert database.run(lambda tx: tx.feeds.delete(ann.id))

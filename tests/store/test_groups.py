@@ -143,7 +143,7 @@ def test_of_two_votes_that_end_together_the_second_closes_their_group(postgres: 
     assert postgres.read(lambda tx: tx.groups.get(training)).state is GroupState.CLOSED
 
 
-def test_a_group_is_seen_to_wait_for_the_vote_that_opens_in_it(postgres: Database) -> None:
+def test_locking_a_group_waits_for_a_vote_that_is_opening_in_it(postgres: Database) -> None:
     training = postgres.read(group_id)
     member = postgres.run(lambda tx: delegate(tx, "Ann", "Harbour"))
     assert member.organisation_id is not None

@@ -23,12 +23,12 @@ ABOUT_PEOPLE_BY_OTHER_MEANS = {
 """They name people by account or in a text; see `store.personal_data`."""
 
 
-def test_no_table_is_left_over() -> None:
+def test_the_inventory_lists_every_table() -> None:
     assert set(INVENTORY) == set(metadata.tables)
 
 
 @pytest.mark.parametrize("table", TABLES)
-def test_each_text_is_somebodys_words_or_made_by_a_program(table: Table) -> None:
+def test_every_text_column_is_classified_as_user_text_or_generated(table: Table) -> None:
     """When somebody is erased, their name is only searched for in texts written by people."""
     holding = INVENTORY[table.name]
     said = [*holding.own.split(), *holding.words.split(), *holding.codes.split()]
@@ -37,14 +37,14 @@ def test_each_text_is_somebodys_words_or_made_by_a_program(table: Table) -> None
 
 
 @pytest.mark.parametrize("table", TABLES)
-def test_who_is_named_in_a_row_is_told_why_it_is_kept(table: Table) -> None:
+def test_every_table_with_personal_data_has_a_retention_reason(table: Table) -> None:
     named = bool(list_member_columns(table)) or table.name in ABOUT_PEOPLE_BY_OTHER_MEANS
 
     assert (INVENTORY[table.name].data_kind is not None) == (named or table.name == "members")
 
 
 @pytest.mark.parametrize("table", TABLES)
-def test_a_member_is_named_by_a_reference(table: Table) -> None:
+def test_every_member_column_has_a_foreign_key(table: Table) -> None:
     """`naming` would miss an id without a foreign key. Only the log may have such ids."""
     loose = {c.name for c in table.columns if "member" in c.name} - {
         c.name for c in list_member_columns(table)

@@ -122,7 +122,7 @@ def test_a_payload_is_strings_and_integers(database: Database, value: object) ->
         database.run(lambda tx: tx.log.append("said", "vote:1", {"fine": 1, "odd": value}))
 
 
-def test_what_somebody_wrote_stands_beside_the_record_and_only_its_salted_digest_in_it(
+def test_user_text_is_stored_outside_the_log_with_only_a_salted_digest_inside(
     database: Database,
 ) -> None:
     def work(tx: Transaction) -> int:

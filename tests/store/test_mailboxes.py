@@ -6,7 +6,7 @@ from bot.domain.people.mail import Mailbox
 from tests.store.scene import DAY, START, Database, person
 
 
-def test_an_address_waits_while_the_one_before_holds_until_it_is_proven(database: Database) -> None:
+def test_the_old_address_stays_in_use_until_the_new_one_is_confirmed(database: Database) -> None:
     ann = database.run(lambda tx: person(tx, "ann")).id
     assert database.read(lambda tx: tx.mailboxes.get(ann)) == Mailbox()
 
@@ -22,7 +22,7 @@ def test_an_address_waits_while_the_one_before_holds_until_it_is_proven(database
     assert database.read(lambda tx: tx.people.find_by_name("b@x.test")) == []
 
 
-def test_what_is_forgotten_is_in_the_register_no_more(database: Database) -> None:
+def test_a_removed_address_no_longer_finds_its_member(database: Database) -> None:
     ann = database.run(lambda tx: person(tx, "ann")).id
     database.run(lambda tx: tx.mailboxes.request(ann, "a@x.test"))
     database.run(lambda tx: tx.mailboxes.confirm(ann, "a@x.test"))
@@ -33,7 +33,7 @@ def test_what_is_forgotten_is_in_the_register_no_more(database: Database) -> Non
     assert database.read(lambda tx: tx.people.find_by_name("a@x.test")) == []
 
 
-def test_of_two_that_become_one_the_kept_one_keeps_its_address(database: Database) -> None:
+def test_merging_members_prefers_the_address_of_the_kept_member(database: Database) -> None:
     gone, kept, other = (
         database.run(lambda tx, name=name: person(tx, name)).id for name in ("gone", "kept", "other")
     )

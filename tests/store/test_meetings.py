@@ -120,7 +120,7 @@ def test_the_last_meeting_is_the_one_under_way_or_the_latest_there_has_been(data
     assert found == [None, first, first, second, second]
 
 
-def test_moves_are_known_from_an_instant_on(database: Database, ann: Member) -> None:
+def test_moves_since_lists_only_moves_after_the_given_time(database: Database, ann: Member) -> None:
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START, START + DAY, "UTC", "glm"))
     move = database.run(lambda tx: tx.meetings.move(meeting.id, START + 9 * DAY, ann.id))
 
@@ -149,7 +149,7 @@ def test_own_answers_and_backgrounds_replace_the_earlier_ones(database: Database
     database.run(change)
 
 
-def test_a_move_is_seen_to_wait_for_a_vote_that_opens_and_leaves_it_alone(postgres: Database) -> None:
+def test_moving_a_meeting_waits_for_an_opening_vote_and_does_not_move_it(postgres: Database) -> None:
     clerk = postgres.run(lambda tx: person(tx, "Clerk"))
     unit = postgres.run(lambda tx: unit_of(organisation(tx, "Harbour")))
     closes = START + 5 * DAY

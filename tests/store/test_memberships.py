@@ -50,7 +50,7 @@ def test_leaving_altogether_and_joining_again_begins_anew(
     )
 
 
-def test_what_has_ended_is_told_from_an_instant_on(
+def test_list_ended_returns_memberships_that_ended_since_the_given_time(
     database: Database, training: int, harbour: Organisation
 ) -> None:
     people = [database.run(lambda tx, n=n: person(tx, n, harbour)) for n in ("Ann", "Bob", "Cleo")]

@@ -26,7 +26,7 @@ from tests.store.scene import (
 )
 
 
-def test_everything_of_the_one_becomes_the_others(
+def test_merging_moves_accounts_roles_and_updates_to_the_kept_member(
     database: Database, harbour: Organisation, training: int
 ) -> None:
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour"))
@@ -57,7 +57,9 @@ def test_everything_of_the_one_becomes_the_others(
         database.read(lambda tx: tx.people.member(gone.id))
 
 
-def test_what_both_had_the_one_has_once(database: Database, harbour: Organisation, training: int) -> None:
+def test_merging_deduplicates_memberships_claims_and_delegations(
+    database: Database, harbour: Organisation, training: int
+) -> None:
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour", Rank.DELEGATE))
     kept = database.run(lambda tx: delegate(tx, "Kept", "Harbour", Rank.ALTERNATE))
     for member in (gone, kept):
@@ -75,7 +77,7 @@ def test_what_both_had_the_one_has_once(database: Database, harbour: Organisatio
     assert (mandate.member_id, mandate.rank) == (kept.id, Rank.DELEGATE)
 
 
-def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Database) -> None:
+def test_a_merged_members_ballot_stops_the_kept_member_voting_for_another_unit(database: Database) -> None:
     gone = database.run(lambda tx: delegate(tx, "Gone", "Harbour"))
     kept = database.run(lambda tx: person(tx, "Kept"))
     database.run(lambda tx: delegate(tx, "Ridgeback", "Ridge"))
@@ -95,7 +97,7 @@ def test_a_ballot_of_the_one_keeps_the_other_from_casting_elsewhere(database: Da
     assert facts.has_voted_for_other_unit
 
 
-def test_a_registration_is_told_by_the_one_who_is_left(database: Database, harbour: Organisation) -> None:
+def test_merging_moves_a_registration_to_the_kept_member(database: Database, harbour: Organisation) -> None:
     gone = database.run(lambda tx: person(tx, "Gone", harbour))
     kept = database.run(lambda tx: person(tx, "Kept"))
     meeting = database.run(lambda tx: tx.meetings.add("GLM", START + DAY, START + 2 * DAY, "UTC", "glm"))
@@ -107,7 +109,9 @@ def test_a_registration_is_told_by_the_one_who_is_left(database: Database, harbo
     assert registration.member_id == kept.id
 
 
-def test_one_person_with_two_accounts_stands_once(database: Database, harbour: Organisation) -> None:
+def test_merging_two_candidates_in_one_election_withdraws_one_nomination(
+    database: Database, harbour: Organisation
+) -> None:
     gone, kept = (database.run(lambda tx, n=n: person(tx, n, harbour)) for n in ("Gone", "Kept"))
     both, alone = (database.run(called) for _ in range(2))
     for election, member in ((both, gone), (both, kept), (alone, gone)):

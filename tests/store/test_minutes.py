@@ -65,7 +65,7 @@ def test_numbers_count_from_one_in_each_year_and_the_latest_meeting_comes_first(
     assert [n.published_at for n in database.read(lambda tx: tx.minutes.list_latest(1))] == [START]
 
 
-def test_what_has_no_note_gets_no_number(database: Database) -> None:
+def test_publishing_minutes_that_do_not_exist_is_a_lookup_error(database: Database) -> None:
     number = database.run(meeting)
     with pytest.raises(LookupError):
         database.run(lambda tx: tx.minutes.publish(number, 2027))

@@ -44,7 +44,7 @@ def test_the_outputs_of_a_group_or_of_all_come_with_the_newest_version_first(dat
     assert [o.id for o in database.read(lambda tx: tx.outputs.list_latest(sag))] == [two.id]
 
 
-def test_what_is_no_output_is_none_and_gets_no_version(database: Database) -> None:
+def test_an_unknown_output_returns_none_and_cannot_get_a_version(database: Database) -> None:
     assert database.read(lambda tx: tx.outputs.get(99)) is None
     assert database.read(lambda tx: tx.outputs.list_latest()) == []
     with pytest.raises(LookupError):

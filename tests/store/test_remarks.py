@@ -23,7 +23,7 @@ def _given(vote: Vote, choice: str, rank: Rank = Rank.DELEGATE) -> ReasonBallot:
     return ReasonBallot(vote.rule.units[0], rank, choice)
 
 
-def test_a_ballot_has_one_reason_which_stands_again_when_it_is_given_anew(database: Database) -> None:
+def test_setting_a_reason_again_replaces_and_restores_the_ballots_earlier_one(database: Database) -> None:
     vote, ann, harbour = _vote(database)
 
     def gives(choice: str, text: str, rank: Rank = Rank.DELEGATE) -> Remark:

@@ -27,7 +27,7 @@ def take(database: Database, sender: str) -> SenderTurn | None:
     return database.run(taken)
 
 
-def test_a_connection_is_one_senders_until_it_has_taken_nothing_for_a_time(postgres: Database) -> None:
+def test_a_sender_holds_a_connection_until_its_lease_expires(postgres: Database) -> None:
     assert take(postgres, "one") == SenderTurn(None, None)
     postgres.now = START + TIME - timedelta(seconds=1)
     assert take(postgres, "other") is None
@@ -38,7 +38,7 @@ def test_a_connection_is_one_senders_until_it_has_taken_nothing_for_a_time(postg
     assert take(postgres, "one") is None
 
 
-def test_another_connection_is_anybodys_and_a_sender_that_ends_leaves_its_own(postgres: Database) -> None:
+def test_leases_are_per_connection_and_can_be_released_early(postgres: Database) -> None:
     take(postgres, "one")
     assert postgres.run(lambda tx: tx.senders.take_turn(OTHER, "other", TIME)) == SenderTurn(None, None)
 
@@ -48,7 +48,7 @@ def test_another_connection_is_anybodys_and_a_sender_that_ends_leaves_its_own(po
     assert take(postgres, "other") == SenderTurn(timedelta(seconds=1), None)
 
 
-def test_on_sqlite_whoever_asks_is_the_only_one_left(sqlite: Database) -> None:
+def test_on_sqlite_a_restarted_sender_takes_over_the_lease_at_once(sqlite: Database) -> None:
     take(sqlite, "killed")
     sqlite.now = START + timedelta(seconds=3)
 
@@ -89,7 +89,7 @@ def test_a_queue_says_how_much_waits_since_when_and_why(database: Database) -> N
     assert (queue.trouble, queue.trouble_since) == ("", None)
 
 
-def test_what_goes_through_a_connection_that_is_no_more_is_given_another(database: Database) -> None:
+def test_prompts_routed_to_a_removed_connection_are_routed_again(database: Database) -> None:
     database.run(lambda tx: tx.deliveries.plan([Prompt("a", "vote", 1, START, START + DAY, "o1", None)]))
 
     def routed(tx: Transaction) -> list[str]:

@@ -96,7 +96,7 @@ def test_the_next_edit_waits_for_its_turn_unless_it_is_most_urgent(database: Dat
     assert [s.version for s in claim(database)] == [3]
 
 
-def test_what_became_most_urgent_while_it_was_sent_does_not_wait(database: Database, chat_id: int) -> None:
+def test_an_urgent_edit_requested_during_sending_is_due_at_once(database: Database, chat_id: int) -> None:
     show(database, chat_id)
     (slot,) = claim(database)
     database.run(lambda tx: tx.slots.request_edit(1, urgency=0))
@@ -114,7 +114,7 @@ def test_the_most_urgent_comes_first_then_who_waits_longest(database: Database, 
     assert [slot.key for slot in claim(database)] == ["result", "b", "a"]
 
 
-def test_a_late_sender_does_not_take_a_message_back(database: Database, chat_id: int) -> None:
+def test_a_late_sender_does_not_reset_a_message_to_an_older_version(database: Database, chat_id: int) -> None:
     show(database, chat_id)
     (slow,) = claim(database)
     database.run(lambda tx: tx.slots.request_edit(1, urgency=1))
@@ -198,7 +198,9 @@ def test_a_deleted_message_is_posted_anew_once(database: Database, chat_id: int)
     ]
 
 
-def test_only_who_still_holds_a_message_says_what_came_of_it(database: Database, chat_id: int) -> None:
+def test_only_the_current_lease_holder_can_record_the_outcome_of_a_message(
+    database: Database, chat_id: int
+) -> None:
     show(database, chat_id)
     (slow,) = claim(database)
     database.now = START + LEASE

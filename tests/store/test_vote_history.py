@@ -70,7 +70,7 @@ def test_a_vote_is_run_again_once(database: Database) -> None:
         database.run(lambda tx: tx.vote_history.add_rerun(first.id, third.id))
 
 
-def test_a_lot_is_committed_to_and_a_number_joined_to_it_once(database: Database) -> None:
+def test_a_random_draw_takes_one_entered_number_after_its_commitment(database: Database) -> None:
     vote = database.run(draft)
     assert database.read(lambda tx: tx.vote_history.find_draw_numbers(vote.id)) is None
     with pytest.raises(LookupError):

@@ -153,7 +153,9 @@ def test_a_new_delegate_waits_for_the_ballot_that_the_last_one_is_casting(
     assert choice == "no"
 
 
-def test_whoever_is_leaving_is_waited_for_and_casts_no_more(postgres: Database, live_vote: Vote) -> None:
+def test_casting_waits_for_a_concurrent_leave_and_then_finds_no_unit(
+    postgres: Database, live_vote: Vote
+) -> None:
     leaver = postgres.read(lambda tx: identity(tx, "Voter 0")).member_id
 
     def leave(tx: Transaction) -> None:
@@ -256,7 +258,9 @@ def test_a_ballot_that_races_the_close_is_either_counted_or_refused(
     assert stored == race.counted
 
 
-def test_nobody_casts_past_a_close_that_waits(postgres: Database, live_vote: Vote) -> None:
+def test_a_new_ballot_queues_behind_a_close_that_waits_for_the_lock(
+    postgres: Database, live_vote: Vote
+) -> None:
     """Voters share their lock, so many of them could delay a close forever."""
     was_cast, may_go = threading.Event(), threading.Event()
 

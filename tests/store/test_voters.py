@@ -74,7 +74,7 @@ def test_the_accounts_of_a_rolls_voters_are_found_in_one_look(database: Database
     assert database.read(lambda tx: tx.voters.list_accounts(vote)) == ranked
 
 
-def test_before_the_opening_one_acts_for_the_unit_that_would_be_on_the_roll(database: Database) -> None:
+def test_a_members_unit_in_a_draft_comes_from_the_prospective_roll(database: Database) -> None:
     ann = database.run(lambda tx: delegate(tx, "Ann", "Harbour"))
     bob = database.run(lambda tx: person(tx, "Bob"))
     drafted = database.run(draft)

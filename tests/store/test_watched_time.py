@@ -33,7 +33,7 @@ USES: dict[str, tuple[Callable[[datetime], object], set[timedelta | None]]] = {
 
 
 @pytest.mark.parametrize("name", USES)
-def test_a_use_reports_how_long_its_result_holds(name: str) -> None:
+def test_each_operation_on_watched_time_reports_how_long_its_result_is_valid(name: str) -> None:
     use, expected = USES[name]
     reports: set[timedelta | None] = set()
 

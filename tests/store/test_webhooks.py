@@ -47,7 +47,7 @@ def test_a_webhook_goes_through_the_news_in_their_order_from_its_beginning_on(da
     assert database.read(lambda tx: tx.webhooks.all())[0].heard_at is None
 
 
-def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
+def test_only_one_sender_at_a_time_can_claim_a_webhook(database: Database) -> None:
     one = hook(database, "https://a.example/", WebhookTopic.OPENED)
     happens(database, "vote-opened")
     first = expect(claimed(database, one))
@@ -63,7 +63,7 @@ def test_one_sender_at_a_time_tells_a_webhook(database: Database) -> None:
     assert database.read(lambda tx: tx.webhooks.list_due_ids()) == []
 
 
-def test_trouble_is_kept_until_it_hears_again(database: Database) -> None:
+def test_a_webhooks_error_is_kept_until_a_delivery_succeeds(database: Database) -> None:
     one = hook(database, "https://a.example/", WebhookTopic.OPENED)
     happens(database, "vote-opened")
     call = expect(claimed(database, one))

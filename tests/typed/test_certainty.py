@@ -146,11 +146,11 @@ def test_an_update_that_sounds_like_a_request_asks_first_and_offers_the_request(
 
 
 @pytest.mark.parametrize("line", ["update on the vote?", "update 12", "name of the next meeting"])
-def test_some_lines_are_no_text_even_after_the_command_word(stage: Stage, line: str) -> None:
+def test_a_question_or_number_after_a_command_word_changes_nothing(stage: Stage, line: str) -> None:
     assert not stage.types("delegate", line, is_addressed=True).changed
 
 
-def test_a_colon_settles_a_line_that_the_examples_would_take_for_another_wish(stage: Stage) -> None:
+def test_a_colon_makes_an_ambiguous_line_a_certain_command(stage: Stage) -> None:
     assert stage.types("lead", "report needs help: We lost our trainer", is_addressed=True).changed
 
 

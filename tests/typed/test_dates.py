@@ -145,7 +145,7 @@ def test_another_proposal_names_the_place_that_was_typed(stage: Stage) -> None:
     assert "2026-09-04 12:00" in lines(proposal)
 
 
-def test_a_second_date_never_becomes_the_new_one(stage: Stage) -> None:
+def test_a_date_in_the_reason_is_not_taken_as_the_new_deadline(stage: Stage) -> None:
     line = "extend the vote 1 for two days as Ana travels until Friday"
 
     fields = open_form(stage, line, "extend", "secretary")
@@ -243,7 +243,7 @@ _ABSENCES = {
 
 
 @pytest.mark.parametrize(("command", "sentences"), [("call training", _CALLS), ("away", _ABSENCES)])
-def test_the_same_words_give_the_same_date_or_none(
+def test_a_sentence_gives_the_same_date_as_the_command_or_none(
     stage: Stage, command: str, sentences: dict[str, tuple[tuple[str, ...], ...]]
 ) -> None:
     random, read = Random(68), 0

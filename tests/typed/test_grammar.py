@@ -89,7 +89,9 @@ def test_every_example_reaches_its_command(team: Office, language: str) -> None:
         ("Mia", "poll close the shop? Yes, No", "Post this as a poll?"),
     ],
 )
-def test_a_verb_finds_its_thing_and_asks_first(team: Office, name: str, line: str, title: str) -> None:
+def test_a_noun_and_verb_command_finds_its_target_and_does_not_act_at_once(
+    team: Office, name: str, line: str, title: str
+) -> None:
     typed = slash(team, name, line)
 
     assert typed.reply.view.title == title

@@ -94,7 +94,7 @@ def test_the_command_that_a_line_begins_with_is_only_offered_if_it_would_work(st
     assert "Send report" not in [button.label for button in ask(stage, "report deadline").buttons]
 
 
-def test_a_title_may_have_the_word_that_comes_before_a_number_of_days(prepared: Office) -> None:
+def test_a_meeting_title_may_contain_the_word_for(prepared: Office) -> None:
     prepared.says("secretary", "plan-meeting Fuel for Goma date 2027-05-22 09:00")
 
     assert prepared.do(lambda tx: tx.meetings.upcoming()[-1]).title == "Fuel for Goma"
@@ -225,7 +225,9 @@ def test_a_sentence_that_only_contains_a_choice_is_no_ballot(stage: Stage, line:
         ("could somebody chase the late groups or maybe not", "nudge"),  # only the secretariat may
     ],
 )
-def test_no_button_does_what_somebody_cannot_mean(stage: Stage, line: str, command: str) -> None:
+def test_no_prefilled_button_is_offered_for_a_misleading_sentence(
+    stage: Stage, line: str, command: str
+) -> None:
     buttons = (button for button in ask(stage, line).buttons if button.command == command and not button.form)
     given = (Args.from_button(*button.args) for button in buttons)
 

@@ -132,7 +132,7 @@ def test_a_sentence_that_ends_a_role_does_not_propose_to_give_it(prepared: Offic
     assert answer.title == "Remove Ana Reyes’ role as co-lead in Training?"
 
 
-def test_a_proposal_names_another_year(stage: Stage) -> None:
+def test_a_proposal_shows_the_year_of_a_date_in_another_year(stage: Stage) -> None:
     line = "group training extend under SAG 4 until 2030-12-31"
 
     assert "31 Dec 2030" in stage.types("secretary", line).text

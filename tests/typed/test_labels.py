@@ -168,7 +168,7 @@ def test_a_label_that_is_a_command_acts_in_both_wordings(stage: Stage, old: str,
         ("delegate", "Edit comment", "comments"),
     ],
 )
-def test_a_label_without_its_thing_offers_the_first_step_to_those_who_may_take_it(
+def test_a_label_with_nothing_to_act_on_offers_the_first_step(
     stage: Stage, who: str, line: str, first_step: str
 ) -> None:
     assert list_commands(stage.types(who, line).reply.view) == [first_step]

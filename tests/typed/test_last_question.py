@@ -108,7 +108,7 @@ def test_yes_answers_neither_of_two_questions(chatting: Prompted) -> None:
     assert list_choices(chatting, 1) == list_posted(chatting) == []
 
 
-def test_a_word_erases_nothing(prepared: Office) -> None:
+def test_a_typed_yes_does_not_confirm_withdrawing_an_update(prepared: Office) -> None:
     asked = says(prepared, "update: We met.", "withdraw 1", "yes", "yes", "Yes, withdraw it")
     assert list_posted(prepared) == ["We met."], asked
 

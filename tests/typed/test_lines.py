@@ -101,7 +101,7 @@ def test_plain_words_are_understood_and_none_is_misread(stage: Stage, file: Path
 @WAYS
 @pytest.mark.parametrize("file", RELEASED, ids=lambda file: f"{file.parent.name}-{file.stem}")
 @pytest.mark.timeout(600)
-def test_a_released_line_does_what_it_did_or_has_that_as_its_first_button(
+def test_a_released_input_line_still_works_directly_or_by_the_first_button(
     stage: Stage, file: Path, is_addressed: bool
 ) -> None:
     """The words of answers to doubtful lines may change."""

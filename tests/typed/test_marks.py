@@ -57,7 +57,7 @@ def test_a_keyword_in_quotation_marks_is_an_option(staffed: Office, words: str) 
     assert len(drafted(staffed, f"motion training “Lights?” {words} as group-choice")) == 2
 
 
-def test_who_names_options_under_other_rules_is_offered_those_that_choose(staffed: Office) -> None:
+def test_options_under_yes_no_rules_get_an_offer_of_rules_that_take_options(staffed: Office) -> None:
     answer = staffed.chats("clerk", "motion training “Which way?” “North” “South” as group-decision")
 
     staffed.chats("clerk", next(button for button in answer.buttons if "group-choice" in button.args))
@@ -89,11 +89,11 @@ def test_an_option_may_hold_a_comma(staffed: Office) -> None:
 
 
 @pytest.mark.parametrize("line", ["votes\u200b", "\u2060votes", "\ufeffvotes", "votes\u200e"])
-def test_marks_that_nobody_sees_change_nothing(staffed: Office, line: str) -> None:
+def test_invisible_characters_in_a_command_are_ignored(staffed: Office, line: str) -> None:
     assert staffed.says("clerk", line) == staffed.says("clerk", "votes")
 
 
-def test_a_free_text_keeps_what_it_holds(staffed: Office) -> None:
+def test_free_text_is_stored_with_its_special_characters_unchanged(staffed: Office) -> None:
     text = "Merci ! 👩‍💻 a\u200eb  “c” - please"
     staffed.says("clerk", "join training")
     staffed.says("clerk", f"update training {text}")

@@ -72,7 +72,7 @@ def test_a_result_is_made_final_after_a_question(timely: Timely) -> None:
 
 
 @pytest.mark.usefixtures("five_voters")
-def test_only_the_released_yes_button_stays_out_at_once(timely: Timely) -> None:
+def test_recusal_asks_first_except_from_the_released_confirmation_button(timely: Timely) -> None:
     vote = start_vote(timely)
 
     assert timely.asks("ana", "recuse", Args.from_button("1")).is_question

@@ -104,7 +104,7 @@ def test_a_shared_rank_is_pointed_out_where_it_ends_the_ranking(office: Office, 
         assert ("You gave Nairobi, Panama the same rank." in said) is warns
 
 
-def test_a_look_at_no_ranking_is_refused(office: Office, ranking: int) -> None:
+def test_previewing_an_empty_ranking_is_refused(office: Office, ranking: int) -> None:
     assert "You have not chosen anything" in office.fills(
         "lead", "cast", {f"vote{ranking}#a": "", PREVIEW_FIELD: "1"}
     )

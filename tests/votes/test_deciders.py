@@ -18,9 +18,7 @@ from tests.store import scene
 
 
 @pytest.mark.parametrize("body", Body)
-def test_those_who_may_open_a_vote_are_asked_whether_it_goes_on_and_nobody_else(
-    office: Office, body: Body
-) -> None:
+def test_list_openers_returns_exactly_the_people_who_may_open_the_vote(office: Office, body: Body) -> None:
     secretary, chair = office.member("secretary", "secretary"), office.member("chair", "chair")
     of_body, lead, colead, other = (office.member(name) for name in ("body", "lead", "colead", "other"))
     slug = {Body.PLENARY: "global-meeting", Body.SEATS: "sag"}.get(body, "training")

@@ -48,7 +48,7 @@ def test_the_discussion_of_a_draft_gives_nothing_of_it_away(office: Office) -> N
         assert "Adopt the list?" not in answer
 
 
-def test_a_changed_draft_keeps_its_number_and_what_was_not_said_again(office: Office) -> None:
+def test_an_edited_draft_keeps_its_number_and_its_unchanged_fields(office: Office) -> None:
     number = drafted(office, "motion training “Where?” “Dakar” “Nairobi” as group-ranking closes in 3d")
     closes = get_vote(office, number).closes_at
 
@@ -91,7 +91,7 @@ def test_a_translation_outlives_a_change_of_anything_but_its_text(office: Office
     assert [language for language, _ in get_vote(office, number).rule.question] == ["en"]
 
 
-def test_a_form_can_take_an_own_close_back(office: Office) -> None:
+def test_clearing_the_deadline_in_the_form_restores_the_default(office: Office) -> None:
     number = drafted(office, "motion training “Adopt the list?” closes in 3d")
 
     office.fills("lead", "redraft", {"vote": str(number), "question": "Adopt the list?", "closes": ""})

@@ -60,9 +60,7 @@ def test_everybody_else_who_was_asked_is_told_once_with_the_reason(timely: Timel
     assert not timely.told("ben")
 
 
-def test_who_has_been_told_of_the_extension_is_not_asked_again_for_what_was_before_it(
-    timely: Timely, closes: datetime
-) -> None:
+def test_an_extension_does_not_resend_earlier_reminders(timely: Timely, closes: datetime) -> None:
     timely.later(days=3)
     assert "[vote 1" in timely.told("ana")
 

@@ -77,7 +77,7 @@ def hold_call(office: Office) -> Held:
 
 
 @pytest.mark.parametrize("objected", [False, True])
-def test_a_consensus_call_is_open_until_its_close_or_what_stands_against_it_has_stood_too_long(
+def test_a_consensus_call_is_open_until_its_deadline_or_an_objection_times_out(
     office: Office, objected: bool
 ) -> None:
     held = hold_call(office)
@@ -110,7 +110,7 @@ def test_voters_and_representatives_of_the_roll_may_object_and_nobody_else(offic
         )
 
 
-def test_whoever_objected_withdraws_it_while_they_speak_for_the_organisation_and_its_delegate_always(
+def test_the_delegate_can_always_withdraw_an_objection_and_its_author_until_they_leave(
     office: Office,
 ) -> None:
     held = hold_call(office)

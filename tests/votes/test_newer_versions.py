@@ -94,7 +94,7 @@ def test_the_leads_are_asked_and_the_secretariat_has_a_task(planned: Timely) -> 
     assert has_task(planned)
 
 
-def test_a_page_asks_in_its_answer(planned: Timely) -> None:
+def test_publishing_on_the_web_offers_to_switch_or_keep_the_version(planned: Timely) -> None:
     answer = planned.reads("Ana", f"output training “{TITLE}”")
 
     assert "[switch-version 1 2] [keep-version 1 2]" in answer
@@ -146,7 +146,7 @@ def test_a_typed_question_keeps_its_words_and_gets_the_new_number_and_link(publi
     assert get_item(publishers).title == "The kit, v2"
 
 
-def test_keeping_ends_the_task_until_the_next_version(planned: Timely) -> None:
+def test_keeping_the_old_version_ends_the_task_until_the_next_version(planned: Timely) -> None:
     publish(planned)
 
     planned.presses("Ana", receive_question(planned), "Keep version 1")

@@ -49,7 +49,7 @@ def test_a_corrected_typo_leaves_the_channel_and_the_close_stays(club: ChatClub)
     assert read_poll(club).closes_at == closes_at
 
 
-def test_the_authors_answer_follows_its_words(club: ChatClub) -> None:
+def test_the_authors_answer_follows_its_option_when_options_are_reordered(club: ChatClub) -> None:
     club.chats("Kim", "answer 1 1", "C1")
 
     edit(club, options="Sushi\nCurry\nPizza")
@@ -133,7 +133,7 @@ def test_a_secretary_ends_a_poll_of_another_conversation_without_reading_it(club
     assert read_poll(club).closed_at
 
 
-def test_it_says_that_names_are_shown_and_can_be_repeated_after_the_close(club: ChatClub) -> None:
+def test_a_poll_says_that_names_are_visible_and_can_be_repeated_once_closed(club: ChatClub) -> None:
     assert "Names are visible" in club.read_all()
     assert list_labels(club, "Lee") == ["Pizza", "Shushi", "See who answered", "Withdraw my answer"]
 

@@ -51,7 +51,7 @@ def test_the_draft_counts_those_who_then_get_the_vote(club: ChatClub) -> None:
     assert "Lee" in list_readers(club)
 
 
-def test_the_details_of_a_draft_say_the_same(club: ChatClub) -> None:
+def test_the_details_of_a_draft_show_how_many_will_be_notified(club: ChatClub) -> None:
     on_the_web = club.asks("Sam", *split_command(MOTION)).view
 
     for card in (on_the_web, club.chats("Sam", "drafts 1 everything")):
@@ -59,7 +59,7 @@ def test_the_details_of_a_draft_say_the_same(club: ChatClub) -> None:
         assert "4 people will be notified now. Ivy cannot be reached." in read_view(card)
 
 
-def test_a_typed_open_says_it_once(club: ChatClub) -> None:
+def test_the_confirmation_of_a_typed_open_counts_the_recipients_once(club: ChatClub) -> None:
     club.members("Max", "Noor")
     club.chats("Sam", MOTION)
 
@@ -134,7 +134,7 @@ def test_only_the_people_in_a_private_channel_learn_its_name(club: ChatClub) -> 
         assert "in a channel." in read_view(club.asks("Jo", *split_command(line)).view)
 
 
-def test_the_call_about_the_minutes_says_it_once(club: ChatClub) -> None:
+def test_the_confirmation_for_circulating_minutes_counts_the_recipients_once(club: ChatClub) -> None:
     starts_at = club.now + timedelta(hours=1)
     sitting = Sitting(starts_at, starts_at + timedelta(hours=1), "UTC")
     club.do(lambda tx: tx.meetings.add("Autumn", starts_at, sitting.ends_at, "UTC", "m", [sitting]))

@@ -24,7 +24,7 @@ from tests.votes.voters import get_vote
         ("“A new logo?” as by-mail", "yes", timedelta(days=7), Result.PASSED),
     ],
 )
-def test_they_decide_in_their_time(
+def test_each_built_in_rule_set_gives_a_result_after_its_voting_period(
     assembly: Timely, motion: str, ballot: str, lasts: timedelta, result: Result
 ) -> None:
     assembly.open_motion("ana", f"plenary {motion}")

@@ -104,7 +104,7 @@ def test_a_reminder_waits_for_the_poll_and_respects_a_pause(team: Timely) -> Non
     assert read_all(team).keys() == {"ana", "cleo"}
 
 
-def test_the_reminder_of_a_poll_without_messages_is_the_poll_of_the_day(team: Timely) -> None:
+def test_reminding_of_a_channel_poll_counts_towards_the_daily_poll_limit(team: Timely) -> None:
     def add_polls(tx: Transaction) -> None:
         (ben,) = tx.people.find_by_name("ben")
         asked = {"conversation_id": 1, "group_id": find_group(tx).id}

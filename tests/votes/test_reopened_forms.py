@@ -111,7 +111,7 @@ def test_a_ranking_opened_and_sent_unchanged_is_the_same_ballot(
 
 
 @everywhere
-def test_no_opinion_stays_where_the_count_reads_it_as_no_place(
+def test_resubmitting_an_unchanged_ranking_keeps_no_opinion(
     office: Office, unchanged: Callable[[Form], Sent]
 ) -> None:
     vote, _ = _training(office)

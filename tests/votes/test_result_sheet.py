@@ -172,11 +172,11 @@ def test_each_stage_says_who_was_elected_and_whose_votes_went_on() -> None:
     ]
 
 
-def test_one_seat_is_no_seats() -> None:
+def test_the_quota_line_uses_the_singular_for_one_seat() -> None:
     assert said(**FOOD | {"seats": 1})[0] == "Quota: 11, based on 20 ballots for 1 seat."
 
 
-def test_it_says_so_in_french() -> None:
+def test_the_quota_and_the_stages_are_translated_into_french() -> None:
     assert said(**FOOD, language="fr")[0] == "Quotient\xa0: 6, pour 20 bulletins et 3 sièges."
     assert "Étape 3\xa0: Pears est éliminé" in " ".join(said(**FOOD, language="fr"))
 

@@ -103,7 +103,7 @@ def test_who_is_asked_which_choice_they_mean_is_not_asked_which_vote(booth: Offi
     assert list_choices(booth, 1) == ["b"]
 
 
-def test_a_vote_that_opened_before_ballots_had_stamps_takes_them_as_it_did(
+def test_a_vote_from_before_stamps_accepts_unstamped_ballots(
     booth: Office, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("store.votes.secrets", SimpleNamespace(token_hex=lambda _: None))
@@ -141,7 +141,7 @@ def test_a_form_counts_in_the_votes_that_it_was_for(booth: Office) -> None:
     assert list_choices(booth, first) == ["b>a"]
 
 
-def test_a_form_without_stamps_is_asked_about_with_what_was_filled_in(booth: Office) -> None:
+def test_an_unstamped_form_asks_for_confirmation_and_keeps_its_values(booth: Office) -> None:
     vote = booth.open_motion("voter", "training “Where?” “Dakar” “Nairobi” as group-ranking")
 
     said, offered = shown(

@@ -152,7 +152,7 @@ def test_a_ballot_or_a_question_for_plenary_starts_no_vote(led_group: Office) ->
         assert isinstance(decode_reply(led_group.says("Ana", line)).view, Card), line
 
 
-def test_the_room_is_asked_with_options_and_in_secret(club: Office) -> None:
+def test_ask_the_room_supports_options_and_a_secret_ballot(club: Office) -> None:
     club.does("Sam", "plan-meeting Autumn date 2026-09-20 19:00")
     club.now = club.do(lambda tx: tx.meetings.all()[0].starts_at)
     club.does("Sam", "item 1 now")

@@ -56,12 +56,12 @@ def test_each_file_is_a_line() -> None:
     assert [json.loads(line)["file"] for line in result.stdout.splitlines()] == ["rules.blt", "table.csv"]
 
 
-def test_the_seats_asked_for_win_over_the_files() -> None:
+def test_the_seats_option_overrides_the_number_of_seats_in_the_file() -> None:
     assert counted("count rules.blt --method stv --seats 1 --json")["seats"] == 1
     assert counted("count rules.blt --method stv --json")["seats"] == 3
 
 
-def test_a_file_that_says_no_seats_is_counted_for_those_asked_for(ballots_folder: Path) -> None:
+def test_a_file_with_zero_seats_needs_the_seats_option(ballots_folder: Path) -> None:
     (ballots_folder / "none.blt").write_text('2 0\n1 1 0\n0\n"A"\n"B"\n')
 
     assert counted("count none.blt --method stv --seats 1 --json")["winners"] == ["A"]

@@ -70,7 +70,7 @@ def test_line_ends_and_byte_order_marks_make_no_difference(tmp_path: Path, end: 
 @pytest.mark.parametrize(
     ("encoding", "end", "guess"), [("cp1252", "\n", "Windows-1252"), ("mac-roman", "\r", "Mac-Roman")]
 )
-def test_what_is_not_utf_8_is_read_as_western_letters_and_that_is_said(
+def test_a_legacy_western_encoding_is_guessed_and_reported_in_a_note(
     tmp_path: Path, encoding: str, end: str, guess: str
 ) -> None:
     source = '1 1\n2 1 0\n0\n"Zoë d’Œuvre"\n'.replace("\n", end).encode(encoding)
@@ -82,7 +82,7 @@ def test_what_is_not_utf_8_is_read_as_western_letters_and_that_is_said(
 
 
 @pytest.mark.parametrize("encoding", ["cp1251", "gbk", "koi8-r"])
-def test_letters_that_cannot_be_told_are_refused_rather_than_guessed(tmp_path: Path, encoding: str) -> None:
+def test_a_legacy_non_western_encoding_is_refused_instead_of_guessed(tmp_path: Path, encoding: str) -> None:
     name = "括答糙痉" if encoding == "gbk" else "Зинаида"
     file = written(tmp_path, "x.csv", f"Ada,{name}\n1,2\n".encode(encoding))
 
@@ -318,7 +318,7 @@ def test_a_missing_file_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["x.blt", "x.blt.txt", "x.csv", "x"])
-def test_a_file_is_read_as_what_it_is_whatever_it_is_called(tmp_path: Path, name: str) -> None:
+def test_the_format_is_detected_from_the_content_and_not_the_file_name(tmp_path: Path, name: str) -> None:
     assert places(read_ballots(written(tmp_path, name, f"# round 1\n{BLT}"))) == places(
         read_ballots(written(tmp_path, "y.blt", BLT))
     )
@@ -335,7 +335,7 @@ def test_a_file_is_read_as_what_it_is_whatever_it_is_called(tmp_path: Path, name
     ],
     ids=["empty column before", "empty column between", "title of two cells", "Google Forms", "in Spanish"],
 )
-def test_what_stands_around_the_ranks_is_no_candidate(tmp_path: Path, source: str) -> None:
+def test_empty_columns_titles_and_timestamps_are_not_read_as_candidates(tmp_path: Path, source: str) -> None:
     assert places(read_ballots(written(tmp_path, "x.csv", source))) == {"Ana>Ben": 1, "Ben>Ana": 1}
 
 
@@ -351,7 +351,7 @@ def test_one_candidate_alone_may_have_a_party_and_the_title_may_be_missing(
     assert (places(found), found.title, found.note) == ({"Cy>Ada": 2}, "", "")
 
 
-def test_what_may_be_two_names_or_a_name_and_its_party_is_said(tmp_path: Path) -> None:
+def test_a_note_warns_if_the_title_of_a_blt_file_may_be_a_candidate(tmp_path: Path) -> None:
     found = read_ballots(written(tmp_path, "x.blt", '2 1\n1 2 0\n0\n"Ada" "Bob"\n"Cy"\n'))
 
     assert (found.ballots.candidates, found.title) == (("Ada", "Bob"), "Cy")
@@ -457,12 +457,14 @@ def test_a_first_column_may_say_how_many_ballots_are_alike(tmp_path: Path, head:
 
 
 @pytest.mark.parametrize("text", ["Ana,Ben,Votes\n1,2,40\n2,1,3\n", "#,Ana,Ben,Votes\n1,1,2,40\n2,2,1,3\n"])
-def test_a_last_column_may_say_it_too(tmp_path: Path, text: str) -> None:
+def test_the_last_column_may_hold_the_number_of_identical_ballots(tmp_path: Path, text: str) -> None:
     assert places(read_ballots(written(tmp_path, "x.csv", text))) == {"Ana>Ben": 40, "Ben>Ana": 3}
 
 
 @pytest.mark.parametrize(("head", "candidates"), [("No.", 2), ("No", 3), ("Papers", 3)])
-def test_a_few_ballots_in_a_row_may_be_numbers_or_ranks(tmp_path: Path, head: str, candidates: int) -> None:
+def test_a_first_column_of_1_2_3_is_row_numbers_or_a_candidate_by_its_heading(
+    tmp_path: Path, head: str, candidates: int
+) -> None:
     found = read_ballots(written(tmp_path, "x.csv", f"{head},Ana,Ben\n1,2,3\n2,1,3\n3,1,2\n"))
 
     assert (len(found.ballots.candidates), bool(found.note)) == (candidates, True)
@@ -526,7 +528,7 @@ def test_a_text_in_an_otherwise_empty_line_is_no_ballot(tmp_path: Path, text: st
     assert "has only one cell of text and is not counted as a ballot" in found.note
 
 
-def test_a_text_under_a_candidate_is_never_left_out(tmp_path: Path) -> None:
+def test_an_invalid_rank_in_an_otherwise_empty_row_is_an_error(tmp_path: Path) -> None:
     assert problems(written(tmp_path, "x.csv", "Organisation,Ana,Ben\nNile Aid,1,2\n,x,\n")) == [
         (
             3,
@@ -581,7 +583,9 @@ def test_a_line_without_its_number_of_ballots_is_refused(tmp_path: Path, weight:
         ),
     ],
 )
-def test_what_may_be_counted_wrongly_is_told(tmp_path: Path, text: str, doubt: str) -> None:
+def test_duplicate_voters_missing_voters_and_doubtful_columns_get_a_warning(
+    tmp_path: Path, text: str, doubt: str
+) -> None:
     assert doubt in read_ballots(written(tmp_path, "x.csv", text)).note
 
 
@@ -657,7 +661,7 @@ def test_a_column_of_words_is_no_candidate(tmp_path: Path, head: str, cells: tup
     ],
     ids=["English", "semicolons", "French form", "French words", "Spanish", "title and sums", "LimeSurvey"],
 )
-def test_places_as_headings_have_names_below(tmp_path: Path, text: str) -> None:
+def test_columns_headed_1st_and_2nd_choice_hold_candidate_names(tmp_path: Path, text: str) -> None:
     found = read_ballots(written(tmp_path, "x.csv", text))
 
     assert places(found) == {"Ana>Ben": 1, "Ben": 1, "Ben>Ana": 1}
@@ -795,7 +799,7 @@ def test_a_first_column_that_may_be_weights_or_a_candidate_is_told(tmp_path: Pat
     assert found.note == "`Papers` is counted as a candidate; if it is not one, rename it to `weight`"
 
 
-def test_candidates_called_like_ranks_are_told_for_their_line_may_be_missing(tmp_path: Path) -> None:
+def test_a_note_warns_if_the_header_row_looks_like_a_ballot(tmp_path: Path) -> None:
     found = read_ballots(written(tmp_path, "x.csv", "2,1,3\n1,2,3\n"))
 
     assert found.ballots.candidates == ("2", "1", "3")
@@ -813,7 +817,7 @@ def test_a_line_with_more_cells_than_the_header_is_never_taken_for_the_header(tm
 @given(
     st.binary() | st.text('0123456789 -=#()"\\\n,;Ax.').map(str.encode), st.sampled_from(["x.blt", "x.csv"])
 )
-def test_no_file_does_more_than_be_read_or_refused(
+def test_arbitrary_bytes_are_parsed_or_refused_without_a_crash(
     tmp_path_factory: pytest.TempPathFactory, source: bytes, name: str
 ) -> None:
     try:

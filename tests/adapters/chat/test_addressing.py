@@ -64,7 +64,7 @@ def test_in_teams_the_command_and_a_mention_address_plenary() -> None:
 
 
 @pytest.mark.slow
-def test_in_slack_a_mention_takes_no_words_away() -> None:
+def test_in_slack_the_words_around_a_mention_of_the_bot_are_kept() -> None:
     with scene() as here:
         us = f"<@{here.slack.world.workspaces['T1'].bot_user}>"
         for message, expected in MENTIONS.items():
@@ -73,7 +73,7 @@ def test_in_slack_a_mention_takes_no_words_away() -> None:
 
 
 @pytest.mark.slow
-def test_in_teams_a_mention_takes_no_words_away() -> None:
+def test_in_teams_the_words_around_a_mention_of_the_bot_are_kept() -> None:
     with serve_teams() as fake, teams_bot(fake) as bot:
         ann = add_ann(fake)
         us = f"<at>{fake.app.name}</at>"

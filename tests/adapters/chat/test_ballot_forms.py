@@ -46,7 +46,7 @@ def test_nothing_chosen_and_nothing_ranked_arrives_as_nothing(door: tuple[Person
 
 
 @pytest.mark.parametrize("count", [3, 15, 25])
-def test_no_opinion_differs_from_no_place(door: tuple[Person, Core], count: int) -> None:
+def test_no_opinion_is_submitted_differently_from_unranked(door: tuple[Person, Core], count: int) -> None:
     form = ballot(count, no_opinion=True, places=(("c1", "?"), ("c2", "1"), ("c3", "?")))
 
     arrived = fill_in(door, form, **{"order#c2": "?", "order#c3": ""})

@@ -69,7 +69,7 @@ TEAMS = [
 @pytest.mark.parametrize(
     ("word", "kind"), [(word, kind) for kind, words in SLACK.items() for word in words.split()]
 )
-def test_a_word_of_slacks_says_how_far_it_reaches(word: str, kind: type[Exception]) -> None:
+def test_each_slack_error_code_maps_to_its_failure_type(word: str, kind: type[Exception]) -> None:
     assert type(convert_error_code(word)) is kind
 
 
@@ -97,7 +97,7 @@ def test_a_refused_installation_says_who_can_help(words: str, why: InstallFailur
 
 
 @pytest.mark.parametrize(("status", "code", "kind"), TEAMS)
-def test_an_answer_of_the_connector_says_how_far_it_reaches(
+def test_each_teams_status_and_error_code_maps_to_its_failure_type(
     status: int, code: str, kind: type[Exception]
 ) -> None:
     body = f'{{"error": {{"code": "{code}"}}}}'.encode()

@@ -96,7 +96,9 @@ def test_every_name_of_a_logistics_group_finds_it_and_no_other(logistics: Commun
         ("Préparation aux situations d'urgence", "preparedness"),
     ],
 )
-def test_the_traps_of_translation_find_the_right_group(typed: str, slug: str, logistics: Community) -> None:
+def test_french_names_and_abbreviations_find_the_right_group(
+    typed: str, slug: str, logistics: Community
+) -> None:
     groups = [
         Group(i, entry, GroupState.ACTIVE, datetime.now(UTC)) for i, entry in enumerate(logistics.groups)
     ]
@@ -192,7 +194,7 @@ def test_twenty_lines_make_a_community_in_which_seats_vote(council: Community) -
     assert [each.body for each in council.profiles] == 4 * [Body.GROUP] + 4 * [Body.SEATS]
 
 
-def test_what_a_file_leaves_out_has_a_meaning() -> None:
+def test_omitted_keys_get_their_defaults() -> None:
     community = read_community(
         "community: rat\nname: Rat\ngroups: {rat: {kind: plenary, name: the rat}}\n", "rat.yaml"
     )
@@ -235,7 +237,7 @@ def test_defaults_speak_the_file_s_language() -> None:
     } == {"fr"}
 
 
-def test_texts_are_composed_and_lose_marks_that_hide() -> None:
+def test_texts_are_unicode_normalised_and_lose_invisible_characters() -> None:
     source = 'community: x\nname: " Cafe\\u0301 \\u202eclub "\ngroups: {all: {kind: plenary, name: all}}\n'
 
     assert read_community(source, "x.yaml").names == (("en", "Café club"),)

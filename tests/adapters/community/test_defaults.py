@@ -49,7 +49,9 @@ def list_voters(community: Community) -> set[Body]:
         (CHAIR + TREASURER + "who_votes: seats\n", Body.SEATS),
     ],
 )
-def test_offices_leave_the_vote_with_the_members_and_a_council_has_it(seats: str, voters: Body) -> None:
+def test_members_vote_if_there_are_only_officers_and_seats_vote_in_a_council(
+    seats: str, voters: Body
+) -> None:
     community = read(f"{CLUB}seats:\n{seats}")
 
     assert list_voters(community) == {voters}
@@ -77,7 +79,7 @@ def test_a_club_that_runs_on_a_doubtful_file_can_export_it_and_print_a_list(tmp_
     assert sample.exit_code == 0
 
 
-def test_seats_that_are_called_like_the_languages_all_stay() -> None:
+def test_seats_named_en_fr_and_es_are_not_mistaken_for_translations() -> None:
     seats = "".join(f"  {slug}: {{body: board, name: Seat {slug}}}\n" for slug in ("en", "fr", "es"))
 
     assert [seat.slug for seat in read(f"{COALITION}seats:\n{seats}").seats] == ["en", "fr", "es"]
@@ -112,7 +114,7 @@ def test_a_file_adds_one_profile_and_changes_another() -> None:
     assert (changed.roll, changed.window.days) == (Roll.EVERYBODY, 3)
 
 
-def test_a_profile_under_profiles_has_only_what_it_says() -> None:
+def test_a_profile_under_profiles_does_not_inherit_the_default_profile() -> None:
     (own,) = read(CLUB + "profiles:\n  motion: {name: Motion, body: plenary}\n").profiles
 
     assert (own.roll, own.certified, own.closes_when_all_voted) == (Roll.SIGNED_UP, True, False)

@@ -407,7 +407,7 @@ def test_a_file_beyond_a_megabyte_is_refused_unread() -> None:
         "flat",
     ],
 )
-def test_no_file_exhausts_the_machine(source: str) -> None:
+def test_deeply_nested_recursive_or_huge_yaml_is_refused(source: str) -> None:
     (problem,) = problems_of(source)
 
     assert problem.what in {

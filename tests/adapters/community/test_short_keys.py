@@ -39,7 +39,7 @@ def test_the_quorum_covers_decisions_and_elections_of_all_members(quorum: str) -
     assert changed == {*OPEN_FOR_PROFILES, *room, "by-mail", "endorsement", "seat-election"}
 
 
-def test_the_days_cover_four_profiles() -> None:
+def test_votes_open_for_changes_only_the_four_timed_profiles() -> None:
     assert list_changed_profiles("votes: {open_for: 1 day}") == set(OPEN_FOR_PROFILES)
 
 
@@ -51,7 +51,7 @@ def test_the_days_cover_four_profiles() -> None:
         (False, "notice: 3 weeks", [21 * 24, 7 * 24, 48]),
     ],
 )
-def test_requests_to_sign_up_move_and_no_reminder_is_lost(
+def test_reminder_keys_shift_the_sign_up_reminders_and_keep_all_other_rules(
     is_club: bool, values: str, hours: list[int]
 ) -> None:
     source = CLUB if is_club else load_community_text("logistics")[0]
@@ -98,7 +98,7 @@ def test_a_reminder_that_is_left_out_gets_a_warning() -> None:
     assert list_warnings(CLUB, "club.yaml") == list_warnings(*load_community_text("logistics")) == []
 
 
-def test_the_days_of_the_form_are_those_of_their_rule() -> None:
+def test_meeting_days_round_trip_through_their_recurrence_rule() -> None:
     since = date(2027, 2, 20)
     for weekday, place, months in product(range(7), range(1, 6), [(), (2,), (4, 10)]):
         days = MeetingDays(weekday, week_of_month=place, months=months)

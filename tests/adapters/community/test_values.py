@@ -81,7 +81,9 @@ def test_no_decimal_is_ever_a_share(text: str) -> None:
 
 # Dateutil searches until the year 9999, so these start shortly before it.
 @given(FREQUENCIES, st.lists(PARTS, max_size=3), st.sampled_from([date(9990, 1, 1), date(9999, 12, 31)]))
-def test_a_rule_that_is_read_can_be_followed(frequency: str, parts: list[str], since: date) -> None:
+def test_finding_the_first_day_of_any_accepted_recurrence_rule_does_not_crash(
+    frequency: str, parts: list[str], since: date
+) -> None:
     try:
         rule = values.parse_rule(";".join([frequency, *parts]))
     except PydanticCustomError:

@@ -62,7 +62,7 @@ def test_the_community_is_healthy_and_everybody_has_something_to_do(demo: Websit
     assert "Endorsed" in demo.visitor().get("/demo/board").text
 
 
-def test_everybody_of_the_cast_has_pages_that_load_little(demo: Website) -> None:
+def test_every_persona_gets_pages_in_their_language_within_the_size_limit(demo: Website) -> None:
     for number, persona in enumerate(CAST, 1):
         browser, page = become(demo, number)
         assert page.status == 200
@@ -277,7 +277,7 @@ def test_a_private_request_in_slack_becomes_the_answer(demo: Website) -> None:
     assert page.text.count("You voted Yes") == 1
 
 
-def test_a_second_start_goes_on_where_the_first_stood_and_can_start_again(demo_file: Path) -> None:
+def test_the_demo_resumes_after_a_restart_and_can_be_reset(demo_file: Path) -> None:
     with website(demo_file, demo=True) as site:
         browser, _ = become(site, 1)
         step(browser, "close")
@@ -313,7 +313,7 @@ def test_only_a_demonstration_answers_to_its_paths(site: Website) -> None:
 @pytest.mark.parametrize(
     "path", ["/demo/as/0", "/demo/as/13", "/demo/as/x", "/demo/step/back", "/demo/step/", "/demo/tour/7"]
 )
-def test_the_demonstration_refuses_what_it_has_not(demo: Website, path: str) -> None:
+def test_unknown_demo_paths_wrong_tokens_and_wrong_methods_are_refused(demo: Website, path: str) -> None:
     browser, _ = become(demo, 1)
     token = browser.get("/").form("token").fields["token"]
 
@@ -322,7 +322,7 @@ def test_the_demonstration_refuses_what_it_has_not(demo: Website, path: str) -> 
     assert browser.get("/demo/as/2").status == 405
 
 
-def test_nobody_can_be_who_was_forgotten(demo: Website) -> None:
+def test_switching_to_an_erased_persona_gets_410(demo: Website) -> None:
     browser, _ = become(demo, 10)
     page = browser.says("forget yes")
     assert "You can cancel the erasure at any time before it takes place" in page.text

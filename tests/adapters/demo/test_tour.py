@@ -133,7 +133,7 @@ def test_a_line_that_is_sent_during_a_step_appears_once(demo: Website, chromium:
 @pytest.mark.parametrize(
     ("number", "program", "prefix"), [("3", "slack", "/wg"), ("10", "teams", "@Plenary")]
 )
-def test_a_line_may_begin_as_in_the_real_program(
+def test_a_typed_line_may_begin_with_the_slash_command_or_a_mention(
     demo: Website, number: str, program: str, prefix: str
 ) -> None:
     browser = demo.visitor()

@@ -193,7 +193,7 @@ def test_docx_links_lead_where_they_say_and_buttons_are_left_out() -> None:
     assert "javascript" not in word.write(document(said(Link("no", "javascript:alert(1)")))).decode("latin-1")
 
 
-def test_what_runs_from_right_to_left_is_set_so() -> None:
+def test_right_to_left_text_is_marked_as_such_in_docx_and_pdf() -> None:
     with ZipFile(BytesIO(word.write(document(said("مرحبا"), said("hello"))))) as packed:
         written = packed.read("word/document.xml").decode()
 
@@ -244,7 +244,7 @@ def test_the_pdf_is_tagged_dated_and_says_its_language() -> None:
     assert b"D:20270420" in content
 
 
-def test_a_letter_that_no_font_has_costs_the_standard_and_not_the_document() -> None:
+def test_a_pdf_with_a_missing_glyph_is_written_without_pdf_ua_conformance() -> None:
     content = pdf.write(document(said("\U000f0000")))
 
     assert content.startswith(b"%PDF-")

@@ -79,7 +79,7 @@ def test_a_ballot_moved_to_another_vote_is_noticed_even_under_a_copied_key(keys_
 
 
 @pytest.mark.parametrize("broken", [None, b"", b"x" * 31, b"x" * 32, b"x" * 33])
-def test_a_key_that_is_gone_truncated_or_another_is_lost(keys_folder: Path, broken: bytes | None) -> None:
+def test_a_missing_truncated_or_wrong_key_raises_key_lost(keys_folder: Path, broken: bytes | None) -> None:
     keys = KeyFolder(keys_folder)
     sealed = keys.seal(12, PLACE, "yes", 3)
     if broken is None:
@@ -121,7 +121,9 @@ def test_making_a_key_again_changes_nothing(keys_folder: Path) -> None:
     assert len(before) == 32
 
 
-def test_the_key_of_a_quicker_replica_stays(keys_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_creating_a_key_keeps_the_one_that_another_replica_created_first(
+    keys_folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     link = os.link
     quicker = []
 
@@ -178,7 +180,7 @@ def test_replicas_that_make_a_key_at_once_have_the_same(tmp_path: Path) -> None:
     assert len(list((tmp_path / "keys").iterdir())) == 100
 
 
-def test_what_a_crash_left_is_no_key_and_goes_with_it(keys_folder: Path) -> None:
+def test_temporary_files_from_a_crash_are_ignored_and_destroyed_with_the_key(keys_folder: Path) -> None:
     (keys_folder / "vote-12.key.1f").hardlink_to(keys_folder / "vote-12.key")
     (keys_folder / "vote-12.key.2f").write_bytes(b"half")
     (keys_folder / "vote-13.key.3f").write_bytes(b"half")
@@ -207,7 +209,7 @@ def test_destroying_a_key_leaves_those_whose_number_begins_alike(keys_folder: Pa
     assert keys.list_votes() == {1, 123}
 
 
-def test_a_key_is_on_the_disk_before_its_name_and_its_name_before_anything_is_sealed(
+def test_creating_and_destroying_a_key_fsyncs_the_file_and_then_the_folder(
     keys_folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     keys = KeyFolder(keys_folder)

@@ -89,7 +89,7 @@ def test_several_files_are_copied_into_a_folder_that_ends_with_a_slash() -> None
     assert [line for line in lines if len(line.split()) > 2 and not line.endswith("/")] == []
 
 
-def test_what_could_not_be_run_here_says_so_first() -> None:
+def test_the_kubernetes_file_is_marked_untested_and_both_yaml_files_parse() -> None:
     assert (DEPLOY / "kubernetes.yaml").read_text("utf-8").startswith("# UNTESTED")
     compose = yaml.safe_load((DEPLOY / "compose.yaml").read_text("utf-8"))
     kinds = [part["kind"] for part in yaml.safe_load_all((DEPLOY / "kubernetes.yaml").read_text("utf-8"))]

@@ -62,7 +62,7 @@ class Installation:
         return [problem.code for problem in asyncio.run(diagnose(self.settings)).problems]
 
 
-def test_a_start_after_an_ordinary_end_leaves_no_number_out(
+def test_a_restart_after_a_clean_shutdown_skips_no_vote_number(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     bot = Installation(tmp_path)
@@ -71,7 +71,7 @@ def test_a_start_after_an_ordinary_end_leaves_no_number_out(
     assert caplog.messages == []
 
 
-def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
+def test_an_older_database_copy_skips_past_the_used_numbers_only_once(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
     bot = Installation(tmp_path)
@@ -91,7 +91,7 @@ def test_an_older_copy_goes_on_beyond_what_was_given_and_only_once(
     assert bot.problems() == ["copy"]
 
 
-def test_the_newest_database_put_back_again_is_as_it_was(tmp_path: Path) -> None:
+def test_putting_the_newest_database_back_keeps_its_numbering_and_epoch(tmp_path: Path) -> None:
     bot = Installation(tmp_path)
     bot.drafts()
     shutil.copy(bot.file, tmp_path / "older")
@@ -106,7 +106,7 @@ def test_the_newest_database_put_back_again_is_as_it_was(tmp_path: Path) -> None
     assert bot.epoch() == 1
 
 
-def test_a_restored_backup_is_no_older_copy(
+def test_a_restored_backup_is_not_reported_as_an_older_copy(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = Installation(tmp_path)
@@ -123,7 +123,7 @@ def test_a_restored_backup_is_no_older_copy(
     assert (bot.epoch(), bot.problems(), caplog.messages) == (2, [], [])
 
 
-def test_a_new_database_beside_old_marks_begins_beyond_them(tmp_path: Path) -> None:
+def test_a_new_database_continues_numbering_after_the_existing_marks(tmp_path: Path) -> None:
     bot = Installation(tmp_path)
     before = [bot.drafts() for _ in range(3)][-1]
     shutil.rmtree(bot.folder)
@@ -145,7 +145,7 @@ def test_two_communities_that_share_a_keys_folder_do_not_disturb_each_other(tmp_
     assert (bot.epoch(), other.epoch(), bot.problems(), other.problems()) == (1, 1, [], [])
 
 
-def test_without_marks_it_starts_and_says_what_cannot_be_told(
+def test_a_damaged_or_missing_mark_file_warns_that_numbers_may_be_reused(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = Installation(tmp_path)
@@ -164,7 +164,7 @@ def test_without_marks_it_starts_and_says_what_cannot_be_told(
     assert bot.problems() == []
 
 
-def test_marks_that_cannot_be_written_keep_nobody_from_anything(
+def test_a_failure_to_write_the_mark_is_logged_and_blocks_nothing(
     tmp_path: Path, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = Installation(tmp_path)
@@ -190,7 +190,7 @@ def test_a_demonstration_leaves_no_mark(tmp_path: Path) -> None:
     assert list(bot.keys.iterdir()) == []
 
 
-def test_what_is_given_while_it_runs_is_noted_before_the_end(
+def test_the_mark_is_updated_while_running_and_not_only_at_shutdown(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = Installation(tmp_path)
@@ -213,7 +213,7 @@ def test_what_is_given_while_it_runs_is_noted_before_the_end(
     assert bot.drafts() > number
 
 
-def test_who_was_forgotten_stays_so_in_an_older_copy_and_in_a_backup(
+def test_an_erasure_is_reapplied_to_an_older_copy_and_a_restored_backup(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = Installation(tmp_path)

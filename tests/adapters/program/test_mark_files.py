@@ -18,7 +18,7 @@ def reached(life: str = "a1", entries: int = 9, **numbers: int) -> HighWaterMark
     return HighWaterMark(life, entries, AT, numbers)
 
 
-def test_what_was_noted_is_read_again_by_the_life_of_each_database(tmp_path: Path) -> None:
+def test_each_database_has_its_own_private_mark_file_that_is_read_back(tmp_path: Path) -> None:
     one, other = reached("a1", votes=12), reached("b2", votes=3)
     for mark in (one, other):
         save_mark(tmp_path, mark)
@@ -27,7 +27,7 @@ def test_what_was_noted_is_read_again_by_the_life_of_each_database(tmp_path: Pat
     assert {stat.S_IMODE(file.stat().st_mode) for file in tmp_path.iterdir()} == {0o600}
 
 
-def test_a_replica_that_looked_earlier_lowers_no_mark(tmp_path: Path) -> None:
+def test_a_stale_replica_does_not_lower_a_mark(tmp_path: Path) -> None:
     save_mark(tmp_path, reached(entries=9, votes=12))
     save_mark(tmp_path, reached(entries=8, votes=11, members=2))
 
@@ -54,7 +54,7 @@ def test_a_folder_that_is_not_there_has_no_marks_and_is_not_made(tmp_path: Path)
     assert not (tmp_path / "keys").exists()
 
 
-def test_what_a_crash_left_and_the_keys_are_no_marks(tmp_path: Path) -> None:
+def test_temporary_files_and_key_files_are_not_read_as_marks(tmp_path: Path) -> None:
     for name in ("vote-12.key", "numbers-a1.json.1f", "numbers-a1.json~"):
         (tmp_path / name).write_text("half")
 

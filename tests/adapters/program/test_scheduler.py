@@ -67,7 +67,7 @@ async def _woken_until(enough: int) -> tuple[int, float]:
     return rounds, took
 
 
-def test_who_wakes_gets_a_round_and_a_thousand_who_wake_get_no_more_than_one_each_rest() -> None:
+def test_waking_a_job_starts_a_run_but_at_most_one_per_rest_interval() -> None:
     rounds, took = asyncio.run(_woken_until(4))
     assert 4 <= rounds <= 1 + took / WAKE_DEBOUNCE_SECONDS
 

@@ -226,7 +226,7 @@ def test_a_setting_in_the_wrong_section_is_told_where_it_belongs(
     assert problems({"PLENARY_SETTINGS": str(file)}) == [said]
 
 
-def test_what_a_file_of_variables_adds_to_them_is_taken_off() -> None:
+def test_a_byte_order_mark_and_quotes_from_an_env_file_are_stripped() -> None:
     given = {
         "\ufeffPLENARY_BOARD": "off",
         "PLENARY_URL": "“https://plenary.example.org”",

@@ -309,7 +309,7 @@ def test_a_script_needs_only_two_tokens_for_slack_and_can_get_a_new_code(
         assert find_in(said, r"secretary: /club start (\S+)") != find_in(renew()[1], r"/club start (\S+)")
 
 
-def test_a_script_describes_a_club_whose_server_speaks_plainly_and_whose_calendar_can_change(
+def test_scripted_setup_creates_a_club_that_starts_and_can_be_rescheduled(
     forker: Forker, tmp_path: Path
 ) -> None:
     def run_community(verb: str) -> str:

@@ -26,7 +26,9 @@ def over(first: int, size: int) -> str:
 
 
 @given(st.integers(1, 300), st.data())
-def test_what_is_shown_and_the_rest_make_every_root_that_was_named(size: int, data: st.DataObject) -> None:
+def test_shown_leaves_and_covering_subtrees_rebuild_every_requested_root(
+    size: int, data: st.DataObject
+) -> None:
     shown = data.draw(st.sets(st.integers(0, size - 1), max_size=12))
     roots = data.draw(st.sets(st.integers(1, size), max_size=3))
     parts = list(list_covering_subtrees(size, shown, roots))
@@ -39,7 +41,7 @@ def test_what_is_shown_and_the_rest_make_every_root_that_was_named(size: int, da
     assert {at: record.root(0, at) for at in {*roots, size}} == {at: over(0, at) for at in {*roots, size}}
 
 
-def test_what_is_not_shown_takes_few_hashes() -> None:
+def test_a_partial_export_of_a_million_entries_needs_fewer_than_50_hashes() -> None:
     assert len(list(list_covering_subtrees(1_000_000, {123_456}, {500_000}))) < 50
 
 

@@ -69,7 +69,7 @@ def test_no_secret_choice_and_no_person_is_in_it(years: Years) -> None:
     assert b"@" not in exported["log.jsonl"]
 
 
-def test_what_a_spreadsheet_would_take_for_a_formula_is_none_any_more(years: Years) -> None:
+def test_no_exported_csv_cell_starts_like_a_spreadsheet_formula(years: Years) -> None:
     for name in ("votes.csv", "ballots.csv"):
         cells = [cell for row in csv.reader(io.StringIO(years.exported()[name].decode())) for cell in row]
 
@@ -195,7 +195,9 @@ def test_the_record_holds_after_a_name_has_left_a_question_and_a_roll(
 
 
 @pytest.mark.parametrize("packed", [True, False])
-def test_it_runs_by_itself(years: Years, tmp_path: Path, packed: bool) -> None:
+def test_the_verifier_runs_as_a_standalone_script_on_a_zip_or_a_folder(
+    years: Years, tmp_path: Path, packed: bool
+) -> None:
     exported, path = years.exported(), tmp_path / ("record.zip" if packed else "record")
     if packed:
         path.write_bytes(write_zip(exported))

@@ -322,7 +322,7 @@ def test_people_mentioned_beside_the_bot_come_with_their_names(here: Scene) -> N
     assert here.core.last.args.source == "water Thanks to <@UEVA|Eva_Lind> 🚚"
 
 
-def test_nobody_is_shown_by_an_id_whom_slack_does_not_name(here: Scene) -> None:
+def test_a_mention_of_an_unknown_user_gets_a_placeholder_instead_of_a_name(here: Scene) -> None:
     here.slack.add_user("T1", "UEVA", "Eva Lind")
     here.people.mention("UANN", "C1", "update water Thanks to <@UEVA> and <@UGONE>")
 
@@ -387,7 +387,7 @@ def test_a_press_that_takes_long_is_answered_once_it_is_stored(
     assert len({request.id for request in here.core.requests[1:]}) == 1
 
 
-def test_whoever_waited_in_vain_reads_that_nothing_was_saved(
+def test_the_user_is_told_that_nothing_was_saved_if_the_core_stays_busy(
     here: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("adapters.chat.background.BUSY_RETRY_SECONDS", 0)
@@ -460,7 +460,7 @@ def test_a_private_answer_is_tried_again_after_a_failure_that_passes(here: Scene
     _await_private(here, "UBOB")
 
 
-def test_what_is_under_way_is_finished_before_the_end() -> None:
+def test_shutdown_waits_for_answers_that_are_still_being_sent() -> None:
     with scene() as here:
         notice = _notice(here)
         here.slack.fail("response_url", hang=0.3, accept=True)
@@ -499,7 +499,7 @@ def test_options_that_slack_could_not_have_sent_are_refused(here: Scene, state: 
     assert len(here.core.requests) == asked
 
 
-def test_in_a_channel_that_we_are_not_in_a_notice_gives_way_to_how_to_invite_us(here: Scene) -> None:
+def test_a_public_reply_in_a_channel_without_the_bot_explains_how_to_invite_it(here: Scene) -> None:
     here.core.replies["show"] = Reply(VOTE, public=True)
     for channel, private in (("C7", False), ("C8", True)):
         here.slack.add_channel("T1", channel, "elsewhere", ["UANN"], bot=False, private=private)

@@ -89,7 +89,7 @@ def test_the_command_escapes_people_and_everything_goes_to_one_address() -> None
     assert app["oauth_config"]["redirect_urls"] == ["https://wg.example.org/slack/oauth_redirect"]
 
 
-def test_it_uses_http_and_tokens_that_stay() -> None:
+def test_socket_mode_token_rotation_and_org_deployment_are_off_by_default() -> None:
     app = read_manifest()
     settings = app["settings"]
     assert not settings["socket_mode_enabled"]

@@ -64,7 +64,7 @@ def test_a_forwarded_message_without_blocks_has_its_mrkdwn() -> None:
     assert read(attachments=[forward("*M&amp;E*\nis done")]) == f"{SOURCE}\n> **M&E**\n> is done"
 
 
-def test_the_previews_of_links_are_nobodys_words() -> None:
+def test_link_previews_are_not_part_of_the_message_text() -> None:
     previews = [preview(), forward("Private"), forward("Private") | {"is_share": False}]
 
     assert read(f"<{PERMALINK}|Here>", attachments=previews) == f"[Here]({PERMALINK})"
@@ -107,7 +107,7 @@ def test_a_quotation_stays_one() -> None:
     )
 
 
-def test_pasted_words_are_the_line_only_if_there_are_no_others() -> None:
+def test_forwarded_text_is_the_command_line_only_if_the_message_has_no_text() -> None:
     assert read_written({"text": "vote 1", "attachments": [forward("yes")]}, "vote 1").line == "vote 1"
     assert read_written({"text": "", "attachments": [forward("yes")]}, "").line == "> Pia Novak:\n> yes"
 

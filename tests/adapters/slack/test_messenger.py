@@ -91,7 +91,7 @@ def test_a_repeat_says_that_it_is_one(slack: FakeSlack, messenger: BlockingMesse
         ({"error": "message_not_found"}, Missing),
     ],
 )
-def test_each_failure_says_how_far_it_goes(
+def test_each_slack_failure_raises_its_failure_type_on_post_edit_and_find(
     slack: FakeSlack, messenger: BlockingMessenger, fault: dict[str, Any], expected: type[Exception]
 ) -> None:
     reference = messenger.post(CHANNEL)
@@ -110,7 +110,7 @@ def test_each_failure_says_how_far_it_goes(
 
 
 @pytest.mark.parametrize("word", ["missing_scope", "not_allowed_token_type", "a_word_nobody_knows"])
-def test_whoever_may_not_read_writes_all_the_same(
+def test_find_returns_none_if_the_channel_history_cannot_be_read(
     slack: FakeSlack, messenger: BlockingMessenger, word: str
 ) -> None:
     slack.fail("conversations.history", error=word)

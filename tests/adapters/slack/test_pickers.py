@@ -46,13 +46,13 @@ def test_what_is_picked_reaches_the_command_as_it_would_be_typed(here: Scene) ->
     }
 
 
-def test_words_are_enough(here: Scene) -> None:
+def test_a_typed_name_is_accepted_instead_of_a_picked_person(here: Scene) -> None:
     _submit_form(here, {"person": "Ana Reyes"})
 
     assert here.core.last.args.fields == {"person": "Ana Reyes", "due": "in 5d", "closes": "", "hours": ""}
 
 
-def test_what_is_needed_is_asked_for_under_its_picker(here: Scene) -> None:
+def test_a_missing_required_value_shows_its_error_under_the_picker(here: Scene) -> None:
     _submit_form(here, {})
 
     (modal,) = here.slack.modals("T1", "UANN")

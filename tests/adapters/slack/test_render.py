@@ -271,7 +271,7 @@ def test_a_link_leads_where_a_browser_goes_and_nowhere_else() -> None:
     assert _parts(Link("The page", "javascript:alert(1)")) == [{"type": "text", "text": "The page"}]
 
 
-def test_styles_are_structure() -> None:
+def test_text_styles_become_header_context_and_quote_blocks() -> None:
     heading, muted, notice = _blocks(
         Text(("Groups",), "en", Style.HEADING),
         Text(("a side note",), "en", Style.MUTED),
@@ -297,7 +297,7 @@ def test_buttons_carry_their_command_and_have_ids_of_their_own() -> None:
     assert all(one.startswith("plenary") for one in ids)
 
 
-def test_a_table_is_a_table_once_and_words_after_that() -> None:
+def test_only_the_first_table_is_a_table_block_and_later_ones_are_text() -> None:
     table = Table(("Organisation", "Ballot"), ((("Water for All",), (Strong("yes"),)), (("Roof",), ())), "en")
     blocks = _blocks(table, table)
     assert [block["type"] for block in blocks] == ["header", "table", "rich_text"]
@@ -342,7 +342,7 @@ def test_what_does_not_fit_is_left_out_with_a_sentence_and_the_buttons_stay() ->
     assert read.endswith(CUT)
 
 
-def test_what_fits_is_whole() -> None:
+def test_a_card_is_only_cut_once_it_exceeds_the_block_limit() -> None:
     blocks = _blocks(*(Text((f"paragraph {n}",), "en") for n in range(48)))
     assert len(blocks) == 49
     assert CUT not in text_of(blocks)
@@ -412,7 +412,7 @@ def test_few_options_are_seen_at_once_and_more_in_a_list(count: int, kind: str) 
     )
 
 
-def test_a_menu_has_above_it_what_it_hides() -> None:
+def test_a_summary_of_the_choices_appears_above_a_menu() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     card = Card("Groups", (Actions(groups, "See a group", "Training · Fuel"),), "en")
     message = render_message(card, HERE)
@@ -481,7 +481,7 @@ def test_several_options_are_boxes_or_a_list(count: int, kind: str) -> None:
     assert [option["value"] for option in element["initial_options"]] == ["c0"]
 
 
-def test_the_label_of_an_option_goes_on_below_it() -> None:
+def test_a_long_option_label_continues_in_its_description() -> None:
     long = "A very long name of a candidate, which would not fit, " * 2 + "so that its end counts"
     choice = Choice("one", "One", (("a", long), ("b", "Short")))
     first, second = render_modal(Form("T", "x", (choice,), "Go", "en"), HERE, "")["blocks"][-1]["element"][
@@ -497,7 +497,7 @@ def test_a_long_title_is_said_in_full_inside_the_modal() -> None:
     assert view["blocks"][0]["text"]["text"] == "A title that is longer than a modal's own"
 
 
-def test_where_no_modal_can_open_a_button_asks_again() -> None:
+def test_the_fallback_card_of_a_form_has_a_button_that_repeats_the_command() -> None:
     card = build_opener_card(FORM, HERE, "motion", ("water",))
     (button,) = card.body[-1].buttons
     assert (button.command, button.args) == ("motion", ("water",))
@@ -519,7 +519,7 @@ def test_where_no_modal_can_open_a_button_asks_again() -> None:
         ("a\0b", "ab"),
     ],
 )
-def test_slacks_own_writing_is_undone(sent: str, typed: str) -> None:
+def test_slack_escapes_and_link_markup_are_decoded_to_the_typed_text(sent: str, typed: str) -> None:
     assert decode_text(sent) == typed
 
 

@@ -58,7 +58,9 @@ def test_a_socket_that_slack_closes_is_opened_again(wired: Scene) -> None:
     until(lambda: impatient.command("UANN", "/wg", "help").ok)
 
 
-def test_errands_keep_to_their_places_and_drop_what_is_too_much(caplog: pytest.LogCaptureFixture) -> None:
+def test_background_tasks_respect_the_concurrency_limit_and_drop_the_overflow(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
     under_way, most = 0, 0
 
     async def errand() -> None:
@@ -79,7 +81,7 @@ def test_errands_keep_to_their_places_and_drop_what_is_too_much(caplog: pytest.L
     assert caplog.text.count("dropped an errand") == 2
 
 
-def test_errands_that_fail_or_take_too_long_are_noted_without_their_words(
+def test_failed_or_abandoned_background_tasks_are_logged_without_their_content(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     async def broken() -> None:
@@ -99,7 +101,7 @@ def test_errands_that_fail_or_take_too_long_are_noted_without_their_words(
     assert "gave up 2 errands" in caplog.text
 
 
-def test_without_being_warmed_no_socket_takes_anything() -> None:
+def test_no_socket_is_opened_before_warm_up() -> None:
     with scene(app_token="xapp-1") as here:
         pass
     assert not here.slack.calls_of("apps.connections.open")

@@ -31,7 +31,7 @@ def test_a_reply_under_a_message_of_ours_is_heard_with_both_references(here: Sce
     assert request.args.line.startswith(f"{WORDS} <@UBOB|")
 
 
-def test_other_words_and_none_come_without_the_message_that_was_answered(here: Scene) -> None:
+def test_an_edited_or_deleted_reply_is_dispatched_without_its_parent_message(here: Scene) -> None:
     notice = _post_notice(here)
     said, _ = here.people.talk("UANN", "C1", WORDS, thread=notice)
     here.people.rewrite(said, "Who pays?")
@@ -71,7 +71,7 @@ def test_slack_s_own_notices_are_not_answered(here: Scene, user: str) -> None:
     assert not here.core.requests
 
 
-def test_what_people_say_elsewhere_is_dropped_before_anybody_is_counted(here: Scene) -> None:
+def test_messages_in_other_threads_are_dropped_before_the_rate_limit(here: Scene) -> None:
     first, told = here.people.talk("UANN", "C1", WORDS)
     for _ in range(50):
         assert here.people.talk("UANN", "C1", WORDS, thread=first)[1].ok
@@ -94,7 +94,9 @@ def test_what_people_say_elsewhere_is_dropped_before_anybody_is_counted(here: Sc
         {"thread_ts": "1.1", "user": "UANN", "text": " "},
     ],
 )
-def test_what_is_no_reply_of_a_person_is_taken_and_left(here: Scene, event: dict[str, Any]) -> None:
+def test_events_that_are_not_human_replies_are_acknowledged_and_ignored(
+    here: Scene, event: dict[str, Any]
+) -> None:
     usual = {"type": "message", "channel": "C1", "channel_type": "channel", "ts": "2.2"}
 
     assert here.people.event(usual | event).ok

@@ -232,7 +232,9 @@ NEVER_CALCULATED = "<table:table-row><table:table-cell table:formula='of:=[.B1]'
         "xls", "html", "pdf", "rtf", "gsheet",
     ],
 )  # fmt: skip
-def test_what_people_take_for_a_table_is_called_by_its_name(source: bytes, what: str, remedy: str) -> None:
+def test_an_unsupported_file_is_refused_with_its_format_and_a_remedy(
+    source: bytes, what: str, remedy: str
+) -> None:
     with pytest.raises(ListRefused) as refused:
         read_table_text(source)
 
@@ -248,7 +250,9 @@ def test_what_people_take_for_a_table_is_called_by_its_name(source: bytes, what:
     st.binary(min_size=1, max_size=3),
     st.sampled_from([xlsx(CELLS, STRINGS), ods(ROWS)]),
 )
-def test_no_damage_does_more_than_be_refused(place: int, damage: bytes, whole: bytes) -> None:
+def test_a_corrupted_file_is_parsed_or_refused_without_a_crash(
+    place: int, damage: bytes, whole: bytes
+) -> None:
     try:
         found = read_table_text(whole[:place] + damage + whole[place + len(damage) :])
     except ListRefused:

@@ -159,7 +159,7 @@ def test_a_genuine_sender_may_still_write_nonsense(
         (10**30, "b > #a"),
     ],
 )
-def test_a_place_may_come_as_a_number(idle_bot: Bot, sent: object, order: str) -> None:
+def test_a_rank_may_be_submitted_as_a_json_number(idle_bot: Bot, sent: object, order: str) -> None:
     inputs = {"input.order#a": sent, "input.order#b": "1", "input.why": "-"}
     data = {"args": ABSENT, "fields": {"order#a": "", "order#b": "", "vote": "12"}, **inputs}
 
@@ -292,7 +292,7 @@ def test_neither_bodies_nor_tokens_are_logged(idle_bot: Bot, caplog: pytest.LogC
     assert "eyJ" not in caplog.text
 
 
-def test_an_empty_turn_is_taken(idle_bot: Bot) -> None:
+def test_irrelevant_activity_types_get_200_and_are_not_dispatched(idle_bot: Bot) -> None:
     for kind in (
         "typing",
         "event",

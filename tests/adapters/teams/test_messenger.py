@@ -242,7 +242,7 @@ def test_a_connector_that_takes_the_connection_and_says_nothing_is_uncertain(
                 world.messenger.post(there)
 
 
-def test_where_only_the_chat_could_not_be_made_nothing_was_said(world: World) -> None:
+def test_a_failure_to_create_the_personal_chat_defers_the_message(world: World) -> None:
     world.fake.fail(500, "create", after=True)
     with pytest.raises(Deferred):
         world.messenger.post(world.person())
@@ -262,7 +262,7 @@ def test_a_stored_reference_to_another_host_gets_nothing(world: World) -> None:
 @pytest.mark.parametrize(
     "reference", ["", "null", "[]", "{", '{"conversation": "19:x"}', '{"service_url": 7}', '{"x": ""}']
 )
-def test_without_a_readable_reference_the_public_service_is_asked(
+def test_an_unreadable_reference_falls_back_to_the_public_service_url(
     world: World, reference: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     near = replace(PUBLIC_CLOUD, service=world.fake.service_url)
@@ -305,7 +305,7 @@ def test_a_withdrawn_token_is_replaced_once(world: World) -> None:
     assert len(world.fake.channel(world.customs)) == 2
 
 
-def test_without_a_token_nothing_is_sent_and_the_budget_pauses(world: World) -> None:
+def test_a_failed_token_request_sends_nothing_and_raises_throttled(world: World) -> None:
     world.fake.fail(500, "token", times=ALWAYS)
     with pytest.raises(Throttled):
         world.messenger.post(world.channel())

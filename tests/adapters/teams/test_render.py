@@ -133,7 +133,7 @@ def test_a_long_list_keeps_its_beginning_and_the_buttons_below_it() -> None:
     assert "This message is too long for Teams" in text_of(card)
 
 
-def test_a_button_carries_its_command_three_ways() -> None:
+def test_a_button_has_its_command_as_execute_as_fallback_and_in_a_dialog() -> None:
     view = Card("Vote 12", (Actions((Button("Yes", "vote", ("12", "yes"), Style.PRIMARY),)),), "en")
 
     action = render_view(view, NAIROBI, localizers)["body"][1]["actions"][0]
@@ -192,7 +192,7 @@ def test_a_menu_without_choices_is_left_out() -> None:
     assert "See a group" not in repr(render_view(card, NAIROBI, localizers))
 
 
-def test_a_menu_has_above_it_what_it_hides() -> None:
+def test_a_summary_of_the_choices_appears_above_a_menu() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     menu = Actions(groups, "See a group", "Training · Fuel")
     assert "Training · Fuel" in text_of(render_view(Card("Groups", (menu,), "en"), NAIROBI, localizers))
@@ -329,7 +329,9 @@ def test_members_words_are_literal() -> None:
 
 
 @pytest.mark.parametrize(("count", "whole"), [(50, True), (2000, False)])
-def test_a_choice_of_a_ballot_is_whole_or_absent_too(count: int, whole: bool) -> None:
+def test_a_single_choice_ballot_shows_all_options_or_says_how_to_type_the_vote(
+    count: int, whole: bool
+) -> None:
     options = tuple((f"{n}", f"Option {n}, described at some length") for n in range(count))
     form = Form("Vote 12", "cast", (Choice("vote12", "Your vote", options),), "Vote", "en", instead="vote 12")
 

@@ -77,7 +77,7 @@ def test_a_title_a_fact_and_a_checkbox_show_their_words(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", USUAL)
-def test_usual_words_stay_a_heading_and_in_one_line_with_their_link(text: str) -> None:
+def test_text_with_harmless_punctuation_keeps_its_heading_style_and_inline_link(text: str) -> None:
     card = render(Card(text, (Text((f"{text} ", LINK), "en"),), "en"))
 
     assert card["body"][0]["style"] == "heading"

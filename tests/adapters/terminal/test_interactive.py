@@ -110,7 +110,7 @@ def test_ctrl_c_stops_the_clock_and_the_chat_goes_on(tmp_path: Path) -> None:
         assert "Apr" not in terminal.output.rpartition("It is now")[2]
 
 
-def test_no_color_holds(tmp_path: Path) -> None:
+def test_the_no_color_variable_turns_colour_off(tmp_path: Path) -> None:
     with open_terminal(tmp_path, NO_COLOR="1") as terminal:
         terminal.expect_prompt()
         terminal.type(f"/wg meet{TAB}")

@@ -45,7 +45,7 @@ def alone(name: str) -> str:
         (f"{MAGEN} has left the group", f"\u200e{alone(MAGEN)} has left the group"),
     ],
 )
-def test_names_are_isolated_where_the_line_is_not_theirs(text: str, shown: str) -> None:
+def test_right_to_left_names_are_isolated_in_a_left_to_right_line(text: str, shown: str) -> None:
     assert isolate_rtl_names(text) == shown
 
 
@@ -58,7 +58,7 @@ def test_a_name_beside_other_words_is_isolated_without_the_signs_around_it() -> 
     )
 
 
-def test_every_platform_shows_a_result_so() -> None:
+def test_every_platform_isolates_right_to_left_names_in_a_result() -> None:
     card = Card(f"Passed: {CRESCENT}", RESULT, "en")
     slack = render_message(card, RenderTarget("T1", WORDS), allows_table=False)
     letter = EmailRenderer(WORDS, "https://plenary.example.org", "UTC").render_email(card)

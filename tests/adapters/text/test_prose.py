@@ -67,7 +67,7 @@ def as_html(markdown: str) -> str:
         ),
     ],
 )
-def test_only_the_subset_has_a_meaning(typed: str, shown: str) -> None:
+def test_only_the_supported_markdown_subset_is_rendered(typed: str, shown: str) -> None:
     assert as_html(typed) == shown
 
 

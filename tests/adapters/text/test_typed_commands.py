@@ -52,7 +52,7 @@ def test_teams_shows_the_bare_command_in_a_private_chat_and_a_mention_in_a_chann
         assert all("Or type @Plenary vote 12 yes." in text_of(each) for each in fake.channel(customs))
 
 
-def test_what_teams_gets_later_shows_the_command_for_where_it_stands() -> None:
+def test_teams_posts_and_edits_show_the_command_syntax_of_their_conversation() -> None:
     with serve_teams() as fake, open_world(fake) as world:
         for address in (world.channel(), world.person()):
             reference = world.messenger.post(address, CARD)

@@ -93,7 +93,7 @@ def test_every_answer_is_as_described(api_site: Website, sees: TokenScope) -> No
     assert {path.split("/")[1] for path in readable} == {*LISTS, "calls", "outputs"}
 
 
-def test_a_list_in_small_parts_is_the_list(api_site: Website) -> None:
+def test_paging_with_limit_1_returns_the_same_items_as_one_large_page(api_site: Website) -> None:
     for name in LISTS:
         whole = every(api_site, name, limit=100)
         assert every(api_site, name, limit=1) == whole
@@ -138,7 +138,7 @@ def test_figures_are_those_of_the_result_sheet(api_site: Website) -> None:
     assert counted >= 2
 
 
-def test_everything_says_what_it_is_worth_in_every_language(api_site: Website) -> None:
+def test_decisions_have_their_endorsement_status_with_a_translated_notice(api_site: Website) -> None:
     decisions = {one["id"]: one for one in every(api_site, "decisions")}
 
     worth = {one["worth"] for one in decisions.values()}
@@ -232,7 +232,7 @@ def test_a_refusal_says_why(api_site: Website, path: str, headers: dict[str, str
     assert page.headers["www-authenticate"] == ("Bearer" if status == 401 else None)
 
 
-def test_it_is_only_read_and_from_no_other_sites_page(api_site: Website) -> None:
+def test_the_groups_endpoint_refuses_writes_and_sends_no_cors_header(api_site: Website) -> None:
     browser = Browser(api_site.url)
     given = {"authorization": "Bearer secret-members", "origin": "https://elsewhere.example"}
     for method in ("POST", "PUT", "DELETE", "OPTIONS"):
@@ -244,7 +244,7 @@ def test_it_is_only_read_and_from_no_other_sites_page(api_site: Website) -> None
     )
 
 
-def test_what_one_has_already_does_not_come_again(site: Website) -> None:
+def test_a_matching_etag_gets_304_until_the_data_changes(site: Website) -> None:
     site.run(prepare_site)
     first = get(site, "decisions?limit=5")
     tag = first.headers["etag"]

@@ -108,7 +108,7 @@ def test_a_member_chooses_a_language_for_good(site: Website) -> None:
     assert site.run(lambda tx: tx.people.find_by_name("Ana Reyes")[0].language) == "fr"
 
 
-def test_what_is_kept_is_there_for_anybody_to_read(played: Path) -> None:
+def test_the_privacy_page_is_public_even_if_the_board_is_off(played: Path) -> None:
     with website(played, board="off") as site:
         page = site.visitor().get("/privacy")
 

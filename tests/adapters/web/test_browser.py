@@ -34,7 +34,7 @@ def test_nothing_stands_in_the_way_of_assistive_technology(site: Website, chromi
 
 
 @pytest.mark.lab
-def test_no_answer_stands_in_its_way_either(site: Website, chromium: Browser) -> None:
+def test_answers_to_typed_commands_are_accessible_too(site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(site, member, "Ana Reyes")
         for words in ("help", "groups", "update", "show training", "nonsense"):
@@ -149,7 +149,7 @@ def test_turnout_is_live(site: Website, chromium: Browser) -> None:
         assert "The quorum has been reached" in page.inner_text("main")
 
 
-def test_what_is_new_is_offered(site: Website, chromium: Browser) -> None:
+def test_an_open_page_offers_a_reload_when_a_new_vote_opens(site: Website, chromium: Browser) -> None:
     with context(chromium, "en") as member:
         page = signed_in(site, member, "Ana Reyes")
         until(lambda: site.app._hub._pages)

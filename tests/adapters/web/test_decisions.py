@@ -95,7 +95,7 @@ def test_older_ones_are_a_press_away(prepared_site: Website) -> None:
     ["q=%22%2A+AND+NEAR%28", "q=%00", "q=zebra", "q=%F0%9F%90%98", "q=" + "x" * 5000, "q=a&page=999999999999",
      "kind=nothing&group=nobody&when=m0&page=-1", "when=99999", "when=m99999999999999999999", "page=%C2%B2"],
 )  # fmt: skip
-def test_nonsense_is_only_text(prepared_site: Website, query: str) -> None:
+def test_malformed_search_parameters_cause_no_error(prepared_site: Website, query: str) -> None:
     page = prepared_site.member("Ana Reyes").get(f"/decisions?{query}")
 
     assert page.status == 200
@@ -134,7 +134,7 @@ def test_where_the_board_is_not_public_a_visitor_signs_in_first(story: Path, boa
         )
 
 
-def test_the_name_of_a_group_finds_what_is_its(site: Website) -> None:
+def test_searching_for_the_name_of_a_group_finds_its_decisions(site: Website) -> None:
     ana = site.member("Ana Reyes")
 
     assert "Adopt “The first 72 hours”" in ana.get("/decisions?q=training").text

@@ -146,7 +146,7 @@ def test_only_forms_are_read(site: Website, kind: str) -> None:
     assert ana.request("POST", "/chat", body, {"content-type": kind or "x"}).status == 415
 
 
-def test_a_body_is_read_only_so_far(site: Website) -> None:
+def test_an_oversized_body_gets_413_and_the_beginning_of_its_text_back(site: Website) -> None:
     ana = site.member("Ana Reyes")
     fields = ana.get("/chat").form("text").fields
 
@@ -159,7 +159,7 @@ def test_a_body_is_read_only_so_far(site: Website) -> None:
     assert ana.post("/chat", fields | {"text": text, "token": "of another page"}).status == 403
 
 
-def test_a_page_that_is_none_says_so_in_the_readers_language(site: Website) -> None:
+def test_an_unknown_page_gets_404_in_the_readers_language(site: Website) -> None:
     french = site.visitor("fr-CA,fr;q=0.9,en;q=0.8")
     page = french.get("/nothing")
 
@@ -197,7 +197,7 @@ def test_what_fails_is_told_with_a_reference_and_nothing_else(
 
 
 @pytest.mark.parametrize("error", [Overloaded, ValueError])
-def test_who_is_recorded_is_told_so_though_the_rest_of_the_page_fails(
+def test_a_saved_ballot_is_confirmed_even_if_the_rest_of_the_page_fails(
     site: Website, monkeypatch: pytest.MonkeyPatch, error: type[Exception]
 ) -> None:
     ana = site.member("Ana Reyes")
@@ -276,7 +276,7 @@ def test_assets_are_kept_by_browsers_for_good(site: Website) -> None:
 
 
 @pytest.mark.parametrize("path", ["/", "/chat", "/votes/1", "its style"])
-def test_who_reads_compressed_pages_gets_the_same_in_half(site: Website, path: str) -> None:
+def test_compression_keeps_the_content_and_at_least_halves_the_size(site: Website, path: str) -> None:
     ana = site.member("Ana Reyes")
     if path == "its style":
         path = next(given["href"] for given in ana.get("/").elements.of("link") if "style" in given["href"])
@@ -296,5 +296,5 @@ def test_a_page_that_may_repeat_somebody_elses_words_is_not_compressed(site: Web
     assert ana.get('/chat?press=["help"]').headers["content-encoding"] is None
 
 
-def test_pages_are_kept_by_nobody(site: Website) -> None:
+def test_pages_are_sent_with_cache_control_no_store(site: Website) -> None:
     assert site.member("Ana Reyes").get("/chat").headers["cache-control"] == "no-store"

@@ -25,7 +25,7 @@ VALUES = st.lists(
 
 
 @given(VALUES, st.data(), st.booleans())
-def test_a_ballot_sent_as_it_was_shown_says_what_it_was_filled_with(
+def test_an_untouched_ballot_form_submits_its_prefilled_values(
     values: list[str], data: st.DataObject, no_opinion: bool
 ) -> None:
     chosen = tuple(value for value in values if data.draw(st.booleans()))
@@ -71,12 +71,12 @@ def test_no_opinion_beside_a_place_is_left_to_be_refused(
     assert parse_form({"form": "vote", "field-o#a": number, **ticked})[1].fields == {"o": order}
 
 
-def test_a_box_of_no_form_of_ours_is_no_field() -> None:
+def test_malformed_checkbox_names_are_ignored() -> None:
     assert (
         parse_form({"form": "vote", "tick-any": "a", "tick-x-any": "b", "untick-1-any": "c"})[1].fields == {}
     )
 
 
-def test_a_form_that_says_two_things_is_refused() -> None:
+def test_a_post_with_both_a_form_and_a_typed_line_is_refused() -> None:
     with pytest.raises(RequestRejected):
         parse_form({"form": "vote", "text": "vote 12 yes"})

@@ -30,7 +30,7 @@ def beside(page: Page, name: str) -> tuple[str, str]:
     return page.error_at(name), page.form(f"field-{name}").fields[f"field-{name}"]
 
 
-def test_an_answer_has_an_address_and_is_loaded_again_without_being_done_again(site: Website) -> None:
+def test_reloading_the_answer_page_does_not_repeat_the_command(site: Website) -> None:
     ana = site.member("Ana Reyes")
     form = ana.get("/chat").form("text")
     address = sent(ana, "/chat", form.fields | {"text": "update training: Loaded twice."})
@@ -82,7 +82,7 @@ def test_an_error_stands_beside_its_field_and_what_was_typed_stays(site: Website
     assert "Ana Reyes" in page.text
 
 
-def test_a_comment_and_a_line_that_are_refused_stay_too(site: Website) -> None:
+def test_a_refused_comment_or_typed_line_stays_in_its_field(site: Website) -> None:
     ana, text = site.member("Ana Reyes"), "Who pays? " * 200
     for command in ("comment", "unclear"):
         form = next(f for f in ana.get("/votes/3").elements.forms if f.fields.get("form") == command)
@@ -213,7 +213,7 @@ def test_a_refused_form_that_its_page_no_longer_has_gives_its_lines_back(site: W
     assert "Bunia" in page.text
 
 
-def test_a_line_and_a_press_come_back_too(site: Website) -> None:
+def test_an_unsent_line_or_button_press_is_restored_after_signing_in(site: Website) -> None:
     for fields, shown in (
         ({"text": "vote 3 no"}, 'value="vote 3 no"'),
         ({"press": '["vote", "3", "2"]'}, "vote 3 2"),
@@ -242,7 +242,7 @@ def test_a_text_too_long_for_a_cookie_keeps_its_beginning(site: Website) -> None
     assert "Your text was too long, so the end was cut off" in page.text
 
 
-def test_a_made_up_draft_is_nothing(site: Website) -> None:
+def test_an_invalid_unsent_form_cookie_is_ignored(site: Website) -> None:
     packed = [
         urlsafe_b64encode(zlib.compress(text)).decode() for text in (b"[]", b'{"press": "x"}', b'{"a": 1}')
     ]

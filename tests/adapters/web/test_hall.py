@@ -69,7 +69,7 @@ def test_what_the_meeting_decides_stands_on_its_page_now_and_afterwards(hall: We
     assert "Who is present" not in page.text
 
 
-def test_before_it_the_page_says_what_the_reader_owes_the_meeting(site: Website) -> None:
+def test_before_the_meeting_the_page_asks_for_the_readers_sign_up_and_report(site: Website) -> None:
     mamadou = site.member("Mamadou Sarr")  # leads Partnerships, which has not sent an update
     site.run(lambda tx: tx.people.set(tx.people.find_by_name("Mamadou Sarr")[0].id, language="en"))
 

@@ -77,7 +77,7 @@ def test_no_page_asks_for_the_ballot_of_an_organisation_that_stays_out(site: Web
     assert "Abstain</button>" not in page.html
 
 
-def test_an_answer_leads_back_to_what_waits_once(site: Website) -> None:
+def test_an_answer_has_exactly_one_link_to_the_to_do_list(site: Website) -> None:
     wei = site.member("Wei Lin Tan")
     answer = wei.says("attend 2 online")
     assert answer.text.count("My to-do list") == 1
@@ -186,7 +186,7 @@ def test_a_groups_page_can_be_shared_with_anybody(site: Website) -> None:
     assert site.visitor().get("/groups/nothing").status == 404
 
 
-def test_where_the_board_is_not_public_no_group_is(story: Path) -> None:
+def test_group_pages_need_a_sign_in_if_the_board_is_not_public(story: Path) -> None:
     with website(story, board="members") as site:
         assert site.visitor().get("/groups/training").form("code")
         assert (

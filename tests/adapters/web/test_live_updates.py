@@ -120,7 +120,7 @@ def test_a_check_in_sends_counts_to_the_hall_and_draws_only_its_own_page(
 
 
 @pytest.mark.parametrize("path", [PAGE, f"{PAGE}/screen", "/chat", "/votes/4"])
-def test_check_ins_ballots_and_notes_of_others_change_no_part(hall: Website, path: str) -> None:
+def test_actions_of_others_do_not_change_the_live_parts_of_a_readers_page(hall: Website, path: str) -> None:
     ana, omar, chair = hall.member("Ana Reyes"), hall.member("Omar Haddad"), hall.member(CHAIR)
     begin_minute(hall)  # first, because the minutes of an item count from its start
     act(hall, chair, "item 1 now")
@@ -248,7 +248,7 @@ def _open_pages(site: Website, many: int) -> None:
     until(lambda: len(site.app._hub._pages) == many)
 
 
-def test_one_person_may_open_so_many_pages() -> None:
+def test_live_streams_are_limited_per_person_and_in_total() -> None:
     hub = PageHub(max_pages=MAX_OPEN_PAGES_PER_PERSON + 1)
     with _opened(hub, "ana", MAX_OPEN_PAGES_PER_PERSON):
         with pytest.raises(RequestRejected):

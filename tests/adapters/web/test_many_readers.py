@@ -253,7 +253,9 @@ def test_time_zones_share_a_part_unless_a_part_within_it_has_a_time() -> None:
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux")
-def test_the_server_goes_before_a_process_that_writes(site: Website, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_document_worker_runs_at_a_lower_priority_than_the_server(
+    site: Website, monkeypatch: pytest.MonkeyPatch
+) -> None:
     code = "import os, sys; sys.stdin.buffer.read(); print(os.nice(0))"
     monkeypatch.setattr(document_writer, "WRITER_COMMAND", (sys.executable, "-c", code))
 
@@ -295,7 +297,7 @@ def test_waiting_readers_share_a_read_but_never_one_that_began_before_they_asked
     assert site.wait(read()) == [(1, "en"), *[(2, "en"), (3, "fr")] * 100]
 
 
-def test_a_page_waits_for_only_one_of_the_files_before_it(site: Website) -> None:
+def test_a_page_read_overtakes_queued_file_reads(site: Website) -> None:
     def build(place: Any, name: object) -> Any:
         return place
 

@@ -192,7 +192,7 @@ def test_somebody_who_is_not_confirmed_gets_a_link_only_to_minutes_that_they_can
 
 
 @pytest.mark.parametrize("name", ["/9", "/1/members.xx.pdf", "/1/members.en.exe", "/1/x", "/1/..%2f1"])
-def test_what_there_is_none_of_is_not_found(site: Website, name: str) -> None:
+def test_an_unknown_version_language_or_format_of_the_minutes_gets_404(site: Website, name: str) -> None:
     noted(site)
 
     assert site.member(AUTHOR).get(f"{address(site)}{name}").status == 404

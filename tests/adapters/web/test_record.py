@@ -41,7 +41,7 @@ def test_members_download_what_anybody_can_check(site: Website) -> None:
         assert votes
 
 
-def test_nobody_else_does(site: Website) -> None:
+def test_visitors_must_sign_in_to_get_the_record_or_a_receipt(site: Website) -> None:
     visitor = site.visitor()
     for path in (
         "/record",
@@ -61,7 +61,7 @@ def test_nobody_else_does(site: Website) -> None:
         "/receipts?code=%00%ff",
     ],
 )  # fmt: skip
-def test_what_is_not_there_is_said_to_be_so(site: Website, path: str) -> None:
+def test_an_unknown_vote_group_meeting_or_receipt_gets_404(site: Website, path: str) -> None:
     assert site.member("Ana Reyes").get(path).status == 404
 
 
@@ -79,7 +79,7 @@ def test_a_receipt_finds_ones_vote_and_proves_it_by_itself(site: Website) -> Non
     assert verify.receipt_of(json.loads(kept["entry"])) == code
 
 
-def test_somebody_elses_receipt_tells_that_it_is_there_and_no_more(site: Website) -> None:
+def test_another_members_receipt_confirms_the_ballot_but_hides_the_choice(site: Website) -> None:
     code = voted(site, site.member("Ana Reyes"))
     grace = site.member("Grace Wanjiru")
 
@@ -90,7 +90,7 @@ def test_somebody_elses_receipt_tells_that_it_is_there_and_no_more(site: Website
     assert grace.get(f"/receipts/{code}.json").status == 404
 
 
-def test_the_program_can_be_read_by_anybody(site: Website) -> None:
+def test_visitors_can_download_the_verifier(site: Website) -> None:
     page = site.visitor().get("/verify.py")
 
     assert page.body.startswith(b"#!/usr/bin/env python3")
@@ -116,7 +116,7 @@ def test_a_result_is_checked_on_a_phone(site: Website, chromium: Chromium, scrip
         assert f"python3 verify.py vote-{number}.zip" in page.inner_text("main")
 
 
-def test_who_exports_votes_leaves_a_trace_for_those_whose_they_are(site: Website) -> None:
+def test_voters_can_see_who_has_exported_their_votes(site: Website) -> None:
     ana, grace = site.member("Ana Reyes"), site.member("Grace Wanjiru")
     voted(site, ana)
     assert "No one has exported your votes." in ana.says("who read").text

@@ -226,7 +226,7 @@ def test_our_own_paths_are_below_our_root() -> None:
     assert page.of("a")[0]["href"] == "/plenary/votes/3"
 
 
-def test_a_moment_is_by_the_readers_clock_with_a_year_that_is_not_this_one_and_in_utc_for_machines() -> None:
+def test_a_time_shows_in_the_readers_zone_with_a_utc_datetime_attribute() -> None:
     page = of(Text((Moment(CLOSES), " ", Moment(CLOSES.replace(year=2026))), "en"))
 
     assert "Fri, 14 May, 10:00 Thu, 14 May 2026, 10:00" in page.text

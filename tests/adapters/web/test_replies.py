@@ -101,7 +101,7 @@ def test_another_text_in_the_same_form_is_another_request(site: Website) -> None
     assert {u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 2))} == {"One.", "Two."}
 
 
-def test_what_was_sent_is_there_as_it_reads_now(site: Website) -> None:
+def test_a_report_reminder_disappears_once_the_report_is_sent(site: Website) -> None:
     aissa = site.member("Aïssa Moussa")
     page = aissa.get("/chat")
     assert "rapport attendu" in page.text
@@ -145,7 +145,7 @@ def test_a_result_sheet_has_its_arithmetic_and_who_voted_how(site: Website) -> N
     assert site.visitor().get("/votes/3").form("code")
 
 
-def test_a_draft_is_nobodys_page(site: Website) -> None:
+def test_a_draft_vote_has_no_page_even_for_its_author(site: Website) -> None:
     omar = site.member("Omar Haddad")
     page = omar.says("motion service-provision “Keep the storage standard?”")
     number = find_in(page.html.replace("&#34;", '"'), r'\["open", "(\d+)"\]')

@@ -109,7 +109,7 @@ def test_the_ticked_updates_are_attached_and_the_briefing_folds_them(site: Websi
     assert "Amman" not in briefing
 
 
-def test_the_page_takes_twenty_thousand_characters_and_has_a_button_for_nothing(site: Website) -> None:
+def test_a_report_takes_20000_characters_and_has_a_nothing_to_report_button(site: Website) -> None:
     lead = site.member("Aïssa Moussa")
     lead.says("language en")
     long = "ሰላም " * 4998 + "The end."

@@ -188,7 +188,7 @@ def test_the_form_token_of_another_member_is_refused(site: Website) -> None:
     _refused_and_nothing_changed(site, ana, theirs | {"text": "vote 3 yes"})
 
 
-def test_a_browser_that_tells_nothing_is_let_in_by_its_token(site: Website) -> None:
+def test_a_form_with_a_null_origin_is_accepted_if_its_token_is_valid(site: Website) -> None:
     """Without Referer, browsers send “Origin: null” for our own forms, and with plain http nothing else."""
     ana = site.member("Ana Reyes")
     fields = ana.get("/chat").form("text").fields | {"text": "vote 3 yes"}

@@ -185,7 +185,7 @@ def test_a_link_with_nonsense_is_refused(mail_site: Website, press: str) -> None
     assert mail_site.member("Ana Reyes").get(f"/chat?press={quote(press)}").status == 400
 
 
-def test_the_way_in_by_mail_stands_open_to_everybody(mail_site: Website, chromium: Chromium) -> None:
+def test_the_email_sign_in_page_is_accessible(mail_site: Website, chromium: Chromium) -> None:
     with context(chromium, "en") as visitor:
         page = visitor.new_page()
         page.goto(f"{mail_site.url}/sign-in")

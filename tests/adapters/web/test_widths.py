@@ -102,7 +102,7 @@ WITHOUT_NEWS = """() => document.querySelectorAll("[id^=update-], section:has(#n
 
 
 @pytest.mark.parametrize("sized_site", ["empty", pytest.param("full", marks=pytest.mark.lab)], indirect=True)
-def test_no_page_is_cut_or_in_anybodys_way(sized_site: SizedSite, chromium: Browser) -> None:
+def test_no_page_is_clipped_or_inaccessible(sized_site: SizedSite, chromium: Browser) -> None:
     """Checks each page in one language, in turn. Only full pages are checked for accessibility."""
     wrong, turns = [], len(list_shipped_languages())
     schemes = ("light",) if sized_site.size == "full" else ()
@@ -113,7 +113,7 @@ def test_no_page_is_cut_or_in_anybodys_way(sized_site: SizedSite, chromium: Brow
 
 
 @pytest.mark.lab
-def test_no_page_is_cut_or_in_anybodys_way_in_any_language(sized_site: SizedSite, chromium: Browser) -> None:
+def test_no_page_is_clipped_or_inaccessible_in_any_language(sized_site: SizedSite, chromium: Browser) -> None:
     wrong = []
     is_usual = (
         sized_site.size == "usual"

@@ -44,11 +44,11 @@ def said(says: BallotForm, line: str, options: dict[str, list[str]] = COLOURS, *
         ("we want to voet green", "b"),
     ],
 )
-def test_one_option_is_heard_where_every_word_has_its_place(line: str, choice: str) -> None:
+def test_a_single_choice_is_read_only_if_every_word_is_understood(line: str, choice: str) -> None:
     assert said(BallotForm.ONE, line) == choice
 
 
-def test_a_slip_of_the_keyboard_counts_only_where_somebody_certainly_votes() -> None:
+def test_typos_are_corrected_only_if_typo_correction_is_on() -> None:
     reader = BallotReader(BallotForm.ONE, COLOURS, WORDS, ABSTAIN)
     assert (reader.read("grean").choice, reader.read("grean", correct_typos=False).choice) == ("b", "")
     assert reader.read("green", correct_typos=False).choice == "b"
@@ -72,7 +72,7 @@ def test_a_slip_of_the_keyboard_counts_only_where_somebody_certainly_votes() -> 
         ("for c", ""),
     ],
 )
-def test_several_are_heard_where_several_may_be_chosen(line: str, choice: str) -> None:
+def test_a_multiple_choice_ballot_may_name_several_options(line: str, choice: str) -> None:
     assert said(BallotForm.ANY, line) == choice
 
 
@@ -105,7 +105,7 @@ def test_several_are_heard_where_several_may_be_chosen(line: str, choice: str) -
         ("red, abstain", ""),
     ],
 )
-def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
+def test_a_ranking_is_read_from_left_to_right(line: str, choice: str) -> None:
     assert said(BallotForm.ORDER, line) == choice
 
 
@@ -124,9 +124,7 @@ def test_an_order_is_heard_from_left_to_right(line: str, choice: str) -> None:
         ("sí o no", ""),
     ],
 )
-def test_a_yes_that_is_and_or_if_in_another_language_chooses_where_nothing_else_does(
-    line: str, choice: str
-) -> None:
+def test_spanish_si_and_y_mean_yes_unless_they_are_used_as_conjunctions(line: str, choice: str) -> None:
     spoken = [
         (key, load_localizers()(code).names("choice", key))
         for key in MOTION_CHOICES
@@ -139,7 +137,7 @@ def test_a_yes_that_is_and_or_if_in_another_language_chooses_where_nothing_else_
     assert BallotReader(BallotForm.ONE, {}, WORDS, synonyms).read(line).choice == choice
 
 
-def test_a_number_that_is_a_place_and_an_options_name_is_not_decided() -> None:
+def test_a_number_that_is_both_a_position_and_an_option_name_is_ambiguous() -> None:
     days = {"a": ["2 days"], "b": ["3 days"], "c": ["5 days"]}
     heard = BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read("2")
 
@@ -155,7 +153,7 @@ def test_a_number_is_clear_if_the_option_with_this_name_has_this_place(number: s
     assert BallotReader(BallotForm.ONE, days, WORDS, ABSTAIN).read(f"we vote {number}").is_ambiguous is unsure
 
 
-def test_a_small_word_is_an_option_only_where_it_stands_alone() -> None:
+def test_an_option_named_like_a_filler_word_is_chosen_only_if_typed_alone() -> None:
     switch = {"a": ["On"], "b": ["Off"]}
 
     assert said(BallotForm.ONE, "on", switch) == "a"
@@ -181,7 +179,7 @@ def test_letters_name_options_only_directly_after_the_number_of_the_vote() -> No
         ("yes to the budget", "", ""),
     ],
 )
-def test_a_yes_or_no_may_repeat_the_question_but_a_plain_one_has_no_small_words(
+def test_yes_or_no_may_repeat_the_question_but_plain_mode_refuses_filler_words(
     line: str, choice: str, plain_choice: str
 ) -> None:
     question = ["Adopt the list or not?"]

@@ -120,7 +120,7 @@ def test_a_form_lists_every_option_once_in_an_order_of_the_unit_alone(unit: int)
     assert order == shuffle_options(RULE, f"o{unit}")
 
 
-def test_no_option_stands_first_for_everybody() -> None:
+def test_options_are_shuffled_per_voter_and_per_question() -> None:
     first = {shuffle_options(RULE, f"o{unit}")[0] for unit in range(60)}
 
     assert first == set(KEYS)

@@ -16,7 +16,9 @@ from tests.domain.counting.profiles import counted, names, profiles, random_ball
 
 
 @given(profiles(equals=True), st.integers(1, 4), st.sampled_from(Method), st.randoms(use_true_random=False))
-def test_a_name_is_no_advantage(profile: Ballots, seats: int, method: Method, chance: random.Random) -> None:
+def test_renaming_candidates_does_not_change_the_result(
+    profile: Ballots, seats: int, method: Method, chance: random.Random
+) -> None:
     """After renaming, candidates have the same result, except for lots, which depend on names."""
     new = dict(
         zip(profile.candidates, chance.sample(profile.candidates, len(profile.candidates)), strict=True)
@@ -47,7 +49,7 @@ def test_a_name_is_no_advantage(profile: Ballots, seats: int, method: Method, ch
 @pytest.mark.slow
 @pytest.mark.parametrize("method", [Method.STV_SCOTTISH, Method.STV])
 @pytest.mark.parametrize("seed", range(3))
-def test_voters_who_stand_together_get_the_seats_their_number_earns(method: Method, seed: int) -> None:
+def test_stv_satisfies_droop_proportionality(method: Method, seed: int) -> None:
     """Droop proportionality: k quotas of voters who rank the same candidates first elect k of them."""
     chance, earned = random.Random(seed), Counter[int]()
     for _ in range(150):

@@ -88,7 +88,7 @@ def test_ballots_that_say_nothing_usable_are_told_from_abstentions() -> None:
     assert (counts.count.invalid, counts.unusable) == (3, 1)
 
 
-def test_a_tie_for_exclusion_needs_a_lot_and_two_numbers_make_it() -> None:
+def test_a_tie_for_exclusion_needs_a_random_draw_seeded_by_two_numbers() -> None:
     contest = rule(Kind.STV_SCOTTISH, 8, options=RULE.options[:3])
     choices = {"a": 3, "b": 2, "c": 2}
     drawn = set()
@@ -104,7 +104,7 @@ def test_a_tie_for_exclusion_needs_a_lot_and_two_numbers_make_it() -> None:
     assert drawn == {("b",), ("c",)}
 
 
-def test_the_order_in_which_options_without_a_vote_go_is_worth_no_lot() -> None:
+def test_a_tie_among_options_without_votes_needs_no_random_draw() -> None:
     contest = rule(Kind.STV_SCOTTISH, 8)
     counts = count_figures(contest, {"a": 3, "b": 2}, Circumstances(draw_numbers=(7,)))
 
@@ -139,7 +139,7 @@ def test_a_motion_is_tallied() -> None:
     assert determine_result(motion, counts) is Result.PASSED
 
 
-def test_who_is_present_counts_for_quorum_and_base_of_whatever_kind() -> None:
+def test_the_number_present_sets_the_majority_base_and_the_quorum() -> None:
     quorum = Quorum(QuorumOf.PRESENT, Share(Fraction(1, 2), at_least=True))
     half = Threshold(Share(Fraction(1, 2), at_least=True), Base.PRESENT)
     motion = rule(Kind.MOTION, 6, threshold=half)

@@ -45,7 +45,7 @@ def test_a_tie_for_elimination_is_settled_by_the_earlier_stage_then_by_the_lot()
     assert result.ties[0].settled is SettledBy.LOT
 
 
-def test_equals_share_a_vote_and_inherit_each_others_share() -> None:
+def test_equally_ranked_candidates_split_a_vote_until_one_is_excluded() -> None:
     result = irv("A B C D", "3 A=B>D, 4 C, 2 D")
 
     assert result.stages[0].totals["A"] == Fraction(3, 2)

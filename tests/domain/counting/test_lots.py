@@ -41,7 +41,7 @@ def test_every_candidate_can_be_drawn_first() -> None:
     assert {RandomDraw(f"{number}./").order("ABCD")[0] for number in range(40)} == set("ABCD")
 
 
-def test_a_number_is_committed_to_for_one_vote() -> None:
+def test_the_commitment_hashes_the_secret_number_with_the_vote_number() -> None:
     committed = hash_commitment("7f3a", 42)
 
     assert committed == hashlib.sha256(b"7f3a:42").hexdigest()
@@ -51,5 +51,5 @@ def test_a_number_is_committed_to_for_one_vote() -> None:
 @pytest.mark.parametrize(
     "text", ["", "9319", "9319.", "./", "1./2", "1,2./", "1.2./x", "-1./", "٣./", "1./\n"]
 )
-def test_what_is_no_key_is_known(text: str) -> None:
+def test_malformed_draw_keys_are_rejected(text: str) -> None:
     assert not is_draw_key(text)

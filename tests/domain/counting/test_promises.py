@@ -81,7 +81,7 @@ def test_seats_are_left_open_only_by_a_tie_for_them(profile: Ballots, seats: int
 
 
 @given(profiles(equals=True), SEATS, st.sampled_from((Method.STV, Method.STV_SCOTTISH)))
-def test_whoever_reaches_the_quota_is_elected_and_nobody_else_but_the_last_left(
+def test_only_candidates_with_the_quota_or_the_last_remaining_ones_are_elected(
     profile: Ballots, seats: int, method: Method
 ) -> None:
     result = counted(profile, seats, method)
@@ -155,7 +155,7 @@ def test_the_digest_knows_the_ballots_and_not_their_order(profile: Ballots) -> N
     assert profile.digest() != more.digest()
 
 
-def test_no_opinion_is_not_unranked_to_the_digest() -> None:
+def test_the_digest_distinguishes_no_opinion_from_unranked() -> None:
     unranked, unopined = Ranking((("A",),)), Ranking((("A",),), frozenset("B"))
 
     assert gather_ballots("AB", [(unranked, 1)]).digest() != gather_ballots("AB", [(unopined, 1)]).digest()
@@ -199,5 +199,5 @@ def test_the_digest_can_be_made_anywhere() -> None:
     assert profile.digest() == hashlib.sha256(canonical).hexdigest()
 
 
-def test_what_nobody_says_is_no_ballot() -> None:
+def test_a_ranking_with_a_count_of_zero_is_dropped() -> None:
     assert gather_ballots("A", [(Ranking((("A",),)), 0)]).rankings == ()

@@ -43,7 +43,7 @@ def test_no_opinion_leaves_a_pair_uncounted_and_unranked_ranks_last() -> None:
     assert count_schulze(unopined, 1).ranking[0] == "B"
 
 
-def test_equals_prefer_neither() -> None:
+def test_an_equal_rank_counts_for_neither_candidate_of_a_pair() -> None:
     assert set(compare_pairs(ballots("A B", "4 A=B")).values()) == {0}
 
 

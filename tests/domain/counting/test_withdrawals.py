@@ -29,7 +29,7 @@ def count_as_if_never_stood(race: Race) -> Count:
     return replace(race, rule=rule, choices=dict(choices)).count(Withdrawals())
 
 
-def test_before_the_result_it_is_as_if_they_had_never_stood(kind: Kind) -> None:
+def test_candidates_who_withdraw_before_the_result_count_as_never_having_stood(kind: Kind) -> None:
     for race in draw_races(kind):
         assert race.count(Withdrawals(race.withdrawals.keys)) == count_as_if_never_stood(race), race
 

@@ -52,7 +52,7 @@ SECONDED = replace(ELECTION, rules=ElectionRules(seconders=2))
         ),
     ],
 )
-def test_how_far_a_candidate_is(
+def test_a_candidates_progress_before_and_after_nominations_close(
     candidate: Candidate, open_: CandidateStatus, closed: CandidateStatus
 ) -> None:
     assert determine_candidate_status(SECONDED, candidate, NOW) is open_
@@ -70,7 +70,7 @@ def test_a_nomination_can_be_answered_until_nominations_close_and_an_offer_after
     assert not awaits_answer(ELECTION, CANDIDATE, NOW)
 
 
-def test_whoever_declined_is_not_shown_nor_who_withdrew_before_there_was_a_ballot() -> None:
+def test_the_public_list_omits_declined_and_early_withdrawn_candidates() -> None:
     several = [replace(CANDIDATE, id=n, consent=consent) for n, consent in enumerate(Consent)]
     late = replace(CANDIDATE, id=9, consent=Consent.WITHDRAWN, key="a")
 
@@ -94,7 +94,7 @@ def test_only_who_has_accepted_stands() -> None:
     assert [c.consent for c in list_qualified_candidates(several, 0, {1: 1})] == [Consent.ACCEPTED]
 
 
-def test_runners_up_come_by_rank_without_who_is_seated_withdrew_or_was_not_ranked() -> None:
+def test_runners_up_exclude_seated_withdrawn_and_unranked_candidates() -> None:
     ranked = [replace(CANDIDATE, id=n, place=n) for n in (3, 1, 2, 4)]
     ranked[1] = replace(ranked[1], seat="ngo-1")
     ranked[3] = replace(ranked[3], consent=Consent.WITHDRAWN)
@@ -102,7 +102,7 @@ def test_runners_up_come_by_rank_without_who_is_seated_withdrew_or_was_not_ranke
     assert [c.id for c in list_runners_up([*ranked, replace(CANDIDATE, id=9)])] == [2, 3]
 
 
-def test_of_two_candidacies_of_one_person_the_one_that_stands_is_theirs() -> None:
+def test_an_active_candidacy_is_found_before_a_withdrawn_one() -> None:
     withdrawn = replace(CANDIDATE, id=1, consent=Consent.WITHDRAWN)
     stands, other = replace(CANDIDATE, id=2), replace(CANDIDATE, id=3, member_id=99)
 
@@ -147,7 +147,7 @@ def test_runners_up_stand_in_line_by_rank_and_are_numbered_from_one(candidates: 
 
 
 @given(CANDIDATES)
-def test_nobody_below_the_last_who_got_a_seat_was_passed_over(candidates: list[Candidate]) -> None:
+def test_the_ranked_list_is_cut_after_the_last_seated_candidate(candidates: list[Candidate]) -> None:
     best_first = sort_ranked(candidates, {c.key for c in candidates})
     found = cut_after_last_seat(best_first)
 

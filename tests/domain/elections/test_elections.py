@@ -105,7 +105,7 @@ def test_elections_fill_all_seats_but_the_chairs_and_permanent_ones() -> None:
     assert not is_elected_seat(replace(SEAT, chair=True))
 
 
-def test_a_constituency_is_a_class_or_the_organisations_own() -> None:
+def test_an_organisation_matches_a_constituency_by_its_class_or_its_own_setting() -> None:
     assert is_in_constituency(RELIEF, "")
     assert is_in_constituency(replace(RELIEF, constituency="africa"), "")
     assert is_in_constituency(RELIEF, "ngo")
@@ -186,7 +186,7 @@ def test_as_many_candidates_as_seats_are_voted_on_where_the_cap_keeps_them_apart
     assert choose_seating_method(2, 1, ElectionRules(cap=1)) is SeatingMethod.VOTE
 
 
-def test_who_comes_in_between_serves_the_rest_of_the_term() -> None:
+def test_a_midterm_replacement_serves_the_rest_of_the_term() -> None:
     assert calculate_term_end(SEAT, None, NOW) == NOW + 2 * YEAR
     assert calculate_term_end(SEAT, NOW + YEAR, NOW) == NOW + YEAR
     assert calculate_term_end(SEAT, NOW + TERM_END_MARGIN, NOW) == NOW + 2 * YEAR

@@ -115,7 +115,7 @@ def test_a_whole_name_wins_over_the_beginning_of_another() -> None:
     assert find_group(["train", "services"], (*ALL, short)) == GroupMatch(short, 1)
 
 
-def test_one_letter_is_no_beginning() -> None:
+def test_a_single_letter_is_too_short_for_a_prefix_match() -> None:
     assert search("t").group is None
     assert search("t").candidates == ()
 
@@ -141,12 +141,12 @@ def test_a_name_may_have_many_words(words: int) -> None:
 
 
 @pytest.mark.parametrize("words", ["", "   ", "...", "zzzzzz", "“”", "!?"])
-def test_what_is_no_name_gives_nothing(words: str) -> None:
+def test_blanks_punctuation_and_unknown_words_match_no_group(words: str) -> None:
     assert search(words) == GroupMatch(None, 0)
 
 
 @given(st.lists(st.text(max_size=12), max_size=6))
-def test_whatever_is_typed_is_one_several_or_nearest(words: list[str]) -> None:
+def test_a_search_gives_at_most_one_of_a_match_several_matches_or_suggestions(words: list[str]) -> None:
     match = find_group(words, ALL)
 
     assert sum((match.group is not None, bool(match.candidates), bool(match.suggestions))) <= 1
@@ -155,7 +155,7 @@ def test_whatever_is_typed_is_one_several_or_nearest(words: list[str]) -> None:
 
 @given(st.text(max_size=30))
 @example("🄐")
-def test_folding_twice_is_folding_once(text: str) -> None:
+def test_fold_text_is_idempotent(text: str) -> None:
     assert fold_text(fold_text(text)) == fold_text(text)
 
 

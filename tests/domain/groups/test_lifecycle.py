@@ -83,7 +83,7 @@ def test_a_review_begun_before_the_end_lasts_ninety_days_beyond_it() -> None:
     assert life(GroupState.UNDER_REVIEW, step("under-review", 60), over=None).dormant_at is None
 
 
-def test_an_outcome_of_a_review_does_not_begin_it_anew_and_waking_does() -> None:
+def test_reactivation_restarts_the_dormancy_countdown_but_a_review_outcome_does_not() -> None:
     noted = (step("under-review", 100), step("under-review", 150, "Not yet agreed"))
     woken = (step("under-review", 100), step("dormant", 190), step("under-review", 300))
 
@@ -107,7 +107,7 @@ def test_dormancy_is_proposed_after_half_a_year_in_which_nothing_happened() -> N
     )
 
 
-def test_a_proposal_is_looked_at_again_for_what_happens_meanwhile_may_put_it_off() -> None:
+def test_the_next_dormancy_check_is_in_four_weeks_or_a_full_idle_period_after_activity() -> None:
     now = START + 400 * DAY
 
     assert life(over=None).next_check_at(now) == now + timedelta(weeks=4)
@@ -126,7 +126,7 @@ def test_dormancy_is_proposed_after_four_weeks_without_a_lead() -> None:
 
 
 @given(st.sampled_from(GroupState), st.integers(0, 2000), st.booleans())
-def test_nothing_ends_by_itself_nor_wakes(state: GroupState, day: int, led: bool) -> None:
+def test_a_group_never_ends_or_becomes_active_automatically(state: GroupState, day: int, led: bool) -> None:
     one = life(state, step(state.value, 0), led_until=None if led else START)
     becomes = one.next_state(START + day * DAY)
 
@@ -157,7 +157,7 @@ def test_between_two_due_instants_nothing_changes(
     assert one.find_dormancy_proposal(before) == one.find_dormancy_proposal(now)
 
 
-def test_what_comes_next_is_later_than_now() -> None:
+def test_the_next_check_is_always_in_the_future() -> None:
     assert life().next_check_at(OVER - DAY) == OVER
     assert life().next_check_at(OVER) == START + MAX_IDLE_TIME
     assert life(GroupState.CLOSED, over=None).next_check_at(START) is None
@@ -169,7 +169,7 @@ def test_a_dormant_group_wakes_active_and_under_review_once_its_mandate_is_over(
     assert life(GroupState.DORMANT, over=None).state_when_reactivated(OVER) is GroupState.ACTIVE
 
 
-def test_a_review_ends_where_it_began_unless_the_mandate_is_over() -> None:
+def test_a_review_returns_to_the_previous_state_unless_the_mandate_has_expired() -> None:
     extended = (step("extended", 5), step("under-review", 60))
 
     assert life(GroupState.UNDER_REVIEW, *extended).state_after_review(OVER - DAY) is GroupState.EXTENDED

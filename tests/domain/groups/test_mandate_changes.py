@@ -82,7 +82,7 @@ def test_purpose_and_papers_too_are_shown_in_the_readers_language() -> None:
     )
 
 
-def test_the_original_prevails_so_that_its_change_alone_is_one() -> None:
+def test_a_change_to_the_original_text_is_shown_even_if_the_translation_is_stale() -> None:
     stale = replace(BASE, objectives=(replace(FIRST, texts=(("en", "Train late"), FIRST.texts[1])), SECOND))
 
     assert compare_charters(BASE, stale, "fr") == (
@@ -90,7 +90,7 @@ def test_the_original_prevails_so_that_its_change_alone_is_one() -> None:
     )
 
 
-def test_a_deliverable_is_another_once_it_is_due_on_another_day() -> None:
+def test_a_new_due_date_is_a_change_of_the_deliverable() -> None:
     moved = replace(BASE, deliverables=(Deliverable(2, BASE.deliverables[0].titles, date(2027, 1, 1)),))
 
     assert compare_charters(BASE, moved, "fr") == (
@@ -123,7 +123,7 @@ WORDS = st.lists(st.sampled_from("abc"), max_size=8).map(" ".join)
 
 
 @given(WORDS, WORDS)
-def test_the_pieces_are_both_texts(before: str, after: str) -> None:
+def test_both_texts_can_be_rebuilt_from_the_word_diff(before: str, after: str) -> None:
     found = mark_words(CharterChange(CharterPart.PURPOSE, before, after))
 
     assert " ".join(words for mark, words in found if mark is not WordMark.INSERTED) == before

@@ -47,11 +47,11 @@ CHARTERS = st.builds(
 
 
 @given(CHARTERS)
-def test_what_a_form_shows_says_the_same_when_it_comes_back(charter: Charter) -> None:
+def test_saving_an_untouched_form_leaves_the_mandate_unchanged(charter: Charter) -> None:
     assert revise_charter(charter, write_charter_fields(charter, "en"), "en") == charter
 
 
-def test_what_is_not_said_stays() -> None:
+def test_omitted_fields_keep_their_values() -> None:
     assert revise_charter(BASE, {}, "en") == BASE
     assert revise_charter(BASE, {"end": "2028-12-31"}, "en") == replace(BASE, end=date(2028, 12, 31))
 
@@ -207,7 +207,7 @@ def test_a_plan_is_named_renamed_kept_and_taken_out() -> None:
     assert revise_charter(BASE, {"plan": "On paper"}, "en").plan == MandateSource((("en", "On paper"),), "")
 
 
-def test_what_is_as_long_or_as_many_as_can_be_is_kept() -> None:
+def test_values_exactly_at_their_limits_are_accepted() -> None:
     objectives = "\n".join(f"Aim {number}" for number in range(MAX_MANDATE_ITEMS))
 
     assert len(revise_charter(BASE, {"objectives": objectives}, "en").objectives) == MAX_MANDATE_ITEMS
@@ -223,7 +223,7 @@ def test_a_mandate_lasts_longer_than_a_day() -> None:
     refusal_of(revise_charter, BASE, {"end": "2026-01-01"}, "en")
 
 
-def test_a_rhythm_of_odd_days_stays_where_nothing_is_said_of_it() -> None:
+def test_a_review_interval_that_is_not_whole_weeks_is_kept_if_omitted() -> None:
     odd = replace(BASE, review=timedelta(days=100))
 
     assert revise_charter(odd, {}, "en").review == timedelta(days=100)
@@ -245,7 +245,7 @@ def test_words_before_the_first_deliverable_or_between_two_are_no_deliverable() 
         assert refusal.remedy is not None
 
 
-def test_a_text_never_had_gets_a_number_never_used_though_it_comes_first() -> None:
+def test_a_new_objective_gets_an_unused_number_even_if_it_is_listed_first() -> None:
     drafted = revise_charter(BASE, {"objectives": "• X-rays for all\nTrain early"}, "en")
 
     assert [(o.number, o.texts[0][1]) for o in drafted.objectives] == [

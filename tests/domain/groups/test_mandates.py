@@ -57,7 +57,7 @@ def test_a_mandate_is_over_with_its_last_day() -> None:
     assert find_mandate_end(CHARTER, "Europe/Rome") == datetime(2026, 12, 31, 23, tzinfo=UTC)
 
 
-def test_what_was_said_is_read_by_the_mandate_of_that_day() -> None:
+def test_the_mandate_version_in_force_at_a_given_time_is_found() -> None:
     first, second = mandate(), replace(mandate(), version=2, since=START + timedelta(days=9))
 
     def version(days: int) -> int:

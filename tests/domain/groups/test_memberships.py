@@ -89,7 +89,9 @@ def test_an_observer_represents_nobody() -> None:
 
 
 @given(histories(), st.randoms(use_true_random=False))
-def test_it_is_the_last_representative_who_left_it_so(history: list[Membership], random: object) -> None:
+def test_the_last_representative_of_an_unrepresented_organisation_is_found(
+    history: list[Membership], random: object
+) -> None:
     shuffled = list(history)
     random.shuffle(shuffled)  # type: ignore[attr-defined]
     found = {m.organisation_id: m for m in find_last_representatives(shuffled, NOW)}

@@ -44,7 +44,7 @@ def test_a_public_address_is_kept_as_it_was_written(link: str) -> None:
     assert check_link(f" {link} ") == link
 
 
-def test_a_capital_at_its_beginning_is_not_meant() -> None:
+def test_the_scheme_of_a_link_is_lowercased() -> None:
     assert check_link("Https://Example.org/A") == "https://Example.org/A"
 
 
@@ -70,7 +70,7 @@ def test_a_capital_at_its_beginning_is_not_meant() -> None:
         "https://x.test/" + "a" * MAX_LINK_LENGTH,
     ],
 )
-def test_anything_else_is_no_link(link: str) -> None:
+def test_malformed_or_unsafe_links_are_refused(link: str) -> None:
     refusal = refusal_of(check_link, link)
 
     assert refusal.phrase.values == {"link": link[:80]}

@@ -74,11 +74,11 @@ def test_the_time_counts_from_joining_and_from_the_last_thing_done() -> None:
 
 
 @pytest.mark.parametrize("deed", list(ActKind))
-def test_one_of_an_update_a_ballot_and_an_attendance_is_enough(deed: ActKind) -> None:
+def test_an_update_a_ballot_or_an_attendance_each_postpones_the_lapse(deed: ActKind) -> None:
     assert find_lapse_time(engagement(act(JOINED + DAY, deed)), RULE) == LAPSES + DAY
 
 
-def test_where_three_things_are_asked_for_the_time_counts_from_the_third_last() -> None:
+def test_if_three_activities_are_required_the_lapse_counts_from_the_third_last() -> None:
     three = replace(RULE, acts=3)
     days = [act(JOINED + n * DAY) for n in (10, 20, 30, 40)]
 
@@ -86,7 +86,7 @@ def test_where_three_things_are_asked_for_the_time_counts_from_the_third_last() 
     assert find_lapse_time(engagement(*days), three) == LAPSES + 20 * DAY
 
 
-def test_while_everybody_is_away_the_time_stands_still() -> None:
+def test_the_lapse_is_postponed_while_all_representatives_are_away() -> None:
     week = (JOINED + 10 * DAY, JOINED + 17 * DAY)
     over_the_end = (LAPSES - DAY, LAPSES + 9 * DAY)
 
@@ -96,7 +96,7 @@ def test_while_everybody_is_away_the_time_stands_still() -> None:
     assert find_lapse_time(engagement(act(JOINED + 15 * DAY), pauses=(week,)), RULE) == LAPSES + 17 * DAY
 
 
-def test_it_is_at_risk_some_weeks_before_the_meeting_after_which_it_would_be_inactive() -> None:
+def test_an_organisation_is_at_risk_from_the_warning_period_before_the_meeting() -> None:
     warning = MEETING.starts_at - RULE.warning
 
     assert at(warning - timedelta(seconds=1), engagement()) is Standing.ACTIVE
@@ -148,7 +148,7 @@ def test_it_stays_inactive_until_it_acts() -> None:
     assert at(now, acted, None) is Standing.ACTIVE
 
 
-def test_one_thing_done_brings_it_back_where_more_are_asked_for() -> None:
+def test_one_activity_ends_inactivity_even_if_the_rule_requires_three() -> None:
     acted = engagement(act(MEETING.ends_at + DAY), steps=(warned(), inactive()))
 
     restored = calculate_standing(acted, replace(RULE, acts=3), None, MEETING.ends_at + 2 * DAY)
@@ -162,7 +162,7 @@ def test_an_attendance_entered_after_the_meeting_undoes_the_change() -> None:
     assert at(MEETING.ends_at + DAY, entered, None) is Standing.ACTIVE
 
 
-def test_what_somebody_says_holds_until_its_date() -> None:
+def test_an_override_to_active_holds_until_its_end_date() -> None:
     until = MEETING.ends_at + 10 * DAY
     kept = engagement(steps=(warned(), overridden(Standing.ACTIVE, MEETING.starts_at, until)))
 
@@ -172,7 +172,7 @@ def test_what_somebody_says_holds_until_its_date() -> None:
     assert find_override(kept, until) is None
 
 
-def test_who_was_said_to_be_inactive_is_at_risk_once_that_is_over() -> None:
+def test_an_organisation_is_at_risk_after_an_override_to_inactive_expires() -> None:
     until = MEETING.ends_at + 10 * DAY
     step = overridden(Standing.INACTIVE, MEETING.ends_at + DAY, until)
 
@@ -180,14 +180,14 @@ def test_who_was_said_to_be_inactive_is_at_risk_once_that_is_over() -> None:
     assert at(until, engagement(steps=(step,)), None) is Standing.AT_RISK
 
 
-def test_who_is_said_to_be_active_is_not_inactive_again_before_another_meeting() -> None:
+def test_an_expired_override_to_active_leads_to_at_risk_and_not_to_inactive() -> None:
     until = MEETING.ends_at + 10 * DAY
     steps = (warned(), inactive(), overridden(Standing.ACTIVE, MEETING.ends_at + DAY, until))
 
     assert at(until + DAY, engagement(steps=steps), None) is Standing.AT_RISK
 
 
-def test_who_is_said_to_be_inactive_is_so_until_its_date_or_until_it_acts() -> None:
+def test_an_override_to_inactive_ends_at_its_date_or_with_the_next_activity() -> None:
     now, until = JOINED + 10 * DAY, JOINED + 30 * DAY
     step = overridden(Standing.INACTIVE, now, until)
 
@@ -247,7 +247,7 @@ def test_pauses_are_the_instants_at_which_everybody_is_away(
 
 
 @given(AWAY, st.lists(HOURS, max_size=4), st.integers(1, 3))
-def test_the_time_lasts_as_long_as_the_rule_says_not_counting_pauses(
+def test_the_time_until_the_lapse_is_the_rules_period_plus_absences(
     absences: list[Absence], done: list[datetime], acts: int
 ) -> None:
     rule = StandingRule(acts, timedelta(hours=500))
@@ -270,7 +270,7 @@ def test_nobody_becomes_inactive_without_a_warning(done: list[datetime], ends: d
 
 
 @pytest.mark.parametrize("kind", list(GroupKind))
-def test_organisations_have_a_standing_in_working_groups_and_while_they_work(kind: GroupKind) -> None:
+def test_only_active_working_groups_track_the_standing_of_organisations(kind: GroupKind) -> None:
     entry = GroupEntry("training", kind, (("en", "Training"),), ())
     found = {state for state in GroupState if has_standing(Group(1, entry, state, JOINED))}
 

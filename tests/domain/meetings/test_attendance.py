@@ -58,7 +58,7 @@ def test_one_person_in_the_room_is_enough_whoever_else_is_online_or_gone() -> No
     }
 
 
-def test_a_roll_call_settles_what_was_said_before_and_who_comes_later_is_there() -> None:
+def test_a_roll_call_overrides_earlier_check_ins_but_not_later_arrivals() -> None:
     assert find_presences([checked_in(1, IN), called(ABSENT)]) == {1: ABSENT}
     assert find_presences([checked_in(1, IN), called(ABSENT), checked_in(2, ONLINE)]) == {1: ONLINE}
     assert find_presences([called(IN), checked_in(2, ABSENT)]) == {1: IN}
@@ -71,14 +71,14 @@ def test_one_session_is_enough_to_have_been_at_the_meeting() -> None:
     assert find_presences(marks) == {1: ONLINE, 2: ABSENT}
 
 
-def test_people_are_those_who_have_not_taken_it_back() -> None:
+def test_people_who_have_withdrawn_their_check_in_are_not_listed_as_present() -> None:
     assert list_people_present(
         [checked_in(1, IN), checked_in(2, ONLINE), checked_in(2, ABSENT), called(IN)]
     ) == {1}
 
 
 @given(MARKS)
-def test_an_organisation_counts_once_and_only_where_something_was_said_of_it(marks: list[Mark]) -> None:
+def test_only_marked_organisations_have_a_presence_and_each_has_one_per_session(marks: list[Mark]) -> None:
     sessions = find_presences_by_session(marks)
 
     assert set(sessions) == {(mark.session_id, mark.organisation_id) for mark in marks}
@@ -87,7 +87,7 @@ def test_an_organisation_counts_once_and_only_where_something_was_said_of_it(mar
 
 
 @given(MARKS, st.sampled_from(Presence), st.integers(1, 3), st.integers(1, 4))
-def test_the_last_call_of_the_roll_is_what_stands(
+def test_the_latest_roll_call_entry_wins(
     marks: list[Mark], presence: Presence, session: int, organisation: int
 ) -> None:
     last = called(presence, session=session, organisation=organisation)
@@ -95,7 +95,7 @@ def test_the_last_call_of_the_roll_is_what_stands(
     assert find_presences_by_session([*marks, last])[session, organisation] is presence
 
 
-def test_the_roll_is_called_of_those_who_come_and_of_whoever_was_marked_all_the_same() -> None:
+def test_the_roll_call_lists_signed_up_and_already_marked_organisations() -> None:
     said = answers(o1="in", o2="online", o3="no", o4="no")
     marks = [called(IN), called(IN, organisation=4), called(IN, session=2, organisation=3)]
 
@@ -103,7 +103,7 @@ def test_the_roll_is_called_of_those_who_come_and_of_whoever_was_marked_all_the_
     assert list_for_roll_call(said, marks, 1) == {1, 2, 4}
 
 
-def test_the_record_says_absent_only_of_whoever_was_called_and_did_not_vote_there() -> None:
+def test_only_organisations_marked_absent_that_did_not_vote_are_recorded_as_absent() -> None:
     said = answers(o1="in", o2="online", o3="no", o4="in", o5="in", o6="in")
     marks = [called(ONLINE), called(IN, organisation=9), *(called(ABSENT, organisation=o) for o in (5, 6))]
 
@@ -129,7 +129,7 @@ def test_the_record_of_a_meeting_names_as_there_whoever_was_present(
     assert record.keys() == {*list_coming(said), *find_presences(marks)}
 
 
-def test_a_member_is_where_they_said_last_and_nowhere_by_the_word_of_others() -> None:
+def test_a_members_own_presence_is_their_latest_check_in_for_that_session() -> None:
     marks = [
         checked_in(5, IN),
         checked_in(5, ONLINE),

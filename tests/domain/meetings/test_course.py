@@ -36,7 +36,7 @@ def items(*begun: int | None) -> list[Item]:
         ((0, 40, 20, None), 2, 4, {1, 3}),  # and continued later
     ],
 )
-def test_now_is_what_began_last_and_next_what_follows_it_in_order(
+def test_the_current_item_is_the_last_one_started_and_the_next_follows_in_order(
     begun: tuple[int | None, ...], now: int | None, following: int | None, done: set[int]
 ) -> None:
     found = find_progress(items(*begun))

@@ -66,7 +66,7 @@ def test_the_month_at_the_end_of_a_title_follows_by_the_meetings_own_clock(title
 
 
 @given(MOVES, st.sampled_from([VoteState.DRAFT, VoteState.SCHEDULED]), st.timedeltas(timedelta(0), 9 * DAY))
-def test_what_opens_with_the_meeting_opens_with_it_for_as_long(
+def test_a_vote_that_opens_with_the_meeting_moves_with_it_and_keeps_its_duration(
     move: MeetingMove, state: VoteState, window: timedelta
 ) -> None:
     moved = move_with_meeting(vote(state, START, START + window), move)

@@ -12,7 +12,7 @@ DAY = timedelta(days=1)
 MEETING = Meeting(1, "Meeting", START, START + 2 * DAY, "Europe/Rome")
 
 
-def test_they_fall_on_the_hour_of_the_meetings_clock_and_the_window_lasts_its_hours() -> None:
+def test_default_phases_keep_the_local_hour_of_the_meeting_across_dst() -> None:
     found = schedule_phases(PhasePlan(), MEETING, {})
 
     assert list(found) == list(Phase)
@@ -24,13 +24,13 @@ def test_they_fall_on_the_hour_of_the_meetings_clock_and_the_window_lasts_its_ho
     }
 
 
-def test_what_was_set_for_this_meeting_holds() -> None:
+def test_a_date_set_for_one_meeting_overrides_the_default_of_its_phase() -> None:
     said = {Phase.FREEZE: START - DAY}
 
     assert schedule_phases(PhasePlan(freeze=30 * DAY), MEETING, said)[Phase.FREEZE] == START - DAY
 
 
-def test_papers_and_freeze_may_be_set_up_to_the_start_voting_after_it_and_the_record_after_the_end() -> None:
+def test_each_phase_has_its_allowed_range_relative_to_the_meeting() -> None:
     def fitting(at: datetime) -> set[Phase]:
         return {phase for phase in Phase if is_valid_phase_time(phase, at, MEETING)}
 

@@ -22,21 +22,21 @@ SAID = {"name": "ana", "zone": "Europe/Rome", "mail": "ana@old.example"}
 NEWS = {"name": "Ana Reyes", "zone": "Asia/Manila", "mail": "ana@new.example"}
 
 
-def test_what_a_platform_says_anew_is_followed() -> None:
+def test_changed_platform_profile_values_are_adopted_and_empty_ones_ignored() -> None:
     assert find_profile_changes(ANA, SAID, NEWS) == NEWS
     assert find_profile_changes(ANA, SAID, SAID) == {}
     assert find_profile_changes(ANA, SAID, dict.fromkeys(SAID, "")) == {}
 
 
-def test_what_somebody_has_set_stays_even_where_it_was_the_same() -> None:
+def test_a_platform_change_does_not_overwrite_a_value_that_the_member_has_set() -> None:
     assert set(find_profile_changes(replace(ANA, own=frozenset({"zone"})), SAID, NEWS)) == {"name", "mail"}
 
 
-def test_what_another_account_has_said_since_stays() -> None:
+def test_a_platform_change_does_not_overwrite_a_newer_value_from_another_account() -> None:
     assert set(find_profile_changes(replace(ANA, name="Ana R."), SAID, NEWS)) == {"zone", "mail"}
 
 
-def test_of_two_entries_what_was_set_goes_before_what_was_guessed() -> None:
+def test_merging_two_profiles_prefers_explicit_values_to_guessed_ones() -> None:
     listed = Member(2, "Ana Reyes", "fr", "Europe/Rome", mail="a@x.test", own=frozenset({"name", "mail"}))
     writing = Member(3, "ana", "en", "Asia/Manila")
 
@@ -61,7 +61,7 @@ def test_of_two_entries_what_was_set_goes_before_what_was_guessed() -> None:
         (None, None, False, None, Likeness.OTHER),
     ],
 )
-def test_an_address_speaks_for_somebody_listed_without_an_account_only(
+def test_an_email_match_is_certain_only_for_a_listed_person_without_an_account(
     own: int | None, theirs: int | None, has_account: bool, said_by: int | None, expected: Likeness
 ) -> None:
     one, listed = replace(ANA, organisation_id=own), Member(2, "Ana", "en", "UTC", theirs)

@@ -47,7 +47,7 @@ def test_the_delegate_comes_first_and_the_alternate_is_in_reserve() -> None:
     ]
 
 
-def test_the_delegates_below_may_name_one_for_a_unit_that_has_none() -> None:
+def test_a_vacancy_lists_the_alternate_and_the_delegates_of_child_organisations() -> None:
     unit = Organisation(1, "Relief International", "ngo", votes=True)
     below = [
         delegation(4, 3),
@@ -85,7 +85,7 @@ def test_an_alternate_stays_in_reserve_when_there_is_no_delegate_to_be_away() ->
     assert acting.rank is Rank.ALTERNATE
 
 
-def test_a_group_of_its_own_delegates_does_not_ask_the_plenarys() -> None:
+def test_a_group_delegate_replaces_the_plenary_delegate_in_that_group() -> None:
     named = [delegation(1), delegation(2, group=GROUP)]
 
     assert find_voting_units(1, GROUP, delegations=named) == ()
@@ -93,7 +93,7 @@ def test_a_group_of_its_own_delegates_does_not_ask_the_plenarys() -> None:
     assert find_voting_units(1, GROUP + 1, delegations=named) != ()
 
 
-def test_of_several_units_the_one_comes_first_where_the_person_is_delegate() -> None:
+def test_units_where_the_person_is_delegate_come_before_those_as_alternate() -> None:
     named = [
         delegation(1, organisation=3, rank=Rank.ALTERNATE),
         delegation(2, organisation=3),
@@ -125,7 +125,7 @@ def test_a_seats_stand_in_is_its_alternate() -> None:
     ]
 
 
-def test_a_place_has_the_alternate_of_the_same_body() -> None:
+def test_each_delegation_or_seat_is_listed_with_the_alternate_for_the_same_body() -> None:
     named = [
         delegation(1),
         delegation(2, rank=Rank.ALTERNATE),

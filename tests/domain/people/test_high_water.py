@@ -13,7 +13,7 @@ def reached(entries: int, *, days: int = 0, **numbers: int) -> HighWaterMark:
     return HighWaterMark("a1", entries, AT + timedelta(days=days), numbers)
 
 
-def test_the_highest_number_of_each_kind_counts_whoever_gave_it() -> None:
+def test_the_highest_number_of_each_kind_is_taken_across_all_marks() -> None:
     assert merge_highest_ids([]) == {}
     assert merge_highest_ids([reached(9, votes=12, meetings=3), reached(4, votes=2, members=7)]) == {
         "votes": 12,
@@ -22,7 +22,7 @@ def test_the_highest_number_of_each_kind_counts_whoever_gave_it() -> None:
     }
 
 
-def test_a_mark_is_never_lowered_by_whoever_looked_earlier() -> None:
+def test_joining_with_a_stale_mark_lowers_no_number() -> None:
     newest, earlier = reached(9, days=1, votes=12), reached(8, votes=11, members=7)
 
     assert (

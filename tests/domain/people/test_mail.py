@@ -27,7 +27,7 @@ def test_an_address_is_a_name_at_a_domain(text: str) -> None:
         f"{'a' * 65}@example.org", f"a@{'b' * 191}.org",
     ],
 )  # fmt: skip
-def test_what_could_name_anybody_else_or_break_a_line_is_none(text: str) -> None:
+def test_malformed_multiple_or_overlong_email_addresses_are_invalid(text: str) -> None:
     assert not is_email_address(text)
 
 

@@ -135,7 +135,7 @@ def test_what_spreadsheets_write_is_read_alike(source: str) -> None:
         "more columns",
     ],
 )  # fmt: skip
-def test_what_people_make_of_a_list_is_read_alike(source: bytes) -> None:
+def test_encodings_title_rows_and_translated_headers_give_the_same_rows(source: bytes) -> None:
     assert read(source) == (OrganisationRow("Étoile", "ngo", votes=True),)
 
 
@@ -465,7 +465,7 @@ LETTERS = st.sampled_from("ABCDEF")
 
 
 @given(st.dictionaries(LETTERS, LETTERS, max_size=6))
-def test_parents_that_are_accepted_lead_to_a_top(parents: dict[str, str]) -> None:
+def test_a_list_in_which_every_organisation_has_a_parent_is_refused(parents: dict[str, str]) -> None:
     try:
         lines = [f"{name},ngo,{parent}" for name, parent in parents.items()]
         found = rows(*lines, header="name,class,parent")
@@ -552,7 +552,7 @@ def test_a_list_that_names_delegates_is_one_of_organisations(text: str, unread: 
     assert (listed.people, listed.ignored_columns) == ((), unread)
 
 
-def test_a_persons_name_keeps_its_joiners_and_gives_up_an_address() -> None:
+def test_a_persons_name_keeps_zero_width_joiners_and_its_email_is_split_off() -> None:
     persian = "علی\u200cرضا"
     text = f"Name,Organisation,class\n{persian},Heron,ngo\nAna Reyes <ana@example.org>,Heron,ngo"
 

@@ -81,7 +81,7 @@ def test_a_unit_without_a_mandate_of_its_own_has_no_ballot(
 
 
 @given(forests(), delegations())
-def test_whoever_the_childrens_delegates_name_votes_for_the_unit(
+def test_naming_a_delegate_for_a_parent_without_one_lets_them_vote_for_it(
     organisations: dict[int, Organisation], named: list[Delegation]
 ) -> None:
     for top in (o.id for o in organisations.values() if o.parent_id is None):
@@ -94,7 +94,7 @@ def test_whoever_the_childrens_delegates_name_votes_for_the_unit(
             }
 
 
-def test_an_alternate_is_no_delegate_and_a_groups_delegate_is_one_there_only() -> None:
+def test_has_delegate_ignores_alternates_and_delegates_of_other_groups() -> None:
     named = [delegation(1, rank=Rank.ALTERNATE), delegation(2, group=GROUP)]
 
     assert has_delegate(1, GROUP, named)

@@ -26,7 +26,7 @@ KNOWN = ("Harbour Aid", "Food & Water", "Team North 1", "Otter Unit A", "WFP", "
         ("WFD", None),
     ],
 )
-def test_only_a_slip_makes_a_name_similar(name: str, similar: str | None) -> None:
+def test_only_a_typo_or_spelling_variant_makes_a_name_similar(name: str, similar: str | None) -> None:
     assert find_similar_names([name], KNOWN, among_new=False).get(name) == similar
 
 

@@ -57,7 +57,7 @@ def around(at: datetime) -> Iterator[datetime]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hours", HOURS, ids=str)
-def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours: Hours) -> None:
+def test_the_nearest_time_outside_quiet_hours_is_found_around_every_clock_change(hours: Hours) -> None:
     """The nearest hour, except that either one may be used if an hour occurs twice."""
     assert len(changes()) > 50
     for zone, change in changes():
@@ -85,7 +85,7 @@ def test_around_every_change_of_clocks_the_hour_is_decent_and_the_nearest(hours:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hours", JUMPED_OVER, ids=str)
-def test_an_hour_that_clocks_jump_over_is_taken_on_another_day(hours: Hours) -> None:
+def test_allowed_hours_that_a_clock_change_skips_move_to_another_day(hours: Hours) -> None:
     for zone, change in changes():
         for at in around(change):
             earlier, later = (
@@ -105,7 +105,9 @@ ANY_HOURS = st.tuples(TIMES, TIMES).filter(lambda t: t[0] != t[1]).map(lambda t:
 
 
 @given(INSTANTS, ZONES, ANY_HOURS)
-def test_anywhere_and_at_any_time_the_hour_is_decent(at: datetime, zone: str, hours: Hours) -> None:
+def test_a_time_outside_quiet_hours_is_found_within_a_day_in_any_zone(
+    at: datetime, zone: str, hours: Hours
+) -> None:
     wide = hours if _length(hours) >= 3 * HOUR else Hours()
 
     earlier, later = find_latest_within_hours(at, zone, wide), find_next_within_hours(at, zone, wide)
@@ -154,7 +156,7 @@ def test_the_usual_day_lasts_from_eight_until_seven(at: datetime, earlier: datet
     assert find_next_within_hours(at, "Europe/Rome", Hours()) == later
 
 
-def test_hours_that_never_come_do_not_hold_a_prompt_back() -> None:
+def test_an_empty_range_of_allowed_hours_does_not_delay_a_prompt() -> None:
     never = Hours(time(9), time(9))
 
     assert not is_within_hours(rome(9), "Europe/Rome", never)
@@ -188,7 +190,7 @@ FRIDAY, SATURDAY, SUNDAY, NEXT_MONDAY = 24, 25, 26, 27
         (rome(8, day=NEXT_MONDAY), True),
     ],
 )
-def test_a_weekend_is_decent_only_for_whom_it_is_like_other_days(at: datetime, decent: bool) -> None:
+def test_weekends_are_quiet_only_for_readers_who_exclude_them(at: datetime, decent: bool) -> None:
     assert is_within_hours(at, "Europe/Rome", WEEKDAYS) is decent
     assert is_within_hours(at, "Europe/Rome", Hours())
 
@@ -204,7 +206,7 @@ def test_a_weekend_is_decent_only_for_whom_it_is_like_other_days(at: datetime, d
         ("Asia/Kathmandu", "Sat"),
     ],
 )
-def test_a_weekend_is_that_of_the_place(zone: str, free: str) -> None:
+def test_the_weekend_days_depend_on_the_time_zone(zone: str, free: str) -> None:
     noons = [datetime(2026, 9, day, 12, tzinfo=ZoneInfo(zone)) for day in range(7, 14)]
 
     assert " ".join(f"{noon:%a}" for noon in noons if not is_within_hours(noon, zone, WEEKDAYS)) == free
@@ -216,7 +218,7 @@ def test_over_a_weekend_a_prompt_comes_on_friday_evening_or_on_monday_morning() 
         assert find_next_within_hours(at, "Europe/Rome", WEEKDAYS) == rome(8, day=NEXT_MONDAY)
 
 
-def test_where_the_hours_cross_midnight_a_weekend_begins_and_ends_there() -> None:
+def test_a_weekend_begins_and_ends_at_midnight_even_if_allowed_hours_cross_it() -> None:
     night = Hours(time(20), time(2), weekends=False)
 
     assert find_latest_within_hours(rome(12, day=SUNDAY), "Europe/Rome", night) == rome(23, 59, day=FRIDAY)
@@ -224,7 +226,9 @@ def test_where_the_hours_cross_midnight_a_weekend_begins_and_ends_there() -> Non
 
 
 @given(INSTANTS, ZONES, ANY_HOURS)
-def test_without_weekends_the_hour_is_decent_within_three_days(at: datetime, zone: str, hours: Hours) -> None:
+def test_without_weekends_an_allowed_time_is_found_within_three_days(
+    at: datetime, zone: str, hours: Hours
+) -> None:
     wide = replace(hours if _length(hours) >= 3 * HOUR else Hours(), weekends=False)
 
     earlier, later = find_latest_within_hours(at, zone, wide), find_next_within_hours(at, zone, wide)

@@ -59,13 +59,13 @@ def test_a_vote_is_asked_for_at_its_opening_half_way_a_day_and_three_hours_befor
     ]  # fmt: skip
 
 
-def test_in_a_short_window_nothing_is_counted_back_beyond_its_beginning() -> None:
+def test_a_short_vote_skips_reminders_that_would_come_before_its_opening() -> None:
     assert [name for name, _ in asked(vote(DAY))] == ["opening", "1440m", "half-way", "180m"]
     assert [name for name, _ in asked(vote(DAY - INSTANT))] == ["opening", "half-way", "180m"]
     assert [name for name, _ in asked(vote(2 * HOUR))] == ["opening", "half-way"]
 
 
-def test_only_the_opening_is_a_notice_that_nothing_mutes() -> None:
+def test_only_the_first_send_time_is_marked_as_the_opening() -> None:
     assert [one.is_opening for one in list_send_times(BALLOTS, vote(6 * DAY))] == [True, False, False, False]
 
 
@@ -73,7 +73,7 @@ def test_an_occasion_in_the_night_moves_to_the_evening_before() -> None:
     assert due(DAY - 6 * HOUR, hours=Hours()) == [9 * HOUR + 59 * MINUTE]
 
 
-def test_where_that_would_be_before_the_beginning_it_moves_to_the_next_morning() -> None:
+def test_a_night_prompt_moves_to_the_morning_if_the_vote_opens_after_the_evening() -> None:
     evening = vote(2 * DAY, MONDAY + 9 * HOUR + 59 * MINUTE)
     later = vote(2 * DAY, MONDAY + 10 * HOUR)
 
@@ -81,25 +81,25 @@ def test_where_that_would_be_before_the_beginning_it_moves_to_the_next_morning()
     assert due(12 * HOUR, deadline=later, hours=Hours()) == [23 * HOUR]
 
 
-def test_where_there_is_no_morning_before_the_end_it_is_asked_for_at_night() -> None:
+def test_a_prompt_is_sent_at_night_if_the_deadline_is_before_the_morning() -> None:
     night = Deadline(1, MONDAY + 10 * HOUR, MONDAY + 23 * HOUR)
 
     assert due(20 * HOUR, deadline=night, hours=Hours()) == [20 * HOUR]
 
 
-def test_prompts_are_a_day_apart_and_the_last_comes_all_the_same() -> None:
+def test_prompts_are_at_least_a_day_apart_except_for_the_last() -> None:
     assert due(timedelta(0), DAY, 2 * DAY) == [timedelta(0), DAY, 2 * DAY]
     assert due(timedelta(0), DAY - INSTANT, 2 * DAY) == [timedelta(0), 2 * DAY]
     assert due(timedelta(0), DAY, DAY + MINUTE) == [timedelta(0), DAY, DAY + MINUTE]
     assert due(timedelta(0), DAY, DAY + MINUTE - INSTANT) == [timedelta(0), DAY]
 
 
-def test_whom_it_concerns_only_later_is_asked_from_then_on() -> None:
+def test_a_reader_who_is_added_later_gets_only_the_remaining_prompts() -> None:
     assert due(timedelta(0), DAY, 2 * DAY, since=MONDAY + DAY) == [DAY, 2 * DAY]
     assert due(timedelta(0), DAY, 2 * DAY, since=MONDAY + DAY + INSTANT) == [2 * DAY]
 
 
-def test_the_last_is_known_as_such() -> None:
+def test_only_the_final_send_time_is_marked_as_last() -> None:
     among = list_send_times(BALLOTS, vote(6 * DAY))
 
     found = schedule_reader(among, vote(6 * DAY), "UTC", Hours(), DAY, MONDAY)
@@ -132,7 +132,7 @@ WINDOWS = st.builds(
 
 
 @given(WINDOWS, ZONES, st.booleans(), st.timedeltas(timedelta(0), 3 * DAY))
-def test_whoever_is_asked_is_asked_within_the_window_a_day_apart_and_by_day_where_there_is_one(
+def test_send_times_respect_the_window_the_daily_gap_and_quiet_hours(
     deadline: Deadline, zone: str, weekends: bool, later: timedelta
 ) -> None:
     hours = Hours(weekends=weekends)

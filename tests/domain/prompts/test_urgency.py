@@ -37,7 +37,7 @@ def test_the_most_urgent_comes_first(needs: tuple[tuple[TaskKind, int | None], .
     assert _order(*reversed(needs)) == [need for need, _ in needs]
 
 
-def test_how_far_something_has_come_is_counted_by_person() -> None:
+def test_sending_progress_counts_recipients_by_delivery_stage() -> None:
     came = [
         DeliveryStage.DELIVERED,
         DeliveryStage.DELIVERED,

@@ -35,7 +35,7 @@ HOSTS = (
         "http://localhost:9000/x",
     ],
 )
-def test_what_the_operator_named_may_be_written_to(address: str) -> None:
+def test_a_url_on_an_allowed_host_is_accepted(address: str) -> None:
     assert find_url_problem(address, HOSTS) is None
 
 
@@ -70,7 +70,7 @@ def test_everything_else_is_refused_with_the_reason(address: str, why: WebhookFa
     assert find_url_problem(address, HOSTS) is why
 
 
-def test_without_a_host_that_the_operator_named_there_is_nowhere_to_write_to() -> None:
+def test_a_url_is_refused_if_no_hosts_are_allowed() -> None:
     assert find_url_problem("https://tools.example.org/", ()) is WebhookFailure.UNLISTED
 
 
@@ -103,16 +103,16 @@ LOOPBACK = ["127.0.0.1", "127.8.9.10", "::1", "::ffff:127.0.0.1", "64:ff9b::7f00
 
 
 @pytest.mark.parametrize("number", [*PRIVATE, *LOOPBACK])
-def test_a_public_name_never_leads_into_a_network_within(number: str) -> None:
+def test_a_public_host_name_may_not_resolve_to_a_private_or_loopback_ip(number: str) -> None:
     assert not can_connect("tools.example.org", number, HOSTS)
 
 
 @pytest.mark.parametrize("number", ["93.184.216.34", "2606:2800:220:1:248:1893:25c8:1946"])
-def test_it_leads_to_public_numbers(number: str) -> None:
+def test_a_host_name_may_resolve_to_a_public_ip(number: str) -> None:
     assert can_connect("tools.example.org", number, HOSTS)
 
 
-def test_a_number_within_is_reached_where_the_operator_named_it_itself() -> None:
+def test_a_private_ip_is_allowed_only_if_the_operator_listed_it() -> None:
     assert can_connect("tools.example.org", "10.1.2.3", HOSTS)
     assert can_connect("10.1.2.3", "10.1.2.3", HOSTS)
     assert not can_connect("tools.example.org", "10.1.2.4", HOSTS)
@@ -126,7 +126,7 @@ def test_our_own_machine_is_reached_by_its_own_names_only() -> None:
 
 
 @given(st.ip_addresses(v=4))
-def test_a_number_of_version_6_that_stands_for_one_of_version_4_is_judged_as_that(
+def test_an_ipv6_address_that_embeds_an_ipv4_address_is_treated_like_it(
     number: ipaddress.IPv4Address,
 ) -> None:
     value = int(number)

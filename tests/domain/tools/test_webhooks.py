@@ -28,7 +28,7 @@ def test_a_signature_is_that_of_the_specification() -> None:
     assert signed == "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="
 
 
-def test_pauses_grow_for_two_days_and_then_it_is_given_up() -> None:
+def test_retries_back_off_for_two_days_and_then_stop() -> None:
     tries = [NOW]
     while at := schedule_retry(len(tries), NOW, tries[-1], timedelta(0)):
         tries.append(at)
@@ -42,7 +42,7 @@ def test_pauses_grow_for_two_days_and_then_it_is_given_up() -> None:
 
 
 @given(st.integers(1, 10**6), st.timedeltas(timedelta(0), timedelta(days=400)))
-def test_whoever_asks_for_a_longer_pause_gets_it_within_reason(attempts: int, asked: timedelta) -> None:
+def test_a_requested_retry_delay_is_honoured_up_to_the_maximum(attempts: int, asked: timedelta) -> None:
     later = schedule_retry(attempts, NOW, NOW, asked)
 
     assert later is not None

@@ -74,7 +74,7 @@ def test_the_last_of_several_ballots_stands(platform: Platform) -> None:
     assert unit.stands == "no"
 
 
-def test_a_press_of_a_clock_that_is_ahead_counts_from_its_arrival_and_has_no_second_effect() -> None:
+def test_a_press_with_a_future_timestamp_counts_from_its_arrival_and_only_once() -> None:
     unit = Unit(Platform.SLACK)
     ahead = ballot("yes", cast=SECOND, clicked=30 * SECOND)
 
@@ -149,7 +149,7 @@ def test_a_resend_is_suspected_for_two_minutes(after: timedelta, outcome: CastOu
 
 
 @pytest.mark.parametrize("platform", [Platform.SLACK, Platform.WEB])
-def test_elsewhere_a_return_to_an_earlier_choice_is_meant(platform: Platform) -> None:
+def test_on_slack_and_the_web_a_return_to_an_earlier_choice_is_counted(platform: Platform) -> None:
     unit = Unit(platform)
     for second, choice in enumerate(("yes", "no", "yes")):
         assert (
@@ -157,7 +157,7 @@ def test_elsewhere_a_return_to_an_earlier_choice_is_meant(platform: Platform) ->
         )
 
 
-def test_on_teams_a_typed_return_to_an_earlier_choice_is_meant() -> None:
+def test_on_teams_a_typed_return_to_an_earlier_choice_is_counted() -> None:
     unit = Unit(Platform.TEAMS)
     unit.press(ballot("yes", cast=SECOND, clicked=SECOND))
     unit.press(ballot("no", cast=2 * SECOND, clicked=2 * SECOND))

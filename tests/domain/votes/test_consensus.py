@@ -45,7 +45,7 @@ def test_an_objection_stops_the_clock_for_seven_days() -> None:
 
 
 @pytest.mark.parametrize(("left", "remains"), [(140, 140), (49, 49), (48, 48), (47, 48), (0.5, 48)])
-def test_what_remained_remains_and_never_less_than_two_days(left: float, remains: float) -> None:
+def test_a_resumed_call_gets_its_remaining_time_and_at_least_two_days(left: float, remains: float) -> None:
     call = replay_call(at(240), [objected(240 - left)])
 
     assert call.deadline_if_resumed(at(300)) == at(300 + remains)
@@ -115,7 +115,9 @@ HAPPENINGS = st.lists(
 
 
 @given(st.integers(120, 300), HAPPENINGS)
-def test_both_clocks_agree_whatever_happens(window: int, happenings: list[tuple[str, str, int]]) -> None:
+def test_replaying_a_call_agrees_with_an_hour_by_hour_simulation(
+    window: int, happenings: list[tuple[str, str, int]]
+) -> None:
     ticking, steps, closes_at, now = Ticking(window), [], at(window), 0
     for what, unit, hours in [*happenings, ("wait", "", 2000)]:
         call = replay_call(closes_at, steps)

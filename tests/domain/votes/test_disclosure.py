@@ -20,7 +20,9 @@ from bot.domain.votes.votes import Disclosure, determine_disclosure
         (500, Disclosure.FULL),
     ],
 )
-def test_of_a_secret_vote_few_ballots_show_little(secrecy: Secrecy, cast: int, shown: Disclosure) -> None:
+def test_a_secret_vote_discloses_less_if_few_ballots_were_cast(
+    secrecy: Secrecy, cast: int, shown: Disclosure
+) -> None:
     assert determine_disclosure(secrecy, cast) is shown
 
 

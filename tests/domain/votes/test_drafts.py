@@ -23,7 +23,7 @@ def draft(length: timedelta, chose_close: bool | None, opens_at: datetime | None
     )  # fmt: skip
 
 
-def test_a_usual_time_begins_with_the_opening_whatever_the_file_said_before() -> None:
+def test_the_default_duration_comes_from_the_current_profile_and_starts_at_opening() -> None:
     profile = replace(PROFILE, window=4 * DAY)
 
     assert calculate_deadline(draft(5 * DAY, chose_close=False), profile, OPENED) == OPENED + 4 * DAY
@@ -43,7 +43,9 @@ def test_a_chosen_close_stays(length: timedelta) -> None:
     ],
     ids=["usual", "three people forgotten since", "chosen"],
 )
-def test_a_draft_of_0_1_0_is_told_by_its_length(length: timedelta, closes_at: datetime) -> None:
+def test_the_length_of_a_0_1_0_draft_shows_whether_its_deadline_was_chosen(
+    length: timedelta, closes_at: datetime
+) -> None:
     assert calculate_deadline(draft(length, chose_close=None), PROFILE, OPENED) == closes_at
 
 

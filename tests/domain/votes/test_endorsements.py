@@ -86,7 +86,7 @@ def states(*votes: Vote) -> list[EndorsementState]:
         (VoteState.VOID, Result.PASSED, NONE),
     ],
 )
-def test_one_vote_sets_the_state_that_its_own_state_and_result_give(
+def test_the_endorsement_state_follows_the_state_and_result_of_a_single_vote(
     state: VoteState, result: Result | None, expected: EndorsementState
 ) -> None:
     one = vote(1, state, result)
@@ -218,7 +218,7 @@ def test_the_last_day_of_the_calendar_has_no_end() -> None:
 # Versions
 
 
-def test_a_new_version_starts_at_none_and_an_earlier_one_keeps_its_own() -> None:
+def test_each_version_of_an_output_has_its_own_endorsement_state() -> None:
     second, third = SUBJECT, replace(SUBJECT, version=3)
     about_second, about_third = (
         vote(1),

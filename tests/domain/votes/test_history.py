@@ -68,7 +68,7 @@ def test_a_result_is_certified_from_the_instant_on_when_it_can_be_challenged_no_
     assert determine_certification_state(VOTE, LIFE, until) is CertificationState.READY
 
 
-def test_a_close_that_is_not_among_the_steps_settles_nothing() -> None:
+def test_a_vote_without_a_closing_step_is_unsettled_and_has_no_challenge_deadline() -> None:
     assert find_challenge_deadline(VOTE, LIFE[:-1]) is None
     assert determine_certification_state(VOTE, LIFE[:-1], CLOSED + CHALLENGE) is CertificationState.UNSETTLED
 
@@ -92,7 +92,7 @@ def test_a_challenge_holds_the_certificate_up_until_it_is_dismissed() -> None:
     assert determine_certification_state(VOTE, (*again, dismissed(200)), late) is CertificationState.READY
 
 
-def test_a_dismissal_gives_no_more_time_and_takes_none() -> None:
+def test_dismissing_a_challenge_does_not_move_the_challenge_deadline() -> None:
     life = (*LIFE, challenged(1), dismissed(2))
 
     assert (
@@ -111,7 +111,7 @@ def test_a_challenge_by_the_same_unit_waits_again_after_a_ruling() -> None:
     assert list_open_challenges((*LIFE, one, step(StepKind.UPHELD, CLOSED + 3 * HOUR))) == ()
 
 
-def test_what_made_a_vote_void_is_told_and_a_ruling_on_a_challenge() -> None:
+def test_find_last_step_returns_the_latest_voiding_step_or_ruling() -> None:
     upheld = step(StepKind.UPHELD, CLOSED + 2 * HOUR)
     life = (*LIFE, challenged(1), dismissed(1.5), upheld, step(StepKind.RUN_AGAIN, CLOSED + 3 * HOUR))
 
@@ -120,7 +120,7 @@ def test_what_made_a_vote_void_is_told_and_a_ruling_on_a_challenge() -> None:
     assert find_last_step(life[:-2], VOIDING_STEPS) is None
 
 
-def test_a_veto_stands_with_its_last_reason_as_long_as_that_ballot_against_counts() -> None:
+def test_a_veto_has_its_latest_reason_and_holds_only_while_its_ballot_counts() -> None:
     steps = [
         Step(StepKind.VETOED, OPENED, member, unit, reason)
         for member, unit, reason in [
@@ -136,7 +136,7 @@ def test_a_veto_stands_with_its_last_reason_as_long_as_that_ballot_against_count
 
 
 @given(st.lists(st.sampled_from(["a", "b", "dismiss", "note"]), max_size=12))
-def test_challenges_wait_since_the_last_ruling(acts: list[str]) -> None:
+def test_only_challenges_after_the_last_ruling_are_open(acts: list[str]) -> None:
     """Compared with a count that only considers the last ruling."""
     kinds = {"dismiss": StepKind.DISMISSED, "note": StepKind.RECUSED}
     steps = [step(kinds.get(act, StepKind.CHALLENGED), CLOSED + n * HOUR, act) for n, act in enumerate(acts)]
@@ -148,7 +148,9 @@ def test_challenges_wait_since_the_last_ruling(acts: list[str]) -> None:
 
 
 @pytest.mark.parametrize(("vote", "kind"), [(CHAIRED, StepKind.TIE_BROKEN), (RANKED, StepKind.LOT_DRAWN)])
-def test_what_a_chair_or_a_lot_settles_can_be_challenged_from_then_on(vote: Vote, kind: StepKind) -> None:
+def test_the_challenge_period_of_a_tie_starts_when_the_chair_or_a_draw_breaks_it(
+    vote: Vote, kind: StepKind
+) -> None:
     assert determine_certification_state(vote, LIFE, CLOSED + 2 * CHALLENGE) is CertificationState.UNSETTLED
     assert find_challenge_deadline(vote, LIFE) is None
     settled_at = CLOSED + CHAIR

@@ -44,7 +44,7 @@ from bot.domain.votes.poll_lines import split_poll
         ("Where? Harbour", "Where? Harbour", ()),
     ],
 )
-def test_choices_stand_after_the_question_or_in_it(
+def test_choices_are_parsed_from_after_the_question_or_from_within_it(
     line: str, question: str, choices: tuple[str, ...]
 ) -> None:
     assert split_poll(line, ("or", "ou")) == (question, choices)

@@ -62,7 +62,7 @@ def test_a_quorum_is_met_once_nobody_is_missing(quorum: Quorum, units: Tally, mi
     assert is_quorum_met(quorum, units) is (missing == 0)
 
 
-def test_where_nobody_is_eligible_a_share_is_no_quorum() -> None:
+def test_a_percentage_quorum_is_not_met_if_nobody_is_eligible() -> None:
     assert not is_quorum_met(MOST, took_part(0))
     assert is_quorum_met(Quorum(QuorumOf.NONE), took_part(0))
 
@@ -78,13 +78,13 @@ def test_where_nobody_is_eligible_a_share_is_no_quorum() -> None:
         (Quorum(QuorumOf.NONE), 0),
     ],
 )
-def test_while_a_vote_is_open_only_a_quorum_of_ballots_is_known_to_lack_some(
+def test_missing_ballots_are_counted_only_for_a_quorum_based_on_ballots_cast(
     quorum: Quorum, missing: int
 ) -> None:
     assert count_ballots_to_quorum(quorum, 10, 2) == missing
 
 
-def test_who_has_voted_in_more_than_half_of_the_votes_they_could_usually_votes() -> None:
+def test_usual_voters_took_part_in_more_than_half_of_their_eligible_votes() -> None:
     always, half, late, never, new = (Unit(key, key.upper()) for key in "ahlnw")
     old = frozenset("ahn")
     past = [
@@ -99,5 +99,5 @@ def test_who_has_voted_in_more_than_half_of_the_votes_they_could_usually_votes()
 
 
 @pytest.mark.parametrize(("here", "missing"), [(0, 4), (3, 1), (4, 0), (7, 0)])
-def test_a_meeting_lacks_whoever_must_still_come_for_a_decision(here: int, missing: int) -> None:
+def test_a_gathering_counts_how_many_are_missing_for_its_quorum(here: int, missing: int) -> None:
     assert Gathering(here, 7, 4).missing == missing

@@ -12,7 +12,7 @@ NONCES = st.binary(min_size=16, max_size=16).map(bytes.hex)
 
 
 @given(NONCES)
-def test_a_code_leads_back_to_the_beginning_of_its_nonce(nonce: str) -> None:
+def test_a_receipt_code_decodes_to_the_prefix_of_its_nonce(nonce: str) -> None:
     code = format_receipt(nonce)
 
     assert [len(group) for group in code.split("-")] == [4, 4, 4]
@@ -32,7 +32,7 @@ def test_one_wrong_sign_or_two_that_are_swapped_are_noticed(nonce: str, data: st
     assert (parse_receipt("".join(wrong)) is None) is (wrong != signs)
 
 
-def test_what_is_no_code_leads_nowhere() -> None:
+def test_text_that_is_not_a_receipt_code_decodes_to_none() -> None:
     for text in ("", "12", "yes", "3NP5-P4NY", "3NP5-P4NY-E5MJ-2", "١٢٣٤٥٦٧٨٩٠١٢", "ÀÀÀÀ-ÀÀÀÀ-ÀÀÀÀ"):
         assert parse_receipt(text) is None
 

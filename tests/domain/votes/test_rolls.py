@@ -61,7 +61,7 @@ def test_the_unit_of_an_organisation_is_its_topmost_parent() -> None:
 
 
 @pytest.mark.parametrize("parents", [{1: 1}, {1: 2, 2: 1}, {1: 2, 2: 3, 3: 1}, {1: 2, 2: 3, 3: 2}])
-def test_parents_in_a_circle_end(parents: dict[int, int]) -> None:
+def test_finding_the_top_organisation_terminates_on_a_cycle_of_parents(parents: dict[int, int]) -> None:
     known = organisations(*((number, parent, True) for number, parent in parents.items()))
 
     assert rolls.find_top_organisation(1, known).id in known
@@ -97,7 +97,7 @@ def test_a_unit_is_on_a_groups_roll_once_represented_for_a_fortnight(since: date
     assert group(organisations((1, None, True)), member(1, since=since)) == (["o1"] if on_it else [])
 
 
-def test_founders_are_on_it_at_once() -> None:
+def test_founders_are_on_a_groups_roll_immediately() -> None:
     assert group(organisations((1, None, True)), member(1, since=NOW, founder=True)) == ["o1"]
 
 
@@ -140,7 +140,7 @@ def test_where_persons_vote_each_representative_is_a_unit_and_those_of_one_name_
     assert roll == (Unit("m20", "Ann"), Unit("m3", "bo"), Unit("m9", "Bo"), Unit("m100", "Bo"))
 
 
-def test_of_persons_too_only_representatives_vote_and_founders_at_once_others_after_a_fortnight() -> None:
+def test_a_roll_of_persons_has_representatives_after_two_weeks_or_as_founders() -> None:
     late = NOW - FORTNIGHT + timedelta(microseconds=1)
     members = [
         replace(member(1), member_id=1),

@@ -61,7 +61,7 @@ RULES = st.builds(
 
 
 @given(RULES)
-def test_a_frozen_rule_thaws_as_it_was(rule: Rule) -> None:
+def test_a_rule_survives_a_json_round_trip(rule: Rule) -> None:
     assert read_rule(rule.to_json()) == rule
     assert read_rule(rule.to_json()).code() == rule.code()
 
@@ -115,7 +115,7 @@ def test_the_form_of_a_frozen_rule_never_changes() -> None:
     assert PINNED.code() == f"{digest[:4]}-{digest[4:8]}-{digest[8:12]}"
 
 
-def test_neither_does_the_form_of_what_was_added_to_it_later() -> None:
+def test_the_canonical_json_of_fields_added_later_never_changes() -> None:
     rule = replace(
         PINNED,
         units=(),
@@ -146,7 +146,7 @@ def test_neither_does_the_form_of_what_was_added_to_it_later() -> None:
     assert read_rule(PINNED.canonical()) == PINNED
 
 
-def test_what_a_rule_from_before_does_not_say_means_what_was_usual_then() -> None:
+def test_fields_missing_from_an_old_rule_default_to_the_old_behaviour() -> None:
     added_later = fields(Rule)[list(Rule.__slots__).index("units") + 1 :]
 
     assert {field.name: getattr(read_rule(PINNED.canonical()), field.name) for field in added_later} == {
@@ -157,7 +157,7 @@ def test_what_a_rule_from_before_does_not_say_means_what_was_usual_then() -> Non
     }  # fmt: skip
 
 
-def test_of_a_person_only_a_salted_digest_is_hashed_and_name_and_salt_can_go() -> None:
+def test_a_name_is_hashed_with_a_salt_so_erasing_it_keeps_the_rules_code() -> None:
     ana, ben = Option("a", (("en", "Ana Reyes"),)), Option("b", (("en", "Ben Okoro"),))
     rule = replace(PINNED, options=(ana, ben)).with_veils({"a": "5a17", "b": "9b02"})
     digest = hashlib.sha256(b'5a17:[["en","Ana Reyes"]]').hexdigest()
@@ -175,7 +175,7 @@ def test_of_a_person_only_a_salted_digest_is_hashed_and_name_and_salt_can_go() -
     assert read_rule(gone.to_json()).code() == rule.code()
 
 
-def test_the_question_can_be_under_a_veil_too() -> None:
+def test_the_question_can_also_be_salted_and_erased_without_changing_the_code() -> None:
     rule = PINNED.with_veils({"question": "5a17"})
 
     assert "Adopt" not in rule.canonical()
@@ -185,7 +185,7 @@ def test_the_question_can_be_under_a_veil_too() -> None:
     assert rule.for_new_draft() == replace(PINNED, units=())
 
 
-def test_a_threshold_without_a_share_does_not_thaw() -> None:
+def test_reading_a_rule_fails_if_its_threshold_has_no_share() -> None:
     data = json.loads(PINNED.canonical())
     data["threshold"]["share"] = None
 
@@ -218,7 +218,7 @@ FLAGS = ("straw", "certified", "tie_break", "early_close", "recorded", "endorses
 
 
 @pytest.mark.parametrize("flag", FLAGS)
-def test_a_draft_takes_everything_from_the_profile_that_both_have(flag: str) -> None:
+def test_a_draft_rule_copies_every_field_that_it_shares_with_the_profile(flag: str) -> None:
     usual = Profile(
         "p", (), Body.PERSONS, (), Kind.STV, PINNED.quorum, PINNED.threshold, Secrecy.SEALED, SECOND, SECOND,
         challenge=timedelta(days=5), seats=3,
@@ -241,7 +241,7 @@ def test_while_a_vote_is_open_only_an_open_straw_poll_shows_its_tally(secrecy: S
 
 
 @pytest.mark.parametrize("body", Body)
-def test_people_vote_for_themselves_only_where_the_persons_are_the_body(body: Body) -> None:
+def test_a_rule_is_personal_only_if_its_body_is_persons(body: Body) -> None:
     assert replace(PINNED, body=body.value).personal is (body is Body.PERSONS)
 
 
@@ -251,7 +251,7 @@ def test_only_an_open_ballot_may_have_a_reason(secrecy: Secrecy) -> None:
     assert not takes_reasons(replace(PINNED, secrecy=secrecy, kind=Kind.CONSENSUS))
 
 
-def test_a_decision_is_by_yes_or_no_if_the_group_has_such_rules() -> None:
+def test_choose_profile_prefers_a_yes_no_motion_to_a_consensus_call() -> None:
     consensus = replace(PROFILE, kind=Kind.CONSENSUS)
 
     assert choose_profile((consensus, PROFILE), has_options=False, wants_secrecy=False) == PROFILE

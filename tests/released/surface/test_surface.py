@@ -54,7 +54,7 @@ def lost(before: Any, now: Any, where: str = "") -> Iterator[str]:
         yield f"{where}{before} (today {now})"
 
 
-def test_a_typed_word_means_what_it_meant(version: Path, released: Tree, today: Tree) -> None:
+def test_released_command_words_keep_their_meaning(version: Path, released: Tree, today: Tree) -> None:
     expect(version.name, spelt(released["words"]), spelt(today["words"]))
 
 
@@ -72,7 +72,7 @@ def test_nothing_that_was_released_is_lost(subject: str, version: Path, released
     expect(version.name, released[subject], today[subject])
 
 
-def test_a_program_asks_for_nothing_that_it_did_without(version: Path, released: Tree, today: Tree) -> None:
+def test_no_released_program_has_a_new_required_argument(version: Path, released: Tree, today: Tree) -> None:
     needed = [
         f"{program} {name}"
         for program, taken in released["programs"].items()
@@ -104,7 +104,7 @@ def retime(meant: Tree, own: Tree) -> None:
             rule["before"].append("2 days")
 
 
-def test_a_community_means_what_it_meant(version: Path) -> None:
+def test_released_community_files_keep_their_meaning(version: Path) -> None:
     """For the shipped file, and as that version exported it."""
     with chdir(HERE):
         for exported in Path(version.name, "communities").glob("*.exported.yaml"):
@@ -115,7 +115,7 @@ def test_a_community_means_what_it_meant(version: Path) -> None:
 
 
 @pytest.mark.lab
-def test_today_s_version_can_be_kept_in_its_turn(tmp_path: Path) -> None:
+def test_the_surface_of_the_current_version_can_be_frozen(tmp_path: Path) -> None:
     with chdir(HERE):
         freeze.write(surface, tmp_path / "today", tmp_path / "data")
 

@@ -43,7 +43,7 @@ def meanwhile(database: Database, seen: str, done: str) -> Iterator[None]:
     other.join()
 
 
-def test_a_connection_lost_during_the_commit_leaves_everybody_unsure(postgres: Database) -> None:
+def test_a_connection_lost_during_commit_raises_commit_unknown(postgres: Database) -> None:
     strange(postgres, SLOW_COMMIT)
 
     with (
@@ -99,7 +99,7 @@ def test_a_database_that_takes_no_writes_any_more_is_left_for_one_that_does(post
     assert [o.name for o in postgres.read(lambda tx: tx.organisations.all_listed())] == ["After"]
 
 
-def test_what_one_process_numbers_another_hears_of(postgres: Database) -> None:
+def test_sequencing_the_log_notifies_listeners_in_another_process(postgres: Database) -> None:
     other = Database(postgres.url)
 
     async def scene() -> list[int]:
