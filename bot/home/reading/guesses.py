@@ -1,7 +1,7 @@
 """Guesses from example sentences what a line means. It shows or proposes one guess, and offers others.
 
-A classifier gives each *intention*, such as "join" or "result", a probability. The intentions and their
-examples are in `bot/locales/examples/`; "news" means that the line itself is an update.
+`classification.py` gives each *intention*, such as "join" or "result", a probability; "news" means that the
+line itself is an update.
 
 Each intention has *offers* in `bot/home/cards/offers.py`. An offer is the template of a button, such as “Join
 {group}”, whose placeholders are filled from the sentence. The `offer_…` methods return tuples of buttons,
@@ -10,17 +10,14 @@ which may be empty.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable
 from dataclasses import replace
-from functools import cached_property
 
 from bot.commands.command import Command
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import find_group
 from bot.domain.policy import Action
-from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
 from bot.facts.groups import list_postable_groups
 from bot.groups.previews import offer_shortened_post
 from bot.home.cards.guesses import (
@@ -41,36 +38,21 @@ from bot.home.cards.offers import (
     Offer,
     list_offers,
 )
+from bot.home.reading.classification import (
+    LIKELY_THRESHOLD,
+    PLAUSIBLE_THRESHOLD,
+    POSSIBLE_THRESHOLD,
+    Classification,
+)
 from bot.home.reading.sentence import Sentence
-from bot.reading.commands import begins_with_command
 from bot.reading.intents import Intent, read_as_press
 from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.reading.wishes import find_names
 from bot.requests import Args, Reply
 from bot.views import Button
 
-_POSSIBLE_THRESHOLD = 0.02
-"""The minimum probability of a guess that gets a button."""
-_PLAUSIBLE_THRESHOLD = 0.1
-"""The minimum probability of a guess that gets a button next to an answer or a proposal."""
-_LIKELY_THRESHOLD = 0.3
-_SURE_THRESHOLD = 0.45
-"""The minimum probability of a guess that is answered at once, or that offers to end something."""
-_CERTAIN_THRESHOLD = 0.7
-"""The minimum probability of a guess that is proposed."""
-TRUSTED_THRESHOLD = 0.85
-"""The minimum probability of any guess for a line that looks like a command. Nine in ten must be right."""
 _MAX_GUESS_BUTTONS = 3
 _MAX_ALTERNATIVES = 2
-_MAX_BARE_REQUEST_WORDS = 6
-"""A longer sentence also says what a new thing is about, or why."""
-_MAX_OPENING_WORDS = 9
-MIN_UPDATE_WORDS = 4
-"""A shorter line is not offered as an update."""
-_MARKED_TEXT = re.compile(r":\s+(\S.*)|[“«\"„]([^“”«»\"]+)[”»\"“]", re.DOTALL)
-"""The text after a colon (group 1) or in quotation marks (group 2)."""
-_MIN_STATEMENT_WORDS = 6
-"""From this many words on, a statement may be an update even if the classifier does not say so."""
 
 
 def offer_without_opening(line: Line, group: str, text: str) -> tuple[Button, ...]:
@@ -79,131 +61,13 @@ def offer_without_opening(line: Line, group: str, text: str) -> tuple[Button, ..
     return offer_shortened_post(line.ctx, opening, convert_to_markdown(line.ctx, text), group)
 
 
-class Guess:
-    """The classifier's opinion on one line, and the intents and buttons that follow from it.
-
-    Nothing is calculated before it is needed, because most lines are commands.
-    """
-
-    def __init__(self, line: Line, typed: str) -> None:
-        self._line = line
-        self._ctx = line.ctx
-        self._typed = typed
-
-    @cached_property
-    def _sentence(self) -> Sentence:
-        """The part of the line that is classified.
-
-        That is the whole line, unless its first words clearly say what is wanted: “please post: …”.
-        """
-        line = self._line
-        whole = Sentence(line)
-        whole_intention, whole_probability = whole.ranked[0]
-        if line.before_reason and line.mentions_voting:
-            before_reason = Sentence(line.before_reason)
-            # `ranked[0]` is the best intention and its probability.
-            if (
-                before_reason.ranked[0][1] >= _SURE_THRESHOLD
-                and before_reason.ranked[0][0] not in TEXT_INTENTIONS
-            ):
-                return before_reason
-        text_index, text = line.split_off_text()
-        has_opening = any(
-            word and word not in line.vocabulary.words("that") for word in line.plain_words[:text_index]
-        )
-        if has_opening and text_index <= _MAX_OPENING_WORDS and len(text.split()) > 2:
-            opening = Sentence(line, text_index)
-            opening_intention, opening_probability = opening.ranked[0]
-            if opening_intention in INTENTIONS_WITH_TEXT and opening_probability >= max(
-                _SURE_THRESHOLD, 0 if whole_intention in ("news", "tell") else whole_probability
-            ):
-                return opening
-        if whole.events.is_ambiguous and line.is_question and whole_probability < _LIKELY_THRESHOLD:
-            return max(whole, Sentence(line, is_farther=True), key=lambda sentence: sentence.ranked[0][1])
-        return whole
-
-    @cached_property
-    def _values(self) -> dict[str, str]:
-        return {**self._sentence.values, **self._texts}
-
-    @cached_property
-    def _texts(self) -> dict[str, str]:
-        """The values of the text placeholders: the whole line, and the parts that the sender has marked.
-
-        It is empty if the line is too long for a button.
-        """
-        line = self._line
-        if (
-            max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed)))
-            > MAX_BUTTON_ARGUMENT_LENGTH
-        ):
-            return {}
-        texts = {"text": self._typed}
-        if marked := _MARKED_TEXT.search(self._typed):
-            texts["marked"] = (marked[1] or marked[2]).strip()
-        if marked or line.before_reason or len(self._typed.split()) > _MAX_BARE_REQUEST_WORDS:
-            texts["content"] = self._typed
-        if line.attempt and begins_with_command(line, line.attempt):
-            texts[f"after {line.attempt.command.name}"] = line.attempt.args.source.lstrip(": ")
-        return texts
-
-    @property
-    def numbers_are_dates(self) -> bool:
-        """Whether the line's numbers all say when, and so name no vote: “between 3 and 4pm”."""
-        return bool(self._line.numbers) and not self._line.mentions_voting and "number" not in self._values
-
-    @property
-    def means_call(self) -> bool:
-        """Whether “meeting” more likely means a group's call."""
-        return self._sentence.events.prefers_call
-
-    @cached_property
-    def _probabilities(self) -> dict[str, float]:
-        """The possible intentions with their probabilities, the most likely first."""
-        return {
-            name: probability
-            for name, probability in self._sentence.ranked
-            if probability >= _POSSIBLE_THRESHOLD
-        }
-
-    def _find_best_intention(self, threshold: float) -> str:
-        """Returns the most likely intention if it reaches the threshold, otherwise ""."""
-        return next(
-            (name for name, probability in self._probabilities.items() if probability >= threshold), ""
-        )
-
-    @property
-    def sure_intention(self) -> str:
-        """The most likely intention if it reaches `_SURE_THRESHOLD`, otherwise ""."""
-        return self._find_best_intention(_SURE_THRESHOLD)
-
-    @property
-    def certain_intention(self) -> str:
-        """The most likely intention if it reaches the higher `_CERTAIN_THRESHOLD`, otherwise ""."""
-        return self._find_best_intention(_CERTAIN_THRESHOLD)
-
-    @property
-    def is_too_weak_to_show(self) -> bool:
-        """Whether the line looks like a command, and the guess misses the higher standard for such lines."""
-        line = self._line
-        if not line.looks_like_command:
-            return False
-        # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
-        return not (
-            self._find_best_intention(TRUSTED_THRESHOLD)
-            and any(map(line.vocabulary.is_ordinary_word, line.folded_words))
-        )
+class Guess(Classification):
+    """The intents and buttons that follow from the classifier's opinion on one line."""
 
     @property
     def has_offer(self) -> bool:
         """Whether there is a certain intention, and the sender can use one of its offers."""
         return bool(self._choose_offers(self.certain_intention))
-
-    @property
-    def _unknown_words(self) -> list[str]:
-        words = self._sentence.pattern.split()
-        is_word = self._line.vocabulary.is_ordinary_word
-        return [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the line is an ordinary sentence that asks for more than the `command` it begins with.
@@ -225,41 +89,16 @@ class Guess:
             return True
         return not fits and any(offer.args for offer in self._choose_offers(command))
 
-    @property
-    def has_usual_first_word(self) -> bool:
-        """Whether an example of the guessed request has the same first word: “contact details of …”."""
-        return self._line.fitter.registry.examples.has_first_word(
-            self.certain_intention, self._sentence.pattern
-        )
-
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
         offers = list_offers(self.certain_intention, self._ctx.commands)
         return bool(offers) and self.certain_intention != command and offers[0].command != command
 
-    @property
-    def _is_long(self) -> bool:
-        return len(self._typed.split()) >= MIN_UPDATE_WORDS
-
-    @cached_property
-    def can_post(self) -> bool:
-        """Whether the line is long enough for an update, and the sender can post in some group."""
-        return self._is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
-
-    @cached_property
-    def may_be_update(self) -> bool:
-        line = self._line
-        is_long = len(line.words) >= _MIN_STATEMENT_WORDS and not (
-            line.has_word_class("personal") or line.is_question_or_remark
-        )
-        is_update = "news" in self._probabilities or (is_long and not self.sure_intention)
-        return is_update and self.can_post and not line.text.endswith("?")
-
     def find_unknown_name(self) -> Intent | None:
         """Returns `join` or `language` with a name that does not exist, so that its refusal can say so."""
         line = self._line
         vocabulary = line.vocabulary
-        intention = self._find_best_intention(_LIKELY_THRESHOLD)
+        intention = self._find_best_intention(LIKELY_THRESHOLD)
         param = {"join": "group", "language": "language"}.get(intention)
         before_group_word = {
             index - 1 for index, word in enumerate(line.folded_words) if word in vocabulary.words("group")
@@ -311,22 +150,12 @@ class Guess:
             return self._read_question()
         return None if best_offers else self._read_statement()
 
-    def _find_question_intention(self) -> str:
-        """Returns the intention of a question, or "".
-
-        The threshold is low for a question about a vote, which is for Plenary. It is high for a question with
-        a topic of its own, which seldom is.
-        """
-        if self._line.mentions_voting:
-            return self._find_best_intention(_PLAUSIBLE_THRESHOLD)
-        return self._find_best_intention(_CERTAIN_THRESHOLD if self.has_topic else _LIKELY_THRESHOLD)
-
     def _read_question(self) -> Intent | None:
         """Proposes a question that is not about Plenary as an update for colleagues, or else
         searches for it.
         """
         secretariat = contact_secretariat_button(self._typed, self._ctx.l10n)
-        if self.can_post and self._find_best_intention(_LIKELY_THRESHOLD) not in SEARCH_INTENTIONS:
+        if self.can_post and self._find_best_intention(LIKELY_THRESHOLD) not in SEARCH_INTENTIONS:
             alternatives = (
                 (secretariat,)
                 if self.sure_intention == "contact"
@@ -334,7 +163,7 @@ class Guess:
             )
             return replace(self.read_as_update(), alternatives=(self._search_button, *alternatives))
         if self._ctx.is_allowed(Action.SEE):
-            guesses = self._build_buttons(self._list_offers(_POSSIBLE_THRESHOLD))[:_MAX_ALTERNATIVES]
+            guesses = self._build_buttons(self._list_offers(POSSIBLE_THRESHOLD))[:_MAX_ALTERNATIVES]
             return Intent("find", Args.from_button(self._typed), alternatives=(*guesses, secretariat))
         return None
 
@@ -343,7 +172,7 @@ class Guess:
 
         Returns None if it is likely to be for Plenary.
         """
-        likely = self._find_best_intention(_LIKELY_THRESHOLD)
+        likely = self._find_best_intention(LIKELY_THRESHOLD)
         is_for_plenary = likely == "contact" or (
             likely not in TEXT_INTENTIONS and self._choose_offers(likely)
         )
@@ -355,7 +184,7 @@ class Guess:
         """Returns buttons for the other plausible intentions. Each gets one before any gets a second."""
         offers = [
             offer
-            for offer in self._list_offers(_PLAUSIBLE_THRESHOLD)
+            for offer in self._list_offers(PLAUSIBLE_THRESHOLD)
             if offer not in (*besides, POST_UPDATE_OFFER)
         ]
         offers.sort(key=lambda offer: offer.is_companion and offer not in OFFERS.get(self.sure_intention, ()))
@@ -370,15 +199,6 @@ class Guess:
         farther = Guess(self._line, self._typed)
         farther._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
         return farther.offer_commands()[:1]
-
-    @property
-    def has_topic(self) -> bool:
-        """Whether the line has a subject of its own: several long words that are not in Plenary's
-        vocabulary.
-        """
-        words = self._sentence.pattern.rstrip("?").split()
-        vocabulary = self._line.vocabulary
-        return sum(word.isalpha() and len(word) > 4 and not vocabulary.is_known(word) for word in words) > 1
 
     def _read_as_command(self, offer: Offer) -> Intent:
         labels = self._sentence.labels
@@ -413,9 +233,9 @@ class Guess:
 
         If no guess is likely, only the plausible ones get a button.
         """
-        best = self._find_best_intention(_LIKELY_THRESHOLD)
+        best = self._find_best_intention(LIKELY_THRESHOLD)
         offers = self._list_offers(
-            _PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else _POSSIBLE_THRESHOLD
+            PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else POSSIBLE_THRESHOLD
         )
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
