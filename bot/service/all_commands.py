@@ -44,6 +44,7 @@ from bot.home.commands import (
     calendar_invitations,
     catch_up,
     community_settings,
+    conversation,
     file_removal,
     files,
     meeting_settings,
@@ -143,7 +144,8 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
     Two commands with the same name are an error.
     """
     modules = (
-        start, catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
+        start, conversation,
+        catch_up, help_commands, ballots, ballot_forms, votes, record, remarks, updates, agenda,
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, item_proposals, agenda_items, decisions, actions, search,
         calendar_feeds,
