@@ -17,7 +17,8 @@ from bot.domain.people.people import Member
 from bot.facts.groups import list_postable_groups
 from bot.facts.update_buttons import write_update_button
 from bot.files.cards import render_file_receipt
-from bot.groups.cards.updates import name_update_topic, render_content, render_preview
+from bot.groups.cards.update_previews import render_preview
+from bot.groups.cards.updates import name_update_topic, render_content
 from bot.notifications.notification import Notification, RenderContext
 from bot.notifications.options import Timing
 from bot.phrases import gettext_noop

@@ -18,7 +18,7 @@ from bot.domain.policy import Action
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH, check_text
 from bot.facts.groups import find_objectives
 from bot.files.attaching import build_file_id_args, list_offered_ids
-from bot.groups.cards import updates as cards
+from bot.groups.cards import update_previews
 from bot.groups.cards.second_accounts import explain_second_account
 from bot.groups.destinations import (
     find_usual_group,
@@ -61,7 +61,9 @@ def preview_text(ctx: Context, content: UpdateContent) -> Reply:
         for candidate in list_groups_asking_for_update(ctx.tx, ctx.member)
         if group in (None, candidate)
     ]:
-        return _preview_answer(ctx, content, group, cards.no_update_button(awaiting_groups, ctx.l10n))
+        return _preview_answer(
+            ctx, content, group, update_previews.no_update_button(awaiting_groups, ctx.l10n)
+        )
     draft = _save_draft(ctx, content)
     return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, content.text))
 
@@ -87,7 +89,7 @@ def _preview_answer(
     without_name_buttons = _offer_without_name(ctx, group, draft.text)
     card = _render_draft(ctx, draft, group, (*without_name_buttons, no_news_button))
     text_answer = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
-    card = replace(card, asks=Asks(cards.discard_draft_button(draft), text_answer))
+    card = replace(card, asks=Asks(update_previews.discard_draft_button(draft), text_answer))
     return Reply(card, is_question=True, file_ids=draft.content.file_ids)
 
 
@@ -159,7 +161,7 @@ def _render_draft(
     # The request has an author if the text was taken from an existing chat message.
     is_copy = ctx.request.author is not None
     has_other_groups = any(own_group not in groups for own_group in list_sender_groups(ctx))
-    return cards.render_preview(
+    return update_previews.render_preview(
         draft,
         groups,
         ctx.l10n,

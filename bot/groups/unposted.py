@@ -23,7 +23,7 @@ from bot.facts.meetings import find_meeting_at
 from bot.facts.reports import has_not_posted_since, list_groups_awaiting_update
 from bot.facts.update_buttons import write_update_button
 from bot.files.cards import render_file_receipt
-from bot.groups.cards import updates as cards
+from bot.groups.cards import update_previews
 from bot.groups.cards.news_requests import UpdateReminder, UpdateRequested
 from bot.groups.cards.news_schedules import ScheduledUpdateRequest
 from bot.notifications.notification import Notification, RenderContext
@@ -135,12 +135,12 @@ class UpdateUnposted(Notification):
             decline_button = l10n.button("Do not post", "drop-preview", str(draft.id))
         else:
             groups = list_groups_asking_for_update(tx, reader) if tx.now < ctx.deadline else ()
-            decline_button = cards.no_update_button(groups, l10n)
+            decline_button = update_previews.no_update_button(groups, l10n)
         note = l10n.text("This update has not been posted yet.", Style.MUTED)
         if not groups:
             return None
         files = render_file_receipt(tx.files.list_by_ids(draft.content.file_ids), l10n, is_posted=False)
-        return cards.render_preview(
+        return update_previews.render_preview(
             draft, groups, l10n, *files, note, decline_button, is_joining=not own_groups
         )
 
