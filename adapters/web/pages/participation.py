@@ -10,7 +10,7 @@ from starlette.routing import Route
 from adapters.web.site import Site
 from adapters.web.visits import Visit
 from bot.facts.standing import list_groups_with_standing
-from bot.groups.cards import standing
+from bot.groups.cards import participation_tables
 from bot.ports import Transaction
 from bot.views import Card
 
@@ -30,7 +30,7 @@ def _render_group_chart(tx: Transaction, slug: str, visit: Visit) -> Card | None
     if group is None or visit.member is None or group not in list_groups_with_standing(tx):
         return None
     title = visit.l10n.words("Participation: {group}", group=group.name_in(visit.l10n.language))
-    chart = standing.render_group_chart(tx, group, visit.member, visit.l10n, brief=False)
+    chart = participation_tables.render_group_chart(tx, group, visit.member, visit.l10n, brief=False)
     return visit.l10n.card(title, *chart)
 
 
@@ -40,5 +40,7 @@ def _render_organisation_chart(tx: Transaction, number: int, visit: Visit) -> Ca
     if organisation is None or organisation.is_person or visit.member is None:
         return None
     title = visit.l10n.words("Participation: {organisation}", organisation=organisation.name)
-    chart = standing.render_organisation_chart(tx, organisation, visit.member, visit.l10n, brief=False)
+    chart = participation_tables.render_organisation_chart(
+        tx, organisation, visit.member, visit.l10n, brief=False
+    )
     return visit.l10n.card(title, *chart)
