@@ -12,7 +12,7 @@ from unittest.mock import Mock
 import pytest
 
 from adapters.program import community_loading
-from adapters.web import submissions
+from adapters.web import expired_forms
 from adapters.web.pages import meeting as meeting_page
 from bot.domain import policy
 from bot.domain.refusal import NotAllowed, Refusal
@@ -215,7 +215,7 @@ def forget_office(patch: pytest.MonkeyPatch) -> None:
 
 
 def offer_no_sending(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(submissions, "Button", lambda *_: Button("Home", "home"))
+    patch.setattr(expired_forms, "Button", lambda *_: Button("Home", "home"))
 
 
 def tell_nobody_of_leaving(patch: pytest.MonkeyPatch) -> None:

@@ -19,12 +19,12 @@ from starlette.routing import Route
 from adapters.text.times import format_relative_time
 from adapters.web import unsent_forms
 from adapters.web.email_buttons import open_link
+from adapters.web.expired_forms import build_unsent_answer
 from adapters.web.pages import fewer_mails
 from adapters.web.pages.answer import redirect_to_answer
 from adapters.web.parts.posts import MAX_POSTS_PER_PAGE, list_posts, read_before_id
 from adapters.web.parts.vote_panel import list_vote_panels, select_pending_votes
 from adapters.web.site import Site
-from adapters.web.submissions import build_unsent_answer
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.community import GroupKind
 from bot.domain.expecting import expect

@@ -1,0 +1,107 @@
+"""Shows a form again that was sent after the session expired, so that its sender can check and resend it.
+
+The form comes from the cookie of `unsent_forms.py`, or from a page that was loaded before the last sign-in.
+
+`find_form` rebuilds a form from its hidden field `at`, which says where it was: "votes/12", "answers/TOKEN",
+or the path of a form for a new vote. `submissions.py` rebuilds refused forms in the same way.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from adapters.web import forms, stored_answers, unsent_forms
+from adapters.web.answers import Answer
+from adapters.web.pages import new_vote
+from adapters.web.refused_forms import refill_form
+from adapters.web.visits import RELATIVE_BASE_URL, Visit
+from bot.domain.text_limits import truncate_refused_line
+from bot.domain.votes import stamps
+from bot.domain.votes.remarks import RemarkKind
+from bot.domain.votes.votes import UNOPENED_STATES
+from bot.facts import votes as facts
+from bot.phrases import Localizer
+from bot.ports import Transaction
+from bot.requests import Args, Reply
+from bot.service.all_commands import all_commands
+from bot.service.handler.sizes import truncate_oversized_values
+from bot.views import Actions, Button, Code, Form, Style, Text
+from bot.votes.cards import ballot_forms, remark_forms
+
+COMMANDS = all_commands(()).commands
+
+
+def render_truncation_notice(l10n: Localizer) -> Text:
+    return l10n.text("Your text was too long, so the end was cut off.", Style.NOTICE)
+
+
+def find_form(tx: Transaction, at: str, command: str, visit: Visit) -> Form | None:
+    """Returns the form for `command` on the page `at`, or None if it cannot be rebuilt."""
+    return next((form for form in _list_forms(tx, at, visit) if form and form.command == command), None)
+
+
+def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]:
+    """Yields the forms of the page `at`, and None in place of one that is not available."""
+    if new_vote.is_vote_form_location(at):
+        yield new_vote.find_form(tx, at, visit)
+    page, _, page_id = at.partition("/")
+    if page == "answers":
+        answer = stored_answers.find_answer(tx, page_id, visit)
+        view = answer.reply.view if answer else None
+        yield (answer.form if answer else None) or (view if isinstance(view, Form) else None)
+    vote = tx.votes.get(stamps.parse_vote_number(page_id)) if page == "votes" and visit.is_confirmed else None
+    if vote is None or vote.state in UNOPENED_STATES:
+        return
+    yield from (remark_forms.build_remark_form(vote, kind, visit.l10n) for kind in RemarkKind)
+    if visit.member and facts.find_open_vote(tx, vote.id):
+        unit_and_rank = tx.voters.find_unit_of(vote, visit.member.id)
+        yield (
+            ballot_forms.build_ballot_form(tx, [(vote, *unit_and_rank)], visit.l10n, RELATIVE_BASE_URL)
+            if unit_and_rank
+            else None
+        )
+
+
+def build_unsent_answer(tx: Transaction, submitted_form: Mapping[str, str], visit: Visit) -> Answer:
+    """Builds an answer that shows what a member wrote before their session ended.
+
+    They can check it and send it again. It appears in the input for typed commands, in the rebuilt form, or
+    otherwise as a card with a *Send* button.
+    """
+    l10n = visit.l10n
+    warning = l10n.text("Your session expired, so this form was not submitted. Check it and submit it again.")
+    card = l10n.card(l10n.words("Not sent yet"), warning)
+    truncated_form = _truncate_unsent(submitted_form)
+    if unsent_forms.TRUNCATED_FIELD in submitted_form or truncated_form != submitted_form:
+        card = card.add_notes(render_truncation_notice(l10n))
+    if "text" in truncated_form:
+        return Answer(Reply(card), typed_line=truncated_form["text"])
+    command, args = forms.parse_form(truncated_form)
+    if "form" in truncated_form and (form := find_form(tx, truncated_form.get("at", ""), command, visit)):
+        return Answer(Reply(card), refill_form(form, args.fields))
+    command_text, send_button = _render_resend(command, args, l10n)
+    other_texts = (
+        l10n.paragraph(text) for text in forms.list_texts(truncated_form) if text not in command_text.text
+    )
+    return Answer(
+        Reply(l10n.card(card.title, *card.body, l10n.paragraph(command_text), *other_texts, send_button))
+    )
+
+
+def _truncate_unsent(form: Mapping[str, str]) -> dict[str, str]:
+    """Returns the form with only the beginning of each text that would be refused for its size."""
+    inputs = {name.removeprefix("field-"): text for name, text in form.items() if name.startswith("field-")}
+    fields = truncate_oversized_values(COMMANDS.get(form.get("form", "")), inputs)
+    lines = {name: truncate_refused_line(form[name]) for name in ("text", "because") if name in form}
+    return {**form, **lines, **{f"field-{name}": text for name, text in fields.items()}}
+
+
+def _render_resend(command: str, args: Args, l10n: Localizer) -> tuple[Code, Actions]:
+    """Returns the command as somebody would type it, and a button that sends it."""
+    params = COMMANDS[command].params if command in COMMANDS else ()
+    words = args.tokens or [args.by_name[param.name] for param in params if args.by_name.get(param.name)]
+    # On buttons, a vote's number has a suffix, its stamp ("12~…"), which nobody would type.
+    command_text = " ".join((l10n.name("verb", command), *map(stamps.drop_stamp, words)))
+    return Code(command_text), Actions(
+        (Button(l10n.words("Send"), command, args.to_button(), Style.PRIMARY),)
+    )
