@@ -14,7 +14,7 @@ from bot.domain.groups.groups import FINAL_GROUP_STATES, Group, can_be_joined
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.groups import list_postable_groups
-from bot.groups import publishing
+from bot.groups import reporting
 from bot.groups.cards.report_messages import ReportReminder
 from bot.groups.joining import build_outsider_refusal
 from bot.groups.unposted import REQUEST_ANSWER_WINDOW, list_groups_asking_for_update
@@ -106,7 +106,7 @@ def _list_asked_groups(ctx: Context) -> Sequence[Group]:
         for prompt, sent_at in requests
         if sent_at >= ctx.now - REQUEST_ANSWER_WINDOW
     )
-    return [group for group in groups if publishing.find_meeting_awaiting_report(ctx, group)]
+    return [group for group in groups if reporting.find_meeting_awaiting_report(ctx, group)]
 
 
 def require_destination(ctx: Context) -> None:

@@ -38,7 +38,7 @@ from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import list_groups_awaiting_update
 from bot.facts.update_buttons import write_update_button
 from bot.files.attaching import list_attached_ids, list_offered_ids
-from bot.groups import publishing
+from bot.groups import publishing, reporting
 from bot.groups.cards import updates as cards
 from bot.groups.destinations import (
     find_channel_group,
@@ -184,11 +184,11 @@ def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: Upd
     update as that report. “Nothing to report” is then sent as the report itself.
     """
     content = check_update_content(ctx, group, raw_content)
-    meeting_awaiting_report = publishing.find_meeting_awaiting_report(ctx, group)
+    meeting_awaiting_report = reporting.find_meeting_awaiting_report(ctx, group)
     # This also handles the button on report requests that earlier releases have sent.
     if meeting_awaiting_report and not content.text:
         return show_posted_update(
-            ctx, publishing.send_report(ctx, group, meeting_awaiting_report, ReportContent())
+            ctx, reporting.send_report(ctx, group, meeting_awaiting_report, ReportContent())
         )
     require_postable_group(ctx, group)
     origin = draft.origin if draft else ctx.request.origin or None

@@ -25,7 +25,7 @@ from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import check_length
 from bot.facts.reports import find_period_start, list_attachable_updates
-from bot.groups import publishing
+from bot.groups import reporting
 from bot.groups.cards import reports as cards
 from bot.groups.commands import reports
 from bot.groups.commands.new_update import says_nothing_to_report
@@ -277,7 +277,7 @@ def send_report(ctx: Context) -> Reply:
     content = _read_content(ctx, meeting)
     known_contents = _list_known_contents(ctx, group, meeting)
     if ctx.text("keep"):
-        publishing.save_report_draft(ctx, group, meeting, content, known_contents)
+        reporting.save_report_draft(ctx, group, meeting, content, known_contents)
         finish_button = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
         receipt = ctx.show(
             ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish_button
@@ -291,7 +291,7 @@ def send_report(ctx: Context) -> Reply:
         with blame_parameter("state"):
             raise Refusal("Select how the group is doing.")
     return reports.show_sent_report(
-        ctx, publishing.send_report(ctx, group, meeting, final_content, known_contents)
+        ctx, reporting.send_report(ctx, group, meeting, final_content, known_contents)
     )
 
 

@@ -28,7 +28,7 @@ from bot.facts.groups import list_acting_roles, list_reporting_groups
 from bot.facts.meetings import list_coming_meetings
 from bot.facts.reports import accepts_reports
 from bot.files.attaching import list_attached_ids, list_offered_ids
-from bot.groups import publishing, report_drafts
+from bot.groups import report_drafts, reporting
 from bot.groups.cards import report_messages
 from bot.groups.cards.replies import reply_button
 from bot.groups.cards.reports import name_report_state, render_copy_warning, render_saved_report
@@ -135,7 +135,7 @@ def write_or_show_report(ctx: Context) -> Reply:
     meeting = require_report_meeting(ctx, group)
     ctx.pinned_values["group"] = group.slug
     if says_nothing_to_report(ctx, text):
-        return show_posted_update(ctx, publishing.send_report(ctx, group, meeting, ReportContent()))
+        return show_posted_update(ctx, reporting.send_report(ctx, group, meeting, ReportContent()))
     state, summary = _split_state(ctx, text)
     if not (state and summary):
         return Reply(
@@ -144,7 +144,7 @@ def write_or_show_report(ctx: Context) -> Reply:
     saved_report = report_drafts.find_saved_report(ctx.tx, group, meeting)
     content = replace(saved_report.content if saved_report else ReportContent(), text=summary, state=state)
     return show_sent_report(
-        ctx, publishing.send_report(ctx, group, meeting, clear_if_nothing_to_report(ctx, content))
+        ctx, reporting.send_report(ctx, group, meeting, clear_if_nothing_to_report(ctx, content))
     )
 
 

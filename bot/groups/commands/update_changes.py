@@ -27,7 +27,7 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import check_reason
 from bot.domain.votes.votes import Vote
 from bot.files.attaching import count_files
-from bot.groups import publishing
+from bot.groups import publishing, reporting
 from bot.groups.cards import updates as cards
 from bot.groups.cards.reports import render_text_or_nothing
 from bot.groups.cards.updates import UpdateHidden
@@ -222,7 +222,7 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
     content = reports.clear_if_nothing_to_report(ctx, replace(report.content, text=ctx.text("text")))
     meeting = reports.require_report_meeting(ctx, group)
     return reports.show_sent_report(
-        ctx, publishing.send_report(ctx, group, meeting, content, [report.content])
+        ctx, reporting.send_report(ctx, group, meeting, content, [report.content])
     )
 
 
