@@ -23,7 +23,8 @@ from adapters.program.doctor import diagnose
 from adapters.program.public_url import check_public_url
 from adapters.program.refused_requests import count_refused
 from adapters.program.server import run_async
-from adapters.program.settings import Settings, SettingsErrors, read_settings
+from adapters.program.settings import Settings, SettingsErrors
+from adapters.program.settings_sources import read_settings
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text

@@ -21,7 +21,8 @@ from adapters.program.database import describe_restored, open_checked_store, rea
 from adapters.program.doctor import diagnose
 from adapters.program.organisation_lists import ListOptions, describe_plan, list_warnings, plan_list_import
 from adapters.program.server import run_async
-from adapters.program.settings import Settings, SettingsErrors, read_settings
+from adapters.program.settings import Settings, SettingsErrors
+from adapters.program.settings_sources import read_settings
 from adapters.text_files import read_all_sheets, read_table_text
 from bot.domain.people.list_plans import ImportPlan
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM

@@ -1,66 +1,31 @@
-"""Reads the operator's settings from the environment and a file, and reports all errors at once.
+"""Defines the operator's settings, with their defaults and checks. `settings_sources.py` reads them.
 
 The field `smtp_url` is the variable `PLENARY_SMTP_URL`, or the key `smtp_url` at the top of the TOML file.
-Each Slack workspace or Teams bot is a connection with a section of its own, such as `[[slack]]`. Variables
-such as `SLACK_BOT_TOKEN` can describe one more connection per platform. A `tree` is the settings as nested
-dictionaries and lists, in the structure of the file.
+Each Slack workspace or Teams bot is a connection with a section of its own, such as `[[slack]]`.
 """
 
 from __future__ import annotations
 
-import json
-import os
 import re
-import tomllib
-from collections.abc import Iterable, Iterator, Mapping
-from inspect import get_annotations
 from pathlib import Path
-from typing import Annotated, Any, Literal, TypeVar, get_args
+from typing import Annotated, Literal, TypeVar
 from urllib.parse import urlsplit
 
-from pydantic import (
-    BaseModel,
-    ConfigDict,
-    Field,
-    SecretStr,
-    ValidationError,
-    ValidationInfo,
-    create_model,
-    field_validator,
-)
+from pydantic import BaseModel, ConfigDict, Field, SecretStr, ValidationInfo, field_validator
 
 from adapters.chat.platform import ChatPlatform
-from adapters.files import replace_private_file
 from adapters.mail import MailServer, parse_server
 from adapters.microsoft import ExpiryDate
 from adapters.program.chat_platforms import CHAT_PLATFORMS
-from adapters.text_files import decode_text, get_error_line
 from bot.domain.people.people import IdentityKey, Platform
 
 C = TypeVar("C")
 
-_CHATS_BY_SECTION = {chat.platform.value: chat for chat in CHAT_PLATFORMS}
-DEFAULT_SETTINGS_FILE = "plenary.toml"
-_COMMUNITY_VARIABLES = ("PLENARY_COMMUNITY", "PLENARY_SECRETARIES")
-"""If the environment sets one of these, the default settings file is not read."""
+CHATS_BY_SECTION = {chat.platform.value: chat for chat in CHAT_PLATFORMS}
 MAX_PORT = 65535
 _HOST = re.compile(r"([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?")
 """A host name, or an IPv6 address in brackets, with an optional port."""
-_VARIABLE_LINE = re.compile(r"(?:export\s+)?([A-Z][A-Z0-9_]*)\s*=\s*(.*)")
-"""A line of an environment file: `NAME=value` or `export NAME=value`."""
-_TOML_ERROR_LINE = re.compile(r"at line (\d+)")
-_QUOTE_PAIRS = ('""', "''", "“”", "””", "„“", "‘’")
-_SECRET_ASSIGNMENT = re.compile(
-    r"""(\w*(?:secret(?!ar)|token|password|smtp_url|database_url)\w*\s*=\s*)("[^"]*"|'[^']*'|[^\s,}]+)""",
-    re.IGNORECASE,
-)
-"""Matches `name = value` if the name suggests a secret, which “secretaries” does not.
-
-The first group is everything before the value.
-"""
-_TYPOGRAPHIC_CHARACTER = re.compile(r"[“”„\u00a0]|=\s*‘")
-"""Curly quotation marks and no-break spaces. A single quotation mark counts only after `=`."""
-_SECRETARY_ACCOUNT = re.compile(rf"(?:({'|'.join(_CHATS_BY_SECTION)}):([^/\s]+)/([^/\s]+)|web:(\S+@\S+))")
+_SECRETARY_ACCOUNT = re.compile(rf"(?:({'|'.join(CHATS_BY_SECTION)}):([^/\s]+)/([^/\s]+)|web:(\S+@\S+))")
 """Matches `PLATFORM:TENANT/USER` (groups 1 to 3) or `web:EMAIL` (group 4)."""
 
 
@@ -235,209 +200,3 @@ class Settings(BaseModel):
             for match in matches
             if match
         )
-
-
-_FIELDS_BY_VARIABLE = {f"PLENARY_{field.upper()}": field for field in Settings.model_fields}
-"""The top-level settings, such as {"PLENARY_URL": "url"}."""
-_LIST_FIELDS = {"secretaries", "service_hosts", "webhook_hosts"}
-"""The settings whose list may be written as one text, separated by commas, semicolons or spaces."""
-ENVIRONMENT_VARIABLES = (
-    *_FIELDS_BY_VARIABLE,
-    "PLENARY_SETTINGS",
-    *(name for chat in CHAT_PLATFORMS for name in chat.variables),
-)
-"""All variables that Plenary reads. docs/settings.md describes them."""
-_SECTION_FIELDS: dict[str, Any] = {name: (chat.connections, ()) for name, chat in _CHATS_BY_SECTION.items()}
-"""The type and the default of each chat platform's field, as `create_model` takes them."""
-_AT_TOP_OF_FILE = "at the top of the file, above the first section"
-_SETTINGS_MODEL = create_model("Settings", __base__=Settings, **_SECTION_FIELDS)
-
-
-def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
-    """Reads the settings, or raises `SettingsErrors` with all errors. The environment overrides the file.
-
-    `environ` defaults to the program's environment. Only in that case, and only if the environment names no
-    settings file, community or secretaries, does it read `plenary.toml` in the current folder.
-    """
-    skips_default_file = environ is not None or any(map(os.environ.get, _COMMUNITY_VARIABLES))
-    default_file = (
-        DEFAULT_SETTINGS_FILE if not skips_default_file and os.access(DEFAULT_SETTINGS_FILE, os.F_OK) else ""
-    )
-    # A byte order mark at the start of an environment file ends up in the first variable's name.
-    raw_environ = os.environ if environ is None else environ
-    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in raw_environ.items()}
-    path = environ.get("PLENARY_SETTINGS") or default_file
-    tree, file_variables = _read_settings_file(path) if path else ({}, {})
-    tree = _clean_values(tree)
-    environ = {**{name: strip_quotes(value) for name, value in file_variables.items()}, **environ}
-    problems = [
-        f"{name}: there is no such setting"
-        for name in environ
-        if name.startswith("PLENARY_") and name not in ENVIRONMENT_VARIABLES
-    ]
-    # A variable replaces the file's value, but a connection is added to those in the file.
-    for name, value in nest_variables(environ).items():
-        file_connections = tree.get(name, []) if name in _CHATS_BY_SECTION else []
-        tree[name] = (
-            [*file_connections, *(connection for connection in value if connection not in file_connections)]
-            if name in _CHATS_BY_SECTION
-            else value
-        )
-    try:
-        settings = _SETTINGS_MODEL.model_validate(tree)
-    except ValidationError as error:
-        for detail in error.errors():
-            problems += _describe_misplaced(detail) or [_describe_error(detail)]
-        raise SettingsErrors(problems) from None
-    if problems:
-        raise SettingsErrors(problems)
-    return settings
-
-
-def nest_variables(environ: Mapping[str, str]) -> dict[str, Any]:
-    """Converts variables to the structure of the settings file."""
-    singles = {
-        section: _read_variables(environ, chat.variables) for section, chat in _CHATS_BY_SECTION.items()
-    }
-    connections = {section: [single] for section, single in singles.items() if single}
-    return {**_read_variables(environ, _FIELDS_BY_VARIABLE), **connections}
-
-
-def _read_variables(environ: Mapping[str, str], names: Mapping[str, str]) -> dict[str, Any]:
-    """Returns the values of the variables that are set, by field. `names` maps variables to fields."""
-    return _clean_values({field: environ[name] for name, field in names.items() if name in environ})
-
-
-def _clean_values(tree: Mapping[str, Any]) -> dict[str, Any]:
-    """Strips texts, splits lists, and drops empty values so that their defaults apply.
-
-    An empty `metrics` is kept, because it turns metrics off.
-    """
-    values = {name: value.strip() if isinstance(value, str) else value for name, value in tree.items()}
-    for name in _LIST_FIELDS & values.keys():
-        if isinstance(values[name], str):
-            values[name] = [*filter(None, re.split(r"[,;\s]+", values[name]))]
-    return {name: value for name, value in values.items() if value not in ("", []) or name == "metrics"}
-
-
-def _read_settings_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
-    """Returns the file's TOML tree and its variables, one of which is empty.
-
-    If the first line with content has the form NAME=value, the file is read as variables.
-    """
-    try:
-        lines = decode_text(Path(path).read_bytes()).replace("\r\n", "\n").replace("\r", "\n").split("\n")
-    except OSError as error:
-        raise _build_file_error(f"{path} cannot be read ({error.strerror})") from None
-    except UnicodeDecodeError as error:
-        location = f"{path}, line {get_error_line(error)}"
-        raise _build_file_error(f"{location}: not UTF-8; save the file as UTF-8") from None
-    first_line = next(
-        (line_number for line_number in map(str.strip, lines) if line_number and line_number[0] != "#"), ""
-    )
-    if _VARIABLE_LINE.fullmatch(first_line):
-        return {}, _parse_variables(path, lines)
-    try:
-        return tomllib.loads("\n".join(lines)), {}
-    except tomllib.TOMLDecodeError as error:
-        match = _TOML_ERROR_LINE.search(str(error))
-        # An error without a line number is at the end of the file.
-        line_number = int(match[1]) if match else len("\n".join(lines).rstrip().split("\n"))
-        if _TYPOGRAPHIC_CHARACTER.search(lines[line_number - 1]):
-            what = (
-                f"{path}, line {line_number}: found curly quotation marks or no-break spaces; use plain ones"
-            )
-            raise _build_file_error(what) from None
-        raise _build_file_error(f"{path} is not valid TOML: {error}") from None
-
-
-def _build_file_error(what: str) -> SettingsErrors:
-    return SettingsErrors([f"PLENARY_SETTINGS: {what}"])
-
-
-def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
-    variables = {}
-    for number, line in enumerate(map(str.strip, lines), 1):
-        if line and line[0] != "#":
-            variable = _VARIABLE_LINE.fullmatch(line)
-            if not variable:
-                raise _build_file_error(f"{path}, line {number}: use NAME=value, as on the previous lines")
-            variables[variable[1]] = variable[2]
-    return variables
-
-
-def _describe_misplaced(error: Any) -> list[str]:  # noqa: ANN401 - pydantic's own shape
-    """Returns where settings belong that are in the wrong section, or in an invented one such as `[mail]`.
-
-    `error` is one entry of a pydantic `ValidationError`. For other errors the list is empty.
-    """
-    if error["type"] not in ("extra_forbidden", "unexpected_keyword_argument"):
-        return []
-    *parents, name = error["loc"]
-    value = error["input"]
-    tables = [value] if isinstance(value, dict) else _list_tables(value)
-    if tables:
-        section = f"in [{name}]"
-        names = [key for table in tables for key in table]
-    else:
-        section = f"in [[{parents[0]}]]" if parents else _AT_TOP_OF_FILE
-        names = [name]
-    locations_by_key = {key: _list_valid_locations(key) for key in names}
-    return [
-        f"{key}: belongs {' or '.join(locations)}, not {section}"
-        for key, locations in locations_by_key.items()
-        if locations and section not in locations
-    ]
-
-
-def _list_valid_locations(name: str) -> list[str]:
-    """Returns where in the file a setting with this name is allowed, such as “in [[slack]]”."""
-    sections = [
-        f"in [[{section}]]"
-        for section, chat in _CHATS_BY_SECTION.items()
-        # `chat.connections` is the type `tuple[C, ...]`, so this looks among the fields of `C`.
-        if name in get_annotations(get_args(chat.connections)[0])
-    ]
-    return [_AT_TOP_OF_FILE] if name in Settings.model_fields else sections
-
-
-def _describe_error(error: Any) -> str:  # noqa: ANN401 - pydantic's own shape
-    """Describes an error under the name that the operator used. Leaves out the value, which may be secret."""
-    path = [str(part) for part in error["loc"]]
-    fields = _CHATS_BY_SECTION[path[0]].variables if path[0] in _CHATS_BY_SECTION else _FIELDS_BY_VARIABLE
-    names = [name for name, field in fields.items() if field in (path[0], path[-1])]
-    message = "is missing" if error["type"] == "missing" else error["msg"].removeprefix("Value error, ")
-    return f"{names[0] if names else '.'.join(path)}: {message}"
-
-
-def strip_quotes(value: str) -> str:
-    """Removes quotation marks around a value, because some programs pass them on."""
-    value = value.strip()
-    return value[1:-1].strip() if len(value) > 1 and value[0] + value[-1] in _QUOTE_PAIRS else value
-
-
-def hide_secrets(text: str) -> str:
-    """Returns the text of a settings file with “…” in place of each secret, so that it can be shown."""
-    return _SECRET_ASSIGNMENT.sub(r"\1…", text)
-
-
-def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
-    """Atomically writes a TOML file that only its owner can read. Raises OSError if that fails."""
-    top_level_values = [(name, value) for name, value in tree.items() if not _list_tables(value)]
-    parts = ["".join(_format_toml_lines(top_level_values))]
-    for name, value in tree.items():
-        parts += [
-            f"[[{name}]]\n{''.join(_format_toml_lines(table.items()))}" for table in _list_tables(value)
-        ]
-    replace_private_file(path, "\n".join(parts).encode())
-
-
-def _list_tables(value: Any) -> list[dict[str, Any]]:  # noqa: ANN401 - a tree of TOML values
-    """Returns the tables of a `[[section]]`, or an empty list for any other value."""
-    return [item for item in value if isinstance(item, dict)] if isinstance(value, list) else []
-
-
-def _format_toml_lines(values: Iterable[tuple[str, Any]]) -> Iterator[str]:
-    """Yields a `name = value` line for each text or list of texts. These look the same in TOML and JSON."""
-    for name, value in values:
-        yield f"{name} = {json.dumps(value, ensure_ascii=False)}\n"

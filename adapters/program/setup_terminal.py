@@ -8,7 +8,7 @@ from pathlib import Path
 
 import typer
 
-from adapters.program.settings import strip_quotes
+from adapters.program.settings_sources import strip_quotes
 
 
 class WrongAnswer(Exception):

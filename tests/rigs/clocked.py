@@ -12,7 +12,7 @@ from adapters.clock import Clock
 from adapters.program.logs import configure_logging
 from adapters.program.metrics import serve_metrics
 from adapters.program.server import run_async
-from adapters.program.settings import read_settings
+from adapters.program.settings_sources import read_settings
 from adapters.program.startup import serve
 
 

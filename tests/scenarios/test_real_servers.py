@@ -15,7 +15,7 @@ from adapters.chat.platform import real_now
 from adapters.mail import parse_server
 from adapters.mail.messenger import MailMessenger
 from adapters.program.connection_checks import check_connections
-from adapters.program.settings import read_settings
+from adapters.program.settings_sources import read_settings
 from adapters.text.catalogues import load_localizers
 from bot.domain.people.people import Platform
 from bot.ports import EMAIL_TENANT, Address, ConnectionBroken, Gone

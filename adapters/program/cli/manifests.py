@@ -27,7 +27,7 @@ def add_commands(app: typer.Typer) -> None:
     @manifest.command("slack")
     def slack(socket_mode: SocketModeOption = False) -> None:
         """Print the manifest of the Slack app for PLENARY_URL."""
-        from adapters.program.settings import read_settings
+        from adapters.program.settings_sources import read_settings
         from adapters.slack.manifest import build_manifest
 
         settings = read_settings()
@@ -42,7 +42,8 @@ def add_commands(app: typer.Typer) -> None:
     ) -> None:
         """Write the app package for Teams, one for each bot in the settings."""
         from adapters.chat.platform import real_now
-        from adapters.program.settings import SettingsErrors, read_settings
+        from adapters.program.settings import SettingsErrors
+        from adapters.program.settings_sources import read_settings
         from adapters.teams.manifest import build_package, describe_permissions
         from adapters.teams.platform import TEAMS
 

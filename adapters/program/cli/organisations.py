@@ -103,7 +103,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
     def sample(people: PeopleOption = False) -> None:
         """Print a sample list to fill in, with a line for each category in your community."""
         from adapters.formats.community import load_community_text, read_community
-        from adapters.program.settings import read_settings
+        from adapters.program.settings_sources import read_settings
         from bot.domain.people.list_samples import build_organisations_sample, build_people_sample
 
         community = read_community(*load_community_text(read_settings().community), allow_unclear_voters=True)

@@ -15,7 +15,8 @@ from prometheus_client import REGISTRY
 from adapters.mail import MICROSOFT_SMTP_HOSTS
 from adapters.program.client_secrets import check_logins, find_expiring_secrets, list_secrets
 from adapters.program.connections import open_platforms
-from adapters.program.settings import Settings, SettingsErrors, read_settings
+from adapters.program.settings import Settings, SettingsErrors
+from adapters.program.settings_sources import read_settings
 from bot.facts.client_secrets import plan_secret_warnings
 from bot.prompts.commands.desk import build_desk
 from store import open_store

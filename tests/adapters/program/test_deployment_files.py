@@ -15,7 +15,7 @@ from typer.main import get_command
 
 from adapters.encryption.key_folder import KeyFolder
 from adapters.program import cli, metrics
-from adapters.program.settings import ENVIRONMENT_VARIABLES
+from adapters.program.settings_sources import ENVIRONMENT_VARIABLES
 from tests.rigs.server import ROOT
 from tests.rigs.waiting import PATIENCE
 

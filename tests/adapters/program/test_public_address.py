@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from adapters.program.page_access import list_platforms_without_pages
-from adapters.program.settings import read_settings
+from adapters.program.settings_sources import read_settings
 from bot.domain.people.people import Platform
 
 OVER_HTTP = {"SLACK_SIGNING_SECRET": "a", "SLACK_BOT_TOKEN": "b"}

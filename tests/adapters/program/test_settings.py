@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from adapters.program.metrics import serve_metrics
-from adapters.program.settings import ENVIRONMENT_VARIABLES, Settings, SettingsErrors, read_settings
+from adapters.program.settings import Settings, SettingsErrors
+from adapters.program.settings_sources import ENVIRONMENT_VARIABLES, read_settings
 from bot.domain.people.people import IdentityKey, Platform
 from tests.rigs.canaries import CANARIES, assert_no_canary
 from tests.rigs.forker import Forker

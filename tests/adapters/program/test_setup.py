@@ -15,7 +15,7 @@ from urllib.parse import unquote
 
 import pytest
 
-from adapters.program.settings import read_settings
+from adapters.program.settings_sources import read_settings
 from adapters.program.setup_terminal import parse_choice
 from tests.rigs.finding import find_in
 from tests.rigs.forker import Forker

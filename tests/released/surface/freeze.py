@@ -70,7 +70,7 @@ ADDRESS = re.compile(r'(?<=["}])/[\w.{}:/-]*(?:\?\w+(?==))?')
 
 def write(surface: ModuleType, folder: Path, data: Path) -> None:
     """Asks the version that `surface` has imported, and stores its answers."""
-    from adapters.program.settings import ENVIRONMENT_VARIABLES
+    from adapters.program.settings_sources import ENVIRONMENT_VARIABLES
 
     communities = folder / "communities"
     communities.mkdir(parents=True, exist_ok=True)

@@ -34,7 +34,8 @@ from typer.testing import CliRunner
 import bot.__main__ as root
 from adapters.formats.community.schema import CommunityShape
 from adapters.program import startup
-from adapters.program.settings import SettingsErrors, read_settings
+from adapters.program.settings import SettingsErrors
+from adapters.program.settings_sources import read_settings
 from bot.commands.context import Context
 from bot.domain.instants import parse_instant
 from bot.domain.refusal import Refusal
