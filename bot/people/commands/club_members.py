@@ -17,8 +17,8 @@ from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
 from bot.facts.directory import search_directory
 from bot.people.cards.directory import format_people_count, render_people
-from bot.people.commands.claims import make_claim
 from bot.people.commands.invitations import issue_invitation, read_name_and_address
+from bot.people.commands.new_claim import make_claim
 from bot.people.enrolment import enrol, find_or_add_personal_membership
 from bot.requests import Reply
 from bot.votes.cards.channel_people import build_add_people_button
