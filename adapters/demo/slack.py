@@ -17,7 +17,7 @@ import orjson
 from adapters.chat.asgi import RequestRejected
 from adapters.chat.rate_limits import RateLimits
 from adapters.demo.cast import ChatPerson, Persona
-from adapters.slack import DEFAULT_SLASH_COMMAND, SlackConnection, rich_text
+from adapters.slack import DEFAULT_SLASH_COMMAND, SlackConnection, editable_text, rich_text
 from adapters.slack.channels import Channels
 from adapters.slack.handlers import Handlers
 from adapters.slack.listeners import Listeners
@@ -224,7 +224,7 @@ def _build_input_state(element: Payload, fields: Mapping[str, str], persona: Per
         case "rich_text_input":
             return {
                 "type": kind,
-                "rich_text_value": value and rich_text.render_editable_text(read_markdown(value)),
+                "rich_text_value": value and editable_text.render_editable_text(read_markdown(value)),
             }
         case "radio_buttons" | "static_select":
             return {"type": kind, "selected_option": value and {"value": value}}

@@ -15,9 +15,10 @@ from typing import assert_never
 from adapters.chat import form_values, ranking
 from adapters.chat.pickers import build_text_box, describe_requirement
 from adapters.slack.buttons import MAX_OPTION_VALUE_LENGTH
+from adapters.slack.editable_text import render_editable_text
 from adapters.slack.folding import fold_blocks
 from adapters.slack.pickers import render_pickers
-from adapters.slack.rich_text import read_rich_text, render_editable_text
+from adapters.slack.rich_text import read_rich_text
 from adapters.slack.shortening import MAX_LABEL_LENGTH, MAX_RICH_TEXT_PARTS, MAX_SECTIONS, MESSAGE_CAPACITY
 from adapters.slack.spans import EMPTY_PLACEHOLDER, Json, render_context, render_label, render_plain_text
 from adapters.text.card_text import shorten_text

@@ -1,4 +1,4 @@
-"""Converts Slack's formatted text to Plenary's `ProseLine`s, and back again for editing in a modal.
+"""Converts Slack's formatted text to Plenary's `ProseLine`s. `editable_text.py` converts them back.
 
 Messages and modals have *rich text*: JSON blocks that contain sections, lists, quotations and code. A slash
 command has only *mrkdwn*, Slack's own markup, with `*bold*`, `_italic_` and tags such as `<url|label>`.
@@ -13,12 +13,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import groupby
-from typing import Any
 
 from adapters.chat.json_fields import list_at, optional_text_at, value_at
-from adapters.slack.shortening import MAX_SECTIONS
-from adapters.slack.spans import QUOTE_PREFIX, render_runs
+from adapters.slack.spans import QUOTE_PREFIX
 from adapters.slack.typed_text import decode_text
 from adapters.text.blocks import render_plain_lines
 from adapters.text.emoji_names import replace_emoji_names
@@ -35,7 +32,6 @@ from bot.domain.prose import (
     flatten_lines,
     normalise_lines,
     split_into_lines,
-    split_tables,
 )
 
 _MRKDWN = re.compile(
@@ -50,7 +46,7 @@ as markup.
 _CODE_BLOCK = re.compile(r"```(.+?)```", re.DOTALL)
 _COLUMN_GAP = re.compile(" {2,}")
 _HORIZONTAL_RULE = re.compile(r"[-=─ ]{3,}")
-_CHECKBOX_PREFIXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
+CHECKBOX_PREFIXES = {EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 """How people type each kind of checkbox at the start of a list item."""
 _APP_TEXT_BLOCK_TYPES = ("header", "section", "context")
 """The blocks in which apps write their text."""
@@ -202,7 +198,7 @@ def _read_list(part: object, named_tags: Mapping[str, str]) -> Iterator[ProseLin
 
 def _read_checkbox(item: ProseLine) -> ProseLine:
     """Turns a bullet that begins with “[ ]” or “[x]” into a checkbox."""
-    for marker, prefix in _CHECKBOX_PREFIXES.items():
+    for marker, prefix in CHECKBOX_PREFIXES.items():
         if item.marker == BULLET and item.runs and item.runs[0].text.startswith(prefix):
             first = replace(item.runs[0], text=item.runs[0].text.removeprefix(prefix))
             return replace(item, runs=(first, *item.runs[1:]), marker=marker)
@@ -274,54 +270,3 @@ def _number_at(source: object, name: str) -> int:
     """Returns the positive integer under this key, or 0."""
     value = value_at(source, name)
     return value if isinstance(value, int) and value > 0 else 0
-
-
-def render_editable_text(lines: Lines) -> dict[str, Any]:
-    """Returns the lines as the initial value of a rich text input, with real lists that people can continue.
-
-    Slack's editor has no tables, headings or checkboxes, so these are written as in Markdown.
-    """
-    parts: list[dict[str, Any]] = []
-    editable_lines = (line for passage in split_tables(lines) for line in _spell_out_markdown(passage))
-    # The marker's last character tells the kinds apart: "." for numbers, a bullet, or "" outside a list.
-    for (list_kind, depth), grouped_lines in groupby(
-        editable_lines, lambda line: (line.marker[-1:], line.depth)
-    ):
-        group = list(grouped_lines)
-        if parts and group[0].gap:
-            parts.append(_render_section([Run("\n")]))
-        if not list_kind:
-            runs = [run for line in group for run in (Run("\n\n" if line.gap else "\n"), *line.runs)]
-            parts.append(_render_section(runs[1:]))
-            continue
-        for start in range(0, len(group), MAX_SECTIONS):
-            number = group[start].number
-            style = {"style": "ordered", "offset": number - 1} if number else {"style": "bullet"}
-            items = [_render_section(line.runs) for line in group[start : start + MAX_SECTIONS]]
-            parts.append({"type": "rich_text_list", **style, "indent": depth, "elements": items})
-    return {"type": "rich_text", "elements": parts}
-
-
-def _spell_out_markdown(passage: Lines) -> Iterator[ProseLine]:
-    """Yields the lines with their tables, headings and checkboxes written out in Markdown."""
-    for line in passage:
-        if line.is_row:
-            runs = (run for cell in line.cells for run in (Run(" "), *map(_escape_pipes, cell), Run(" |")))
-            yield ProseLine((Run("|"), *runs), gap=line.gap)
-            if line is passage[0]:
-                yield ProseLine((Run("|" + " --- |" * len(line.cells)),))
-        elif line.is_heading:
-            yield ProseLine((Run("## "), *line.runs), gap=line.gap)
-        elif line.marker in _CHECKBOX_PREFIXES:
-            yield replace(line, runs=(Run(_CHECKBOX_PREFIXES[line.marker]), *line.runs), marker=BULLET)
-        else:
-            yield line
-
-
-def _escape_pipes(run: Run) -> Run:
-    url = run.url.replace("|", "%7C")
-    return replace(run, text=url if run.text == run.url else run.text.replace("|", "\\|"), url=url)
-
-
-def _render_section(runs: Iterable[Run]) -> dict[str, Any]:
-    return {"type": "rich_text_section", "elements": render_runs(runs)}

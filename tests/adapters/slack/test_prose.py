@@ -9,9 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from adapters.slack.editable_text import render_editable_text
 from adapters.slack.modals import render_home, render_modal
 from adapters.slack.render import render_message
-from adapters.slack.rich_text import read_rich_text, render_editable_text
+from adapters.slack.rich_text import read_rich_text
 from adapters.slack.spans import RenderTarget
 from adapters.text.catalogues import load_localizers
 from adapters.text.prose import read_markdown

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from adapters.slack import rich_text
+from adapters.slack import editable_text, rich_text
 from adapters.text.blocks import format_plain_text
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import HtmlAttributes, render_prose_html
@@ -244,6 +244,6 @@ def test_a_text_comes_back_from_slacks_input_as_it_went_in() -> None:
     markdown = f"One\n\n**Two**\n\n- a\n    - _b_\n3. [c](<{AWKWARD[0]}>)\n4. d\n\nEnd"
 
     assert (
-        write_markdown(rich_text.read_rich_text(rich_text.render_editable_text(read_markdown(markdown))))
+        write_markdown(rich_text.read_rich_text(editable_text.render_editable_text(read_markdown(markdown))))
         == markdown
     )
