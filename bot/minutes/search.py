@@ -6,7 +6,7 @@ from bot.commands.due_timers import DueTimer, TimerHandlers
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes
 from bot.domain.meetings.search import PieceKind
-from bot.minutes.cards.minutes import render_edition
+from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction

@@ -13,7 +13,7 @@ from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
 from bot.domain.votes.votes import Result, Vote, VoteState
 from bot.facts.votes import find_counted_ballots, list_open_votes, read_vote
-from bot.minutes.cards.minutes import render_edition
+from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from bot.ports import Transaction
 from bot.requests import Args, split_command

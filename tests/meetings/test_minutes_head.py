@@ -14,7 +14,7 @@ from bot.domain.meetings.minutes import Edition
 from bot.domain.meetings.sessions import Sitting
 from bot.facts.meetings import read_meeting
 from bot.meetings.planning import plan_meeting
-from bot.minutes.cards.minutes import render_edition
+from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from bot.people.founding import load_community
 from bot.ports import Transaction

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.domain.meetings.minutes import Edition, MinutesPart
-from bot.minutes.cards.minutes import render_edition
+from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.finding import find_in

@@ -11,7 +11,7 @@ from adapters.text.catalogues import list_shipped_languages
 from adapters.web.parts.minutes_sheet import _split_sections
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
-from bot.minutes.cards.minutes import render_edition
+from bot.minutes.cards.full_text import render_edition
 from bot.minutes.drafts import draft_content
 from bot.minutes.final_results import mark_results_final
 from bot.phrases import Catalogue, Localizer

@@ -30,6 +30,7 @@ from bot.domain.meetings.minutes import Edition, Minutes, MinutesPart, MinutesSt
 from bot.facts.minutes import has_unsent_corrections, read_minutes_state
 from bot.facts.people import name_in_document
 from bot.minutes import content as minutes_versions
+from bot.minutes.cards import full_text
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.steps import render_unreadable_version
 from bot.minutes.cards.summary import read_summary
@@ -165,7 +166,9 @@ def _build_downloads(tx: Transaction, selection: MinutesSelection, site: Site, a
     return {
         "minutes": selection,
         "title": cards.format_minutes_title(tx, selection.minutes, l10n),
-        "editions": [(edition.value, cards.name_edition(edition, l10n)) for edition in selection.editions],
+        "editions": [
+            (edition.value, full_text.name_edition(edition, l10n)) for edition in selection.editions
+        ],
         "languages": [(code, site.localizers(code).name("language", code)) for code in audience.languages],
         "formats": _FORMAT_LABELS,
         "erasure": cards.render_erasure_notice(
@@ -224,7 +227,7 @@ def _build_document(
     """Builds the document from which the files of one edition are generated."""
     minutes, version = selection.minutes, selection.version
     content = selection.read_content(tx, l10n)
-    card = cards.render_edition(
+    card = full_text.render_edition(
         tx, minutes, content, version, edition, l10n, url=None if is_local_url(url) else url
     )
     # A draft's time is midnight, so that its file is generated only once a day while it is unchanged.

@@ -20,6 +20,7 @@ from bot.facts.minutes import can_be_corrected
 from bot.facts.usage import shows_verification_codes
 from bot.groups.cards.reports import name_report_state
 from bot.minutes import content as minutes_versions
+from bot.minutes.cards import full_text
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced_part_warnings
 from bot.minutes.cards.steps import find_next_minutes_step
@@ -118,7 +119,7 @@ def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience
     minutes = selection.minutes
     edition = selection.editions[0]
     content = selection.read_content(tx, l10n)
-    card = cards.render_edition(tx, minutes, content, selection.version, edition, l10n, url=url)
+    card = full_text.render_edition(tx, minutes, content, selection.version, edition, l10n, url=url)
     sections = list(_split_sections(card.body, l10n))
     is_current = selection.version is None or (
         selection.version is minutes.latest and selection.state is not MinutesState.DRAFT

@@ -38,6 +38,7 @@ from bot.facts.minutes import (
     read_minutes_state,
 )
 from bot.facts.votes import is_open, read_consensus_call, read_vote
+from bot.minutes.cards import full_text
 from bot.minutes.cards import minutes as cards
 from bot.minutes.cards.editors import render_replaced_part_warnings
 from bot.minutes.cards.steps import (
@@ -203,7 +204,7 @@ def read_minutes(ctx: Context) -> Reply:
         if version
         else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     )
-    card = cards.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.l10n)
+    card = full_text.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.l10n)
     comments = _build_comments_buttons(ctx, minutes)
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.show(card.title, *card.body, *comments)
