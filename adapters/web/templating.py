@@ -1,15 +1,11 @@
-"""Sets up Jinja with its filters, and loads the static files: style sheets, scripts and icons."""
+"""Sets up Jinja with its filters, and renders the templates of pages."""
 
 from __future__ import annotations
 
-import hashlib
 import re
 import zlib
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import cache
-from importlib.resources import files
-from importlib.resources.abc import Traversable
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -24,55 +20,6 @@ HUE_COUNT = 5
 
 _CONTEXTS_VARIABLE = "_contexts"
 """The template variable in which `render_page` collects Jinja's contexts."""
-_MEDIA_TYPES = {
-    "css": "text/css; charset=utf-8",
-    "js": "text/javascript; charset=utf-8",
-    "svg": "image/svg+xml",
-}
-
-
-@dataclass(frozen=True, slots=True)
-class Asset:
-    """A static file."""
-
-    content: bytes
-    type: str
-    """The media type."""
-    version: str
-    """A short hash of the content."""
-
-
-def _minify_css(source: bytes) -> bytes:
-    """Removes comments and unnecessary whitespace."""
-    return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
-
-
-def _minify_script(source: bytes) -> bytes:
-    """Removes indentation, empty lines and lines that are comments."""
-    lines = (line.strip() for line in source.splitlines())
-    return b"\n".join(line for line in lines if line and not line.startswith(b"//"))
-
-
-def _read_asset(file: Traversable) -> bytes:
-    """Reads a static file, and minifies it if it is a style sheet or `page.js`, which every page loads.
-
-    The other scripts stay readable, above all `check.js`, which recounts a vote in the browser.
-    """
-    if file.name.endswith(".css"):
-        return _minify_css(file.read_bytes())
-    return _minify_script(file.read_bytes()) if file.name == "page.js" else file.read_bytes()
-
-
-def load_assets() -> Mapping[str, Asset]:
-    assets = {}
-    for file in (files("adapters.web") / "static").iterdir():
-        extension = file.name.rpartition(".")[2]
-        if extension in _MEDIA_TYPES:
-            content = _read_asset(file)
-            assets[file.name] = Asset(
-                content, _MEDIA_TYPES[extension], hashlib.sha256(content).hexdigest()[:8]
-            )
-    return assets
 
 
 class _TrackedContext(Context):
