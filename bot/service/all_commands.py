@@ -85,6 +85,7 @@ from bot.meetings.commands import (
 )
 from bot.minutes.commands import minutes
 from bot.minutes.commands import part_corrections as minutes_corrections
+from bot.minutes.commands import steps as minutes_steps
 from bot.minutes.commands import texts as minutes_texts
 from bot.people.commands import (
     absences,
@@ -150,7 +151,7 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         briefing, outputs, overview, mandates, mandate_drafts, proposals, lifecycle, roles, standing,
         channels, meetings, sessions, attendance, item_proposals, agenda_items, decisions, actions, search,
         calendar_feeds,
-        minutes, attendance_corrections, minutes_corrections, minutes_texts, minuted_facts,
+        minutes_steps, minutes, attendance_corrections, minutes_corrections, minutes_texts, minuted_facts,
         motions, quick_polls, poll_answers, poll_additions, poll_changes, poll_closing, message_menu, drafts,
         translations, versions, consensus, poll_list, poll_corrections,
         elections, club_elections, nominations, candidacies,
