@@ -34,17 +34,15 @@ from sqlalchemy import (
 from bot.domain.people.people import ClosureState, Identity, IdentityKey, Platform, UnreachableReason
 from bot.ports.people import KnownPerson, NotIntroduced
 from bot.requests import ConversationKey, Hints
-from store.people import (
-    People,
+from store.people import People, read_member, select_members
+from store.schema.outgoing import deliveries
+from store.schema.people import conversations, identities, members, tenants
+from store.statements.member_conditions import (
     is_account_given_up,
     is_account_open,
     is_in_community,
     is_open_chat_account,
-    read_member,
-    select_members,
 )
-from store.schema.outgoing import deliveries
-from store.schema.people import conversations, identities, members, tenants
 from store.statements.queries import (
     insert_into,
     is_in_parameter,

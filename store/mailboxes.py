@@ -12,8 +12,9 @@ from typing import Any
 from sqlalchemy import Select, delete, exists, select
 
 from bot.domain.people.mail import Mailbox
-from store.people import People, is_open_chat_account
+from store.people import People
 from store.schema.people import identities, mailboxes, members
+from store.statements.member_conditions import is_open_chat_account
 from store.statements.queries import insert_into, read_row
 from store.statements.subject import Subject, cached_read
 

@@ -15,7 +15,6 @@ from sqlalchemy import ColumnElement, Table, delete, exists, func, select, tuple
 from bot.domain.expecting import expect
 from bot.domain.people.retention import PersonalDataKind, RetentionPeriods
 from bot.domain.tools.tokens import POSTING_WINDOW
-from store.people import has_office, has_seat
 from store.requests import ANSWER_RETENTION
 from store.schema.groups import absences, call_absences, report_drafts, update_drafts, update_versions
 from store.schema.inventory import INVENTORY
@@ -26,6 +25,7 @@ from store.schema.record import requests
 from store.schema.tools import token_posts
 from store.schema.votes import clicks, remarks, votes
 from store.slots import IS_ANSWER
+from store.statements.member_conditions import has_office, has_seat
 from store.statements.sql import Sql
 from store.statements.subject import Subject
 

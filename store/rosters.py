@@ -39,8 +39,8 @@ from bot.ports.rosters import (
     RosterLease,
 )
 from bot.requests import ConversationKey
-from store.people import is_account_open
 from store.schema.people import channel_members, conversations, identities, rosters
+from store.statements.member_conditions import is_account_open
 from store.statements.queries import insert_into, is_in_parameter, is_unleased, matches_connection, read_row
 from store.statements.subject import Subject, cached_read
 
