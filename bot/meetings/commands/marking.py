@@ -29,8 +29,8 @@ from bot.facts.roll_call import Entry
 from bot.facts.votes import list_open_votes
 from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.cards.room_votes import render_latecomers
-from bot.meetings.commands.sign_ups import REGISTERED_EVENT, register_organisation
 from bot.meetings.leaving import mark_person_as_left
+from bot.meetings.registrations import REGISTERED_EVENT, register_organisation
 from bot.minutes.versions import recheck_automatic_publishing
 from bot.views import Strong, Text
 

@@ -26,7 +26,6 @@ from bot.domain.spelling import fold_text
 from bot.facts.participants import list_participants
 from bot.meetings.cards.meetings import MAX_LISTED_NAMES, render_meeting_line
 from bot.meetings.cards.participants import build_participant_buttons, render_participants
-from bot.meetings.commands.sign_ups import store_answer
 from bot.meetings.meeting_choice import (
     ANY_MEETING_PARAM,
     MEETING_PARAM,
@@ -36,6 +35,7 @@ from bot.meetings.meeting_choice import (
     require_uncancelled_meeting,
 )
 from bot.meetings.online import drop_online_option
+from bot.meetings.registrations import store_answer
 from bot.meetings.sign_up_reminders import AnswerEntered
 from bot.minutes.commands.minutes import render_unsent_corrections_notice
 from bot.minutes.commands.refusals import refuse_if_frozen

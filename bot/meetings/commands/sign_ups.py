@@ -1,9 +1,7 @@
 """Commands with which people sign up for a meeting, check in, or cancel a sign-up (RULES §3).
 
-Each person gives an “answer”, an `Attendance`: in person, online or no. Their organisation's “registration”
-follows from these answers, and can decide whether it may vote. One person who comes signs the organisation
-up. It stays signed up if they decline later, unless that person is a member in their own name (`is_person`).
-The command `signoff` cancels an organisation's sign-up.
+Each person gives an “answer”, an `Attendance`: in person, online or no. One person who comes signs their
+organisation up. The command `signoff` cancels an organisation's sign-up.
 
 While a session is open for check-in, `attend` also marks the sender as present.
 """
@@ -25,7 +23,6 @@ from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
-from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, phrase
 from bot.facts.meetings import (
@@ -36,7 +33,6 @@ from bot.facts.meetings import (
     list_delegates,
 )
 from bot.facts.organisations import has_organisations, list_related_organisations
-from bot.meetings.announcements import brief_after_sign_up
 from bot.meetings.cards import meetings
 from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.cards.sessions import format_session_name
@@ -50,6 +46,7 @@ from bot.meetings.meeting_choice import (
     require_planned,
 )
 from bot.meetings.online import drop_online_option, list_attendance_options
+from bot.meetings.registrations import list_voter_ids, register_organisation, store_answer
 from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import appoint_delegate, can_appoint_delegate
@@ -59,8 +56,6 @@ from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
 
 router = Router()
-
-REGISTERED_EVENT = "registered"
 MAX_OTHER_MEETINGS = 2
 """How many other meetings the form has a button for."""
 
@@ -69,7 +64,7 @@ def _list_delegate_options(ctx: Context) -> list[tuple[str, str]]:
     """Returns options for the colleagues whom the sender may appoint or keep as delegate."""
     if ctx.member.organisation_id is None:
         return []
-    voter_ids = set(_list_voters(ctx, ctx.own_organisation()))
+    voter_ids = set(list_voter_ids(ctx, ctx.own_organisation()))
     may_name_another = can_appoint_delegate(ctx, ctx.own_organisation())
     options = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
@@ -223,70 +218,6 @@ def _render_chosen_delegate(ctx: Context) -> Text | None:
     return ctx.muted("Voting on behalf of your organisation: {names}.", names=ctx.person().name)
 
 
-def store_answer(
-    ctx: Context, meeting: Meeting, person: Member, attendance: Attendance, *, is_entered: bool = False
-) -> None:
-    """Stores a person's answer, and updates their organisation's registration.
-
-    `is_entered` means that a secretary has entered the answer. Such an apology never declines for the
-    organisation.
-    """
-    organisation = ctx.tx.organisations.get(expect(person.organisation_id))
-    store = ctx.tx.sign_ups
-    registration = store.registration(meeting.id, organisation.id)
-    answers = dict(store.answers(meeting.id, organisation.id))
-    # A registration from an earlier release may be the only record of its author's answer, so save that
-    # first.
-    if registration and registration.member_id in answers:
-        store.set_answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
-    store.set_answer(meeting.id, organisation.id, attendance, person.id)
-    answers[person.id] = attendance
-    # The organisation's answer is the best of its people's: in person, then online, then no.
-    combined_answer = min(answers.values(), key=list(Attendance).index)
-    if combined_answer is not Attendance.NO or organisation.is_person:
-        is_changed = registration is None or registration.attendance is not combined_answer
-    else:
-        is_changed = (
-            registration is None
-            and not is_entered
-            and _has_everybody_declined(ctx, organisation, set(answers))
-        )
-    if is_changed:
-        register_organisation(ctx, meeting, organisation, combined_answer, person)
-    brief_after_sign_up(ctx.tx, meeting, person)
-
-
-def _has_everybody_declined(ctx: Context, organisation: Organisation, declined_ids: set[int]) -> bool:
-    """Whether all of the organisation's people who vote for it have declined.
-
-    If none of its own people votes for it, all of them must have declined.
-    """
-    member_ids = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
-    return (member_ids.intersection(_list_voters(ctx, organisation)) or member_ids) <= declined_ids
-
-
-def register_organisation(
-    ctx: Context,
-    meeting: Meeting,
-    organisation: Organisation,
-    attendance: Attendance,
-    person: Member | None = None,
-    **payload: str,
-) -> None:
-    """Stores the organisation's registration in the name of `person`, who is by default the sender.
-
-    `payload` is added to the event in the log.
-    """
-    ctx.tx.sign_ups.register(meeting.id, organisation.id, attendance, (person or ctx.member).id)
-    ctx.log(
-        REGISTERED_EVENT,
-        Key.MEETING.of(meeting.id),
-        organisation=organisation.id,
-        how=attendance.value,
-        **payload,
-    )
-
-
 def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation) -> list[Text | Button]:
     """Returns a note for somebody who declines while their organisation stays signed up.
 
@@ -313,7 +244,7 @@ def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisatio
 def _build_sign_off_target(ctx: Context, organisation: Organisation) -> Target:
     """Returns the permission target with the delegates and alternates who may cancel the sign-up."""
     own_delegate_ids = list_delegates(ctx.tx, organisation.id, *Rank)
-    return Target(voters=frozenset((*own_delegate_ids, *_list_voters(ctx, organisation))))
+    return Target(voters=frozenset((*own_delegate_ids, *list_voter_ids(ctx, organisation))))
 
 
 def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
@@ -461,14 +392,6 @@ def _check_in(ctx: Context, meeting: Meeting, session: Session, attendance: Atte
     )
 
 
-def _list_voters(ctx: Context, organisation: Organisation) -> list[int]:
-    """Returns the ids of an organisation's voters at the global meeting, the delegate first."""
-    # Related organisations share one vote, which the delegate of the topmost one casts.
-    top_organisation = list_related_organisations(ctx.tx, organisation)[0]
-    delegations = [d for d in ctx.tx.delegations.of_organisation(top_organisation.id) if d.group_id is None]
-    return [d.member_id for d in sorted(delegations, key=lambda d: d.rank is not Rank.DELEGATE)]
-
-
 def _appoint_chosen_delegate(ctx: Context, organisation: Organisation) -> None:
     """Appoints the delegate who was chosen with the sign-up. Keeping the current one needs no permission."""
     person = ctx.person()
@@ -476,7 +399,7 @@ def _appoint_chosen_delegate(ctx: Context, organisation: Organisation) -> None:
         raise Refusal("In this community, everyone votes on their own behalf.").offer(
             "Respond for myself only", "attend"
         )
-    if person.id not in _list_voters(ctx, organisation):
+    if person.id not in list_voter_ids(ctx, organisation):
         appoint_delegate(ctx, organisation, Rank.DELEGATE)
 
 
@@ -485,7 +408,7 @@ def _render_who_votes(ctx: Context, organisation: Organisation) -> list[Element 
         return []
     if not any(related.votes for related in list_related_organisations(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
-    voter_ids = _list_voters(ctx, organisation)
+    voter_ids = list_voter_ids(ctx, organisation)
     if voter_ids == [ctx.member.id]:
         return [ctx.muted("You vote on behalf of {organisation}.", organisation=organisation.name)]
     appoint_button = ctx.button("Appoint delegate", "delegate", organisation.name)
