@@ -12,16 +12,8 @@ from collections.abc import Iterable, Sequence
 
 from sqlalchemy import ColumnElement, Table, delete, exists, or_, select, update
 
-from bot.domain.community import (
-    Community,
-    CommunityFileRefused,
-    EntryChanges,
-    GroupEntry,
-    GroupKind,
-    KnownEntry,
-    Names,
-    compare_entries,
-)
+from bot.domain.community import Community, GroupEntry, GroupKind, Names
+from bot.domain.community_comparison import CommunityFileRefused, EntryChanges, KnownEntry, compare_entries
 from bot.domain.groups.groups import FINAL_GROUP_STATES
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.spelling import fold_text

@@ -12,7 +12,8 @@ from typing import Any
 
 from adapters.clock import list_occurrences
 from adapters.formats.community.writing import build_community_tree
-from bot.domain.community import Community, EntryChanges, GroupKind
+from bot.domain.community import Community, GroupKind
+from bot.domain.community_comparison import EntryChanges
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Occurrence, Sitting

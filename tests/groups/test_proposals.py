@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.domain.community import CommunityFileRefused
+from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group, GroupState
 from bot.people import founding

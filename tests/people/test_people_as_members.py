@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from adapters.formats.community import CommunityErrors, read_community, write_community
-from bot.domain.community import CommunityFileRefused
+from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.people.people import IdentityKey, Member, Platform
 from bot.people.founding import load_community
 from bot.people.merging import merge_members

@@ -27,7 +27,8 @@ from adapters.formats.community.short_keys import add_settings, apply_short_keys
 from adapters.formats.community.writing import write_community
 from adapters.text import catalogues
 from adapters.text_files import decode_text, get_error_line
-from bot.domain.community import Community, CommunityFileRefused, Setting
+from bot.domain.community import Community, Setting
+from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.settings import Settings
 from bot.domain.spelling import find_nearest, quote_text
 from manifest import list_communities

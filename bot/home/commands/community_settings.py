@@ -20,7 +20,8 @@ from bot.commands.command import Effect, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, read_option
 from bot.commands.registry import Router
-from bot.domain.community import CommunityFileRefused, Setting, choose_name
+from bot.domain.community import Setting, choose_name
+from bot.domain.community_comparison import CommunityFileRefused
 from bot.domain.dates import shorten_units
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
