@@ -31,9 +31,10 @@ from bot.service.parser.alternatives import (
     build_intent_button,
     may_be_secret_ballot,
 )
+from bot.service.parser.button_labels import read_label_in_sentence
 from bot.service.parser.conversations import offer_awaited_reply, read_in_conversation
 from bot.service.parser.message import Message
-from bot.service.parser.short_answers import read_label_in_sentence, read_text_answer, read_thanks
+from bot.service.parser.short_answers import read_text_answer, read_thanks
 from bot.service.parser.unknown_commands import read_misspelt_command, refuse_unknown_command
 from bot.votes.reading import ballots
 from bot.votes.reading.replies import read_comment
