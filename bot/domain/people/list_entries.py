@@ -12,6 +12,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from bot.domain.people.column_guesses import has_letters
 from bot.domain.people.list_choices import (
     LEFT_OUT,
     READ_AS_ENTRY,
@@ -21,14 +22,7 @@ from bot.domain.people.list_choices import (
 )
 from bot.domain.people.list_lines import ListContext, find_kind, read_cell
 from bot.domain.people.mail import split_name_and_email
-from bot.domain.people.organisation_columns import (
-    NAME_PARTS,
-    Column,
-    Table,
-    fold_heading,
-    has_letters,
-    has_people,
-)
+from bot.domain.people.organisation_columns import NAME_PARTS, Column, Table, fold_heading, has_people
 from bot.domain.refusal import Phrase, phrase
 from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row

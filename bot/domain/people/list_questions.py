@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from bot.domain.people.column_guesses import has_letters, has_named_addresses
 from bot.domain.people.list_choices import READ_AS_ENTRY, build_choice_name
 from bot.domain.people.list_entries import RowVerdict
 from bot.domain.people.list_lines import MAX_CELL_LENGTH, ListContext, ListLine, ProblemCollector
@@ -17,8 +18,6 @@ from bot.domain.people.organisation_columns import (
     Column,
     Table,
     build_field_choice_name,
-    has_letters,
-    has_named_addresses,
     has_people,
 )
 from bot.domain.people.people_lists import read_roles

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain import tables
+from bot.domain.people.column_guesses import find_columns, fits_column, has_named_addresses
 from bot.domain.people.list_choices import COLUMN_CHOICE, READ_AS_HEADINGS, build_choice_name, get_line_choice
 from bot.domain.people.list_lines import ListContext, read_cell
 from bot.domain.people.list_names import looks_like_header_row
@@ -19,10 +20,7 @@ from bot.domain.people.organisation_columns import (
     NAME_PARTS,
     Table,
     count_filled_cells,
-    find_columns,
-    fits_column,
     fold_heading,
-    has_named_addresses,
 )
 from bot.domain.people.recipients import read_recipients
 from bot.domain.refusal import phrase

@@ -17,6 +17,7 @@ from functools import lru_cache
 from itertools import takewhile
 
 from bot.domain.community import OrganisationKind, OrganisationRow
+from bot.domain.people.column_guesses import find_columns
 from bot.domain.people.list_choices import READ_AS_ENTRY, SKIP_PROBLEMS_CHOICE, Choices
 from bot.domain.people.list_entries import RowVerdict, judge_rows
 from bot.domain.people.list_lines import (
@@ -32,7 +33,7 @@ from bot.domain.people.list_questions import find_unknown_words, lacks_names, li
 from bot.domain.people.list_samples import ORGANISATIONS_HEADER, build_people_header
 from bot.domain.people.list_tables import read_table
 from bot.domain.people.mail import parse_email_address, split_name_and_email
-from bot.domain.people.organisation_columns import Column, find_columns, has_people, list_duplicate_columns
+from bot.domain.people.organisation_columns import Column, has_people, list_duplicate_columns
 from bot.domain.people.people_lists import PersonLine, read_people
 from bot.domain.refusal import phrase
 from bot.domain.spelling import find_nearest, fold_text, quote_text

@@ -13,6 +13,7 @@ from dataclasses import replace
 
 from bot.domain.counting.motion import NO, YES
 from bot.domain.groups.groups import Role
+from bot.domain.people.column_guesses import has_letters
 from bot.domain.people.delegations import Rank
 from bot.domain.people.list_choices import (
     ALL_NEW_CHOICE,
@@ -33,7 +34,6 @@ from bot.domain.people.organisation_columns import (
     Column,
     build_field_choice_name,
     format_column_numbers,
-    has_letters,
     list_meanings,
 )
 from bot.domain.people.organisation_import import ListUnclear, ParsedList
