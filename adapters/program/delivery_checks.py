@@ -31,8 +31,8 @@ from bot.domain.spelling import fold_text
 from bot.home.commands.trial import is_trial_answered
 from bot.ports import Store, Transaction, Undelivered
 from bot.requests import Reply, Request
+from bot.service.diagnosis.findings import Diagnosis, Finding, Problem, Success
 from bot.service.diagnosis.probes import ProbeMessage, prepare_probes
-from bot.service.diagnosis.problems import Diagnosis, Finding, Problem, Success
 from bot.service.handler.service import NotForUs
 from store import open_store
 

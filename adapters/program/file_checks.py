@@ -8,7 +8,7 @@ from math import ceil
 from adapters.program.settings import Settings
 from adapters.text.local_urls import is_local_url
 from bot.domain.files import MEGABYTE
-from bot.service.diagnosis.problems import Problem
+from bot.service.diagnosis.findings import Problem
 
 QUOTA_WARNING_RATIO = 0.9
 FILES_WITHOUT_URL_CODE = "files-url"

@@ -10,7 +10,7 @@ from adapters.program.settings import Settings
 from bot.domain.instants import to_local
 from bot.people.start_codes import has_secretary_in_chat
 from bot.ports import Store, Transaction
-from bot.service.diagnosis.problems import Success
+from bot.service.diagnosis.findings import Success
 
 log = logging.getLogger("plenary")
 

@@ -19,7 +19,7 @@ from adapters.text.prose import parse_runs, split_at_urls
 from adapters.uploads.file_types import PNG
 from adapters.web.pages.screen import render_qr_code
 from bot.domain.calendar_events import Event
-from bot.service.diagnosis.problems import Problem
+from bot.service.diagnosis.findings import Problem
 from bot.views import Card, Text
 from store.engine.probes import load_postgres_driver, run_first_migration, switch_greenlet
 

@@ -34,7 +34,7 @@ from bot.people.erasure import ErasureForecast, forecast_erasures
 from bot.people.signing_in import make_code
 from bot.ports import Transaction
 from bot.prompts.forecast import ForecastPrompt, forecast_prompts
-from bot.service.diagnosis.problems import Diagnosis
+from bot.service.diagnosis.findings import Diagnosis
 from bot.votes.restoring import RestoreSummary, begin_epoch
 from store import BackupRefused, DatabaseIsOlder, DatabaseUnusable, back_up
 from store.engine.copying import ProgressCallback

@@ -14,7 +14,7 @@ from adapters.chat.asgi import AsgiApp, HttpResponse, Receive, Scope, Send
 from adapters.chat.http_client import create_http_session
 from adapters.encryption.signer import Signer
 from bot.domain.spelling import hash_text
-from bot.service.diagnosis.problems import Finding, Problem, Success
+from bot.service.diagnosis.findings import Finding, Problem, Success
 
 INSTALLATION_ROUTE = "/installation"
 _RESPONSE_PREFIX = b'{"installation":'

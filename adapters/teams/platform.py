@@ -18,7 +18,7 @@ from adapters.teams.app import TeamsApp
 from bot.domain.people.people import Platform
 from bot.phrases import Localizers
 from bot.ports import Undelivered
-from bot.service.diagnosis.problems import Finding, Problem, Success
+from bot.service.diagnosis.findings import Finding, Problem, Success
 from bot.service.dispatch import Dispatch
 
 

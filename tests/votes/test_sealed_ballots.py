@@ -16,7 +16,8 @@ from bot.domain.votes.votes import VoteState
 from bot.ports import Transaction
 from bot.reply_json import encode_reply
 from bot.requests import Args
-from bot.service.diagnosis.problems import Problem, find_problems
+from bot.service.diagnosis.findings import Problem
+from bot.service.diagnosis.problems import find_problems
 from tests.rigs.communities import described
 from tests.rigs.evidence import Evidence, seized, wal_file
 from tests.rigs.forensics import Secret, links, mentions

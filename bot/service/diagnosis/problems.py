@@ -1,14 +1,12 @@
-"""Finds problems that an operator should know about and can fix, for `plenary doctor`.
+"""Finds problems in the database that an operator should know about and can fix, for `plenary doctor`.
 
 Like the whole command line, the texts are in English and are not translated.
 """
 
 from __future__ import annotations
 
-import json
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from itertools import chain
 
@@ -22,6 +20,7 @@ from bot.people.unreachable import select_unreachable
 from bot.ports import Transaction
 from bot.ports.outgoing import RESTORED_REASON, ConnectionQueue
 from bot.ports.votes import Seals
+from bot.service.diagnosis.findings import Problem
 from bot.votes.restoring import COPY_FOUND_LOG_KIND
 
 MAX_NORMAL_WAIT = timedelta(minutes=15)
@@ -29,70 +28,6 @@ MAX_NORMAL_WAIT = timedelta(minutes=15)
 REPORTING_PERIOD = timedelta(days=7)
 """How long a failure that cannot be retried stays in the report."""
 MAX_VOTES_CHECKED = 1000
-
-
-@dataclass(frozen=True, slots=True)
-class Problem:
-    """One problem. Programs may rely on `code` and `about`; the sentences may change."""
-
-    code: str
-    about: str
-    """What it is about: "vote:12", a conversation, a connection or a folder."""
-    what: str
-    """A sentence that describes the problem."""
-    remedy: str
-
-
-@dataclass(frozen=True, slots=True)
-class Success:
-    """A check that has passed."""
-
-    what: str
-
-
-Finding = Problem | Success
-
-
-@dataclass(frozen=True, slots=True)
-class Diagnosis:
-    """The result of all checks."""
-
-    checked_at: datetime
-    epoch: int | None
-    """1, plus 1 for each restored backup; None if the database could not be read."""
-    problems: tuple[Problem, ...]
-    notes: tuple[Problem, ...] = ()
-    """Findings that are worth knowing, but do not make the installation unhealthy."""
-    successes: tuple[Success, ...] = ()
-
-    def as_json(self) -> str:
-        """Returns the result for programs. `version` grows when a field changes its meaning or disappears."""
-        return json.dumps(
-            {
-                "version": 1,
-                "checked_at": self.checked_at.isoformat(timespec="seconds"),
-                "healthy": not self.problems,
-                "epoch": self.epoch,
-                "problems": [asdict(problem) for problem in self.problems],
-                **({"notes": [asdict(note) for note in self.notes]} if self.notes else {}),
-                **({"passed": [success.what for success in self.successes]} if self.successes else {}),
-            },
-            ensure_ascii=False,
-            indent=2,
-        )
-
-    def as_text(self) -> str:
-        """Returns one line per problem and note."""
-        lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
-        notes = [f"{note.what} {note.remedy}".rstrip() for note in self.notes]
-        return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
-
-    def as_checklist(self) -> str:
-        """Returns one line per check, with its remedy below it."""
-        lines = [f"✓ {success.what}" for success in self.successes]
-        for mark, problems in (("✗", self.problems), ("–", self.notes)):
-            lines += [f"{mark} {problem.what}\n  {problem.remedy}".rstrip() for problem in problems]
-        return "\n".join(lines) or self.as_text()
 
 
 def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
