@@ -80,6 +80,7 @@ from bot.meetings.commands import (
     routine,
     session_changes,
     sessions,
+    sign_off,
     sign_ups,
     sites,
 )
@@ -159,7 +160,8 @@ def all_commands(localizers: Iterable[Localizer]) -> Registry:
         recorded_ballots, settings, quiet_hours, corrections, offices, desk, nudge, invite_all, send_briefing,
         community_settings, meeting_settings, reminders, remind_once,
         leaving, absences, mail, closed_accounts, accounts, delegates, handover, invitations, workspaces,
-        organisation_import, own_data, tools, seats, why, sign_ups, joining, links,
+        organisation_import, own_data, tools, seats, why, sign_ups, sign_off,
+        joining, links,
         new_claim, claims, directory,
         participants, guests,
         file_removal, files,

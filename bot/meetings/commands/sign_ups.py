@@ -1,7 +1,8 @@
-"""Commands with which people sign up for a meeting, check in, or cancel a sign-up (RULES §3).
+"""The command `attend`, with which people sign up for a meeting, decline, or check in (RULES §3).
 
 Each person gives an “answer”, an `Attendance`: in person, online or no. One person who comes signs their
-organisation up. The command `signoff` cancels an organisation's sign-up.
+organisation up, which can decide whether it may vote; `bot/meetings/registrations.py` has those rules. The
+sender can also name the organisation's delegate, who votes for it.
 
 While a session is open for check-in, `attend` also marks the sender as present.
 """
@@ -14,30 +15,23 @@ from dataclasses import replace
 from bot.commands.command import Command, Param, StoredValues, Takes
 from bot.commands.context import Context
 from bot.commands.forms import build_form
-from bot.commands.params import build_translated_options, list_organisation_options
+from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
-from bot.domain.expecting import expect
-from bot.domain.keys import Key, join_key
+from bot.domain.keys import Key
 from bot.domain.meetings.attendance import PRESENCE_BY_ANSWER
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import Rank
 from bot.domain.people.organisations import Organisation
-from bot.domain.policy import Action, Target
-from bot.domain.refusal import NotAllowed, Refusal, phrase
-from bot.facts.meetings import (
-    find_own_answer,
-    find_session_number,
-    is_signed_up,
-    list_attendees,
-    list_delegates,
-)
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal, phrase
+from bot.facts.meetings import find_own_answer, find_session_number, is_signed_up, list_attendees
 from bot.facts.organisations import has_organisations, list_related_organisations
 from bot.meetings.cards import meetings
-from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.cards.sign_ups import format_decline_label, render_answers
 from bot.meetings.commands.check_out import leave_meeting
+from bot.meetings.commands.sign_off import offer_signing_off
 from bot.meetings.meeting_choice import (
     MEETING_PARAM,
     SESSION_PARAM,
@@ -46,11 +40,10 @@ from bot.meetings.meeting_choice import (
     require_planned,
 )
 from bot.meetings.online import drop_online_option, list_attendance_options
-from bot.meetings.registrations import list_voter_ids, register_organisation, store_answer
-from bot.meetings.sign_up_reminders import SignUpWithdrawn, is_sign_up_request
+from bot.meetings.registrations import list_voter_ids, store_answer
+from bot.meetings.sign_up_reminders import is_sign_up_request
 from bot.people.cards.delegates import render_limited_vote
 from bot.people.commands.delegates import appoint_delegate, can_appoint_delegate
-from bot.phrases import gettext_noop
 from bot.ports import Transaction
 from bot.requests import Reply
 from bot.views import Button, Element, Form, Strong, Style, Text, join_facts, plain
@@ -186,7 +179,7 @@ def attend(ctx: Context) -> Reply:
     store_answer(ctx, meeting, ctx.member, attendance)
     _propose_answer(ctx, meeting, attendance)
     own_line, *other_lines = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
-    sign_off_offer = _offer_signing_off(ctx, meeting, organisation) if attendance is Attendance.NO else []
+    sign_off_offer = offer_signing_off(ctx, meeting, organisation) if attendance is Attendance.NO else []
     voter_lines = _render_who_votes(ctx, organisation)
     reply = ctx.show(
         plain(own_line.spans),
@@ -216,121 +209,6 @@ def _render_chosen_delegate(ctx: Context) -> Text | None:
     if "person" not in ctx.values:
         return None
     return ctx.muted("Voting on behalf of your organisation: {names}.", names=ctx.person().name)
-
-
-def _offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation) -> list[Text | Button]:
-    """Returns a note for somebody who declines while their organisation stays signed up.
-
-    A button to cancel the sign-up follows if they may do that.
-    """
-    if not is_signed_up(ctx.tx, meeting, organisation.id):
-        return []
-    note = ctx.l10n.text(
-        gettext_noop(
-            "{organisation} is still signed up, so it can vote. "
-            "Its delegate or alternate can cancel the sign-up."
-        )
-        if organisation.votes and ctx.tx.community.needs_sign_up
-        else gettext_noop(
-            "{organisation} is still signed up. Its delegate or alternate can cancel the sign-up."
-        ),
-        organisation=organisation.name,
-    )
-    if not ctx.is_allowed(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation)):
-        return [note]
-    return [note, ctx.button("Cancel sign-up", "signoff", str(meeting.id), organisation.name)]
-
-
-def _build_sign_off_target(ctx: Context, organisation: Organisation) -> Target:
-    """Returns the permission target with the delegates and alternates who may cancel the sign-up."""
-    own_delegate_ids = list_delegates(ctx.tx, organisation.id, *Rank)
-    return Target(voters=frozenset((*own_delegate_ids, *list_voter_ids(ctx, organisation))))
-
-
-def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
-    if ctx.member.organisation_id is None:
-        return refusal
-    explanation = NotAllowed(
-        "Only an organisation’s delegate, its alternate or the secretariat can cancel its sign-up."
-    )
-    return explanation.offer("Respond for myself only", "attend")
-
-
-def _list_organisations_to_sign_off(ctx: Context) -> list[tuple[str, str]]:
-    if ctx.is_allowed(Action.SIGN_OFF):  # the secretariat
-        return list_organisation_options(ctx)
-    related = list_related_organisations(ctx.tx, ctx.own_organisation()) if ctx.member.organisation_id else ()
-    return [
-        (organisation.name, organisation.name)
-        for organisation in related
-        if ctx.is_allowed(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation))
-    ]
-
-
-def _require_right_to_sign_off(ctx: Context) -> None:
-    if organisation := ctx.organisation():
-        ctx.authorise(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation))
-    elif not ctx.tx.delegations.of_member(ctx.member.id):  # they vote for no organisation
-        ctx.authorise(Action.SIGN_OFF)
-    require_coming_meeting(ctx)
-
-
-@router.command(
-    "signoff",
-    Action.SIGN_OFF,
-    summary="Cancel an organisation’s sign-up for a meeting",
-    example="signoff 1 “Blue Ridge Relief”",
-    params=(
-        MEETING_PARAM,
-        Param("organisation", Takes.ORGANISATION, "Organisation", options=_list_organisations_to_sign_off),
-    ),
-    title="Cancel sign-up",
-    submit="Cancel sign-up",
-    helps=_explain_signing_off,
-    requires=_require_right_to_sign_off,
-)
-def sign_off(ctx: Context) -> Reply:
-    organisation = expect(ctx.organisation())
-    meeting = require_coming_meeting(ctx)
-    was_signed_up = is_signed_up(ctx.tx, meeting, organisation.id)
-    attendee_ids = list_attendees(ctx.tx, meeting, organisation.id)
-    for member_id in attendee_ids:
-        ctx.tx.sign_ups.set_answer(meeting.id, organisation.id, Attendance.NO, member_id)
-    register_organisation(ctx, meeting, organisation, Attendance.NO)
-    if was_signed_up:
-        readers = {*attendee_ids, *_build_sign_off_target(ctx, organisation).voters} - {ctx.member.id}
-        SignUpWithdrawn(meeting.id).send(ctx.tx, readers, key=join_key("signed-off", ctx.request_key))
-        _confirm_signing_off(ctx, meeting, organisation, list(attendee_ids))
-    return ctx.show(
-        ctx.l10n.words("{organisation} is no longer signed up", organisation=organisation.name),
-        ctx.muted(
-            "The organisation will be signed up again as soon as one of its members says "
-            "that they will attend."
-        ),
-        ctx.button("View meeting", "meeting", str(meeting.id)),
-    )
-
-
-def _confirm_signing_off(
-    ctx: Context, meeting: Meeting, organisation: Organisation, attendee_ids: list[int]
-) -> None:
-    l10n = ctx.l10n
-    names = [ctx.tx.people.member(member_id).name for member_id in attendee_ids[:MAX_LISTED_NAMES]]
-    intro = [
-        l10n.text(
-            "{organisation} will not be able to vote at {meeting}, and no one will be expected to "
-            "attend on its behalf.",
-            Style.NOTICE,
-            organisation=Strong(organisation.name),
-            meeting=meeting,
-        )
-    ]
-    if attendee_ids and not organisation.is_person:
-        intro.append(
-            l10n.text("Currently signed up: {names}.", names=l10n.join_some(names, len(attendee_ids)))
-        )
-    title = l10n.words("Cancel the sign-up for {organisation}?", organisation=organisation.name)
-    ctx.confirm(title, *intro, yes=l10n.words("Cancel sign-up"), erases=True)
 
 
 def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
