@@ -25,8 +25,9 @@ from bot.domain.community import Community, choose_name
 from bot.domain.groups.groups import Group
 from bot.domain.instants import to_local
 from bot.domain.links import MAX_LINK_LENGTH
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.meetings import Meeting
-from bot.domain.prose import Lines, escape_plain_text, parse_plain_text
+from bot.domain.prose import Lines, parse_plain_text
 from bot.domain.refusal import CommandHint, Phrase, Refusal
 from bot.domain.spelling import spell_out_markup
 from bot.domain.vocabulary import EMPTY_VOCABULARY, Vocabulary

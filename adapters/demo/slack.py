@@ -27,7 +27,7 @@ from adapters.slack.replies import Replies
 from adapters.slack.spans import RenderTarget
 from adapters.slack.workspace import Workspace
 from adapters.text.prose import read_markdown
-from bot.domain.prose import write_markdown
+from bot.domain.markdown_writing import write_markdown
 from bot.phrases import Localizers
 from bot.ports import Address
 from bot.requests import Reply, Request

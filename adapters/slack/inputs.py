@@ -22,7 +22,7 @@ from adapters.slack.rich_text import read_rich_text
 from adapters.slack.shortening import MAX_LABEL_LENGTH, MAX_RICH_TEXT_PARTS, MAX_SECTIONS, MESSAGE_CAPACITY
 from adapters.slack.spans import EMPTY_PLACEHOLDER, Json, render_context, render_label, render_plain_text
 from adapters.text.card_text import shorten_text
-from bot.domain.prose import write_markdown
+from bot.domain.markdown_writing import write_markdown
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
 

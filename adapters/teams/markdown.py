@@ -12,7 +12,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from bot.domain.prose import Run, write_runs
+from bot.domain.markdown_writing import write_runs
+from bot.domain.prose import Run
 
 WORD_JOINER = "\u2060"
 """An invisible character that keeps a line from becoming a list or another block.

@@ -32,13 +32,8 @@ from adapters.teams.reference import THREAD_SEPARATOR, MessageReference
 from adapters.teams.rich_text import read_message_payload, read_rich_content
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
-from bot.domain.prose import (
-    MAX_RICH_TEXT_LENGTH,
-    Lines,
-    normalise_lines,
-    normalise_pasted_text,
-    write_markdown,
-)
+from bot.domain.markdown_writing import normalise_pasted_text, write_markdown
+from bot.domain.prose import MAX_RICH_TEXT_LENGTH, Lines, normalise_lines
 from bot.requests import MAX_LINE_LENGTH, Written
 
 log = logging.getLogger("plenary.teams")

@@ -19,7 +19,8 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.values import replace_mentions
 from bot.domain.files import split_extension
-from bot.domain.prose import ProseLine, Run, normalise_pasted_text, write_markdown
+from bot.domain.markdown_writing import normalise_pasted_text, write_markdown
+from bot.domain.prose import ProseLine, Run
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import spell_out_markup
 from bot.domain.text_limits import check_text

@@ -1,15 +1,14 @@
 """Rich text that members write: lines, headings, lists, tables, emphasis and links.
 
-A text is a tuple of `ProseLine`s, and each line consists of `Run`s, which are pieces with one style. Texts
-are stored as Markdown. This module writes that Markdown, tidies pasted text, and shortens texts to excerpts.
-`Localizer.prose` parses the Markdown again.
+A text is a tuple of `ProseLine`s, and each line consists of `Run`s, which are pieces with one style. This
+module builds such texts, and shortens them to excerpts. Texts are stored as Markdown, which
+`markdown_writing.py` writes and `Localizer.prose` parses again.
 """
 
 from __future__ import annotations
 
 import re
-import unicodedata
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 
@@ -18,7 +17,6 @@ EMPTY_CHECKBOX = "☐"
 TICKED_CHECKBOX = "☑"
 MAX_LIST_DEPTH = 3
 """The most levels of nested lists. Deeper items join the last level."""
-INDENT = "    "
 MAX_RICH_TEXT_LENGTH = 20_000
 """The longest message whose formatting is parsed, in characters. No command takes a longer text."""
 MAX_TABLE_COLUMNS = 60
@@ -28,29 +26,10 @@ MIN_PARTIAL_LINE_LENGTH = 80
 """An excerpt shows part of a later line only if there is room for this many characters."""
 MAX_UNBROKEN_WORD_LENGTH = 30
 """An excerpt may end inside a longer word, because some languages have no spaces."""
-
-_MARKUP = re.compile(r"[\\*\[\]]|(?<![^\W_])_|_(?![^\W_])|<(?=[a-zA-Z][\w+.-]+:)")
-"""The characters that Markdown would read as inline markup. An underscore inside a word is harmless."""
-_URLS = re.compile(r"https?://\S+", re.IGNORECASE)
-"""A URL, and any others that follow it without a space."""
-_SIMPLE_URL = re.compile(r"https?://(?:[a-z0-9]+[.-])+[a-z]{2,}(?:[/?#=&_.%+-][a-zA-Z0-9]+)*/?")
-_AFTER_URL = re.compile(r"[.,;:!?]?(?:\s|$)")
-_ITEM_MARK = re.compile(r"^([ \t]*\d*)([-+.)])(?=[ \t])", re.MULTILINE)
-_HEADING_MARK = re.compile(r"^[ \t]*+(?=#+[ \t])", re.MULTILINE)
-_TABLE_RULE = re.compile(r"^(?=.*[-–—])((?:[-–—:]|[^\S\n])*+)\|(?=(?:[-–—|:]|[^\S\n])*+$)", re.MULTILINE)
-"""The beginning of a line such as “---|---”, which would make a table of the line above it."""
 _NUMERIC_CELL = re.compile(r"(?:[A-Z]{3}\b(?!-))?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
 """A number, perhaps with a sign, a currency or a short unit."""
-_QUOTED_CELL = re.compile(r'(?<![^\t\n])"((?:[^"\t]|"")*+)"(?![^\t\n])')
-_MARKDOWN_MARKERS = {BULLET: "-", EMPTY_CHECKBOX: "- [ ]", TICKED_CHECKBOX: "- [x]"}
 _SPACES = re.compile("[ \t\r\n\v\f\x85\u2028\u2029]+")
-_LINE_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
-# Word writes the bullets of its second and third level as “o” and “§”, or as characters of a symbol font.
-_PASTED_BULLET = re.compile(
-    "^([ \t]*)(?:([◦▪■\uf0a7]|[o§](?=\t| {2}|\xa0{2}))|[•·●‣\uf0b7\uf0d8\uf0fc]|[–—](?=\t[^\t\n]*$))"
-    "[ \t\xa0]*(?=\\S)",
-    re.MULTILINE,
-)
+LINE_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,7 +85,7 @@ class ProseLine:
             first, *others = run.text.split("\t")
             cells[-1].append(replace(run, text=first))
             cells += [[replace(run, text=other)] for other in others]
-        return tuple(map(_merge_runs, cells))
+        return tuple(map(merge_runs, cells))
 
     @property
     def inline_runs(self) -> tuple[Run, ...]:
@@ -149,16 +128,16 @@ def detect_numeric_columns(rows: Sequence[Cells]) -> tuple[bool, ...]:
 
 
 def _join_cells(cells: Iterable[Iterable[Run]], separator: str) -> tuple[Run, ...]:
-    return _merge_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
+    return merge_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
 
 
 def _tidy_cell(runs: Iterable[Run]) -> tuple[Run, ...]:
     """Collapses the whitespace in a cell, and strips it from both ends."""
-    cell = [replace(run, text=_SPACES.sub(" ", run.text)) for run in _merge_runs(runs)]
+    cell = [replace(run, text=_SPACES.sub(" ", run.text)) for run in merge_runs(runs)]
     if cell:
         cell[0] = replace(cell[0], text=cell[0].text.lstrip())
         cell[-1] = replace(cell[-1], text=cell[-1].text.rstrip())
-    return _merge_runs(cell)
+    return merge_runs(cell)
 
 
 def parse_plain_text(text: str) -> Lines:
@@ -180,7 +159,7 @@ def split_into_lines(runs: Iterable[Run]) -> list[ProseLine]:
     """Splits runs into lines at their line breaks. Empty lines are kept."""
     lines: list[list[Run]] = [[]]
     for run in runs:
-        first, *others = _LINE_BREAK.sub("\n", run.text).split("\n")
+        first, *others = LINE_BREAK.sub("\n", run.text).split("\n")
         lines[-1].append(replace(run, text=first))
         lines += [[replace(run, text=other)] for other in others]
     return [ProseLine(tuple(line)) for line in lines]
@@ -193,7 +172,7 @@ def normalise_lines(lines: Iterable[ProseLine]) -> Lines:
     for line in lines:
         if is_filled := bool(line.plain_text.strip()):
             gap = bool(joined) and (gap or line.gap or _starts_new_table(joined[-1], line))
-            joined.append(replace(line, runs=_merge_runs(line.runs), gap=gap))
+            joined.append(replace(line, runs=merge_runs(line.runs), gap=gap))
         gap = not is_filled
     return tuple(joined)
 
@@ -203,156 +182,10 @@ def _starts_new_table(previous: ProseLine, line: ProseLine) -> bool:
     return previous.is_row and line.is_row and previous.plain_text.count("\t") != line.plain_text.count("\t")
 
 
-def _merge_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
+def merge_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
     """Drops empty runs, and merges neighbours that have the same style."""
     groups = groupby((run for run in runs if run.text), lambda run: (run.bold, run.italic, run.url))
     return tuple(Run(join_run_texts(group), *style) for style, group in groups)
-
-
-def escape_plain_text(text: str) -> str:
-    """Returns Markdown that shows exactly this text, such as plain text that an earlier release stored."""
-    escaped = _ITEM_MARK.sub(r"\1\\\2", _escape(_LINE_BREAK.sub("\n", text)))
-    return _TABLE_RULE.sub(r"\1\\|", _HEADING_MARK.sub(r"\\", escaped))
-
-
-def _escape(text: str, *, is_followed: bool = False) -> str:
-    """Escapes inline markup. `is_followed` says that more Markdown comes directly after the text.
-
-    A bare URL would swallow a backslash, or the markup that follows it, so its colon is then escaped too.
-    """
-    escaped = _MARKUP.sub(r"\\\g<0>", text)
-    end = len(escaped.rstrip()) if is_followed else None
-
-    def escape_colons(match: re.Match[str]) -> str:
-        is_at_risk = "\\" in match[0] or match.end() == end
-        return match[0].replace("://", "\\://") if is_at_risk else match[0]
-
-    return _URLS.sub(escape_colons, escaped)
-
-
-def normalise_pasted_text(markdown: str) -> str:
-    """Turns the line breaks, bullets and cells of other programs into those of Markdown."""
-
-    def write_bullet(bullet: re.Match[str]) -> str:
-        # Keep the line's own indentation. Without any, a bullet of a deeper level gets one indent.
-        return f"{bullet[1] or (INDENT if bullet[2] else '')}- "
-
-    joined = _QUOTED_CELL.sub(_join_quoted_cell, _LINE_BREAK.sub("\n", markdown))
-    return _PASTED_BULLET.sub(write_bullet, joined)
-
-
-def _join_quoted_cell(quoted: re.Match[str]) -> str:
-    """Unquotes a cell with several lines, which spreadsheets put in quotation marks, and joins its lines."""
-    is_cell = quoted.string.endswith("\t", 0, quoted.start()) or quoted.string.startswith("\t", quoted.end())
-    has_lines = "\n" in quoted[1].strip()
-    return quoted[1].replace('""', '"').replace("\n", " ") if is_cell and has_lines else quoted[0]
-
-
-def write_markdown(lines: Lines) -> str:
-    """Returns the Markdown to store.
-
-    List, heading and table syntax that people have typed as text is not escaped, so it becomes formatting.
-    """
-    markdown_lines: list[str] = []
-    for previous, line in zip((None, *lines), lines, strict=False):
-        if markdown_lines and line.gap:
-            markdown_lines.append("")
-        if not line.is_row:
-            markdown_lines.append(
-                _write_marker(line) + _write_line(_unlink_simple_urls(line.runs)).rstrip(" ")
-            )
-            continue
-        markdown_lines.append(_write_row(_write_line(_unlink_simple_urls(cell)) for cell in line.cells))
-        if line.gap or previous is None or not previous.is_row:
-            markdown_lines.append(_write_row("---" for _ in line.cells))
-    return "\n".join(markdown_lines)
-
-
-def _write_marker(line: ProseLine) -> str:
-    if line.marker:
-        return f"{INDENT * line.depth}{_MARKDOWN_MARKERS.get(line.marker, line.marker)} "
-    return "## " if line.is_heading else ""
-
-
-def _write_row(cells: Iterable[str]) -> str:
-    escaped = (cell.replace("|", "\\|") for cell in cells)
-    return f"| {' | '.join(escaped)} |"
-
-
-def _unlink_simple_urls(runs: Sequence[Run]) -> tuple[Run, ...]:
-    """Turns links into bare URLs where every Markdown parser recognises them, because people edit
-    the text.
-    """
-    new_runs = list(runs)
-    for index, run in enumerate(runs):
-        before = runs[index - 1].text[-1:] if index else ""
-        after = "".join(r.text for r in runs[index + 1 : index + 3])
-        stands_alone = not before.strip() and _AFTER_URL.match(after)
-        if run == Run(run.url, url=run.url) and stands_alone and _SIMPLE_URL.fullmatch(run.url):
-            new_runs[index] = Run(run.url)
-    return _merge_runs(new_runs)
-
-
-def _write_line(runs: Sequence[Run]) -> str:
-    def is_followed(run: Run) -> bool:
-        return run.bold or run.italic or not (run is runs[-1] or run.text[-1].isspace())
-
-    return write_runs(runs, lambda run: _write_link(run) or _escape(run.text, is_followed=is_followed(run)))
-
-
-def _write_link(run: Run) -> str:
-    """Returns the run as a Markdown link, or "" if it is not a link."""
-    if not (run.url and run.text.strip()):
-        return ""
-    url = run.url.replace("<", "%3C").replace(">", "%3E").replace(" ", "%20").replace("\\", "%5C")
-    if run.text == run.url:
-        return f"<{url}>"
-    return f"[{_escape(run.text)}]({f'<{url}>' if '(' in url or ')' in url else url})"
-
-
-def write_runs(runs: Sequence[Run], write: Callable[[Run], str]) -> str:
-    """Returns one line of Markdown with bold and italics.
-
-    `write` escapes a run's text, or writes its link.
-    """
-
-    def write_italics(part: Sequence[Run], before: str, after: str) -> str:
-        return "".join(
-            _emphasise("_" * group[0].italic, "".join(map(write, group)), left or before, right or after)
-            for group, left, right in _group_runs(part, lambda run: run.italic)
-        )
-
-    return "".join(
-        _emphasise("**" * group[0].bold, write_italics(group, left, right), left, right)
-        for group, left, right in _group_runs(runs, lambda run: run.bold)
-    )
-
-
-def _group_runs(runs: Sequence[Run], key: Callable[[Run], bool]) -> Iterator[tuple[list[Run], str, str]]:
-    """Groups neighbouring runs by `key`, and yields each group with the character before and after it."""
-    groups = [list(group) for _, group in groupby(runs, key)]
-    for index, group in enumerate(groups):
-        following = groups[index + 1][0].text[:1] if index + 1 < len(groups) else ""
-        yield group, groups[index - 1][-1].text[-1:] if index else "", following
-
-
-def _emphasise(mark: str, text: str, before: str, after: str) -> str:
-    """Wraps `text` in `mark`, unless Markdown would show the marks literally at this position.
-
-    `before` and `after` are the neighbouring characters.
-    """
-    core = text.strip()
-    if not mark or not core:
-        return text
-    leading_space, _, trailing_space = text.partition(core)
-    edges = ((leading_space or before)[-1:], core[0]), ((trailing_space or after)[:1], core[-1])
-    is_recognised = all(_is_boundary(outer) or (mark == "**" and inner.isalnum()) for outer, inner in edges)
-    return f"{leading_space}{mark}{core}{mark}{trailing_space}" if is_recognised else text
-
-
-def _is_boundary(character: str) -> bool:
-    """Whether the character is punctuation or a space, or is missing because the line ends there."""
-    return not character or unicodedata.category(character)[0] in "PZ"
 
 
 def flatten_lines(lines: Lines) -> Lines:
@@ -390,7 +223,7 @@ def shorten_lines(lines: Lines, max_lines: int, max_characters: int) -> Lines:
     if excerpt[-1].is_row:  # in a cell, it would look like a part of the figure
         return (*excerpt, ProseLine((Run("…"),)))
     ellipsis = Run("…" if excerpt[-1].plain_text.endswith(" ") else " …")
-    return (*excerpt[:-1], replace(excerpt[-1], runs=_merge_runs((*excerpt[-1].runs, ellipsis))))
+    return (*excerpt[:-1], replace(excerpt[-1], runs=merge_runs((*excerpt[-1].runs, ellipsis))))
 
 
 def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:

@@ -13,7 +13,7 @@ from bot.domain.groups.groups import Group
 from bot.domain.groups.outputs import Output
 from bot.domain.groups.updates import Update, UpdateContent
 from bot.domain.keys import Key, join_key
-from bot.domain.prose import escape_plain_text
+from bot.domain.markdown_writing import escape_plain_text
 from bot.facts.channels import show_in_channels
 from bot.facts.groups import list_lead_ids
 from bot.facts.prompts import list_secretary_ids

@@ -11,8 +11,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.groups.updates import Update
+from bot.domain.markdown_writing import write_markdown
 from bot.domain.meetings.minutes import MinutesPart
-from bot.domain.prose import Lines, ProseLine, Run, normalise_lines, split_into_lines, write_markdown
+from bot.domain.prose import Lines, ProseLine, Run, normalise_lines, split_into_lines
 from bot.domain.titled_links import spell_out_lines
 from bot.minutes.cards.parts import render_untranslated_notice
 from bot.minutes.cards.persons import hide_persons

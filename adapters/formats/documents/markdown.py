@@ -10,7 +10,8 @@ from typing import assert_never
 from adapters.formats.documents import Document, find_web_url
 from adapters.text.blocks import Block, nest_blocks
 from bot import views
-from bot.domain.prose import EMPTY_CHECKBOX, TICKED_CHECKBOX, Run, detect_numeric_columns, write_runs
+from bot.domain.markdown_writing import write_runs
+from bot.domain.prose import EMPTY_CHECKBOX, TICKED_CHECKBOX, Run, detect_numeric_columns
 
 _SPECIAL_CHARACTER = re.compile(r"([\\`*_{}\[\]<>#|~&!$^])")
 _LINE_MARKER = re.compile(r"^([-+=]|\d+(?=[.)]))", re.MULTILINE)

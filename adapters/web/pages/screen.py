@@ -23,9 +23,9 @@ from adapters.web.site import Site
 from adapters.web.visits import Content, Visit
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.profiles import Kind
-from bot.domain.prose import escape_plain_text
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.hall import is_show_of_hands
 from bot.facts.votes import find_shown_figures, read_vote

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.domain.prose import escape_plain_text
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import TextVersion

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.hands import HandCount, Headcount
-from bot.domain.prose import escape_plain_text
 
 
 class EntryKind(StrEnum):

@@ -12,10 +12,10 @@ from enum import StrEnum
 
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.people.delegations import Rank
 from bot.domain.policy import Action, Target
 from bot.domain.profiles import Kind, Secrecy
-from bot.domain.prose import escape_plain_text
 from bot.domain.text_limits import check_text
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import LIVE_STATES, UNOPENED_STATES, Ballot, Vote

@@ -12,11 +12,11 @@ from datetime import datetime
 from bot.domain.community import GroupKind, choose_name
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import JOINABLE_KINDS, Group, Role, can_be_joined
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.people.organisations import Claim, Organisation
 from bot.domain.people.people import Member
 from bot.domain.profiles import Body
 from bot.domain.prompts.prompts import BEGINNING_OF_TIME
-from bot.domain.prose import escape_plain_text
 from bot.facts.channels import find_channel_link
 from bot.facts.groups import find_lead, list_group_voters, list_held_roles
 from bot.facts.people import build_mention, list_confirmers

@@ -16,8 +16,8 @@ from bot.commands.registry import Router
 from bot.commands.rich_text import convert_to_markdown
 from bot.domain.expecting import expect
 from bot.domain.keys import Key, join_key, split_key
+from bot.domain.markdown_writing import write_markdown
 from bot.domain.policy import Action
-from bot.domain.prose import write_markdown
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import hash_text
 from bot.domain.votes.remarks import MAX_REMARK_LENGTH, RemarkKind, accepts_comments

@@ -13,12 +13,12 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.corrections import PLAIN_TEXT_DETAIL, CorrectionKind, FactKind, MinutedFact
 from bot.domain.meetings.hands import HandCount
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.policy import Action
-from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.facts.corrections import Difference, list_differences, save_current_facts
 from bot.facts.minutes import has_unsent_corrections

@@ -19,10 +19,10 @@ from bot.commands.forms import build_form, open_form, open_other_form
 from bot.commands.job_forms import open_subcommand_form
 from bot.commands.params import build_translated_options, find_language, list_language_options
 from bot.commands.registry import Router
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.minute_texts import MinuteText
 from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.policy import Action
-from bot.domain.prose import escape_plain_text
 from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.titled_links import spell_out_lines

@@ -7,11 +7,11 @@ from datetime import datetime
 from typing import TypeVar
 
 from bot.domain.groups.outputs import Output
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.meetings.actions import ActionPoint
 from bot.domain.meetings.decisions import Entry
 from bot.domain.meetings.meetings import MeetingMove
 from bot.domain.people.people import Member
-from bot.domain.prose import escape_plain_text
 from bot.domain.votes.votes import Vote
 from bot.facts.meetings import read_meeting
 from bot.facts.news import News, WeeklyDigest, collect_news

@@ -21,7 +21,7 @@ from bot.commands.seen_values import (
     compare_with_seen,
     format_seen_digests,
 )
-from bot.domain.prose import escape_plain_text
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.refusal import Refusal
 from bot.requests import Args, Reply
 from bot.service.handler.special_cases import keep_other_version_button

@@ -16,7 +16,7 @@ from bot.commands.command import Command, Param, Takes
 from bot.commands.context import Context
 from bot.commands.fitting import FREE_TEXT_TYPES
 from bot.commands.proposals import AGREEMENT_FIELD, LEFT_OUT_FIELD
-from bot.domain.prose import escape_plain_text
+from bot.domain.markdown_writing import escape_plain_text
 from bot.domain.spelling import spell_out_markup
 from bot.domain.text_limits import truncate_refused_line, truncate_refused_text
 from bot.domain.titled_links import spell_out_links

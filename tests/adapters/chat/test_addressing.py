@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.domain.prose import write_markdown
+from bot.domain.markdown_writing import write_markdown
 from bot.requests import Request
 from tests.adapters.slack.rig import scene
 from tests.adapters.teams.rig import add_ann, add_customs, serve_teams, teams_bot

@@ -8,7 +8,7 @@ import pytest
 
 from adapters.slack.message_text import read_written
 from adapters.text.prose import read_markdown
-from bot.domain.prose import write_markdown
+from bot.domain.markdown_writing import write_markdown
 from tests.adapters.slack.rig import Scene
 from tests.rigs.waiting import until
 from tests.standins.slack import Message

@@ -17,7 +17,7 @@ from adapters.slack.spans import RenderTarget
 from adapters.text.catalogues import load_localizers
 from adapters.text.prose import read_markdown
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
-from bot.domain.prose import write_markdown
+from bot.domain.markdown_writing import write_markdown
 from bot.views import Card, Form, Paragraph
 from tests.standins.slack import mentions, text_of
 from tests.standins.slack.blocks import block_problems, too_much_text, view_problems

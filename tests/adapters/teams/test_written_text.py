@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 from adapters.teams import TeamsConnection
 from adapters.teams.rich_text import read_message_payload
 from adapters.text.prose import read_markdown
-from bot.domain.prose import Run, write_markdown
+from bot.domain.markdown_writing import write_markdown
+from bot.domain.prose import Run
 from bot.requests import Written
 from tests.adapters.teams.rig import Bot
 from tests.standins.teams import Channel, Client, User

@@ -10,16 +10,8 @@ from adapters.slack import editable_text, rich_text
 from adapters.text.blocks import format_plain_text
 from adapters.text.prose import read_markdown
 from adapters.text.prose_html import HtmlAttributes, render_prose_html
-from bot.domain.prose import (
-    ProseLine,
-    Run,
-    build_table,
-    detect_numeric_columns,
-    escape_plain_text,
-    normalise_lines,
-    normalise_pasted_text,
-    write_markdown,
-)
+from bot.domain.markdown_writing import escape_plain_text, normalise_pasted_text, write_markdown
+from bot.domain.prose import ProseLine, Run, build_table, detect_numeric_columns, normalise_lines
 from bot.views import Prose
 
 AWKWARD = (
