@@ -44,7 +44,7 @@ from bot.facts.versions import find_newer_version, needs_version_choice
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
-from bot.votes import new_votes
+from bot.votes import new_votes, question_params
 from bot.votes.cards import backgrounds, questions
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.officers import VoteSuggested
@@ -111,11 +111,11 @@ def _require_lead(ctx: Context) -> None:
     example="suggest {group} “Adopt the common vocabulary?”",
     params=(
         GROUP_PARAM,
-        motions.QUESTION_PARAM,
-        motions.OPTIONS_PARAM,
+        question_params.QUESTION_PARAM,
+        question_params.OPTIONS_PARAM,
         motions.SECRET_PARAM,
         # These come only from a button or a form. In typed text, their keywords are part of the question.
-        replace(motions.DEADLINE_PARAM, keyword=""),
+        replace(question_params.DEADLINE_PARAM, keyword=""),
         replace(motions.PROFILE_PARAM, keyword="", typed_only=True),
         replace(motions.SEATS_PARAM, keyword="", typed_only=True),
     ),
@@ -199,12 +199,12 @@ def _require_changeable(ctx: Context) -> None:
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
         replace(motions.DRAFT_PARAM, key=True),
-        replace(motions.QUESTION_PARAM, optional=True),
-        motions.OPTIONS_PARAM,
+        replace(question_params.QUESTION_PARAM, optional=True),
+        question_params.OPTIONS_PARAM,
         motions.SECRET_PARAM,
         motions.PROFILE_PARAM,
         motions.SEATS_PARAM,
-        motions.DEADLINE_PARAM,
+        question_params.DEADLINE_PARAM,
         TWO_THIRDS_PARAM,
         *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in ENDORSEMENT_PARAMS),
     ),

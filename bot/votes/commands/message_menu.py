@@ -20,16 +20,11 @@ from bot.requests import Reply
 from bot.views import Button
 from bot.votes.cards import channel_message
 from bot.votes.cards.draft_forms import build_put_to_vote_form
-from bot.votes.commands.motions import (
-    OPTIONS_PARAM,
-    QUESTION_PARAM,
-    check_question,
-    draft_motion,
-    list_votable_groups,
-)
+from bot.votes.commands.motions import draft_motion, list_votable_groups
 from bot.votes.commands.quick_polls import build_no_audience_refusal, list_yes_no_options, start_poll
 from bot.votes.lookup import may_see_vote
 from bot.votes.options import read_option_names
+from bot.votes.question_params import OPTIONS_PARAM, QUESTION_PARAM, check_question
 
 router = Router()
 

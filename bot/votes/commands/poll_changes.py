@@ -25,7 +25,6 @@ from bot.requests import Reply
 from bot.views import Element, Form, Strong, Style
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.poll_options import name_added_option, name_options
-from bot.votes.commands.motions import DEADLINE_PARAM, OPTIONS_PARAM, QUESTION_PARAM, read_question
 from bot.votes.commands.poll_additions import add_typed_options
 from bot.votes.commands.poll_answers import (
     POLL_PARAM,
@@ -38,6 +37,7 @@ from bot.votes.commands.quick_polls import ADDITIONS_PARAM, read_poll_deadline
 from bot.votes.date_options import convert_to_iso_times
 from bot.votes.poll_notices import read_poll_email_times
 from bot.votes.poll_posting import schedule_poll_close
+from bot.votes.question_params import DEADLINE_PARAM, OPTIONS_PARAM, QUESTION_PARAM, read_question
 
 router = Router()
 

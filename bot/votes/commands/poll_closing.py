@@ -23,7 +23,6 @@ from bot.requests import Reply
 from bot.views import Form, Text
 from bot.votes.cards import quick_polls as cards
 from bot.votes.closing import close_poll, withdraw_poll
-from bot.votes.commands.motions import DEADLINE_PARAM
 from bot.votes.commands.poll_answers import (
     POLL_PARAM,
     build_poll_menu_entry,
@@ -34,6 +33,7 @@ from bot.votes.commands.poll_answers import (
 from bot.votes.commands.quick_polls import read_poll_deadline
 from bot.votes.poll_posting import schedule_poll_close
 from bot.votes.poll_rights import check_may_reopen, may_end_poll
+from bot.votes.question_params import DEADLINE_PARAM
 
 router = Router()
 

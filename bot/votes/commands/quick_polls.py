@@ -41,21 +41,21 @@ from bot.requests import Args, Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
 from bot.votes.closing import void_vote
-from bot.votes.commands.motions import (
-    DEADLINE_PARAM,
-    OPTIONS_PARAM,
-    QUESTION_PARAM,
-    check_question,
-    is_group_name_in_question,
-    read_question,
-    require_group_can_vote,
-)
+from bot.votes.commands.motions import require_group_can_vote
 from bot.votes.date_options import convert_to_iso_times, list_start_times, options_are_dates, options_are_days
 from bot.votes.drafting import create_draft, list_drafts, preview_draft, skip_draft_confirmation
 from bot.votes.new_votes import list_group_profiles, list_pollable_groups
 from bot.votes.options import build_options, limit_to_one_answer
 from bot.votes.poll_posting import post_poll, render_conversation_only_note, show_posted_poll
 from bot.votes.poll_wording import is_yes_no_question
+from bot.votes.question_params import (
+    DEADLINE_PARAM,
+    OPTIONS_PARAM,
+    QUESTION_PARAM,
+    check_question,
+    is_group_name_in_question,
+    read_question,
+)
 
 router = Router()
 

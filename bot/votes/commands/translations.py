@@ -25,6 +25,7 @@ from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.requests import Reply
 from bot.views import Form, Text
+from bot.votes import question_params
 from bot.votes.cards import questions
 from bot.votes.commands import motions
 from bot.votes.drafting import offer_opening
@@ -155,7 +156,7 @@ def _read_language(ctx: Context, vote: Vote) -> str:
 
 
 def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
-    question = _set_text(rule.question, language, motions.check_question(ctx))
+    question = _set_text(rule.question, language, question_params.check_question(ctx))
     option_names = read_option_names(ctx)
     if not _has_own_options(rule):
         return replace(rule, question=question)

@@ -1,0 +1,100 @@
+"""The parameters that votes and polls share, and the functions that read a request's question.
+
+A form has separate inputs for the question and its options. In typed text, the options can follow the
+question, as in “Lunch? pizza, salad”.
+"""
+
+from __future__ import annotations
+
+import re
+
+from bot.commands.command import Param, Takes
+from bot.commands.context import Context
+from bot.domain.refusal import blame_parameter, phrase
+from bot.domain.text_limits import check_length
+from bot.domain.typed_words import split_normalised
+from bot.domain.votes.drafts import MAX_QUESTION_LENGTH
+from bot.domain.votes.poll_lines import split_poll
+from bot.votes.options import read_option_names
+from bot.votes.poll_wording import split_question
+
+_POLL_COMMANDS = ("poll", "askgroup", "editpoll")
+QUESTION_PARAM = Param(
+    "question", Takes.LINE, "Question", hint="Ask a yes/no question, or add options below."
+)
+OPTIONS_PARAM = Param(
+    "options",
+    Takes.LINES,
+    "Options",
+    optional=True,
+    hint="Enter one option per line. Leave blank for a yes/no question.",
+)
+DEADLINE_PARAM = Param(
+    "closes",
+    Takes.MOMENT,
+    "Closes",
+    optional=True,
+    keyword="closes",
+    is_deadline=True,
+    hint="Leave blank to use the default deadline for this type of vote.",
+)
+
+
+TRAILING_OPTIONS = re.compile(r"\?\s+\w[^.:!?]*$")
+"""Matches options after a question, as in “Where? Rome, Lima”, but not a sentence that follows it."""
+
+
+def read_question_strictly(ctx: Context) -> tuple[str, tuple[str, ...]]:
+    """Returns the question, and its options only if they are clearly listed.
+
+    Unlike `read_question`, it does not split “Tea or coffee?”, because yes or no can answer that.
+    """
+    question = check_question(ctx)
+    is_typed = "question" in ctx.raw_values and not ctx.request.args.fields  # a form has an input for options
+    return (
+        read_question(ctx)
+        if is_typed and TRAILING_OPTIONS.search(question)
+        else (question, read_option_names(ctx))
+    )
+
+
+@blame_parameter("question")
+def check_question(ctx: Context) -> str:
+    """Returns the question as it will be stored. Refuses one that is too long for a ballot."""
+    too_long = phrase("The question is too long ({length} characters). The limit is {limit}.")
+    remedy = phrase("Shorten the text, and link to a document for the details.")
+    return check_length(ctx.text("question"), MAX_QUESTION_LENGTH, too_long, remedy)
+
+
+def read_question(ctx: Context) -> tuple[str, tuple[str, ...]]:
+    """Returns the request's question and options.
+
+    If no options were given separately, it looks for them in the question: “Lunch? pizza, salad”.
+    """
+    question, options = check_question(ctx), read_option_names(ctx)
+    if ctx.command.name == "poll" and is_group_name_in_question(ctx, question):
+        question = f"{ctx.raw_values['group']} {question}"
+    if options:
+        return question, options
+    if ctx.command.name in _POLL_COMMANDS:
+        return split_question(ctx, question)
+    return split_poll(question, ctx.l10n.vocabulary.words("or"))
+
+
+def is_group_name_in_question(ctx: Context, question: str) -> bool:
+    """Whether the text that was parsed as the group's name is also the beginning of the question.
+
+    For example, “Training needs?” is parsed as the group “Training” and the question “needs?”.
+    """
+    name = ctx.raw_values.get("group", "")
+    question_openers = ctx.l10n.vocabulary.words("asking", "yes or no")
+    # The name is capitalised, and the rest begins in lower case with a word that cannot open a question.
+    continues_sentence = (
+        name[:1].isupper()
+        and question[:1].islower()
+        and question_openers.isdisjoint(split_normalised(question)[:1])
+    )
+    args = ctx.request.args
+    if args.named:
+        return continues_sentence and name[-1].isalnum()
+    return continues_sentence and f"{name} {question.split(maxsplit=1)[0]}" in args.line
