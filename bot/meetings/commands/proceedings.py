@@ -45,10 +45,10 @@ from bot.minutes.item_notes import save_item_notes
 from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards.drafts import render_secrecy_warning
-from bot.votes.commands.motions import SECRET_PARAM, find_room_profile, read_rule
 from bot.votes.drafting import create_draft, plan_draft
 from bot.votes.opening import open_vote
 from bot.votes.question_params import OPTIONS_PARAM, QUESTION_PARAM
+from bot.votes.rule_choice import SECRET_PARAM, find_room_profile, read_rule
 from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
 router = Router()

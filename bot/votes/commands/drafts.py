@@ -44,7 +44,7 @@ from bot.facts.versions import find_newer_version, needs_version_choice
 from bot.facts.votes import find_draft_command, lock_vote, read_vote
 from bot.requests import Reply
 from bot.views import Actions, Element, Form, Strong
-from bot.votes import new_votes, question_params
+from bot.votes import new_votes, question_params, rule_choice
 from bot.votes.cards import backgrounds, questions
 from bot.votes.cards.ballots import render_options
 from bot.votes.cards.officers import VoteSuggested
@@ -113,11 +113,11 @@ def _require_lead(ctx: Context) -> None:
         GROUP_PARAM,
         question_params.QUESTION_PARAM,
         question_params.OPTIONS_PARAM,
-        motions.SECRET_PARAM,
+        rule_choice.SECRET_PARAM,
         # These come only from a button or a form. In typed text, their keywords are part of the question.
         replace(question_params.DEADLINE_PARAM, keyword=""),
-        replace(motions.PROFILE_PARAM, keyword="", typed_only=True),
-        replace(motions.SEATS_PARAM, keyword="", typed_only=True),
+        replace(rule_choice.PROFILE_PARAM, keyword="", typed_only=True),
+        replace(rule_choice.SEATS_PARAM, keyword="", typed_only=True),
     ),
     title="Suggest a vote",
     hidden=True,
@@ -132,8 +132,8 @@ def suggest(ctx: Context) -> Reply:
     """
     group = ctx.group()
     lead = expect(find_lead(ctx.tx, group))
-    profile = motions.find_profile(ctx, group)
-    rule = motions.read_rule(ctx, group, profile)
+    profile = rule_choice.find_profile(ctx, group)
+    rule = rule_choice.read_rule(ctx, group, profile)
     lead_drafts, open_votes = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.list_live_in_group(group.id)
     if duplicate := next((vote for vote in open_votes if _has_same_question(vote.rule, rule)), None):
         raise Refusal("Vote {number} already asks this question.", number=duplicate.id).offer(
@@ -201,9 +201,9 @@ def _require_changeable(ctx: Context) -> None:
         replace(motions.DRAFT_PARAM, key=True),
         replace(question_params.QUESTION_PARAM, optional=True),
         question_params.OPTIONS_PARAM,
-        motions.SECRET_PARAM,
-        motions.PROFILE_PARAM,
-        motions.SEATS_PARAM,
+        rule_choice.SECRET_PARAM,
+        rule_choice.PROFILE_PARAM,
+        rule_choice.SEATS_PARAM,
         question_params.DEADLINE_PARAM,
         TWO_THIRDS_PARAM,
         *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in ENDORSEMENT_PARAMS),
@@ -222,9 +222,9 @@ def redraft(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.raw_values))
     group = ctx.tx.groups.get(vote.group_id)
     merged_ctx = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
-    profile = motions.find_profile(merged_ctx, group)
+    profile = rule_choice.find_profile(merged_ctx, group)
     ctx.authorise(DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
-    rule = keep_translations(vote.rule, motions.read_rule(merged_ctx, group, profile))
+    rule = keep_translations(vote.rule, rule_choice.read_rule(merged_ctx, group, profile))
     plan = plan_draft(merged_ctx, group, profile, rule)
     rule = _apply_version_switch(ctx, vote, plan.rule)
     ctx.tx.votes.replace_draft(

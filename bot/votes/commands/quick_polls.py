@@ -41,7 +41,6 @@ from bot.requests import Args, Reply
 from bot.views import Button, Form
 from bot.votes.cards.draft_forms import build_poll_form
 from bot.votes.closing import void_vote
-from bot.votes.commands.motions import require_group_can_vote
 from bot.votes.date_options import convert_to_iso_times, list_start_times, options_are_dates, options_are_days
 from bot.votes.drafting import create_draft, list_drafts, preview_draft, skip_draft_confirmation
 from bot.votes.new_votes import list_group_profiles, list_pollable_groups
@@ -56,6 +55,7 @@ from bot.votes.question_params import (
     is_group_name_in_question,
     read_question,
 )
+from bot.votes.rule_choice import require_group_can_vote
 
 router = Router()
 
