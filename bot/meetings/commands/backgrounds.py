@@ -1,7 +1,7 @@
-"""Commands that add background text, links and files to an agenda item, a vote or a briefing.
+"""The command that adds background text, links and files to an agenda item, a vote or a briefing.
 
 A `Background` has a text, “papers” (titled links to documents elsewhere) and uploaded files. It is stored
-under an `BackgroundSubject`, which says what kind of thing it belongs to, and that thing's id, the
+under a `BackgroundSubject`, which says what kind of thing it belongs to, and that thing's id, the
 `subject_id`. A meeting's background is the introduction of its briefing. The agenda item of a vote shares the
 vote's background.
 """
@@ -17,13 +17,11 @@ from bot.commands.forms import build_form, format_submit_label, open_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain import backgrounds as rules
-from bot.domain.backgrounds import MAX_BACKGROUND_LENGTH, Background, BackgroundSubject, Paper
-from bot.domain.files import parse_file_ids, split_extension
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, check_item_title
-from bot.domain.meetings.meetings import Meeting
+from bot.domain.backgrounds import MAX_BACKGROUND_LENGTH, Background, BackgroundSubject
+from bot.domain.files import parse_file_ids
+from bot.domain.meetings.agenda import Item
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import NotAllowed, Refusal, blame_parameter
-from bot.domain.spelling import read_number
 from bot.domain.votes.rights import DRAFT_ACTION_BY_BODY, OPEN_ACTION_BY_BODY
 from bot.domain.votes.votes import UNOPENED_STATES, Vote
 from bot.facts.agenda import can_edit_agenda, can_edit_background, list_agenda_items, locate_background
@@ -32,13 +30,12 @@ from bot.facts.votes import lock_vote, read_vote
 from bot.files.attaching import attach_offered_files, list_offered_files
 from bot.files.cards import format_file_name, upload_button
 from bot.meetings.commands.agenda_items import require_open_agenda
-from bot.meetings.commands.item_proposals import add_item
 from bot.meetings.item_choice import require_agenda_item
-from bot.meetings.meeting_choice import require_named_meeting, require_planned
+from bot.meetings.meeting_choice import require_named_meeting
 from bot.minutes.cards.item_names import name_item
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Button, Form, Link, Several, Strong, Style, Text, plain
+from bot.views import Button, Form, Link, Several, Strong, Text, plain
 from bot.votes.cards.backgrounds import render_background
 from bot.votes.cards.questions import describe_question
 from bot.votes.lookup import authorise_vote, require_visible_vote
@@ -125,9 +122,9 @@ def _build_subject_form(ctx: Context, values: Mapping[str, str]) -> Form:
         ctx.find_choice("verb", BackgroundSubject, values.get("about") or BackgroundSubject.ITEM)
         is BackgroundSubject.ITEM
     )
-    if not (is_item and _list_editable_items(ctx)):
+    if not (is_item and list_editable_items(ctx)):
         return build_form(ctx, ctx.command, values)
-    item_param = replace(_NUMBER_PARAM, label=gettext_noop("Agenda item"), options=_list_editable_items)
+    item_param = replace(_NUMBER_PARAM, label=gettext_noop("Agenda item"), options=list_editable_items)
     command = replace(ctx.command, params=(ctx.command.params[0], item_param))
     return build_form(ctx, command, {"about": BackgroundSubject.ITEM.value})
 
@@ -168,7 +165,7 @@ def edit_background(ctx: Context) -> Reply:
         with blame_parameter("papers"):
             papers = rules.parse_papers(ctx.text("papers"))
         _remove_chosen_files(ctx, about, subject_id)
-        return _save_background(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
+        return save_background(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
     if not (ctx.text("text") or list_offered_files(ctx)):
         return Reply(open_form(ctx, ctx.raw_values))
     stored = ctx.tx.backgrounds.get(about, subject_id)
@@ -180,7 +177,7 @@ def edit_background(ctx: Context) -> Reply:
             name,
             yes=format_submit_label(ctx.command, ctx.l10n),
         )
-        return _save_background(ctx, about, subject_id, title, stored)
+        return save_background(ctx, about, subject_id, title, stored)
     text = ctx.l10n.prose(ctx.text("text"))
     ctx.propose(
         ctx.l10n.words("Save this background information?"),
@@ -197,7 +194,7 @@ def edit_background(ctx: Context) -> Reply:
             ctx.l10n.prose(stored.text),
             yes=ctx.l10n.words("Replace text"),
         )
-    return _save_background(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
+    return save_background(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
 def _remove_chosen_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
@@ -238,7 +235,7 @@ def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
         case BackgroundSubject.VOTE:
             return _require_editable_vote(ctx, require_visible_vote(ctx.with_values(vote=number), NotAllowed))
         case BackgroundSubject.ITEM:
-            return _require_editable_item(
+            return require_editable_item(
                 ctx, require_agenda_item(ctx, number, ctx.tx.meetings.current_or_next())
             )
 
@@ -259,7 +256,7 @@ def _require_editable_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject,
     return BackgroundSubject.VOTE, vote.id, plain(describe_question(vote.rule, ctx.l10n))
 
 
-def _require_editable_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
+def require_editable_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
     """Refuses unless the sender may still edit the item's background.
 
     Returns the kind, id and title of the item, or of its vote if it has one.
@@ -279,7 +276,7 @@ def _require_editable_item(ctx: Context, item: Item) -> tuple[BackgroundSubject,
     return about, subject_id, name_item(ctx.tx, item, ctx.l10n)
 
 
-def _save_background(
+def save_background(
     ctx: Context,
     about: BackgroundSubject,
     subject_id: int,
@@ -321,105 +318,9 @@ def _back_button(ctx: Context, about: BackgroundSubject, subject_id: int) -> But
             return ctx.button("Agenda", "agenda")
 
 
-def _list_editable_items(ctx: Context) -> list[tuple[str, str]]:
+def list_editable_items(ctx: Context) -> list[tuple[str, str]]:
     """Returns options for the items of the next meeting whose background the sender may edit."""
     meeting = ctx.tx.meetings.current_or_next()
     items = list_agenda_items(ctx.tx, meeting) if meeting else ()
     editable_items = (item for item in items if can_edit_background(ctx.tx, ctx.actor, item))
     return [(str(item.id), name_item(ctx.tx, item, ctx.l10n)) for item in editable_items]
-
-
-def _list_paper_item_options(ctx: Context) -> list[tuple[str, str]]:
-    return [("0", ctx.l10n.words("New agenda item")), *_list_editable_items(ctx)]
-
-
-_ITEM_PARAM = Param("item", Takes.NUMBERED, "Agenda item", optional=True, options=_list_paper_item_options)
-_LINK_PARAM = Param("link", Takes.LINK, "Link", optional=True)
-_TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True)
-
-
-def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    form_values = dict(values)
-    if read_number(values.get("item", "")):
-        form_values["item"] = str(
-            require_agenda_item(ctx, values["item"], ctx.tx.meetings.current_or_next()).id
-        )
-    if not ctx.stores_files:
-        params = (_ITEM_PARAM, replace(_LINK_PARAM, optional=False), replace(_TITLE_PARAM, optional=False))
-    else:
-        hint = gettext_noop("Leave empty if you want to upload a file instead.")
-        params = (_ITEM_PARAM, replace(_LINK_PARAM, hint=hint), _TITLE_PARAM)
-    return build_form(ctx, replace(ctx.command, params=params), form_values)
-
-
-def _require_next_meeting(ctx: Context) -> None:
-    ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
-    require_planned(ctx.tx.meetings.current_or_next())
-
-
-@router.command(
-    "paper",
-    *BACKGROUND_ACTIONS,
-    summary="Submit a paper for the next meeting",
-    example="paper https://files.example.org/customs.pdf “Customs delays”",
-    params=(_ITEM_PARAM, _LINK_PARAM, _TITLE_PARAM),
-    title="Submit a paper",
-    submit="Submit paper",
-    form=_build_paper_form,
-    takes_files=True,
-    requires=_require_next_meeting,
-)
-def submit_paper(ctx: Context) -> Reply:
-    """Adds a link or files to an agenda item, or proposes a new item for them."""
-    meeting = require_planned(ctx.tx.meetings.current_or_next())
-    with blame_parameter("link"):
-        linked_paper = rules.check_paper(ctx.text("title"), ctx.text("link"))
-    files = list_offered_files(ctx)
-    if not _is_paper_complete(ctx, linked_paper):
-        return Reply(open_form(ctx, ctx.raw_values))
-    file_title = split_extension(files[0].name)[0] if files else ""
-    item = _find_or_add_item(ctx, meeting, linked_paper.title or file_title)
-    about, subject_id, title = _require_editable_item(ctx, item)
-    if item.state is ItemState.PROPOSED:
-        title = ctx.l10n.words("{title} (proposed for the agenda)", title=title)
-    stored = ctx.tx.backgrounds.get(about, subject_id)
-    papers = rules.check_papers((*stored.papers, linked_paper)) if linked_paper.url else stored.papers
-    ctx.propose(
-        ctx.l10n.words("Submit this paper for {meeting}?", meeting=meeting),
-        ctx.l10n.paragraph(Strong(linked_paper.name), " ", Link(linked_paper.url, linked_paper.url))
-        if linked_paper.url
-        else None,
-        ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
-        yes=format_submit_label(ctx.command, ctx.l10n),
-    )
-    is_title_unused = bool(linked_paper.title and ctx.number("item") and not linked_paper.url)
-    note = (
-        ctx.muted("The title was not saved, because files are listed under their file names.")
-        if is_title_unused
-        else None
-    )
-    if linked_paper.url or files:
-        return _save_background(ctx, about, subject_id, title, replace(stored, papers=papers), note)
-    upload = replace(upload_button(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
-    return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
-
-
-def _is_paper_complete(ctx: Context, linked_paper: Paper) -> bool:
-    """Whether the request has enough to go on without opening the form.
-
-    A typed link needs a title. A form may have neither a link nor files, because the upload follows it.
-    """
-    is_form = bool(ctx.request.args.fields)
-    if linked_paper.url:
-        return bool(linked_paper.title) or is_form
-    return bool(list_offered_files(ctx)) or (is_form and ctx.stores_files)
-
-
-def _find_or_add_item(ctx: Context, meeting: Meeting, title: str) -> Item:
-    """Returns the item that the sender has chosen, or adds a new one with this title."""
-    if not ctx.number("item"):
-        with blame_parameter("title"):
-            return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
-    item = require_agenda_item(ctx, ctx.text("item"), meeting)
-    ctx.pinned_values["item"] = str(item.id)
-    return item
