@@ -1,7 +1,7 @@
 """The commands of the chair's desk, the page from which a meeting is run (RULES §3).
 
-They save notes, decisions and action items, put a question to the room, and end the meeting. Their forms
-carry the id of their agenda item, because the meeting may move on while somebody fills one in.
+They save notes, decisions and action items, and put a question to the room. Their forms carry the id of their
+agenda item, because the meeting may move on while somebody fills one in.
 
 *Ask the room* opens a short vote, which those present answer on their phones. Its rules come from a “room
 profile”, one of the community's types of vote.
@@ -18,32 +18,25 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
 from bot.domain.community import choose_name
-from bot.domain.keys import Key
 from bot.domain.meetings.agenda import Item, is_under_way
 from bot.domain.meetings.decisions import Entry, join_notes
-from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.notes import MAX_NOTES_LENGTH, merge_notes
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.text_limits import check_text
 from bot.domain.votes.drafts import is_secret, takes_options
 from bot.domain.votes.rule import Rule
-from bot.facts.agenda import list_agenda_items
 from bot.facts.hall import find_show_of_hands_profile, list_room_profiles
 from bot.facts.meetings import find_current_meeting, read_meeting
-from bot.facts.proceedings import list_activity_times
-from bot.meetings.cards.rescheduling import render_open_votes
-from bot.meetings.cards.sessions import format_session_name
 from bot.meetings.chairing import offer_cancelling_motions
 from bot.meetings.commands import actions, decisions
+from bot.meetings.commands.meeting_end import require_under_way
 from bot.meetings.hands import HAND_COUNT_PARAMS, adapt_decision_form, render_meeting_quorum
-from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_named_meeting, require_planned
-from bot.meetings.rescheduling import announce_changes, apply_session_changes
 from bot.meetings.room_questions import RoomQuestion, preview_room_question
 from bot.minutes.cards.item_names import name_item
 from bot.minutes.item_notes import save_item_notes
 from bot.requests import Reply
-from bot.views import Form, Strong
+from bot.views import Form
 from bot.votes.cards.drafts import render_secrecy_warning
 from bot.votes.drafting import create_draft, plan_draft
 from bot.votes.opening import open_vote
@@ -202,7 +195,7 @@ def _require_room_can_vote(ctx: Context) -> None:
     item = _find_item(ctx)
     if not list_room_profiles(ctx.tx):
         raise Refusal("This feature is not available in this community.")
-    _require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
+    require_under_way(ctx, read_meeting(ctx.tx, item.meeting_id))
 
 
 @router.command(
@@ -267,100 +260,3 @@ def _build_question_values(ctx: Context, item: Item, rule: Rule) -> dict[str, st
         "closes": ctx.text("closes"),
         TWO_THIRDS_PARAM.name: ctx.text(TWO_THIRDS_PARAM.name),
     }
-
-
-def _require_under_way(ctx: Context, meeting: Meeting) -> None:
-    if not is_under_way(meeting, ctx.now):
-        raise Refusal("{meeting} is not in progress.", meeting=meeting)
-
-
-def _find_meeting_to_end(ctx: Context) -> Meeting:
-    default_meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.current_or_next()
-    meeting = require_named_meeting(ctx) if ctx.text("meeting") else require_planned(default_meeting)
-    if meeting.adjourned_at is None:
-        _require_under_way(ctx, meeting)
-    return meeting
-
-
-@router.command(
-    "end-meeting",
-    Action.DECIDE,
-    hidden=True,
-    summary="End meeting",
-    example="end the meeting 1",
-    params=(replace(ANY_MEETING_PARAM, key=True, optional=True),),
-    requires=_find_meeting_to_end,
-)
-def end_meeting(ctx: Context) -> Reply:
-    """Ends the running session now, and cancels the later ones."""
-    meeting = _find_meeting_to_end(ctx)
-    ctx.pinned_values["meeting"] = str(meeting.id)
-    if meeting.adjourned_at is None:
-        _adjourn(ctx, meeting)
-    return ctx.done("The meeting has ended")
-
-
-def _adjourn(ctx: Context, meeting: Meeting) -> None:
-    """Ends the meeting and asks for confirmation. Without that, the changes are rolled back."""
-    if ctx.now <= meeting.starts_at:
-        raise Refusal("{meeting} has not started yet.", meeting=meeting)
-    items = list_agenda_items(ctx.tx, meeting)
-    _record_early_start(ctx, meeting)
-    sessions = ctx.tx.sessions.of_meeting(meeting.id)
-    _pin_agenda(ctx, items, [session.id for session in sessions if session.starts_at < ctx.now])
-    later_sessions = [
-        (number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now
-    ]
-    for session in sessions:
-        if session.starts_at < ctx.now < session.ends_at:
-            ctx.tx.sessions.change(session, replace(session.sitting, ends_at=ctx.now))
-    with announce_changes(ctx, read_meeting(ctx.tx, meeting.id)):
-        for _, session in later_sessions:
-            ctx.tx.sessions.cancel(session)
-    ctx.tx.meetings.adjourn(meeting.id)
-    apply_session_changes(ctx, meeting)
-    ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
-    names = (
-        Strong(format_session_name(ctx.tx, session, number, ctx.l10n)) for number, session in later_sessions
-    )
-    ctx.confirm(
-        ctx.l10n.words("End {meeting} now?", meeting=meeting),
-        *(ctx.l10n.text("{name} will be cancelled.", name=name) for name in names),
-        *render_open_votes(ctx.tx, meeting, ctx.l10n),
-        ctx.l10n.text("You cannot undo this."),
-        yes=ctx.l10n.words("End meeting"),
-    )
-
-
-def _record_early_start(ctx: Context, meeting: Meeting) -> None:
-    """Moves the next session's start back if the meeting has already worked during that session's check-in.
-
-    The session then counts as held, and is not cancelled.
-    """
-    sessions = ctx.tx.sessions.of_meeting(meeting.id)
-    next_session = next((session for session in sessions if session.starts_at >= ctx.now), None)
-    if next_session is None:
-        return
-    previous_end = max(session.ends_at for session in sessions if session.starts_at < ctx.now)
-    work_times = [
-        at
-        for at in list_activity_times(ctx.tx, meeting)
-        if next_session.is_open_for_check_in(at) and at > previous_end
-    ]
-    if work_times:
-        starts_at = min(*work_times, ctx.now - timedelta(minutes=1))  # a session cannot be empty
-        ctx.tx.sessions.change(next_session, replace(next_session.sitting, starts_at=starts_at))
-
-
-def _pin_agenda(ctx: Context, items: Sequence[Item], held_session_ids: Sequence[int]) -> None:
-    """Stores each item's position, session and length, so that its number and length stay as they are.
-
-    The items of cancelled sessions go to the end of the last session that was held.
-    """
-    ctx.tx.agenda.set_order([item.id for item in items])
-    for item in items:
-        ctx.tx.agenda.change(
-            item.id,
-            session_id=item.session_id if item.session_id in held_session_ids else held_session_ids[-1],
-        )
-        ctx.tx.agenda.set_length(item.id, item.minutes)

@@ -1,0 +1,127 @@
+"""The command that ends a running meeting now (RULES §3).
+
+Its button is on the chair's desk, the page from which a meeting is run. The current session ends, later
+sessions are cancelled, and the agenda items keep their numbers and lengths.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.commands.context import Context
+from bot.commands.registry import Router
+from bot.domain.keys import Key
+from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.meetings import Meeting
+from bot.domain.policy import Action
+from bot.domain.refusal import Refusal
+from bot.facts.agenda import list_agenda_items
+from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.proceedings import list_activity_times
+from bot.meetings.cards.rescheduling import render_open_votes
+from bot.meetings.cards.sessions import format_session_name
+from bot.meetings.meeting_choice import ANY_MEETING_PARAM, require_named_meeting, require_planned
+from bot.meetings.rescheduling import announce_changes, apply_session_changes
+from bot.requests import Reply
+from bot.views import Strong
+
+router = Router()
+
+
+def require_under_way(ctx: Context, meeting: Meeting) -> None:
+    if not is_under_way(meeting, ctx.now):
+        raise Refusal("{meeting} is not in progress.", meeting=meeting)
+
+
+def _find_meeting_to_end(ctx: Context) -> Meeting:
+    default_meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.current_or_next()
+    meeting = require_named_meeting(ctx) if ctx.text("meeting") else require_planned(default_meeting)
+    if meeting.adjourned_at is None:
+        require_under_way(ctx, meeting)
+    return meeting
+
+
+@router.command(
+    "end-meeting",
+    Action.DECIDE,
+    hidden=True,
+    summary="End meeting",
+    example="end the meeting 1",
+    params=(replace(ANY_MEETING_PARAM, key=True, optional=True),),
+    requires=_find_meeting_to_end,
+)
+def end_meeting(ctx: Context) -> Reply:
+    """Ends the running session now, and cancels the later ones."""
+    meeting = _find_meeting_to_end(ctx)
+    ctx.pinned_values["meeting"] = str(meeting.id)
+    if meeting.adjourned_at is None:
+        _adjourn(ctx, meeting)
+    return ctx.done("The meeting has ended")
+
+
+def _adjourn(ctx: Context, meeting: Meeting) -> None:
+    """Ends the meeting and asks for confirmation. Without that, the changes are rolled back."""
+    if ctx.now <= meeting.starts_at:
+        raise Refusal("{meeting} has not started yet.", meeting=meeting)
+    items = list_agenda_items(ctx.tx, meeting)
+    _record_early_start(ctx, meeting)
+    sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    _pin_agenda(ctx, items, [session.id for session in sessions if session.starts_at < ctx.now])
+    later_sessions = [
+        (number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now
+    ]
+    for session in sessions:
+        if session.starts_at < ctx.now < session.ends_at:
+            ctx.tx.sessions.change(session, replace(session.sitting, ends_at=ctx.now))
+    with announce_changes(ctx, read_meeting(ctx.tx, meeting.id)):
+        for _, session in later_sessions:
+            ctx.tx.sessions.cancel(session)
+    ctx.tx.meetings.adjourn(meeting.id)
+    apply_session_changes(ctx, meeting)
+    ctx.log("meeting-ended", Key.MEETING.of(meeting.id))
+    names = (
+        Strong(format_session_name(ctx.tx, session, number, ctx.l10n)) for number, session in later_sessions
+    )
+    ctx.confirm(
+        ctx.l10n.words("End {meeting} now?", meeting=meeting),
+        *(ctx.l10n.text("{name} will be cancelled.", name=name) for name in names),
+        *render_open_votes(ctx.tx, meeting, ctx.l10n),
+        ctx.l10n.text("You cannot undo this."),
+        yes=ctx.l10n.words("End meeting"),
+    )
+
+
+def _record_early_start(ctx: Context, meeting: Meeting) -> None:
+    """Moves the next session's start back if the meeting has already worked during that session's check-in.
+
+    The session then counts as held, and is not cancelled.
+    """
+    sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    next_session = next((session for session in sessions if session.starts_at >= ctx.now), None)
+    if next_session is None:
+        return
+    previous_end = max(session.ends_at for session in sessions if session.starts_at < ctx.now)
+    work_times = [
+        at
+        for at in list_activity_times(ctx.tx, meeting)
+        if next_session.is_open_for_check_in(at) and at > previous_end
+    ]
+    if work_times:
+        starts_at = min(*work_times, ctx.now - timedelta(minutes=1))  # a session cannot be empty
+        ctx.tx.sessions.change(next_session, replace(next_session.sitting, starts_at=starts_at))
+
+
+def _pin_agenda(ctx: Context, items: Sequence[Item], held_session_ids: Sequence[int]) -> None:
+    """Stores each item's position, session and length, so that its number and length stay as they are.
+
+    The items of cancelled sessions go to the end of the last session that was held.
+    """
+    ctx.tx.agenda.set_order([item.id for item in items])
+    for item in items:
+        ctx.tx.agenda.change(
+            item.id,
+            session_id=item.session_id if item.session_id in held_session_ids else held_session_ids[-1],
+        )
+        ctx.tx.agenda.set_length(item.id, item.minutes)
