@@ -21,7 +21,7 @@ from bot.prompts.planning import list_extra_reminders
 from bot.requests import Reply
 from bot.views import Strong, Text
 from bot.votes.cards.questions import name_question
-from bot.votes.commands.poll_answers import (
+from bot.votes.commands.poll_lookup import (
     POLL_PARAM,
     build_poll_menu_entry,
     find_open_poll,

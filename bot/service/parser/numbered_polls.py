@@ -11,7 +11,7 @@ from bot.reading.intents import Intent
 from bot.reading.line import Line
 from bot.requests import Args
 from bot.service.parser.pairs import index_translations
-from bot.votes.commands.poll_answers import may_see_poll
+from bot.votes.commands.poll_lookup import may_see_poll
 
 POLL_VERBS = ("extend", "reopen", "remind", "add")
 """The translation catalogues have the words for these verbs, under “poll verb”."""

@@ -18,13 +18,13 @@ from bot.requests import Reply
 from bot.views import Form, Strong
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.poll_options import name_options
-from bot.votes.commands.poll_answers import (
+from bot.votes.commands.poll_corrections import POLL_EDITED_EVENT, offer_correction
+from bot.votes.commands.poll_lookup import (
     POLL_PARAM,
     build_poll_menu_entry,
     find_open_poll,
     list_latest_polls,
 )
-from bot.votes.commands.poll_corrections import POLL_EDITED_EVENT, offer_correction
 from bot.votes.date_options import convert_to_iso_times
 
 router = Router()

@@ -1,13 +1,12 @@
 """Commands for the buttons of a poll: answer, withdraw an answer, see the answers, or repeat the poll.
 
 In a channel, everybody sees the same card of a poll. Anything that concerns only the voter, such as a
-refusal, therefore goes into a private note. The other poll commands use the functions here to find a poll and
-to check who may see or edit it.
+refusal, therefore goes into a private note.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
@@ -17,107 +16,28 @@ from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.domain.votes.quick_polls import MAX_POLL_DURATION, QuickPoll, change_answer
-from bot.facts.groups import is_in_poll, list_groups_of
 from bot.requests import Reply
 from bot.views import Card
 from bot.votes.cards.poll_options import render_answer_note
 from bot.votes.cards.quick_polls import build_remind_buttons, render_answers, render_poll, render_private_poll
+from bot.votes.commands.poll_lookup import (
+    POLL_PARAM,
+    build_poll_menu_entry,
+    find_poll,
+    list_latest_polls,
+    refuse_closed_poll,
+)
 from bot.votes.commands.quick_polls import check_may_poll_group, get_conversation_id, list_just_started_polls
 from bot.votes.poll_posting import post_poll
 
 router = Router()
-
-POLL_PARAM = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
 OPTION_PARAM = Param("option", Takes.NUMBER, "Option")
 WORDING_PARAM = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
 """The poll's `rewordings` count when the button was rendered, which reveals an outdated button."""
-MAX_POLLS_OFFERED = 20
-
-
-def _read_poll_scope(ctx: Context) -> tuple[int, int, list[int]]:
-    """Returns the ids by which the sender's polls are found: member, conversation and groups.
-
-    The conversation's id is 0 if it is not stored. A secretary gets all groups.
-    """
-    conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
-    if ctx.is_allowed(Action.ADMINISTER):
-        groups = [*ctx.tx.groups.all()]
-    return ctx.member.id, conversation.id if conversation else 0, [group.id for group in groups]
-
-
-def list_latest_polls(ctx: Context) -> Sequence[QuickPoll]:
-    return ctx.tx.quick_polls.list_latest(*_read_poll_scope(ctx), MAX_POLLS_OFFERED)
-
-
-def list_open_polls(ctx: Context) -> Sequence[QuickPoll]:
-    return ctx.tx.quick_polls.list_open(*_read_poll_scope(ctx))
-
-
-def build_poll_menu_entry(poll: QuickPoll) -> tuple[str, str]:
-    """Returns the value and the label with which a menu offers the poll."""
-    return str(poll.id), f"{poll.id}: {poll.question}"
 
 
 def _list_visible(ctx: Context) -> list[tuple[str, str]]:
     return [build_poll_menu_entry(poll) for poll in list_latest_polls(ctx)]
-
-
-def find_poll(ctx: Context) -> QuickPoll:
-    """Returns the poll that the request names. Refuses one that is unknown, hidden or deleted."""
-    poll = ctx.tx.quick_polls.get(ctx.number("poll"))
-    if poll is None or not may_see_poll(ctx, poll):
-        raise Refusal(
-            "This poll was not found.",
-            remedy="If the poll was posted in a channel, try again in that channel.",
-        )
-    if poll.withdrawn_at:
-        raise Refusal("This poll was deleted")
-    return poll
-
-
-def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
-    """Whether the sender may see a poll.
-
-    A button press in a shared conversation proves that they can, but a typed number may be a guess.
-    """
-    if ctx.request.args.pressed and not ctx.request.conversation.personal:
-        return True
-    if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
-        return False
-    if poll.group_id is not None and ctx.is_allowed(Action.ADMINISTER):
-        return True
-    conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    if (conversation is not None and poll.conversation_id == conversation.id) or is_in_poll(
-        ctx.tx, poll, ctx.member
-    ):
-        return True
-    if conversation is None or ctx.request.conversation.personal:
-        return False
-    return conversation.id in ctx.tx.slots.conversations_showing(Key.POLL.of(poll.id))
-
-
-def find_open_poll(ctx: Context) -> QuickPoll:
-    poll = find_poll(ctx)
-    _refuse_closed(ctx, poll)
-    return poll
-
-
-def find_editable_poll(ctx: Context) -> QuickPoll:
-    """Locks and returns the poll that the request names. Refuses unless it is open and the sender's own."""
-    ctx.authorise(Action.BASICS)
-    ctx.tx.quick_polls.lock(ctx.number("poll"))
-    poll = find_open_poll(ctx)
-    if poll.asker_id != ctx.member.id:
-        raise Refusal("Only {person} can edit this poll.", person=ctx.tx.people.member(poll.asker_id).name)
-    if poll.group_id is not None:
-        check_may_poll_group(ctx, ctx.tx.groups.get(poll.group_id))
-    return poll
-
-
-def _refuse_closed(ctx: Context, poll: QuickPoll) -> None:
-    if not poll.is_open(ctx.now):
-        raise Refusal("This poll is closed.")
 
 
 def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
@@ -187,7 +107,7 @@ def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], t
     poll = find_poll(ctx)
     old_answer = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id)
     try:
-        _refuse_closed(ctx, poll)
+        refuse_closed_poll(ctx, poll)
         _refuse_old_wording(ctx, poll)
         new_answer = change(poll, old_answer)
     except Refusal as refusal:

@@ -26,13 +26,13 @@ from bot.views import Element, Form, Strong, Style
 from bot.votes.cards import quick_polls as cards
 from bot.votes.cards.poll_options import name_added_option, name_options
 from bot.votes.commands.poll_additions import add_typed_options
-from bot.votes.commands.poll_answers import (
+from bot.votes.commands.poll_corrections import POLL_EDITED_EVENT, offer_correction
+from bot.votes.commands.poll_lookup import (
     POLL_PARAM,
     build_poll_menu_entry,
     find_editable_poll,
     list_latest_polls,
 )
-from bot.votes.commands.poll_corrections import POLL_EDITED_EVENT, offer_correction
 from bot.votes.commands.quick_polls import ADDITIONS_PARAM, read_poll_deadline
 from bot.votes.date_options import convert_to_iso_times
 from bot.votes.poll_notices import read_poll_email_times

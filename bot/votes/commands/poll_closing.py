@@ -23,13 +23,8 @@ from bot.requests import Reply
 from bot.views import Form, Text
 from bot.votes.cards import quick_polls as cards
 from bot.votes.closing import close_poll, withdraw_poll
-from bot.votes.commands.poll_answers import (
-    POLL_PARAM,
-    build_poll_menu_entry,
-    list_latest_polls,
-    may_see_poll,
-    show_poll_again,
-)
+from bot.votes.commands.poll_answers import show_poll_again
+from bot.votes.commands.poll_lookup import POLL_PARAM, build_poll_menu_entry, list_latest_polls, may_see_poll
 from bot.votes.commands.quick_polls import read_poll_deadline
 from bot.votes.poll_posting import schedule_poll_close
 from bot.votes.poll_rights import check_may_reopen, may_end_poll

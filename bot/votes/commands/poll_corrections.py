@@ -20,7 +20,7 @@ from bot.notifications.reach import find_reach, render_reach
 from bot.ports.outgoing import PromptState
 from bot.requests import Reply
 from bot.views import Button, Style, Text
-from bot.votes.commands.poll_answers import POLL_PARAM, find_editable_poll
+from bot.votes.commands.poll_lookup import POLL_PARAM, find_editable_poll
 from bot.votes.poll_notices import PollCorrected, read_poll_email_times
 
 router = Router()

@@ -13,7 +13,7 @@ from bot.requests import Reply
 from bot.views import Actions, Element, Style
 from bot.votes.cards.questions import render_vote_line
 from bot.votes.cards.votes import describe_closing
-from bot.votes.commands.poll_answers import list_open_polls
+from bot.votes.commands.poll_lookup import list_open_polls
 
 router = Router()
 
