@@ -23,7 +23,8 @@ from bot.domain.community import choose_name
 from bot.domain.groups.updates import Update
 from bot.domain.keys import Key
 from bot.groups.cards.reports import format_posting_day, name_author
-from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing, render_briefing_document
+from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing
+from bot.meetings.cards.briefing_document import render_briefing_document
 from bot.meetings.cards.briefing_message import render_early_close_notes
 from bot.phrases import Localizer
 from bot.ports import Transaction

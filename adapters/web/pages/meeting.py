@@ -56,7 +56,7 @@ from bot.facts.votes import list_open_votes
 from bot.meetings.cards import agenda, sessions
 from bot.meetings.cards import meetings as cards
 from bot.meetings.cards.attendance import group_sign_ups, render_attendance
-from bot.meetings.cards.briefing import summarise_briefing
+from bot.meetings.cards.briefing_document import summarise_briefing
 from bot.meetings.cards.briefing_message import describe_member_duties
 from bot.meetings.cards.participants import (
     build_participant_buttons,

@@ -26,7 +26,8 @@ from bot.facts.meetings import find_own_answer, is_signed_up
 from bot.facts.reports import list_groups_without_report, list_reports
 from bot.groups.cards.reports import name_report_state, render_figures
 from bot.groups.cards.updates import render_author_and_content
-from bot.meetings.cards.briefing import format_agenda_line, summarise_briefing
+from bot.meetings.cards.briefing import format_agenda_line
+from bot.meetings.cards.briefing_document import summarise_briefing
 from bot.meetings.cards.sign_ups import describe_own_answer
 from bot.meetings.cards.whereabouts import describe_when_and_where
 from bot.minutes.cards.item_names import name_item

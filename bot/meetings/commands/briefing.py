@@ -14,7 +14,7 @@ from bot.commands.registry import Router
 from bot.domain.policy import Action
 from bot.facts.meetings import find_coming_meeting
 from bot.groups.cards.report_messages import render_report_deadline
-from bot.meetings.cards.briefing import render_briefing_document
+from bot.meetings.cards.briefing_document import render_briefing_document
 from bot.meetings.cards.briefing_message import render_briefing, render_reports_digest
 from bot.meetings.meeting_choice import (
     ANY_MEETING_PARAM,
