@@ -13,7 +13,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Select, Table, case, delete, exists, literal, select
 
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.meetings.agenda import MAX_OVERRUN
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.votes.quorum import MeetingQuorum
 from bot.domain.votes.rule import read_quorum, write_quorum
 from store.actions import Actions

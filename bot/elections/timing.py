@@ -11,7 +11,7 @@ from datetime import datetime
 
 from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import find_latest_end, is_under_way
+from bot.domain.meetings.meeting_progress import find_latest_end, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.votes.votes import Vote
 from bot.facts.agenda import find_item_time

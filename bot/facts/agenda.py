@@ -29,12 +29,11 @@ from bot.domain.meetings.agenda import (
     Source,
     SourceKind,
     assign_sessions,
-    find_latest_end,
-    is_under_way,
     schedule_items,
     shorten_automatic_items,
     sort_in_default_order,
 )
+from bot.domain.meetings.meeting_progress import find_latest_end, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.policy import Action, Actor, Target, is_allowed

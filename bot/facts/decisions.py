@@ -9,8 +9,9 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.elections.candidates import Candidate
-from bot.domain.meetings.agenda import MAX_OVERRUN, Item, SourceKind
+from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.history import find_chair_deadline

@@ -11,7 +11,8 @@ from datetime import timedelta
 from math import ceil
 
 from bot.domain.elections.elections import ElectionState
-from bot.domain.meetings.agenda import Item, SourceKind, is_under_way
+from bot.domain.meetings.agenda import Item, SourceKind
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.votes import Vote, VoteState

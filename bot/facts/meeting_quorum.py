@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.domain.meetings.agenda import MAX_OVERRUN
 from bot.domain.meetings.attendance import Mark, list_present
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import Session
 from bot.domain.people.delegations import organisation_unit

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 
 from bot.domain.expecting import expect
-from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import list_coming
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase, Registration, schedule_phases
 from bot.domain.meetings.sessions import ParticipantZone, Session, list_participant_zones
 from bot.domain.people.delegations import Rank

@@ -10,16 +10,9 @@ from typing import TypeVar
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.actions import ActionPoint
-from bot.domain.meetings.agenda import (
-    MAX_OVERRUN,
-    Item,
-    Progress,
-    Source,
-    SourceKind,
-    find_progress,
-    is_under_way,
-)
+from bot.domain.meetings.agenda import Item, Source, SourceKind
 from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN, Progress, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.meetings.time_spent import has_night_passed

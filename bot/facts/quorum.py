@@ -10,9 +10,9 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.meetings.agenda import find_latest_end
 from bot.domain.meetings.attendance import list_present
 from bot.domain.meetings.hands import Headcount
+from bot.domain.meetings.meeting_progress import find_latest_end
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.profiles import Roll
 from bot.domain.votes.quorum import Gathering, count_needed

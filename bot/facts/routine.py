@@ -12,7 +12,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind
+from bot.domain.meetings.meeting_progress import find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine, RoutineNotice, RoutineStep
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW

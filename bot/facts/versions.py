@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import Group
-from bot.domain.meetings.agenda import ItemState, can_be_edited
+from bot.domain.meetings.agenda import ItemState
+from bot.domain.meetings.meeting_progress import can_be_edited
 from bot.domain.votes.endorsements import EndorsementSubject, SubjectKind
 from bot.domain.votes.votes import UNOPENED_STATES, Vote, VoteState
 from bot.facts.agenda import was_on_agenda

@@ -6,8 +6,8 @@ whole organisation and has no `member_id`. A `Party` has the marks of one organi
 
 from __future__ import annotations
 
-from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party
 from bot.domain.meetings.sessions import Session

@@ -10,7 +10,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import MAX_OVERRUN
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.meetings import Meeting
 from bot.elections.timing import reschedule_nominations
 from bot.facts.meeting_quorum import read_current_quorum_rule

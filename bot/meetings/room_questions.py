@@ -23,7 +23,7 @@ from bot.commands.proposals import (
     Proposal,
     hash_proposal,
 )
-from bot.domain.meetings.agenda import is_under_way
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.profiles import Profile, Roll

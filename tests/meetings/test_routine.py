@@ -9,7 +9,7 @@ import pytest
 
 from adapters.formats import community
 from bot.domain.expecting import expect
-from bot.domain.meetings.agenda import MAX_OVERRUN
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.meetings import Attendance
 from bot.domain.prompts.prompts import Prompt
 from bot.domain.votes.votes import VoteState

@@ -34,7 +34,7 @@ from adapters.web.site import Site
 from adapters.web.snapshot_cache import build_once
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Progress, can_be_edited, is_under_way
+from bot.domain.meetings.meeting_progress import Progress, can_be_edited, is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.sessions import ParticipantZone, Session, Span, find_nights
 from bot.facts.agenda import can_edit_agenda, list_agenda_items, read_background

@@ -22,9 +22,10 @@ from adapters.web.visits import Content, Visit
 from bot.commands.access import has_right
 from bot.domain.expecting import expect
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Item, Progress, SourceKind, find_progress, is_under_way
+from bot.domain.meetings.agenda import Item, SourceKind
 from bot.domain.meetings.attendance import list_present
 from bot.domain.meetings.decisions import join_notes
+from bot.domain.meetings.meeting_progress import Progress, find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.spelling import hash_text

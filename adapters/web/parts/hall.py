@@ -16,8 +16,9 @@ from adapters.web.parts.vote_panel import build_vote_panel
 from adapters.web.snapshot_cache import build_once
 from adapters.web.visits import RELATIVE_BASE_URL, Content, Visit
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import Item, Source, SourceKind, is_under_way
+from bot.domain.meetings.agenda import Item, Source, SourceKind
 from bot.domain.meetings.decisions import Entry
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.time_spent import measure_time_spent
 from bot.domain.votes.quorum import Gathering

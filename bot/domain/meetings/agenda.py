@@ -1,4 +1,4 @@
-"""A meeting's agenda: its items, their order and times, and the progress through them (RULES §3).
+"""A meeting's agenda: its items, their order and their times (RULES §3).
 
 People propose some items. Plenary adds the others automatically, such as one for each group's report and each
 vote. An automatic item has a `Source` and a default length, which is shortened if time is short. A meeting
@@ -12,8 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from bot.domain.meetings.meetings import Meeting
-from bot.domain.meetings.sessions import CHECK_IN_WINDOW, Session
+from bot.domain.meetings.sessions import Session
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import read_number
 from bot.domain.text_limits import check_title
@@ -296,69 +295,3 @@ def count_free_minutes(items: Sequence[Item], session: Session) -> int:
     """Returns the minutes that the items leave free in a session, which are negative if they overrun."""
     time_used = sum((item.length for item in items if item.session_id == session.id), timedelta(0))
     return (session.ends_at - session.starts_at - time_used) // timedelta(minutes=1)
-
-
-MAX_OVERRUN = timedelta(hours=1)
-"""How much longer than planned a meeting may take."""
-FALSE_START_WINDOW = timedelta(minutes=1)
-"""An item that the meeting leaves within this time was begun by mistake."""
-
-
-@dataclass(frozen=True, slots=True)
-class Progress:
-    """How far a meeting has got through its agenda."""
-
-    current: Item | None = None
-    """The item that began last. None until the first item of a day begins."""
-    upcoming: Sequence[Item] = ()
-    """The items after the current one that have not begun."""
-    done_ids: frozenset[int] = frozenset()
-    """The ids of the items that have begun, except the current one."""
-
-    @property
-    def next(self) -> Item | None:
-        """The next accepted item, if any."""
-        return next((item for item in self.upcoming if not item.is_pending), None)
-
-
-def is_under_way(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting is running: from check-in until it is ended, or `MAX_OVERRUN` after its planned
-    end.
-    """
-    is_held = meeting.dropped_at is None and meeting.adjourned_at is None
-    return is_held and meeting.starts_at - CHECK_IN_WINDOW <= now < meeting.ends_at + MAX_OVERRUN
-
-
-def find_latest_end(meeting: Meeting) -> datetime:
-    """Returns the time from which the meeting no longer counts as under way."""
-    return meeting.adjourned_at or meeting.ends_at + MAX_OVERRUN
-
-
-def can_be_edited(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting is still to come or under way, so that its agenda can be changed."""
-    return meeting.is_ahead(now) or is_under_way(meeting, now)
-
-
-def find_progress(items: Sequence[Item]) -> Progress:
-    """Returns the progress through these items, some of which may have been removed from the agenda."""
-    starts = [(item.begun_at, index) for index, item in enumerate(items) if item.begun_at]
-    index = max(starts)[1] if starts else -1
-    upcoming = [item for item in items[index + 1 :] if item.begun_at is None]
-    done_ids = frozenset(items[other_index].id for _, other_index in starts if other_index != index)
-    return Progress(items[index] if starts else None, upcoming, done_ids)
-
-
-def is_going_back(items: Sequence[Item], from_item: Item, to_item: Item, *, was_visited: bool) -> bool:
-    """Whether moving from `from_item` to `to_item` is a step back on the agenda.
-
-    It is if `to_item` is the item just before, or an earlier one that the meeting has already visited. Taking
-    up an item further up that was skipped is not a step back.
-    """
-    order = [item.id for item in items]
-    earlier = order[: order.index(from_item.id)]
-    return to_item.id in (earlier if was_visited else earlier[-1:])
-
-
-def is_false_start(item: Item, now: datetime) -> bool:
-    """Whether the item began so recently that leaving it now means that it was begun by mistake."""
-    return item.begun_at is not None and now < item.begun_at + FALSE_START_WINDOW

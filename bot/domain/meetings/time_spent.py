@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 
-from bot.domain.meetings.agenda import MAX_OVERRUN
+from bot.domain.meetings.meeting_progress import MAX_OVERRUN
 from bot.domain.meetings.sessions import Session, Span
 
 OVERNIGHT_BREAK = timedelta(hours=4)

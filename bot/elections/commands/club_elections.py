@@ -20,7 +20,7 @@ from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, Election
 from bot.domain.elections.seats import MAX_OFFICE_HOLDERS
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import find_latest_end
+from bot.domain.meetings.meeting_progress import find_latest_end
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.profiles import Secrecy

@@ -14,7 +14,7 @@ from bot.domain.backgrounds import BackgroundSubject
 from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update
 from bot.domain.instants import to_local
-from bot.domain.meetings.agenda import can_be_edited
+from bot.domain.meetings.meeting_progress import can_be_edited
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.people.people import Member
 from bot.domain.prose import ProseLine, Run

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action, Actor, is_allowed
 from bot.elections.timing import list_elections_on_agenda

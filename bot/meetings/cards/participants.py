@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.facts.meetings import list_unattended
 from bot.facts.participants import Participant, list_participants

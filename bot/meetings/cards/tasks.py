@@ -13,7 +13,8 @@ from datetime import datetime
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.mandates import find_mandate_end
-from bot.domain.meetings.agenda import Item, ItemState, is_under_way
+from bot.domain.meetings.agenda import Item, ItemState
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Attendance, Meeting, Phase
 from bot.domain.meetings.routine import Routine
 from bot.domain.prompts.desk import AGENDA_CHECK_NOTICE, MANDATE_NOTICE, MEETING_PREPARATION_PERIOD, TaskKind

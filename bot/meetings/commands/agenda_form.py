@@ -14,7 +14,8 @@ from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.expecting import expect
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, can_be_edited
+from bot.domain.meetings.agenda import Item, ItemKind, ItemState
+from bot.domain.meetings.meeting_progress import can_be_edited
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal

@@ -17,6 +17,7 @@ from bot.commands.redirects import OneOf, Redirect
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.meetings import agenda as rules
+from bot.domain.meetings import meeting_progress
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.policy import Action, Target
@@ -133,7 +134,7 @@ def _read_step(ctx: Context) -> str:
 def _find_item_to_start(ctx: Context) -> tuple[rules.Item, Meeting]:
     item, meeting = require_item_and_meeting(ctx, ctx.text("item"), find_current_meeting(ctx.tx))
     ctx.authorise(Action.DECIDE)
-    if not rules.is_under_way(meeting, ctx.now):
+    if not meeting_progress.is_under_way(meeting, ctx.now):
         raise Refusal(
             "{meeting} is not in progress.",
             meeting=meeting,
@@ -229,7 +230,7 @@ def _start_item(ctx: Context, step: str) -> Reply:
     return show_progress(ctx, meeting)
 
 
-def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: rules.Progress) -> bool:
+def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: meeting_progress.Progress) -> bool:
     """Whether the pressed button no longer fits the meeting's progress, and so must be ignored.
 
     Buttons from earlier releases send “now” for both “Next item” and “Start this item”, so they may only go
@@ -243,12 +244,12 @@ def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: rules.Prog
 
 def _is_left_unfinished(ctx: Context, meeting: Meeting, from_item: rules.Item, to_item: rules.Item) -> bool:
     """Whether `from_item` is unfinished, because it was started by mistake or the meeting goes back."""
-    if rules.is_false_start(from_item, ctx.now):
+    if meeting_progress.is_false_start(from_item, ctx.now):
         return True
     # Only the log remembers an item that was left within a minute.
     start_events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun")
     was_visited = any(event.subject == Key.ITEM.of(to_item.id) for event in start_events)
-    return rules.is_going_back(
+    return meeting_progress.is_going_back(
         list_agenda_items(ctx.tx, meeting), from_item, to_item, was_visited=was_visited
     )
 

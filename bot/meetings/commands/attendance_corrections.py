@@ -18,8 +18,8 @@ from bot.commands.forms import build_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import is_under_way
 from bot.domain.meetings.attendance import Presence
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.places import Party, choose_best_presence
 from bot.domain.policy import Action

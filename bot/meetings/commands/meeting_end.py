@@ -13,7 +13,8 @@ from datetime import timedelta
 from bot.commands.context import Context
 from bot.commands.registry import Router
 from bot.domain.keys import Key
-from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.agenda import Item
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal

@@ -14,8 +14,9 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.forms import build_form
 from bot.commands.registry import Router
-from bot.domain.meetings.agenda import Item, is_under_way
+from bot.domain.meetings.agenda import Item
 from bot.domain.meetings.decisions import Entry, join_notes
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.notes import MAX_NOTES_LENGTH, merge_notes
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal

@@ -15,7 +15,8 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form
 from bot.commands.params import list_language_options, read_language
 from bot.commands.registry import Router
-from bot.domain.meetings.agenda import MAX_ITEM_TITLE_LENGTH, ItemKind, ItemState, is_under_way
+from bot.domain.meetings.agenda import MAX_ITEM_TITLE_LENGTH, ItemKind, ItemState
+from bot.domain.meetings.meeting_progress import is_under_way
 from bot.domain.meetings.minutes import MinutesPart
 from bot.domain.meetings.notes import MAX_NOTES_LENGTH
 from bot.domain.policy import Action

@@ -6,7 +6,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.domain.meetings.agenda import Item, ItemKind, ItemState, find_progress, is_false_start, is_under_way
+from bot.domain.meetings.agenda import Item, ItemKind, ItemState
+from bot.domain.meetings.meeting_progress import find_progress, is_false_start, is_under_way
 from bot.domain.meetings.meetings import Meeting
 
 NINE = datetime(2026, 10, 20, 9, tzinfo=UTC)
