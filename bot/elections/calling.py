@@ -26,7 +26,7 @@ from bot.elections.cards.notices import ElectionCalled
 from bot.elections.cards.seats import summarise_seats
 from bot.elections.stages import render_in_each_language
 from bot.elections.timing import schedule_nomination_deadline
-from bot.facts.agenda import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.elections import find_voting_group
 from bot.notifications.audience import list_group_member_ids
 from bot.phrases import Localizer

@@ -46,7 +46,7 @@ from bot.elections.timing import (
     with_meeting_deadline,
 )
 from bot.facts import elections as facts
-from bot.facts.agenda import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.prompts import list_secretary_ids
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction

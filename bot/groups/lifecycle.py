@@ -13,7 +13,7 @@ from bot.commands.due_timers import TimerHandlers
 from bot.domain.groups.groups import JOINABLE_KINDS, Group, GroupState, GroupStep
 from bot.domain.groups.lifecycle import FINAL_STATE_AFTER
 from bot.domain.keys import Key, join_key
-from bot.facts.agenda import fill_upcoming_agendas
+from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.groups import list_focal_point_ids, list_member_ids, read_group_lifecycle
 from bot.facts.prompts import list_secretary_ids
 from bot.groups.call_series import handle_call_timer, sync_series_with_group

@@ -16,7 +16,7 @@ from bot.domain.keys import Key, join_key
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import hash_text
-from bot.facts.agenda import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.groups import find_lead, list_acting_roles, list_focal_point_ids
 from bot.facts.meetings import find_coming_meeting, have_reminders_begun
 from bot.facts.reports import list_groups_without_report

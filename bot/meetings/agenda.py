@@ -11,7 +11,7 @@ from datetime import datetime
 
 from bot.domain.keys import Key
 from bot.domain.meetings.meetings import Meeting, Phase
-from bot.facts.agenda import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.briefing import find_briefing_time
 from bot.facts.channels import show_to_community
 from bot.facts.meetings import find_phases, has_no_time_for_papers

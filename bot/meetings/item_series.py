@@ -13,7 +13,8 @@ from bot.domain.meetings.agenda import Item, ItemSeries, ItemState
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal, blame_parameter
 from bot.domain.spelling import fold_text
-from bot.facts.agenda import can_edit_agenda, can_repeat, fill_upcoming_agendas, find_series, read_background
+from bot.facts.agenda import can_edit_agenda, can_repeat, find_series, read_background
+from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import replan_routine_steps
 from bot.minutes.cards.item_names import name_item

@@ -22,7 +22,7 @@ from bot.domain.people.organisation_columns import TRANSLATED_COLUMNS
 from bot.domain.people.organisation_import import ParsedList, read_list
 from bot.domain.people.people import Member, Platform
 from bot.domain.spelling import fold_text
-from bot.facts.agenda import fill_upcoming_agendas
+from bot.facts.automatic_items import fill_upcoming_agendas
 from bot.facts.organisations import select_new_rows
 from bot.facts.people import find_claim
 from bot.facts.prompts import list_secretary_ids

@@ -12,7 +12,7 @@ from bot.domain.meetings.agenda import ItemState
 from bot.domain.meetings.routine import Routine
 from bot.domain.refusal import Refusal
 from bot.domain.votes.votes import Vote, VoteState
-from bot.facts.agenda import put_on_agenda
+from bot.facts.automatic_items import put_on_agenda
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_vote_item, has_missed_item, is_step_automatic, replan_routine_steps
 from bot.ports import Transaction

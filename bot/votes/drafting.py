@@ -24,7 +24,8 @@ from bot.domain.refusal import blame_parameter
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Vote, VoteState, is_open_long_enough
-from bot.facts.agenda import add_automatic_items, was_on_agenda
+from bot.facts.agenda import was_on_agenda
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.channel_people import find_channel_with_people_to_add
 from bot.facts.hall import find_voting_meeting
 from bot.facts.questions import NEVER_MIND_BUTTON

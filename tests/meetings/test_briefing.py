@@ -14,7 +14,8 @@ from bot.domain.groups.updates import ReportContent, ReportState, UpdateKind
 from bot.domain.meetings.agenda import Item, ItemKind, ItemState, schedule_items
 from bot.domain.meetings.sessions import Session, Sitting
 from bot.domain.refusal import Refusal
-from bot.facts.agenda import add_automatic_items, list_agenda_items
+from bot.facts.agenda import list_agenda_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.meetings.cards.briefing import AgendaLine, Briefing, collect_briefing
 from bot.meetings.cards.briefing_message import adapt_briefing_for_email
 from bot.ports import Transaction

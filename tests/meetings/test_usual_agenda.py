@@ -12,7 +12,8 @@ from bot.domain.groups.groups import GroupState, GroupStep
 from bot.domain.groups.reports import ReportState
 from bot.domain.meetings.agenda import Item, ItemKind, Source, SourceKind
 from bot.domain.meetings.meeting_progress import find_progress
-from bot.facts.agenda import add_automatic_items, list_agenda_items
+from bot.facts.agenda import list_agenda_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.missing import find_meeting_gaps
 from bot.meetings.agenda import plan_agenda
 from bot.minutes.cards.item_names import name_item

@@ -22,7 +22,8 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.history import StepKind, check_reason, is_final, may_run_again
 from bot.domain.votes.rights import OPEN_ACTION_BY_BODY, OPEN_VOTE_ACTIONS
 from bot.domain.votes.votes import LIVE_STATES, MIN_TIME_BEFORE_EARLY_CLOSE, Vote, VoteState, may_close_early
-from bot.facts.agenda import add_automatic_items, list_agenda_items
+from bot.facts.agenda import list_agenda_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.early_close import (
     CLOSING_NOTICE_PERIOD,
     can_give_closing_notice,

@@ -36,7 +36,8 @@ from bot.domain.votes.rights import (
 )
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
-from bot.facts.agenda import list_agenda_items, put_on_agenda, was_on_agenda
+from bot.facts.agenda import list_agenda_items, was_on_agenda
+from bot.facts.automatic_items import put_on_agenda
 from bot.facts.groups import find_lead
 from bot.facts.meetings import read_meeting
 from bot.facts.routine import find_vote_item, is_step_automatic, replan_routine_steps

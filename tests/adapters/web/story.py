@@ -19,7 +19,7 @@ from bot.domain.people.people import Platform
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.rule import Option, draft_rule
-from bot.facts.agenda import put_on_agenda
+from bot.facts.automatic_items import put_on_agenda
 from bot.ports import Store, Transaction
 from bot.requests import Args, ConversationKey, Request, split_command
 from bot.service.dispatch import Dispatch

@@ -16,7 +16,7 @@ from bot.domain.expecting import expect
 from bot.domain.keys import Key
 from bot.domain.meetings.agenda import ItemKind, ItemState
 from bot.domain.tools.tokens import TokenScope
-from bot.facts.agenda import add_automatic_items
+from bot.facts.automatic_items import add_automatic_items
 from bot.facts.meetings import read_meeting
 from bot.minutes.cards.files import MAX_UPDATE_FILES_PER_REPORT
 from bot.minutes.drafts import draft_content
