@@ -1,65 +1,31 @@
 """Shows a form again that was sent after the session expired, so that its sender can check and resend it.
 
 The form comes from the cookie of `unsent_forms.py`, or from a page that was loaded before the last sign-in.
-
-`find_form` rebuilds a form from its hidden field `at`, which says where it was: "votes/12", "answers/TOKEN",
-or the path of a form for a new vote. `submissions.py` rebuilds refused forms in the same way.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 
-from adapters.web import forms, stored_answers, unsent_forms
+from adapters.web import forms, unsent_forms
 from adapters.web.answers import Answer
-from adapters.web.pages import new_vote
+from adapters.web.form_locations import find_form
 from adapters.web.refused_forms import refill_form
-from adapters.web.visits import RELATIVE_BASE_URL, Visit
+from adapters.web.visits import Visit
 from bot.domain.text_limits import truncate_refused_line
 from bot.domain.votes import stamps
-from bot.domain.votes.remarks import RemarkKind
-from bot.domain.votes.votes import UNOPENED_STATES
-from bot.facts import votes as facts
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.requests import Args, Reply
 from bot.service.all_commands import all_commands
 from bot.service.handler.sizes import truncate_oversized_values
-from bot.views import Actions, Button, Code, Form, Style, Text
-from bot.votes.cards import ballot_forms, remark_forms
+from bot.views import Actions, Button, Code, Style, Text
 
 COMMANDS = all_commands(()).commands
 
 
 def render_truncation_notice(l10n: Localizer) -> Text:
     return l10n.text("Your text was too long, so the end was cut off.", Style.NOTICE)
-
-
-def find_form(tx: Transaction, at: str, command: str, visit: Visit) -> Form | None:
-    """Returns the form for `command` on the page `at`, or None if it cannot be rebuilt."""
-    return next((form for form in _list_forms(tx, at, visit) if form and form.command == command), None)
-
-
-def _list_forms(tx: Transaction, at: str, visit: Visit) -> Iterator[Form | None]:
-    """Yields the forms of the page `at`, and None in place of one that is not available."""
-    if new_vote.is_vote_form_location(at):
-        yield new_vote.find_form(tx, at, visit)
-    page, _, page_id = at.partition("/")
-    if page == "answers":
-        answer = stored_answers.find_answer(tx, page_id, visit)
-        view = answer.reply.view if answer else None
-        yield (answer.form if answer else None) or (view if isinstance(view, Form) else None)
-    vote = tx.votes.get(stamps.parse_vote_number(page_id)) if page == "votes" and visit.is_confirmed else None
-    if vote is None or vote.state in UNOPENED_STATES:
-        return
-    yield from (remark_forms.build_remark_form(vote, kind, visit.l10n) for kind in RemarkKind)
-    if visit.member and facts.find_open_vote(tx, vote.id):
-        unit_and_rank = tx.voters.find_unit_of(vote, visit.member.id)
-        yield (
-            ballot_forms.build_ballot_form(tx, [(vote, *unit_and_rank)], visit.l10n, RELATIVE_BASE_URL)
-            if unit_and_rank
-            else None
-        )
 
 
 def build_unsent_answer(tx: Transaction, submitted_form: Mapping[str, str], visit: Visit) -> Answer:
