@@ -19,6 +19,7 @@ from bot.domain.elections.seats import fill_seats, list_places
 from bot.domain.keys import Key
 from bot.domain.votes.history import StepKind, awaits_random_draw, is_final
 from bot.domain.votes.votes import Disclosure, Vote
+from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.elections import build_cap, has_ranked_candidates, list_withdrawn_option_keys
 from bot.ports import Transaction
@@ -44,9 +45,9 @@ def _list_keys_to_strike(tx: Transaction, vote: Vote) -> list[str]:
     withdrawn = list_withdrawn_option_keys(tx, vote)
     if not 0 < len(withdrawn) < len(vote.rule.options):
         return []
-    if facts.find_disclosure(tx, vote) is not Disclosure.FULL:
+    if vote_figures.find_disclosure(tx, vote) is not Disclosure.FULL:
         return []
-    struck = facts.find_withdrawals(tx, vote).keys
+    struck = vote_figures.find_withdrawals(tx, vote).keys
     return [key for key in withdrawn if key not in struck]
 
 
@@ -57,7 +58,7 @@ def update_count_after_withdrawal(tx: Transaction, election: Election, vote_id: 
         if not is_final(vote):
             recount(tx, election, vote)
     elif strike_withdrawn(tx, vote):
-        figures = facts.calculate_figures(tx, vote)
+        figures = vote_figures.calculate_figures(tx, vote)
         if isinstance(figures, Contest) and not figures.needs_draw:
             # The withdrawal has resolved the tie, so do not wait for the random draw.
             tx.timers.ensure_due_by(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
@@ -69,7 +70,7 @@ def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
     if not keys or not _affects_seat(tx, election, vote, keys):
         return False
     tx.vote_history.add_step(vote.id, StepKind.RECOUNTED, unit=",".join(keys))
-    result = determine_result(vote.rule, facts.calculate_figures(tx, vote))
+    result = determine_result(vote.rule, vote_figures.calculate_figures(tx, vote))
     tx.votes.set_state(vote.id, vote.state, result)
     tx.log.append("vote-recounted", Key.VOTE.of(vote.id), {"without": ",".join(keys), "result": result.value})
     send_result(tx, facts.read_vote(tx, vote.id))
@@ -80,7 +81,7 @@ def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequenc
     """Whether one of these candidates has won, is tied for a seat, or gets one because the cap
     skips others.
     """
-    figures = facts.calculate_figures(tx, vote)
+    figures = vote_figures.calculate_figures(tx, vote)
     if not isinstance(figures, Contest):
         return False
     candidates = tx.elections.list_candidates(election.id)

@@ -44,7 +44,8 @@ from bot.facts.elections import (
     list_ranked_candidates,
 )
 from bot.facts.prompts import list_secretary_ids
-from bot.facts.votes import find_shown_figures, find_withdrawals, read_vote
+from bot.facts.vote_figures import find_shown_figures, find_withdrawals
+from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.ports.votes import Seals
 from bot.votes.opening import open_vote, read_profile

@@ -31,7 +31,7 @@ from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.votes.rolls import find_top_organisation
 from bot.domain.votes.votes import Disclosure, Result, Vote
 from bot.facts.people import name_with_organisation
-from bot.facts.votes import find_disclosure, find_shown_figures
+from bot.facts.vote_figures import find_disclosure, find_shown_figures
 from bot.phrases import Localizer
 from bot.ports import Transaction
 

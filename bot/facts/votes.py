@@ -1,4 +1,4 @@
-"""Queries about votes: which are open, who can still vote or object, and the figures of the result.
+"""Queries about votes: which are open, and who can still vote or object.
 
 A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's roll is its list
 of units, which is fixed when it opens. People vote for a unit with a rank: the delegate's ballot counts, and
@@ -9,20 +9,15 @@ A consensus call is a vote without ballots, which is agreed unless a unit object
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
-from functools import lru_cache
 
-from bot.domain.counting.figures import ChoiceCounts, Circumstances, Figures, count_figures
 from bot.domain.expecting import expect
 from bot.domain.groups.groups import LEAD_ROLES, Role
-from bot.domain.keys import Key
-from bot.domain.meetings.attendance import list_present
 from bot.domain.people.delegations import Rank, organisation_unit, read_unit_id
-from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import Member
 from bot.domain.policy import Target
-from bot.domain.profiles import Base, Body, Kind, QuorumOf, Roll, Secrecy
+from bot.domain.profiles import Body, Kind, Roll
 from bot.domain.prompts.prompts import FINAL_DAY_WINDOW
 from bot.domain.votes.ballots import select_counting_ballots
 from bot.domain.votes.consensus import ConsensusCall, replay_call
@@ -30,33 +25,20 @@ from bot.domain.votes.history import (
     CertificationState,
     Step,
     StepKind,
-    Withdrawals,
-    awaits_random_draw,
     determine_certification_state,
     is_final,
     list_open_challenges,
-    read_withdrawals,
 )
 from bot.domain.votes.quick_polls import QuickPoll
 from bot.domain.votes.quorum import count_ballots_to_quorum
 from bot.domain.votes.rolls import as_unit, build_members_roll, build_plenary_roll, find_top_organisation
-from bot.domain.votes.rule import Rule
-from bot.domain.votes.votes import (
-    OUTAGE_THRESHOLD,
-    Ballot,
-    Disclosure,
-    Unit,
-    Vote,
-    VoteState,
-    determine_disclosure,
-)
+from bot.domain.votes.votes import OUTAGE_THRESHOLD, Ballot, Unit, Vote, VoteState
 from bot.facts.addresses import is_reachable
 from bot.facts.closed_accounts import list_locked_out_units
 from bot.facts.groups import list_groups_of
-from bot.facts.hall import list_leavers_before_vote, list_meeting_voters, list_present_now
-from bot.facts.meetings import find_current_meeting, read_meeting
+from bot.facts.hall import list_present_now
+from bot.facts.meetings import find_current_meeting
 from bot.ports import Transaction
-from bot.ports.record import VOTE_CLOSED_EVENT
 from bot.views import Person, Span, Strong
 
 GROUP_NOTICE_KIND = "group-vote"
@@ -283,100 +265,6 @@ def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
     """
     leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEAD_ROLES)
     return [find_opener_id(tx, vote), *leads]
-
-
-def find_counted_ballots(tx: Transaction, vote: Vote) -> Mapping[str, Ballot]:
-    """Returns the ballot that counts for each unit, by the unit's id."""
-    return select_counting_ballots(tx.ballots.list_current(vote.id))
-
-
-def count_choices(tx: Transaction, vote: Vote) -> ChoiceCounts:
-    """Returns how often each choice was made.
-
-    For a sealed (encrypted) vote this is empty before the close.
-    """
-    if vote.rule.secrecy is Secrecy.SEALED:
-        return tx.ballots.get_sealed_counts(vote.id)
-    return tx.ballots.count_choices(vote.id)
-
-
-def calculate_figures(tx: Transaction, vote: Vote) -> Figures:
-    """Counts the ballots that are stored now, and returns the figures of the result."""
-    return _count_figures(vote.rule, tuple(count_choices(tx, vote).items()), find_circumstances(tx, vote))
-
-
-@lru_cache(16)
-def _count_figures(rule: Rule, counts: tuple[tuple[str, int], ...], circumstances: Circumstances) -> Figures:
-    """Caches the count, because every voter's message shows the same one.
-
-    The arguments are all that the count depends on, so the cache is never stale.
-    """
-    return count_figures(rule, dict(counts), circumstances)
-
-
-def find_disclosure(tx: Transaction, vote: Vote) -> Disclosure:
-    """Returns how much of a result may be shown. A secret vote with few ballots shows less."""
-    return determine_disclosure(vote.rule.secrecy, tx.ballots.count_turnout(vote.id).cast)
-
-
-def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
-    """Returns the figures of a finished vote, if they may be shown.
-
-    Returns None for a consensus call, and if they would reveal who voted how, or how a random draw will turn
-    out.
-    """
-    if (
-        vote.rule.kind is Kind.CONSENSUS
-        or awaits_random_draw(vote)
-        or find_disclosure(tx, vote) is not Disclosure.FULL
-    ):
-        return None
-    return calculate_figures(tx, vote)
-
-
-def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
-    """Returns what a count depends on besides the rule and the choices."""
-    recused = tx.ballots.list_recused_units(vote.id)
-    lot = tx.vote_history.find_draw_numbers(vote.id)
-    present = _count_present(tx, vote, recused)
-    return Circumstances(len(recused), present, lot.numbers if lot else (), find_withdrawals(tx, vote))
-
-
-def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
-    """Returns the candidates who were struck from the vote's ballots."""
-    return read_withdrawals(() if vote.rule.kind is Kind.MOTION else tx.vote_history.steps(vote.id))
-
-
-def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
-    """Counts the units on the roll that were at the meeting before the close, except the recused ones.
-
-    If the rule depends on presence, a unit that votes during a session is present too. A unit that had left
-    before the vote opened is not.
-    """
-    if vote.meeting_id is None:
-        return 0
-    present = list_present(
-        tx.attendance.of_meeting(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
-    )
-    if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
-        if vote.closed_at is None:
-            present |= list_meeting_voters(tx, read_meeting(tx, vote.meeting_id))
-        # A closed vote keeps the number that was logged when it closed.
-        closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT) if vote.closed_at else ()
-        for event in closings:
-            if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
-                return int(event.payload["present"])
-    present -= list_leavers_before_vote(tx, read_meeting(tx, vote.meeting_id), vote)
-    return len(
-        _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
-    )
-
-
-def _find_units(organisation_ids: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:
-    """Returns the ids of the voting units to which these organisations belong."""
-    return frozenset(
-        as_unit(find_top_organisation(organisation_id, by_id)).id for organisation_id in organisation_ids
-    )
 
 
 def list_plenary_units(tx: Transaction, roll: Roll, meeting_id: int | None) -> tuple[Unit, ...]:

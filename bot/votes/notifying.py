@@ -14,6 +14,7 @@ from bot.domain.people.people import Member
 from bot.domain.profiles import Body, Kind
 from bot.domain.votes.history import INCONCLUSIVE_RESULTS, is_final, list_open_challenges
 from bot.domain.votes.votes import Vote, VoteState
+from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.minutes import find_minutes_of
 from bot.facts.prompts import NEWS_LIFETIME
@@ -59,7 +60,7 @@ def send_result(tx: Transaction, vote: Vote) -> None:
     if vote.opened_at is None or tx.minutes.find_by_consensus_call(vote.id):
         return
     key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_final_endorsement else []))
-    if recounts := facts.find_withdrawals(tx, vote).after:
+    if recounts := vote_figures.find_withdrawals(tx, vote).after:
         key = join_key(key, "recount", len(recounts))
     opener_id = facts.find_opener_id(tx, vote)
     if _opener_needs_result(tx, facts.read_vote(tx, vote.id), opener_id):

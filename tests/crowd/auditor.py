@@ -29,7 +29,7 @@ from bot.domain.votes.votes import Vote
 from bot.facts.addresses import find_calendar_address
 from bot.facts.elections import name_seat
 from bot.facts.hall import find_minuted_presences
-from bot.facts.votes import find_shown_figures
+from bot.facts.vote_figures import find_shown_figures
 from bot.groups.commands.call_attendance import MAX_CALLS_IN_CHAT
 from bot.minutes.readers import can_members_read
 from bot.ports import Transaction

@@ -9,7 +9,8 @@ from bot.domain.meetings.attendance import Presence, find_presences, list_people
 from bot.domain.meetings.meetings import Attendance, Meeting
 from bot.domain.votes.votes import Result
 from bot.facts.meetings import list_attendees
-from bot.facts.votes import find_circumstances, read_vote
+from bot.facts.vote_figures import find_circumstances
+from bot.facts.votes import read_vote
 from bot.meetings.cards.briefing_message import describe_member_duties
 from tests.crowd.screens import read_view
 from tests.meetings.planning import DAY, HOUR, now_is

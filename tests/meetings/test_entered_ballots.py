@@ -12,7 +12,8 @@ from adapters.formats.community import read_stored_community, write_community
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition
 from bot.domain.votes.votes import Result, Vote, VoteState
-from bot.facts.votes import find_counted_ballots, list_open_votes, read_vote
+from bot.facts.vote_figures import find_counted_ballots
+from bot.facts.votes import list_open_votes, read_vote
 from bot.minutes.cards.full_text import render_edition
 from bot.minutes.content import parse_content
 from bot.ports import Transaction

@@ -11,7 +11,8 @@ from bot.domain.meetings.attendance import Presence, list_present
 from bot.facts.meetings import read_meeting
 from bot.facts.participants import list_participants
 from bot.facts.quorum import count_present
-from bot.facts.votes import find_circumstances, read_vote
+from bot.facts.vote_figures import find_circumstances
+from bot.facts.votes import read_vote
 from bot.views import Card
 from tests.crowd.screens import read_view
 from tests.meetings.noting import HeldMeeting, read

@@ -21,7 +21,7 @@ from bot.domain.votes.consensus import OBJECTION_PERIOD
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import StepKind
 from bot.domain.votes.votes import Result, Vote, VoteState
-from bot.facts import endorsements
+from bot.facts import endorsements, vote_figures
 from bot.facts import votes as facts
 from bot.ports import Transaction
 from bot.views import plain
@@ -170,7 +170,7 @@ def test_the_messages_about_a_result_share_one_count_and_read_no_single_ballots(
 ) -> None:
     running.begin(timely)
     timely.says("ana", "vote 1 no")
-    assert timely.do(lambda tx: facts.calculate_figures(tx, facts.read_vote(tx, 1))).cast == 1
+    assert timely.do(lambda tx: vote_figures.calculate_figures(tx, facts.read_vote(tx, 1))).cast == 1
     timely.says("ana", "vote 1 yes")
     timely.later(days=6)
     spy = Mock(wraps=count_figures)

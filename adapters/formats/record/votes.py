@@ -20,7 +20,7 @@ from bot.domain.votes.history import awaits_random_draw
 from bot.domain.votes.receipts import format_receipt
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import COUNTED_STATES, Vote
-from bot.facts import votes as facts
+from bot.facts import vote_figures
 from bot.ports import Transaction
 from bot.ports.record import Entry
 
@@ -113,13 +113,16 @@ def _list_reasons(tx: Transaction, entries: Iterable[Entry]) -> dict[str, object
 
 def _describe_count(tx: Transaction, vote: Vote) -> dict[str, object]:
     """Returns the numbers that a recount needs, as further fields of the vote's line."""
-    figures, circumstances = facts.find_shown_figures(tx, vote), facts.find_circumstances(tx, vote)
+    figures, circumstances = (
+        vote_figures.find_shown_figures(tx, vote),
+        vote_figures.find_circumstances(tx, vote),
+    )
     count: dict[str, object] = {
         "cast": tx.ballots.count_turnout(vote.id).cast,
         "present": circumstances.present,
     }
     if figures and vote.rule.secrecy is not Secrecy.OPEN:
-        count["choices"] = dict(facts.count_choices(tx, vote))
+        count["choices"] = dict(vote_figures.count_choices(tx, vote))
     if isinstance(figures, Contest):
         count["winners"] = figures.count.winners
     if circumstances.draw_numbers and not awaits_random_draw(vote):

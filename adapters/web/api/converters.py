@@ -30,8 +30,7 @@ from bot.domain.tools.tokens import TokenScope
 from bot.domain.votes.endorsements import EndorsementSubject
 from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, LIVE_STATES, Vote, VoteState
-from bot.facts import endorsements
-from bot.facts import votes as facts
+from bot.facts import endorsements, vote_figures
 from bot.facts.people import name_organisation
 from bot.home.file_rights import may_all_members_read
 from bot.phrases import Localizer, Localizers, gettext_noop
@@ -321,7 +320,7 @@ def convert_vote_to_result(reader: ApiReader, vote: Vote) -> schemas.Result | No
     """
     if vote.opened_at is None or not reader.may_see_vote(vote):
         return None
-    counts = facts.find_shown_figures(reader.tx, vote) if vote.state in COUNTED_STATES else None
+    counts = vote_figures.find_shown_figures(reader.tx, vote) if vote.state in COUNTED_STATES else None
     worth, is_election = reader.determine_worth(vote), reader.tx.elections.of_vote(vote.id) is not None
     return schemas.Result(
         id=vote.id,

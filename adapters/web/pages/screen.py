@@ -28,7 +28,8 @@ from bot.domain.meetings.time_spent import has_night_passed
 from bot.domain.profiles import Kind
 from bot.domain.votes.votes import Result, Vote
 from bot.facts.hall import is_show_of_hands
-from bot.facts.votes import find_shown_figures, read_vote
+from bot.facts.vote_figures import find_shown_figures
+from bot.facts.votes import read_vote
 from bot.ports import Transaction
 from bot.views import plain
 from bot.votes.cards.questions import describe_question

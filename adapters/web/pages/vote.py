@@ -22,6 +22,7 @@ from bot.domain.expecting import expect
 from bot.domain.policy import Action, is_allowed
 from bot.domain.votes.remarks import RemarkKind
 from bot.domain.votes.votes import COUNTED_STATES, Vote, VoteState
+from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.agenda import was_discarded_unseen
 from bot.files.cards import render_files
@@ -120,7 +121,7 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     The rest is split at its headings into "parts", which are (heading, elements) pairs. The line with the
     result is taken out of those, because the page shows it on its own.
     """
-    figures = facts.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
+    figures = vote_figures.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
     result = (
         results.describe_short_result(vote.rule, vote.result, figures, visit.l10n)
         if figures and vote.result

@@ -15,7 +15,7 @@ from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Vote, VoteState
 from bot.elections.cards.elections import name_election
 from bot.facts.elections import has_withdrawn, list_winners, name_candidate, name_seat
 from bot.facts.minutes import list_minuted_elections, list_minuted_votes
-from bot.facts.votes import find_disclosure
+from bot.facts.vote_figures import find_disclosure
 from bot.minutes.cards.persons import build_person_span, replace_labels_with_persons
 from bot.minutes.cards.quorum import describe_required_majority, describe_vote_quorum
 from bot.phrases import Cell, Localizer

@@ -15,7 +15,7 @@ from bot.domain.votes.history import is_final
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
 from bot.elections.cards import elections
 from bot.facts.minutes import list_minuted_votes
-from bot.facts.votes import find_disclosure, find_shown_figures
+from bot.facts.vote_figures import find_disclosure, find_shown_figures
 from bot.minutes.cards.persons import anonymise_voters
 from bot.minutes.cards.quorum import describe_required_majority, describe_vote_quorum
 from bot.phrases import Localizer

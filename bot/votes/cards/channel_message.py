@@ -14,6 +14,7 @@ from bot.domain.votes.endorsements import is_undecided
 from bot.domain.votes.history import is_final
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Disclosure, Result, Vote, VoteState
+from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.early_close import closes_when_all_voted
 from bot.phrases import Localizer, gettext_noop
@@ -126,7 +127,7 @@ def render_result(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Car
     `url` is empty on Plenary's own web pages, where the card gets no *Details* link.
     """
     card = votes.render_vote(tx, vote, l10n, url)
-    is_result_hidden = facts.find_disclosure(tx, vote) is Disclosure.NOTHING
+    is_result_hidden = vote_figures.find_disclosure(tx, vote) is Disclosure.NOTHING
     can_name_outcome = not is_result_hidden and not vote.rule.straw and vote.result in _RESULT_TITLES
     title = (
         _build_outcome_title(tx, vote, vote.result, l10n)

@@ -17,7 +17,8 @@ from bot.domain.expecting import expect
 from bot.domain.votes import history
 from bot.domain.votes.consensus import is_lapse, is_outage_extension
 from bot.domain.votes.votes import Result, Vote, VoteState
-from bot.facts.votes import calculate_figures, find_counted_ballots, name_unit, read_vote
+from bot.facts.vote_figures import calculate_figures, find_counted_ballots
+from bot.facts.votes import name_unit, read_vote
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Code, Element, Moment, Spans, Style, Text, join_facts

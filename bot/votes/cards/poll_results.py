@@ -16,7 +16,7 @@ from bot.domain.prompts.prompts import BEGINNING_OF_TIME
 from bot.domain.votes.drafts import split_link
 from bot.domain.votes.quick_polls import QuickPoll, Tally
 from bot.domain.votes.votes import Vote
-from bot.facts.votes import find_shown_figures
+from bot.facts.vote_figures import find_shown_figures
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.votes.cards.poll_options import join_options, name_options

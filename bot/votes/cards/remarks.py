@@ -23,6 +23,7 @@ from bot.domain.votes.remarks import (
 )
 from bot.domain.votes.stamps import format_stamped_number
 from bot.domain.votes.votes import COUNTED_STATES, Ballot, Vote
+from bot.facts import vote_figures
 from bot.facts import votes as facts
 from bot.facts.people import name_organisation
 from bot.phrases import Localizer, gettext_noop
@@ -137,7 +138,9 @@ def render_discussion(
     remarks = tx.remarks.of_vote(vote.id)
     if not remarks:
         return []
-    counted_ballots = facts.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
+    counted_ballots = (
+        vote_figures.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
+    )
     reasons = select_counting_reasons(remarks, counted_ballots)
     others = [remark for remark in remarks if not remark.given and remark.withdrawn_at is None]
     if vote.state in COUNTED_STATES:

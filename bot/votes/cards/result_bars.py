@@ -12,7 +12,7 @@ from bot.domain.expecting import expect
 from bot.domain.profiles import Body
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result, Vote
-from bot.facts.votes import calculate_figures, find_shown_figures
+from bot.facts.vote_figures import calculate_figures, find_shown_figures
 from bot.phrases import Localizer
 from bot.ports import Transaction
 from bot.views import Element, OptionRow, OptionRows, Spans, Style, join_sentences, plain

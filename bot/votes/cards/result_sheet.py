@@ -12,7 +12,7 @@ from bot.domain.people.delegations import Rank
 from bot.domain.profiles import BallotForm, Secrecy
 from bot.domain.votes.history import awaits_random_draw
 from bot.domain.votes.votes import Ballot, Vote
-from bot.facts import votes as facts
+from bot.facts import vote_figures
 from bot.phrases import Cell, Localizer
 from bot.ports import Transaction
 from bot.views import Card, Code, Element, Style, Table, join_sentences
@@ -44,7 +44,7 @@ def render_result_sheet(
 
 def render_arithmetic(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """Explains how the votes were counted. Empty if the figures may not be shown."""
-    figures = facts.find_shown_figures(tx, vote)
+    figures = vote_figures.find_shown_figures(tx, vote)
     if figures is None:
         return []
     stages = count_stages.render_count(vote.rule, figures, l10n) if isinstance(figures, Contest) else []
@@ -70,7 +70,10 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         names = ", ".join(unit.name for unit in units)
         heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))
         return [heading, l10n.paragraph(names)]
-    ballots, recused_units = facts.find_counted_ballots(tx, vote), tx.ballots.list_recused_units(vote.id)
+    ballots, recused_units = (
+        vote_figures.find_counted_ballots(tx, vote),
+        tx.ballots.list_recused_units(vote.id),
+    )
     rows = tuple(
         ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, is_recused=unit.id in recused_units),))
         for unit in units

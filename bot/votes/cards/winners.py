@@ -12,7 +12,7 @@ from bot.domain.elections.elections import Election, ElectionState
 from bot.domain.expecting import expect
 from bot.domain.votes.votes import Vote
 from bot.facts import elections as facts
-from bot.facts.votes import find_withdrawals
+from bot.facts.vote_figures import find_withdrawals
 from bot.phrases import Localizer, gettext_noop
 from bot.ports import Transaction
 from bot.views import Element, Spans, Strong, Style, join_sentences
