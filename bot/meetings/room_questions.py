@@ -40,9 +40,9 @@ from bot.phrases import Localizer
 from bot.requests import Args, Reply
 from bot.views import Button, Strong, Style, Text, join_sentences
 from bot.votes.new_votes import find_usual_profile, list_group_profiles
-from bot.votes.opening import list_eligible_units
 from bot.votes.reach import render_draft_reach
 from bot.votes.two_thirds import TWO_THIRDS_PARAM
+from bot.votes.voter_rolls import list_eligible_units
 
 MAX_NAMED_VOTERS = 40
 _QUESTION_ARG_PREFIX = "ask-"

@@ -44,9 +44,10 @@ from bot.votes.early_deadlines import build_too_soon_refusal
 from bot.votes.endorsements import add_endorsement
 from bot.votes.lookup import can_be_added_to_agenda, is_private_draft, may_change_draft, may_open_vote
 from bot.votes.missing_file import render_missing_file_warning
-from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
+from bot.votes.opening import find_opening_obstacle
 from bot.votes.reach import render_draft_reach
 from bot.votes.switching import find_switch_obstacle
+from bot.votes.voter_rolls import build_roll, list_units_without_voter
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,7 +15,8 @@ from bot.facts.item_votes import is_before_item
 from bot.ports import Transaction
 from bot.views import Style
 from bot.votes.cards.questions import quote_question
-from bot.votes.opening import build_roll, read_profile
+from bot.votes.opening import read_profile
+from bot.votes.voter_rolls import build_roll
 
 
 def warn_of_early_opening(ctx: Context, draft: Vote) -> None:

@@ -26,8 +26,8 @@ from bot.ports import Transaction
 from bot.views import Form
 from bot.votes.cards import draft_forms
 from bot.votes.endorsements import list_endorsable
-from bot.votes.opening import list_eligible_units
 from bot.votes.two_thirds import TWO_THIRDS_PARAM, format_two_thirds_value
+from bot.votes.voter_rolls import list_eligible_units
 
 
 @dataclass(frozen=True, slots=True)

@@ -29,7 +29,8 @@ from bot.votes.cards.rule_descriptions import (
 from bot.votes.cards.version_files import render_public_file_warning
 from bot.votes.lookup import can_be_added_to_agenda, has_vote_right, may_change_draft
 from bot.votes.missing_file import render_missing_file_warning
-from bot.votes.opening import build_roll, find_opening_obstacle, list_units_without_voter
+from bot.votes.opening import find_opening_obstacle
+from bot.votes.voter_rolls import build_roll, list_units_without_voter
 
 
 def routes(site: Site) -> list[Route]:

@@ -31,7 +31,7 @@ from bot.groups.cards.role_changes import label_role_option, list_role_options
 from bot.groups.commands.roles import MAX_PERSON_OPTIONS, SAVE_ROLES_COMMAND, person_field_name
 from bot.groups.role_rights import list_role_choices
 from bot.ports import Transaction
-from bot.votes.opening import list_group_units
+from bot.votes.voter_rolls import list_group_units
 
 PEOPLE_PER_PAGE, MAX_NAMED_VOTERS = 25, 12
 

@@ -1,0 +1,85 @@
+"""Works out who may vote in a vote that opens now.
+
+The roll is the list of a vote's units: the organisations, seats or people that have one vote each. It depends
+on the vote's `Profile`, a named set of voting rules from the community file. Previews show the roll, and
+opening the vote freezes it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from bot.domain.elections.seats import is_in_constituency
+from bot.domain.groups.memberships import Membership
+from bot.domain.people.delegations import read_unit_id
+from bot.domain.people.organisations import Organisation
+from bot.domain.profiles import Body, Electorate, Profile
+from bot.domain.votes import rolls
+from bot.domain.votes.votes import Unit, Vote
+from bot.facts.closed_accounts import list_locked_out_units
+from bot.facts.elections import find_constituency
+from bot.facts.standing import list_inactive_organisations
+from bot.facts.votes import list_plenary_units
+from bot.ports import Transaction
+
+
+def build_roll(tx: Transaction, vote: Vote, profile: Profile) -> tuple[Unit, ...]:
+    """Returns the roll that the vote would have if it opened now."""
+    units = list_eligible_units(tx, vote.group_id, vote.meeting_id, profile)
+    if profile.body in (Body.PERSONS, Body.SEATS):
+        return units
+    return _limit_to_electorate(tx, vote, units, tx.organisations.by_id())
+
+
+def list_eligible_units(
+    tx: Transaction, group_id: int, meeting_id: int | None, profile: Profile
+) -> tuple[Unit, ...]:
+    """Returns the units that could vote now under this profile."""
+    if profile.body is Body.PLENARY:
+        units = list_plenary_units(tx, profile.roll, meeting_id)
+    elif profile.body is Body.SEATS:
+        units = tuple(tx.seats.voting_units(group_id))
+    else:
+        units = _build_group_roll(tx, group_id, profile)
+    locked_out = list_locked_out_units(tx)
+    return tuple(unit for unit in units if unit.id not in locked_out)
+
+
+def list_group_units(tx: Transaction, group_id: int) -> tuple[Unit, ...]:
+    """Returns the roll that a group's vote would have under its usual rules, if it opened now."""
+    profiles = (profile for profile in tx.community.profiles if profile.body in (Body.GROUP, Body.PERSONS))
+    usual_profile = next(profiles, None)
+    return _build_group_roll(tx, group_id, usual_profile) if usual_profile else ()
+
+
+def _build_group_roll(tx: Transaction, group_id: int, profile: Profile) -> tuple[Unit, ...]:
+    memberships, inactive = _list_voting_members(tx, group_id), list_inactive_organisations(tx, group_id)
+    if profile.body is Body.GROUP:
+        return rolls.build_group_roll(
+            memberships, tx.organisations.by_id(), tx.now, profile.joined_for, inactive
+        )
+    names = {m.member_id: tx.people.member(m.member_id).name for m in memberships}
+    return rolls.build_persons_roll(memberships, names, tx.now, profile.joined_for, inactive)
+
+
+def _list_voting_members(tx: Transaction, group_id: int) -> list[Membership]:
+    organisations, memberships = tx.organisations.by_id(), tx.memberships.of_group(group_id)
+    return [m for m in memberships if tx.community.has_group_vote(organisations[m.organisation_id])]
+
+
+def _limit_to_electorate(
+    tx: Transaction, vote: Vote, units: tuple[Unit, ...], organisations: Mapping[int, Organisation]
+) -> tuple[Unit, ...]:
+    """Keeps only the units in the seat's constituency, if the vote is for an election that requires it."""
+    election = tx.elections.of_vote(vote.id)
+    if election is None or election.rules.voters is Electorate.ALL:
+        return units
+    constituency = find_constituency(tx, election)
+    return tuple(
+        unit for unit in units if is_in_constituency(organisations[read_unit_id(unit.id)], constituency)
+    )
+
+
+def list_units_without_voter(tx: Transaction, vote: Vote, units: Sequence[Unit]) -> tuple[Unit, ...]:
+    """Returns the units that have nobody who can cast their ballot."""
+    return tuple(unit for unit in units if not tx.voters.of_unit(vote, unit.id))
