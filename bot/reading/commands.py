@@ -1,17 +1,25 @@
 """Parses a line that begins with a command: as in the help, or with a mistake that it can explain.
 
-An `ParseAttempt` is the line's words assigned to the command's parameters. It lists the parameters that have
-a value (`given_params`), those whose value does not fit (`wrong`), and the words that are left over.
-
 A free text fits any words, so “Update on the course” also fits `update`. The predicates here help to tell
-such sentences from commands.
+such sentences from commands. `read_wrong_value`, `read_wrong_word` and `read_faulty_attempt` pick out lines
+that are meant as a command but do not fit it. The caller runs these, so that the refusal explains the
+mistake.
+
+- A `ParseAttempt` is the line's words assigned to the command's parameters. It lists the parameters that have
+  a value (`given_params`), those whose value does not fit (`invalid_params`), and the words that are left
+  over. It `is_only_text` if all its arguments make one unquoted text.
+- `param.takes` is a parameter's type. `MOMENT` and `PERIOD` are dates, and `NUMBERED` is a number after “#”.
+- A parameter that `precedes_text` is a group whose name could also be the first word of the text after it.
+- A line `is_addressed` if it follows `/wg` or a mention of Plenary.
+- A *known* word is in Plenary's vocabulary. An *ordinary* word is known, or is in an example sentence.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 
-from bot.commands.command import Takes
+from bot.commands.command import Param, Takes
 from bot.commands.fitting import FREE_TEXT_TYPES, NUMERIC_PARAM_NAMES, ParseAttempt
 from bot.commands.unused_words import split_leftovers
 from bot.domain.spelling import fold_text
@@ -34,8 +42,9 @@ def read_command(line: Line) -> ParseAttempt | None:
     for text in dict.fromkeys((line.text, stripped_text)):
         attempt = line.fitter.try_command(text) or _try_corrected_command(text, line)
         if attempt and attempt.fits:
-            # A search must drop its polite words (“find pumps please”), unless it names an organisation:
-            # `strip_courtesy` would remove the name of the sender's own.
+            # A search skips the line as typed, so that “find pumps please” does not search for “please”. A
+            # search that names an organisation does not, because `strip_courtesy` also removes the name of
+            # the sender's own organisation.
             is_search = attempt.command.reads and attempt.takes_text and not line.organisations
             if text == stripped_text or not is_search:
                 return attempt
@@ -45,7 +54,9 @@ def read_command(line: Line) -> ParseAttempt | None:
 def is_text_marked(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the command's free text, if it has any, is marked as such.
 
-    It is marked if it follows `/wg` or a mention of Plenary, follows a colon, or is in quotation marks.
+    It is marked if it follows `/wg` or a mention of Plenary, follows a colon, or is in quotation marks. Three
+    doubtful texts never count as marked: one that may begin with a group, a sentence in place of a name, and
+    an update of one word.
     """
     if (
         _may_begin_with_group(line, attempt)
@@ -60,16 +71,18 @@ def is_text_marked(line: Line, attempt: ParseAttempt) -> bool:
 
 def is_text_delimited(line: Line, attempt: ParseAttempt) -> bool:
     """Whether the command's free text follows a colon or its group, or is in quotation marks."""
-    if any(
-        param.precedes_text for param in attempt.given_params
-    ):  # only a colon or a capital letter sets it apart
+    # Such a group only gets a value if a colon or a capital letter sets it apart from the text.
+    if any(param.precedes_text for param in attempt.given_params):
         return True
     if all(_is_quoted(text, attempt.args) for text in attempt.free_texts):
         return True
     colon = _TEXT_COLON.search(line.text)
-    opening = read_command(Line(line.text[: colon.start()], line.fitter)) if colon else None
+    if colon is None:
+        return False
+    opening = read_command(Line(line.text[: colon.start()], line.fitter))
     if opening is None or opening.command is not attempt.command:
         return False
+    # Before the colon there must be no text, except for a heading: “on track: We met”.
     return all(attempt.command.is_heading(line.ctx, text) for text in opening.free_texts)
 
 
@@ -92,7 +105,11 @@ def is_one_sentence(line: Line, attempt: ParseAttempt) -> bool:
 
 
 def may_fit_by_chance(line: Line, attempt: ParseAttempt) -> bool:
-    """Whether the words may fit by chance, because they go on like a sentence: “action 2 is finished”."""
+    """Whether the words may fit by chance, because they go on like a sentence: “action 2 is finished”.
+
+    That needs at least three arguments, without quotation marks or keywords. Then either a required value is
+    missing, or the text is neither marked nor begins with a capital letter.
+    """
     is_formal = (
         line.has_quotes or attempt.command.takes_question or any(p.keyword for p in attempt.given_params)
     )
@@ -122,9 +139,9 @@ def _is_sentence_instead_of_name(line: Line, attempt: ParseAttempt) -> bool:
     name = attempt.values.get("name", "") if attempt.is_only_text else ""
     if not name[:1].isalpha():
         return False
-    return line.has_word_class("staff") or (
-        name[0].islower() and line.vocabulary.is_known(split_normalised(name)[0])
-    )
+    if line.has_word_class("staff"):  # “delegate”, “alternate”, “left”
+        return True
+    return name[0].islower() and line.vocabulary.is_known(split_normalised(name)[0])
 
 
 def _is_one_word_update(line: Line, attempt: ParseAttempt) -> bool:
@@ -136,7 +153,7 @@ def _is_one_word_update(line: Line, attempt: ParseAttempt) -> bool:
         return False
     if line.ctx.is_word_for("update", "nothing to report", words[0]):  # « RAS »
         return False
-    before = line.text.rpartition(words[0])[0]
+    before, _, _ = line.text.rpartition(words[0])
     return ":" not in before and not attempt.args.is_quoted(len(attempt.args.tokens) - 1)
 
 
@@ -149,66 +166,82 @@ def _may_begin_with_group(line: Line, attempt: ParseAttempt) -> bool:
         return False
     words = attempt.args.tokens
     names = line.fitter.names[Takes.GROUP]
-    is_slight = line.vocabulary.is_too_common(fold_text(words[0]), in_text=True)
-    may_be_misspelt = names.resembles(words[0]) and not is_slight
+    is_common = line.vocabulary.is_too_common(fold_text(words[0]), in_text=True)
+    may_be_misspelt = names.resembles(words[0]) and not is_common
     return bool(names.count_name_words(words)) or may_be_misspelt
 
 
 def _try_corrected_command(text: str, line: Line) -> ParseAttempt | None:
-    """Returns the command whose name differs from the first word by one letter, or None.
+    """Returns the line as the command whose name differs from its first word by one letter, or None.
 
-    A command that any words would fit is not accepted, so « tomen nota … » does not create a token.
+    A command that writes needs a further sign that it is meant, because any words may fit it.
     """
-    (word, args), registry = split_command(text), line.fitter.registry
-    similar_names = (
-        []
-        if line.vocabulary.is_ordinary_word(word)
-        else sorted(registry.verbs.list_corrections(word.strip(".,:;!?")))
-    )
-    is_clear = len({registry.resolve(verb, Args())[0] for verb in similar_names}) == 1
-    attempt = line.fitter.try_command(f"{similar_names[0]} {args.source}") if is_clear else None
-    if attempt and attempt.is_only_text and not attempt.command.reads:
+    word, args = split_command(text)
+    name = _correct_command_name(word, line)
+    attempt = None if name is None else line.fitter.try_command(f"{name} {args.source}")
+    if attempt is None or attempt.command.reads:
+        return attempt
+    if attempt.is_only_text:  # Spanish « tomen nota … » is no typo for `token`
         return attempt if _may_begin_with_group(line, attempt) else None
-    is_unmarked = attempt and not (
-        attempt.command.reads or line.is_addressed or is_text_delimited(line, attempt)
-    )
-    return None if is_unmarked else attempt  # “hive 2 is dead” does not mean `hide`
+    is_marked = line.is_addressed or is_text_delimited(line, attempt)
+    return attempt if is_marked else None  # “hive 2 is dead” does not mean `hide`
+
+
+def _correct_command_name(word: str, line: Line) -> str | None:
+    """Returns the name of the only command that an unknown word may be a typo for, or None."""
+    if line.vocabulary.is_ordinary_word(word):
+        return None
+    registry = line.fitter.registry
+    # This looks among the names of all commands. Several names may belong to the same command.
+    similar_names = sorted(registry.verbs.list_corrections(word.strip(".,:;!?")))
+    resolved = (registry.resolve(name, Args()) for name in similar_names)
+    similar_commands = {command for command, _ in resolved}
+    return similar_names[0] if len(similar_commands) == 1 else None
 
 
 def strip_courtesy(line: Line) -> str:
     """Returns the line without polite words at either end. A text for other people keeps its ending."""
+    # `plain_words` has None for polite words, emoji and the name of the sender's organisation.
     plain_indexes = [index for index, word in enumerate(line.plain_words) if word]
     if not plain_indexes:
         return line.text
-    start, end = len(line.text_before(plain_indexes[0]).rstrip(f"{OPENING_QUOTES}#@<")), len(line.text)
-    if plain_indexes[-1] + 1 < len(line.words) and end <= MAX_PARSED_LENGTH:
+    # A quotation mark or a sign directly before the first word belongs to that word.
+    polite_opening = line.text_before(plain_indexes[0]).rstrip(f"{OPENING_QUOTES}#@<")
+    start = len(polite_opening)
+    end = len(line.text)
+    ending_index = plain_indexes[-1] + 1
+    has_polite_ending = ending_index < len(line.words) and len(line.text) <= MAX_PARSED_LENGTH
+    if has_polite_ending:
         attempt = line.fitter.try_command(line.text[start:])
-        if not attempt or attempt.command.reads or not attempt.takes_text:
-            end = line.words[plain_indexes[-1] + 1].start
+        ends_with_text = attempt and attempt.takes_text and not attempt.command.reads
+        if not ends_with_text:
+            end = line.words[ending_index].start
     return line.text[start:end].strip(" ,;–-")
 
 
 def read_wrong_value(line: Line) -> ParseAttempt | None:
-    """Returns the attempt if the line is clearly a command, although a date or a name in it is wrong.
-
-    A wrong date must follow its keyword. A wrong name must come before a keyword, “#1” or quoted texts.
-    """
+    """Returns the attempt if the line is clearly a command, although a date or a name in it is wrong."""
     attempt = line.attempt
-    if (
-        attempt is None
-        or attempt.leftover_words
-        or not attempt.invalid_params
-        or not all(attempt.values.values())
-    ):
+    if attempt is None or attempt.leftover_words or not attempt.invalid_params:
         return None
+    if not all(attempt.values.values()):  # a value is empty
+        return None
+    return attempt if _has_wrong_name(attempt) or _has_wrong_date(attempt) else None
+
+
+def _has_wrong_name(attempt: ParseAttempt) -> bool:
+    """Whether only names are wrong, in a line with a keyword, a group before its text, “#1” or quotes."""
+    if not all(param.takes in _NAME_KINDS for param in attempt.invalid_params):
+        return False
+    if any(p.keyword or p.precedes_text or p.takes is Takes.NUMBERED for p in attempt.given_params):
+        return True
     later_indexes = range(1, len(attempt.args.tokens))
-    has_rest = any(p.keyword or p.precedes_text or p.takes is Takes.NUMBERED for p in attempt.given_params)
-    is_formal = has_rest or (later_indexes and all(map(attempt.args.is_quoted, later_indexes)))
-    has_wrong_name = is_formal and all(param.takes in _NAME_KINDS for param in attempt.invalid_params)
-    has_wrong_date = all(
-        p.keyword not in ("", "from") and p.takes is Takes.MOMENT for p in attempt.invalid_params
-    )
-    return attempt if has_wrong_name or has_wrong_date else None
+    return bool(later_indexes) and all(map(attempt.args.is_quoted, later_indexes))
+
+
+def _has_wrong_date(attempt: ParseAttempt) -> bool:
+    """Whether only dates are wrong, and each follows a keyword other than “from”."""
+    return all(p.takes is Takes.MOMENT and p.keyword not in ("", "from") for p in attempt.invalid_params)
 
 
 def read_wrong_word(line: Line) -> ParseAttempt | None:
@@ -218,21 +251,23 @@ def read_wrong_word(line: Line) -> ParseAttempt | None:
     “cancel two of the sessions” is a sentence.
     """
     attempt = line.attempt
-    if (
-        attempt is None
-        or attempt.leftover_words
-        or attempt.command.reads
-        or attempt.command.casts_ballot
-        or not attempt.given_params
-    ):
+    if attempt is None or attempt.leftover_words or not attempt.given_params:
         return None
-    has_number = "".join(line.vocabulary.convert_number_words(line.folded_words)[1:2]).isdecimal()
+    if attempt.command.reads or attempt.command.casts_ballot:
+        return None
+    words = line.vocabulary.convert_number_words(line.folded_words)
+    has_number = len(words) > 1 and words[1].isdecimal()  # directly after the command's name
     is_numbered = has_number and attempt.given_params[0].takes in (Takes.NUMBER, Takes.MEETING, Takes.WORD)
     texts = (attempt.values[param.name] for param in attempt.given_params if param.takes in FREE_TEXT_TYPES)
-    is_set_off = line.has_quotes or all(text[:1].isupper() for text in texts)
-    has_one_wrong_word = [param.takes for param in attempt.invalid_params] in ([Takes.NUMBER], [Takes.WORD])
+    are_texts_set_apart = line.has_quotes or all(text[:1].isupper() for text in texts)
+    wrong_params = attempt.invalid_params
+    has_one_wrong_word = len(wrong_params) == 1 and wrong_params[0].takes in (Takes.NUMBER, Takes.WORD)
     has_two_single_words = len(attempt.args.tokens) == len(attempt.given_params) == 2
-    return attempt if has_one_wrong_word and is_set_off and (is_numbered or has_two_single_words) else None
+    return (
+        attempt
+        if has_one_wrong_word and are_texts_set_apart and (is_numbered or has_two_single_words)
+        else None
+    )
 
 
 def read_faulty_attempt(line: Line) -> ParseAttempt | None:
@@ -241,18 +276,30 @@ def read_faulty_attempt(line: Line) -> ParseAttempt | None:
     Returns None if the command fits, or if the line is more likely a sentence.
     """
     attempt = line.attempt
-    if (
-        attempt is None
-        or attempt.fits
-        or any(param.name in NUMERIC_PARAM_NAMES for param in attempt.invalid_params)
-    ):
+    if attempt is None or attempt.fits:
         return None
-    values, rest = split_leftovers(line.ctx, attempt.command, attempt.values, attempt.leftover_words)
-    wrong = [p for p in attempt.invalid_params if not line.fitter.accepts(attempt.command, p, values[p.name])]
+    # A parameter that needs a number, although its type takes any word, has got something else.
+    if any(param.name in NUMERIC_PARAM_NAMES for param in attempt.invalid_params):
+        return None
+    # A value may be right once its surplus words are cut off.
+    command = attempt.command
+    values, surplus_words = split_leftovers(line.ctx, command, attempt.values, attempt.leftover_words)
+    wrong_params = [p for p in attempt.invalid_params if not line.fitter.accepts(command, p, values[p.name])]
+    if _suggest_sentence(wrong_params, line, attempt):
+        return None
+    # Surplus words are only explained if they come with values that are all right.
+    if surplus_words and (wrong_params or not attempt.given_params):
+        return None
+    return attempt
+
+
+def _suggest_sentence(wrong_params: Sequence[Param], line: Line, attempt: ParseAttempt) -> bool:
+    """Whether these wrong values are more likely the words of a sentence than a mistake in a command.
+
+    That is so for any value without a keyword in a long line, and for a text or a date in a short one.
+    """
     is_long = len(line.words) > 3 and not line.has_quotes
-    is_plain = attempt.command.reads and all(
-        map(line.vocabulary.is_ordinary_word, line.folded_words)
-    )  # “briefing pack”
-    kinds = (*FREE_TEXT_TYPES, Takes.MOMENT, Takes.PERIOD, *([Takes.MEETING] if is_plain else ()))
-    is_sentence = any(not param.keyword and (is_long or param.takes in kinds) for param in wrong)
-    return None if is_sentence or (rest and (wrong or not attempt.given_params)) else attempt
+    sentence_kinds = [*FREE_TEXT_TYPES, Takes.MOMENT, Takes.PERIOD]
+    if attempt.command.reads and all(map(line.vocabulary.is_ordinary_word, line.folded_words)):
+        sentence_kinds.append(Takes.MEETING)  # “briefing pack” names no meeting
+    return any(not param.keyword and (is_long or param.takes in sentence_kinds) for param in wrong_params)

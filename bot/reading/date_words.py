@@ -1,9 +1,17 @@
 """Finds the words of a sentence that may be a date or a time. `dates.py` then parses them.
 
 A *run* is a sequence of adjacent date words, such as “on Friday at 3pm”. The code works with sets of word
-indexes: `_shift(figures, 1)` is the words that follow a number.
+indexes: `_figures` is the numbers, and `_after(figures)` is the words that directly follow one.
 
-Strings such as "units" and "roughly" name lists of words, which `bot/locales/en.toml` explains.
+Strings such as "units" name lists of words in `bot/locales/en.toml`. These are not obvious:
+
+- "halves": am, pm. "parts": morning, evening. "hours": noon, midnight. "days": today, tomorrow. "ends": end
+  of the month.
+- "around": on, at, next, until. "more": more, extra. "roughly": about. "no date": back, again.
+- "clock": time, as in “Nairobi time”. "own clock": my, local.
+- "other day": days that Plenary cannot calculate, such as weekend or Easter.
+- "shifting": words that change a date, such as half, early or following. "earlier": before, sooner.
+- "relative": after, before. "beginning": on, after, from. "small": the, to, of. "single": a, an.
 """
 
 from __future__ import annotations
@@ -16,9 +24,11 @@ from itertools import groupby
 from bot.reading.line import Line
 
 _CLOCK_TIME = re.compile(r"\d[:h.]\d\d|\d ?h", re.IGNORECASE)
+"""Matches within “15:00”, “15h30”, “15.30” and “15 h”."""
 _NUMERIC_DATE_OR_TIME = re.compile(r"\d[:/]\d|\d(?:st|nd|rd|th|h|[ap]m)|\d{4}-\d\d-\d|\d\.\d\d?\.\d")
 """Matches within “15:00”, “3/5”, “3rd”, “3pm”, “2027-05-14” and “14.5.2027”."""
 _ZONE_ABBREVIATION = re.compile(r"[A-Z]{1,4}T|UTC")
+"""“CET”, “EAT”, “UTC”."""
 _ORDINAL_CLASSES = [f"rhythm {place}" for place in ("first", "second", "third", "fourth", "fifth", "last")]
 _MAX_PHRASE_WORDS = 4
 _MAX_DATE_WORDS = 24
@@ -31,9 +41,10 @@ class DateRun:
     """Adjacent words that may be a date."""
 
     indexes: range
-    """The words that a placeholder such as `{date}` replaces for the classifier.
+    """The words that a placeholder such as `{date}` replaces before the sentence is compared with examples.
 
-    A leading “after” is not among them, because “no messages after 7pm” is no pause until then.
+    A leading “after” stays in the sentence. Otherwise “no messages after 7pm” would look like a pause until
+    7pm.
     """
     parsed_indexes: range
     """The words to parse.
@@ -61,68 +72,92 @@ class DateWordFinder:
     ) -> None:
         self._line = line
         self._words = words
-        self._vocabulary = vocabulary = line.vocabulary
-        figures = {
-            index for index, word in enumerate(vocabulary.convert_number_words(words)) if word.isdecimal()
-        }
-        # Connectors such as “on”, “at” and “next” belong to a run, but do not make one by themselves.
-        self._connectors = self._find_values("around") | self._find_phrases("more")
-        self._connectors -= self._find_phrases("no date") | (
-            self._find_phrases("roughly") - _shift(figures, -1)
-        )
+        self._vocabulary = line.vocabulary
+        with_digits = self._vocabulary.convert_number_words(words)
+        self._figures = {index for index, word in enumerate(with_digits) if word.isdecimal()}
+        self._connectors = self._find_connectors()
+        self._months = self._find_values("months") - self._connectors
         # Very short words only count after a number. Otherwise “I am”, “Friday’s” and “d’accord” would be
         # dates.
-        short_words = {index for index, word in enumerate(words) if len(word) < 3} - _shift(figures, 1)
-        units = self._find_values("units") - short_words
+        short_words = {index for index, word in enumerate(words) if len(word) < 3}
+        stray_short_words = short_words - _after(self._figures)
+        units = self._find_values("units") - stray_short_words
         am_pm = self._find_values("halves")
-        counted_units = (units | am_pm) & _shift(figures, 1)
-        days = self._find_values("weekdays", "days", "ends", "hours")
-        months = self._find_values("months") - self._connectors
-        self._days_and_hours = days | counted_units
-        self._figures = figures
-        self._months = months
-        zone_places = self._find_zone_places(event_index)
-        zone_words = (self._find_phrases("clock") - self._connectors) | self._find_abbreviations()
-        hours = ((am_pm | zone_places | zone_words) & _shift(figures, 1)) | self._find_values("hours")
-        hours |= self._find_phrases("at") & _shift(figures, -1)
-        if not (hours or _CLOCK_TIME.search(line.text)):  # “in Goma until Friday” names no time zone
-            zone_places = zone_words = set()
-        self._zone_places = zone_places
+        named_times = self._find_values("weekdays", "days", "ends", "hours")  # “tomorrow”, “noon”
+        self._days_and_hours = named_times | ((units | am_pm) & _after(self._figures))
+        self._zone_places, zone_words = self._find_time_zone(am_pm, event_index)
         # “my” or “local” counts next to a word such as “time”.
-        own_zone_words = self._find_phrases("own clock") & (
-            _shift(zone_words, -1) | _shift(zone_words | units, 1)
-        )
-        long_periods = {
-            index for index in units if vocabulary.values["units"].get((words[index],), 0) >= _WEEK_UNIT
-        } | months
-        self._vague = (
-            {index for index in long_periods if len(words[index]) > 3}
-            | zone_words
-            | self._find_phrases("other day")
-        )
-        # Each run needs at least one of these words.
-        self._date_words = (
-            figures | units | days | months | zone_places | zone_words | own_zone_words | {*rhythm_indexes}
-        )
-        self._date_words |= (am_pm | self._find_values("parts")) - (
-            short_words - _shift(am_pm & counted_units, 1)
-        )
-        self._date_words |= self._find_phrases(
+        own_zone_words = self._find_phrases("own clock") & (_before(zone_words) | _after(zone_words | units))
+        # These words speak of a time, even in a run that has no day or hour.
+        self._vague = self._find_long_periods(units) | zone_words | self._find_phrases("other day")
+
+        # Each run needs at least one date word.
+        date_words = self._figures | units | named_times | self._months | set(rhythm_indexes)
+        date_words |= self._zone_places | zone_words | own_zone_words
+        date_words |= self._find_parts_of_day(am_pm, stray_short_words)
+        date_words |= self._find_phrases(
             "other day", "shifting", "earlier", "rhythm every", *_ORDINAL_CLASSES
         )
-        # “Mon” is Monday, unless it is the French word before a noun.
-        self._date_words -= self._find({("mon",)}) - _shift(
-            self._date_words | self._connectors | {len(words)}, -1
+        self._date_words = date_words - self._find_french_mon(date_words)
+
+    def _find_connectors(self) -> set[int]:
+        """Finds words such as “on”, “at” and “next”.
+
+        They belong to a run, but do not make one by themselves.
+        """
+        connectors = self._find_values("around") | self._find_phrases("more")
+        about_without_number = self._find_phrases("roughly") - _before(self._figures)
+        return connectors - self._find_phrases("no date") - about_without_number
+
+    def _find_time_zone(self, am_pm: set[int], event_index: int) -> tuple[set[int], set[int]]:
+        """Returns the places that name a time zone, and the other words for one, such as “time” or “CET”.
+
+        Both are empty if the line has no time of day: “in Goma until Friday” names no time zone.
+        """
+        places = self._find_zone_places(event_index)
+        zone_words = (self._find_phrases("clock") - self._connectors) | self._find_abbreviations()
+        has_time_of_day = (
+            (am_pm | places | zone_words) & _after(self._figures)  # “3 pm”, “3 CET”
+            or self._find_values("hours")  # “noon”
+            or self._find_phrases("at") & _before(self._figures)  # “at 3”
+            or _CLOCK_TIME.search(self._line.text)
         )
+        return (places, zone_words) if has_time_of_day else (set(), set())
+
+    def _find_long_periods(self, units: set[int]) -> set[int]:
+        """Finds “week”, “month” and the names of months, except for words as short as “may”."""
+        long_units = {
+            index
+            for index in units
+            if (self._vocabulary.find_number("units", self._words[index]) or 0) >= _WEEK_UNIT
+        }
+        return {index for index in long_units | self._months if len(self._words[index]) > 3}
+
+    def _find_parts_of_day(self, am_pm: set[int], stray_short_words: set[int]) -> set[int]:
+        """Finds “pm”, “morning” and the like.
+
+        A very short word must follow a number, or continue “3 p.m.”.
+        """
+        continuations = _after(am_pm & _after(self._figures))
+        return (am_pm | self._find_values("parts")) - (stray_short_words - continuations)
+
+    def _find_french_mon(self, date_words: set[int]) -> set[int]:
+        """Finds “mon” where it is the French word before a noun.
+
+        It is Monday before a date word, before a connector, and at the end of the line.
+        """
+        end_of_line = {len(self._words)}
+        return self._find({("mon",)}) - _before(date_words | self._connectors | end_of_line)
 
     def _find(self, phrases: Collection[tuple[str, ...]]) -> set[int]:
         """Returns the indexes of all words that are part of one of these phrases."""
-        starts = range(len(self._words))
-        sizes = range(1, _MAX_PHRASE_WORDS + 1)
-        spans = (starts[index : index + size] for index in starts for size in sizes)
-        return {
-            index for span in spans if tuple(self._words[span.start : span.stop]) in phrases for index in span
-        }
+        word_count = len(self._words)
+        indexes: set[int] = set()
+        for start in range(word_count):
+            for end in range(start + 1, min(start + _MAX_PHRASE_WORDS, word_count) + 1):
+                if tuple(self._words[start:end]) in phrases:
+                    indexes.update(range(start, end))
+        return indexes
 
     def _find_values(self, *kinds: str) -> set[int]:
         return self._find({phrase for kind in kinds for phrase in self._vocabulary.values.get(kind, ())})
@@ -133,64 +168,80 @@ class DateWordFinder:
     def _find_zone_places(self, event_index: int) -> set[int]:
         """Returns the indexes of the words that name a city or a country with a time zone."""
         indexes = {index for zone in self._line.zones for index in zone.indexes} - self._connectors
-        if event_index < min(self._figures, default=0):  # “réunion vendredi 14h” does not name the island
+        # In “réunion vendredi 14h”, it is French for a meeting, not the island.
+        if event_index < min(self._figures, default=0):
             indexes.discard(event_index)
         return indexes
 
     def _find_abbreviations(self) -> set[int]:
         """Returns the indexes of the words that look like a time zone's abbreviation, even an unknown one."""
         line = self._line
-        indexes = (
+        if line.text.isupper():  # any word that ends in T would look like one
+            return set()
+        return {
             index
             for index, word in enumerate(self._words)
             if word and _ZONE_ABBREVIATION.fullmatch(line.text_between([index]))
-        )
-        return set() if line.text.isupper() else {*indexes}
+        }
 
     def list_runs(self) -> Iterator[DateRun]:
         """Yields every run that may be a date."""
         parts = self._date_words | self._connectors
-        for _, run in groupby(range(len(self._words)), key=parts.__contains__):
-            indexes = [*run]
+        for _, run in groupby(range(len(self._words)), key=lambda index: index in parts):
+            indexes = list(run)
             if self._date_words.intersection(indexes):
                 yield self._build_run(range(indexes[0], indexes[-1] + 1))
 
     def _build_run(self, indexes: range) -> DateRun:
-        line = self._line
-        vocabulary = self._vocabulary
-        is_last = indexes.stop == len(self._words)
-        small = vocabulary.words("small") - vocabulary.words("single")
-        kept_indexes = (
+        parsed_indexes = self._drop_trailing_small_words(indexes)
+        # Only “after” and its translations are in both classes.
+        words_for_after = self._vocabulary.words("relative") & self._vocabulary.words("beginning")
+        begins_with_after = self._line.folded_words[indexes.start] in words_for_after
+        return DateRun(
+            indexes=indexes[1:] if begins_with_after else indexes,
+            parsed_indexes=parsed_indexes,
+            has_day_or_hour=self._has_day_or_hour(indexes),
+            has_vague_time=not self._vague.isdisjoint(indexes),
+            may_be_incomplete=self._may_be_incomplete(indexes, parsed_indexes),
+        )
+
+    def _drop_trailing_small_words(self, indexes: range) -> range:
+        """Returns the run without words such as “to” or “the” at its end, unless it ends the line."""
+        if indexes.stop == len(self._words):
+            return indexes
+        small = self._vocabulary.words("small") - self._vocabulary.words("single")
+        last = max(
             index
             for index in indexes
-            if index in self._date_words or is_last or line.folded_words[index] not in small
+            if index in self._date_words or self._line.folded_words[index] not in small
         )
-        parsed_indexes = range(indexes.start, max(kept_indexes) + 1)
-        is_relative = line.folded_words[parsed_indexes[-1]] in vocabulary.words("relative")
-        zones = (line.text_between([index]) for index in self._zone_places.intersection(indexes))
-        # In “15h est possible”, “est” is not EST.
-        is_zone_also_word = any(len(zone) < 4 and vocabulary.is_ordinary_word(zone) for zone in zones)
-        may_be_incomplete = len(indexes) > _MAX_DATE_WORDS or (
-            not is_last and (is_relative or is_zone_also_word)
-        )
+        return range(indexes.start, last + 1)
+
+    def _has_day_or_hour(self, indexes: range) -> bool:
         has_day_of_month = self._figures.intersection(indexes) and self._months.intersection(indexes)
-        has_day_or_hour = (
+        return bool(
             self._days_and_hours.intersection(indexes)
             or has_day_of_month
-            or _NUMERIC_DATE_OR_TIME.search(line.text_between(indexes))
-        )
-        is_after = line.folded_words[indexes.start] in vocabulary.words("relative") & vocabulary.words(
-            "beginning"
-        )
-        # As an index, `is_after` is 1 or 0, so it drops a leading “after”.
-        return DateRun(
-            indexes[is_after:],
-            parsed_indexes,
-            bool(has_day_or_hour),
-            not self._vague.isdisjoint(indexes),
-            may_be_incomplete,
+            or _NUMERIC_DATE_OR_TIME.search(self._line.text_between(indexes))
         )
 
+    def _may_be_incomplete(self, indexes: range, parsed_indexes: range) -> bool:
+        if len(indexes) > _MAX_DATE_WORDS:
+            return True
+        if indexes.stop == len(self._words):
+            return False
+        line = self._line
+        last_word = line.folded_words[parsed_indexes[-1]]
+        is_relative = last_word in self._vocabulary.words("relative")  # “the Friday after …”
+        zones = (line.text_between([index]) for index in self._zone_places.intersection(indexes))
+        # In “15h est possible”, “est” is not EST.
+        is_zone_also_word = any(len(zone) < 4 and self._vocabulary.is_ordinary_word(zone) for zone in zones)
+        return is_relative or is_zone_also_word
 
-def _shift(indexes: set[int], step: int) -> set[int]:
-    return {index + step for index in indexes}
+
+def _after(indexes: set[int]) -> set[int]:
+    return {index + 1 for index in indexes}
+
+
+def _before(indexes: set[int]) -> set[int]:
+    return {index - 1 for index in indexes}

@@ -1,11 +1,18 @@
 """Turns the dates in a sentence into values that commands accept. It parses all of them or none.
 
 `date_words.py` finds the *runs*: adjacent words that may be a date. The command is not known yet, so a date
-is stored under each placeholder that it could fill. “until Friday” gives "date", "new date" and "until", for
-example.
+is stored under each *placeholder* that it could fill in a button such as “Away on {day}”:
 
-A *rhythm* is a recurrence, such as “every Tuesday”. Strings such as "ending" name word classes in
-`bot/locales/*.toml`.
+- "date" is any single date, and "new date" the date to which something is moved.
+- "since" and "until" are the ends of a period, and "day" is a single day that begins no period.
+- "deadline" is a second date after a word such as “closes”.
+- "hours" is a range of hours without a day, and "repeat" is a *rhythm* such as “every Tuesday”.
+
+A duration becomes “in 2d” if it counts from now, or “by 2d” if it moves something.
+
+Strings name word classes in `bot/locales/*.toml`: "beginning" (from, on), "ending" (until, to), "range" (to,
+through), "deadline" (until, by, closes), "lasting" (for), "advancing" (forward), "around" (at, on, next) and
+"small" (the, of).
 """
 
 from __future__ import annotations
@@ -62,14 +69,11 @@ class TypedDates:
         """For each placeholder, the text to show on a button."""
         self.day = ""
         """The day or month that may say which call or meeting is meant: “2027-05-15”, “2027-05” or ""."""
-        phrases = find_rhythm_spans(line.text[:MAX_PARSED_LENGTH], self._vocabulary)
-        rhythm_spans = (line.locate_words(phrase.start, phrase.stop) for phrase in phrases)
-        rhythms = [indexes for indexes in rhythm_spans if all(words[index] for index in indexes)]
-        self._rhythms = rhythms if event_index >= 0 else []
-        all_runs = DateWordFinder(
-            line, words, [index for indexes in rhythms for index in indexes], event_index
-        ).list_runs()
-        runs = [*filter(self._is_date, all_runs)]
+        rhythms = _find_rhythms(line, words)
+        self._rhythms = rhythms if event_index >= 0 else []  # a rhythm needs a call or a meeting
+        rhythm_indexes = [index for indexes in rhythms for index in indexes]
+        finder = DateWordFinder(line, words, rhythm_indexes, event_index)
+        runs = [run for run in finder.list_runs() if self._is_date(run)]
         self.has_unparsed_date = not self._read_runs(runs)
         """Whether the line has date words that could not be parsed as one time or one range."""
         if self._rhythms and not self.has_unparsed_date:
@@ -80,15 +84,20 @@ class TypedDates:
 
         The placeholder is "" for a rhythm, which the example sentences leave out.
         """
+        # A vague time such as “next week” stays in the sentence.
         self.placeholder_spans += [
             (placeholder, run.indexes) for run in runs if run.has_day_or_hour or not run.has_vague_time
         ]
 
     def _is_date(self, run: DateRun) -> bool:
+        """Whether a run counts as a date.
+
+        A rhythm alone does not, and neither do stray words such as “may I”.
+        """
         text = self._extract_text(run.parsed_indexes)
-        if text != self._line.text_between(
-            run.parsed_indexes
-        ):  # the rest next to a rhythm: “every Tuesday at 10”
+        has_rhythm = text != self._line.text_between(run.parsed_indexes)
+        if has_rhythm:
+            # The rest is a date if it has more than connectors such as “at”: “every Tuesday at 10”.
             return any(
                 self._vocabulary.find_number("around", word) is None for word in split_normalised(text)
             )
@@ -106,9 +115,11 @@ class TypedDates:
 
         The “to” within a period such as “3 to 4pm” does not count.
         """
-        before = self._line.folded_words[: indexes.start][-1:]
-        around = (*before, *split_normalised(split_period(self._line.text_between(indexes)).start))
-        return not self._vocabulary.words(*kinds).isdisjoint(around)
+        period = split_period(self._line.text_between(indexes))
+        words = set(split_normalised(period.start))
+        if indexes.start > 0:
+            words.add(self._line.folded_words[indexes.start - 1])
+        return not self._vocabulary.words(*kinds).isdisjoint(words)
 
     def _parse_date(self, text: str) -> _Date | None:
         """Parses one date. Returns None if a word is left over, or if the date is past.
@@ -118,23 +129,25 @@ class TypedDates:
         ctx = self._line.ctx
         zone = ctx.member.zone
         period = split_period(text, is_date=self._line.fitter.is_date)
+        # `remark` is any words after the date. `planned` would be the current time of something that is
+        # moved.
         candidates, remark = find_dates_and_remark(
-            period.start, ctx.now, zone, self._vocabulary, ctx.l10n.zones_of, None
+            period.start, ctx.now, zone, self._vocabulary, ctx.l10n.zones_of, planned=None
         )
         if not candidates or remark:
             return None
         value = join_period(candidates[0], period.length) if len(candidates) == 1 else text
         with suppress(Refusal):
-            return _Date(to_local(parse_instant(candidates[0], ctx.now, zone), zone), value, text)
+            instant = parse_instant(candidates[0], ctx.now, zone)
+            return _Date(to_local(instant, zone), value, text)
         return None
 
     def _set_value(self, placeholder: str, parsed_date: _Date) -> None:
         self.values[placeholder] = parsed_date.value
-        self.labels[placeholder] = (
-            self._format_end(parsed_date.at)
-            if parsed_date.is_duration
-            else self._drop_preposition(parsed_date.typed_text)
-        )
+        if parsed_date.is_duration:
+            self.labels[placeholder] = self._format_end(parsed_date.at)
+        else:
+            self.labels[placeholder] = self._drop_preposition(parsed_date.typed_text)
 
     def _format_end(self, at: datetime) -> str:
         """Formats the end of a duration: as a time if it is today, otherwise as a day."""
@@ -144,9 +157,8 @@ class TypedDates:
 
     def _drop_preposition(self, text: str) -> str:
         first, _, rest = text.partition(" ")
-        return (
-            rest if self._vocabulary.words("small", "ending").intersection(split_normalised(first)) else text
-        )
+        prepositions = self._vocabulary.words("small", "ending")
+        return rest if prepositions.intersection(split_normalised(first)) else text
 
     def _read_runs(self, runs: Sequence[DateRun]) -> bool:
         """Fills `values` from the runs. Returns whether they are one time or one range, or there are none."""
@@ -168,7 +180,7 @@ class TypedDates:
             self._set_date_values(indexes, parsed_date)
             return True
         if self._has_marker(indexes, "earlier") and self._line.fitter.is_date(text, moves=True):
-            self.values["new date"] = text
+            self.values["new date"] = text  # “a day earlier” only makes sense for something that is moved
         return self._read_month(indexes) or self._read_run_as_pair(indexes)
 
     def _set_date_values(self, indexes: range, parsed_date: _Date) -> None:
@@ -177,9 +189,10 @@ class TypedDates:
         The "new date" stays as typed, because it may count from the date that it replaces.
         """
         self._set_value("date", parsed_date)
-        if not (
-            parsed_date.is_duration and self._line.has_word_class("advancing")
-        ):  # a duration alone means “later”
+        # As a new date, a duration always moves something to a later time. That would be wrong for “bring it
+        # forward by 2 days”.
+        is_duration_to_earlier = parsed_date.is_duration and self._line.has_word_class("advancing")
+        if not is_duration_to_earlier:
             self.values["new date"] = parsed_date.typed_text
         if parsed_date.is_duration or self._is_last_day(indexes):
             self._set_value("until", parsed_date)
@@ -193,12 +206,15 @@ class TypedDates:
         if self._has_marker(indexes, "ending", "deadline"):
             return True
         words = self._line.folded_words[indexes.start : indexes.stop]
-        if words[0] in self._vocabulary.words("range") - self._vocabulary.words("small"):
+        if words[0] in self._vocabulary.words("range") - self._vocabulary.words("small"):  # not “to”
             return True
         return self._has_marker(indexes, "lasting") and self._has_unit(indexes)
 
     def _has_unit(self, indexes: range) -> bool:
-        """Whether the words name a week or a month, and not a day in it."""
+        """Whether the words have a unit of time, such as “week” or “month”.
+
+        Short forms such as “d” do not count.
+        """
         words = self._line.folded_words[indexes.start : indexes.stop]
         return any(len(word) > 3 and self._vocabulary.find_number("units", word) for word in words)
 
@@ -207,7 +223,7 @@ class TypedDates:
 
         “From Friday”, “next week” and “off to Rome on Friday” may, but “on Friday” is one day.
         """
-        starting = self._vocabulary.words("beginning") - self._vocabulary.words("rhythm small")
+        starting = self._vocabulary.words("beginning") - self._vocabulary.words("rhythm small")  # not “on”
         has_start = not starting.isdisjoint(self._line.folded_words)
         return has_start or self._line.has_word_class("ending") or self._has_unit(indexes)
 
@@ -244,8 +260,9 @@ class TypedDates:
         *others, last = self._line.folded_words[indexes.start : indexes.stop]
         month = self._vocabulary.find_number("months", last)
         if month and self._event_index >= 0 and self._vocabulary.words("small").issuperset(others):
-            # A month that has passed means next year.
-            self._set_event_day(indexes, f"{self._now.year + (month < self._now.month)}-{month:02}")
+            has_passed = month < self._now.month
+            year = self._now.year + 1 if has_passed else self._now.year
+            self._set_event_day(indexes, f"{year}-{month:02}")
         return bool(self.day)
 
     def _read_run_as_pair(self, indexes: range) -> bool:
@@ -281,10 +298,15 @@ class TypedDates:
             self.values["deadline"] = last.value
         if self._has_marker(end, "range") or last.value.startswith("by "):
             self.values["new date"] = last.typed_text
-        gap = self._line.folded_words[start.stop : end.start]  # “from 3 May, and I am back on 10 May”
-        words = self._vocabulary.words
-        is_joined = words("small").issuperset(gap[:-1]) and words("ending").issuperset(gap[-1:])
-        return is_joined and self._set_range(first, last)
+        return self._are_joined(start, end) and self._set_range(first, last)
+
+    def _are_joined(self, start: range, end: range) -> bool:
+        """Whether two dates are adjacent, or joined as in “from 3 May, and I am back on 10 May”."""
+        gap = self._line.folded_words[start.stop : end.start]
+        if not gap:
+            return True
+        *others, last = gap
+        return self._vocabulary.words("small").issuperset(others) and last in self._vocabulary.words("ending")
 
     def _read_both(self, start: str, end: str) -> tuple[_Date, _Date] | None:
         """Parses two dates, or returns None.
@@ -302,11 +324,8 @@ class TypedDates:
         last = self._parse_date(end) or self._parse_date(_NUMBER.sub(with_month, end, count=1))
         if not (first and last) or first.is_duration:
             return None
-        return (
-            (first, last)
-            if (first.typed_text, last.typed_text) == (start, end) or first.at < last.at
-            else None
-        )
+        shares_month = first.typed_text != start or last.typed_text != end
+        return (first, last) if not shares_month or first.at < last.at else None
 
     def _set_range(self, first: _Date, last: _Date) -> bool:
         """Stores two dates as "since" and "until", or as one period within a day.
@@ -314,9 +333,10 @@ class TypedDates:
         A duration counts from the first date. Returns False if a duration in hours follows a day without a
         time.
         """
-        length = last.at - self._now
-        if last.is_duration and length < MAX_DURATION:  # “Friday 3pm for 90 minutes”
+        length = last.at - self._now  # a duration was parsed as counting from now
+        if last.is_duration and length < MAX_DURATION:  # less than a day: “Friday 3pm for 90 minutes”
             period = join_period(first.value, length)
+            # `join_period` leaves a date without a time of day unchanged.
             if period == first.value:
                 return False
             self._set_value("date", _Date(first.at, period, f"{first.typed_text} {last.typed_text}"))
@@ -325,8 +345,17 @@ class TypedDates:
         if last.is_duration:
             end = first.at + length
             last = _Date(end, f"{end:%F}", self._format_end(end))
-        elif last.at < first.at:  # `away` finds the Friday in “Monday to Friday” itself
+        elif last.at < first.at:
+            # In “Monday to Friday”, the next Friday may come before that Monday. The word stays as typed, and
+            # the command `away` finds the right one.
             last = replace(last, value=self._drop_preposition(last.typed_text))
         self._set_value("since", first)
         self._set_value("until", last)
         return True
+
+
+def _find_rhythms(line: Line, words: Sequence[str]) -> list[range]:
+    """Returns the word indexes of each rhythm, unless one of its words already names something else."""
+    phrases = find_rhythm_spans(line.text[:MAX_PARSED_LENGTH], line.vocabulary)
+    spans = (line.locate_words(phrase.start, phrase.stop) for phrase in phrases)
+    return [indexes for indexes in spans if all(words[index] for index in indexes)]

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from itertools import pairwise, takewhile
 
 from bot.commands.command import Command, Takes
+from bot.commands.fitting import ParseAttempt
 from bot.commands.proposals import OPEN_FORM_FIELD, SENTENCE_FIELD
 from bot.domain.spelling import fold_text
 from bot.domain.text_limits import MAX_BUTTON_ARGUMENT_LENGTH
@@ -28,21 +29,19 @@ _ANY_FLAG = re.compile(rf"(?<!\S)(?:{FLAG_PREFIX.pattern}|-[a-z](?!\S))")
 def read_as_form(command: str, values: Mapping[str, str], typed: str) -> Intent:
     """Returns the intent that opens the command's form with these values.
 
-    The typed line is shown above the form, if a button can carry both.
+    The typed line is shown above the form, if a button can carry both the line and the values.
+    `OPEN_FORM_FIELD` makes the command open its form instead of running, so the intent needs no confirmation.
     """
     filled_values = {name: value for name, value in values.items() if value}
-    # The options end at the first flag. The line above the form shows the rest.
+    # A poll's options, one per line, end at the first flag. The typed line above the form still shows the
+    # words that are dropped.
     if "options" in filled_values and len(typed) < MAX_BUTTON_ARGUMENT_LENGTH // 2:
-        filled_values["options"] = "\n".join(
-            takewhile(lambda option: not _ANY_FLAG.match(option), filled_values["options"].splitlines())
-        )
+        options = filled_values["options"].splitlines()
+        filled_values["options"] = "\n".join(takewhile(lambda option: not _ANY_FLAG.match(option), options))
     has_room = len(typed) + sum(map(len, filled_values.values())) <= MAX_BUTTON_ARGUMENT_LENGTH
     typed_line_field = {SENTENCE_FIELD: typed} if has_room else {}
-    return Intent(
-        command,
-        Args.from_names({**filled_values, **typed_line_field, OPEN_FORM_FIELD: "yes"}),
-        is_certain=True,
-    )
+    args = Args.from_names({**filled_values, **typed_line_field, OPEN_FORM_FIELD: "yes"})
+    return Intent(command, args, is_certain=True)
 
 
 def list_unknown_flags(command: Command, args: Args, keywords: Mapping[str, str]) -> list[int]:
@@ -64,14 +63,16 @@ def read_unknown_flag(line: Line) -> Intent | None:
     keywords = line.fitter.registry.keywords
     text_intent = read_introduced_text(line)  # “tell Training: …”
     if text_intent and text_intent.is_certain:
-        flags = list_unknown_flags(
-            line.ctx.commands[text_intent.command], Args.from_text(line.text), keywords
-        )
+        command = line.ctx.commands[text_intent.command]
+        flags = list_unknown_flags(command, Args.from_text(line.text), keywords)
         return read_as_form(text_intent.command, text_intent.args.named, line.text) if flags else None
 
+    # The line parsed as the command that it begins with. A command that only shows something or belongs to a
+    # ballot is left alone.
     attempt = line.attempt
     if attempt is None or attempt.command.answers_questions or attempt.command.is_for_ballot:
         return None
+    # The line follows `/wg` or a mention, begins in lower case, or sets its text apart, as with a colon.
     is_command = (
         line.is_addressed or line.text[:1].islower() or (attempt.fits and is_text_delimited(line, attempt))
     )
@@ -79,6 +80,11 @@ def read_unknown_flag(line: Line) -> Intent | None:
         return None
     if not list_unknown_flags(attempt.command, attempt.args, keywords):
         return None
+    return read_as_form(attempt.command.name, _collect_form_values(attempt, line), line.text)
+
+
+def _collect_form_values(attempt: ParseAttempt, line: Line) -> dict[str, str]:
+    """Returns the valid values, those of known flags, and the named group in place of an invalid one."""
     values = {
         param.name: attempt.values[param.name]
         for param in attempt.given_params
@@ -86,9 +92,7 @@ def read_unknown_flag(line: Line) -> Intent | None:
     }
     if any(param.name == "group" for param in attempt.invalid_params) and len(line.groups) == 1:
         values["group"] = line.groups[0].value
-    return read_as_form(
-        attempt.command.name, values | read_flag_values(attempt.command, attempt.args, line), line.text
-    )
+    return values | read_flag_values(attempt.command, attempt.args, line)
 
 
 def read_flag_values(command: Command, args: Args, line: Line) -> dict[str, str]:
@@ -99,8 +103,10 @@ def read_flag_values(command: Command, args: Args, line: Line) -> dict[str, str]
         if FLAG_PREFIX.match(flag)
     }
     choices = {}
-    for param in (param for param in command.params if param.name in word_after_flag):
-        if param.takes is Takes.FLAG and param.name != "yes":
+    for param in command.params:
+        if param.name not in word_after_flag:
+            continue
+        if param.takes is Takes.FLAG and param.name != "yes":  # "yes" would skip a confirmation
             choices[param.name] = param.keyword
         elif param.options and line.fitter.accepts(command, param, word_after_flag[param.name]):
             choices[param.name] = word_after_flag[param.name]

@@ -12,6 +12,7 @@ def collect_group_names(ctx: Context) -> NameIndex:
     """Returns the names of all groups except the plenary, for searching a text. Its keys are their slugs."""
     groups = (group for group in ctx.tx.groups.all() if group.kind is not GroupKind.PLENARY)
     names_by_slug = {group.slug: group.entry.list_names() for group in groups}
+    # Words such as “the”, “of” and “team” name no group by themselves.
     return build_name_index(names_by_slug, ctx.l10n.vocabulary.words("small", "group"))
 
 

@@ -1,11 +1,12 @@
 """Splits a typed line into words, and finds the groups, people and numbers that they name.
 
 All parsers share one `Line`, and refer to its words by index. `words`, `folded_words` and `plain_words` have
-the same indexes.
+the same indexes. Each of `words` has its `start` and `end` in the text.
 
 Strings such as "small" (“the”, “to”) and "asking" (“what”, “is”) name word classes, which
-`bot/locales/en.toml` lists and explains. `blank_phrases` replaces the words of a class with None, so
-`None in …` means that the line has such a phrase.
+`bot/locales/en.toml` lists and explains. `mask_phrases` returns words with None in place of those of a class.
+A *known* word is in that vocabulary. An *ordinary* word is known or is in an example sentence, and so is
+neither a typo nor a name.
 """
 
 from __future__ import annotations
@@ -32,6 +33,7 @@ _SEPARATOR = re.compile(r"\s*(?::(?:\s+[-•*])?|…|\.{2,}|\s[-–—]\s)\s*[¿
 _BEFORE_TEXT = re.compile(r"[ :,;.…–—\-\u00a0]*\n?")
 """The punctuation between opening words and their text. A bullet on the next line belongs to the text."""
 _MENTION_OR_EMAIL = re.compile(r"<@[^<>]+>|(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]+")
+"""“<@U12>” or “ana@example.org”."""
 _NUMBER_SIGN = re.compile(
     r"(?:\bn(?:r?o|[úu]m)\.|(?:(?<=\bvote )|(?<=\bfor )|(?<=\bon ))no|\bn\.?[°º]|#)\s*$", re.IGNORECASE
 )
@@ -61,7 +63,9 @@ class Line:
     """
 
     def __init__(self, text: str, fitter: Fitter, *, correct_spelling: bool = False) -> None:
-        self.text, self.fitter, self.ctx = text, fitter, fitter.ctx
+        self.text = text
+        self.fitter = fitter
+        self.ctx = fitter.ctx
         self.vocabulary = self.ctx.l10n.vocabulary
         self.words = self.vocabulary.split_line(text[:MAX_PARSED_LENGTH])
         self._typed = [word.text for word in self.words]
@@ -70,12 +74,16 @@ class Line:
         remaining_words = self.vocabulary.mask_phrases("courtesy", self.folded_words, "request")
         for span in self.own_organisation_spans:
             remaining_words[span.start : span.stop] = [None] * len(span)
+        # A word that begins with “<” is a mention.
         self.plain_words = [
             word if word and (word.isalnum() or word[0] == "<") else None for word in remaining_words
         ]
-        """Like `folded_words`, with None for polite words, emoji and the name of the sender's
-        organisation.
-        """
+        """Like `folded_words`, with None for polite words, emoji and the sender's organisation."""
+
+    @property
+    def content_words(self) -> list[str]:
+        """The `plain_words` that are not None. Their indexes differ from those of `words`."""
+        return [word for word in self.plain_words if word]
 
     def _correct(self, word: str) -> str:
         """Returns the known word that `word` is a misspelling of, or `word` itself if that is not clear."""
@@ -83,19 +91,21 @@ class Line:
             return word
         similar_words = self.vocabulary.typo_corrector.list_corrections(word)
         # Words of the sender's language win over those of the other languages.
-        candidates = similar_words & self.vocabulary.first_language_words or similar_words
+        candidates = (similar_words & self.vocabulary.first_language_words) or similar_words
         if candidates or self.vocabulary.is_ordinary_word(word):
             return candidates.pop() if len(candidates) == 1 else word
         return self._group_names.correct_word(word)
 
     @property
     def is_addressed(self) -> bool:
-        """Whether the line follows `/wg` or a mention of Plenary, or a button in a channel repeats such a
-        line.
+        """Whether the line follows `/wg` or a mention of Plenary.
+
+        A line that a button in a channel carries counts too. It arrives without a chat message (`written`).
         """
         request = self.ctx.request
-        is_message = request.written is not None or request.unasked
-        return request.is_addressed or not (request.conversation.personal or is_message)
+        is_chat_message = request.written is not None or request.unasked  # `unasked` means overheard
+        is_repeated_in_channel = not (request.conversation.personal or is_chat_message)
+        return request.is_addressed or is_repeated_in_channel
 
     @cached_property
     def looks_like_command(self) -> bool:
@@ -104,10 +114,9 @@ class Line:
             return False
         word_count = len(self.text.split())
         if word_count <= _MAX_SHORT_LINE_WORDS:
-            return word_count == 1 or not self.text.rstrip().endswith(
-                "?"
-            )  # “contact for Training?” is a question
-        if self.attempt and any(map(self.opens_sentence, self.folded_words[1:2])):
+            # “contact for Training?” is a question.
+            return word_count == 1 or not self.text.rstrip().endswith("?")
+        if self.attempt and len(self.words) > 1 and self.opens_sentence(self.folded_words[1]):
             return False  # “show me the mandate of Training”
         is_opening = self.plain_words[0] is None or self.opens_sentence(self.folded_words[0])
         return self.text[:1].islower() and not (is_opening or self.is_question)
@@ -120,27 +129,32 @@ class Line:
         """Whether the line has a word of one of these classes of the vocabulary."""
         return not self.vocabulary.words(*kinds).isdisjoint(self.folded_words)
 
+    def has_phrase(self, kind: str) -> bool:
+        """Like `has_word_class`, but it also finds phrases of several words, such as “good morning”."""
+        return None in self.vocabulary.mask_phrases(kind, self.folded_words)
+
     def text_between(self, indexes: Iterable[int]) -> str:
         """Returns the typed text from the first to the last of these words, or "" if there are none."""
         sorted_indexes = sorted(indexes)
-        return (
-            self.text[self.words[sorted_indexes[0]].start : self.words[sorted_indexes[-1]].end]
-            if sorted_indexes
-            else ""
-        )
+        if not sorted_indexes:
+            return ""
+        return self.text[self.words[sorted_indexes[0]].start : self.words[sorted_indexes[-1]].end]
 
     def text_before(self, index: int) -> str:
         return self.text[: self.words[index].start]
 
     def locate_words(self, start: int, end: int) -> range:
         """Returns the indexes of the words between two character offsets."""
-        return range(sum(w.end <= start for w in self.words), sum(w.start < end for w in self.words))
+        words_before_start = sum(word.end <= start for word in self.words)
+        words_before_end = sum(word.start < end for word in self.words)
+        return range(words_before_start, words_before_end)
 
     def has_separator_before(self, index: int) -> bool:
         """Whether a colon, a dash or an ellipsis comes before the word at `index`."""
-        return index < len(self.words) and bool(
-            _SEPARATOR.fullmatch(self.text_before(index)[self.words[index - 1].end :])
-        )
+        if index >= len(self.words):
+            return False
+        gap = self.text[self.words[index - 1].end : self.words[index].start]
+        return bool(_SEPARATOR.fullmatch(gap))
 
     def split_off_text(self) -> tuple[int, str]:
         """Splits off the text for other people, which follows a colon, a dash, a quotation mark or “that”.
@@ -149,14 +163,15 @@ class Line:
         `(3, "we met")`.
         """
         for index in range(1, len(self.words)):
-            # Accents count: “qué” asks.
+            # Accents count here: Spanish “que” means “that”, but “qué” means “what”.
             is_that = self.text_between([index - 1]).casefold() in self.vocabulary.words("that")
             if (
                 is_that
                 or self.has_separator_before(index)
                 or _ENDS_WITH_OPENING_QUOTE.search(self.text_before(index))
             ):
-                return index, _BEFORE_TEXT.sub("", self.text[self.words[index - 1].end :], count=1)
+                after_opening = self.text[self.words[index - 1].end :]
+                return index, _BEFORE_TEXT.sub("", after_opening, count=1)
             if "\n" in self.text_before(index).lstrip():  # an opening has one line
                 break
         return 0, ""
@@ -165,14 +180,15 @@ class Line:
     def before_reason(self) -> Line | None:
         """The part of the line before “because”, or None if there is no such word.
 
-        That part alone says what the sender wants. The reason that is passed on is always the whole line.
+        That part alone says what the sender wants. If a command takes a reason, callers pass it the whole
+        line, and not only the words after “because”.
         """
-        reasons = (
+        because_indexes = (
             index
             for index, word in enumerate(self.folded_words[:-1])
             if word in self.vocabulary.words("because")
         )
-        index = next(reasons, 0)
+        index = next(because_indexes, 0)
         return Line(self.text_before(index).rstrip(" ,"), self.fitter) if index else None
 
     @cached_property
@@ -197,51 +213,56 @@ class Line:
 
         “Can you add us?” is a request, and does not count.
         """
-        blank_phrases, plain_words = self.vocabulary.mask_phrases, [*filter(None, self.plain_words)]
-        if any(None in blank_phrases("asking", words)[:1] for words in (plain_words, self.folded_words)):
+        # Some of these phrases begin with a polite word, such as “thanks for”, so both lists are tried.
+        if self._begins_with_asking(self.content_words) or self._begins_with_asking(self.folded_words):
             return True
-        is_question = self.text.rstrip(' "”»').endswith("?") and None not in blank_phrases(
-            "request", self.folded_words
-        )
-        return is_question or None in blank_phrases("unclear", self.folded_words)
+        is_question = self._ends_with_question_mark and not self.has_phrase("request")
+        # The class "unclear" has phrases that only look like a choice or a command: “ok thanks”, “leave it to
+        # us”.
+        return is_question or self.has_phrase("unclear")
 
     @cached_property
     def is_question(self) -> bool:
         """Whether the line asks something. “Can you add us?” is a request, and does not count."""
-        blank_phrases = self.vocabulary.mask_phrases
-        if self.text.rstrip(' "”»').endswith("?"):
-            return None not in blank_phrases("request", self.folded_words)
-        return None in blank_phrases("asking", [*filter(None, self.plain_words)])[
-            :1
-        ] and not self.text.rstrip().endswith(".")
+        if self._ends_with_question_mark:
+            return not self.has_phrase("request")
+        return self._begins_with_asking(self.content_words) and not self.text.rstrip().endswith(".")
+
+    @property
+    def _ends_with_question_mark(self) -> bool:
+        return self.text.rstrip(' "”»').endswith("?")
+
+    def _begins_with_asking(self, words: Sequence[str]) -> bool:
+        """Whether the words begin with a phrase such as “what” or “am I”."""
+        return bool(words) and self.vocabulary.mask_phrases("asking", words)[0] is None
 
     @property
     def ballot_text(self) -> str:
         """The text with spaces in place of the vote's number and the sender's organisation."""
         text = self.text
-        for span in (
-            *self.own_organisation_spans,
-            *((self.vote_number.indexes,) if self.vote_number else ()),
-        ):
-            start = len(_NUMBER_SIGN.sub("", text[: self.words[span.start].start]))
+        spans = list(self.own_organisation_spans)
+        if self.vote_number:
+            spans.append(self.vote_number.indexes)
+        for span in spans:
+            before = text[: self.words[span.start].start]
+            start = len(_NUMBER_SIGN.sub("", before))  # a “#” or “no.” before the span goes with it
             text = _replace_with_spaces(text, start, self.words[span.stop - 1].end)
         return text
 
     @cached_property
     def answer_text(self) -> str:
         """`ballot_text` without the words that only acknowledge a message, such as “ok”."""
-        text, remaining_words = (
-            self.ballot_text,
-            self.vocabulary.mask_phrases("acknowledging", self.folded_words),
-        )
+        text = self.ballot_text
+        remaining_words = self.vocabulary.mask_phrases("acknowledging", self.folded_words)
         for word, remaining_word in zip(self.words, remaining_words, strict=True):
-            text = text if remaining_word else _replace_with_spaces(text, word.start, word.end)
+            if not remaining_word:
+                text = _replace_with_spaces(text, word.start, word.end)
         return text
 
     def find_named(self, names: NameIndex, words: Sequence[str] = ()) -> list[NamedValue]:
-        """Returns those of `names` that the line mentions unambiguously.
+        """Returns those of `names` that the line mentions unambiguously, each with its key as the value.
 
-        `words` replaces the line's words.
+        If `words` is given, it is searched instead of `folded_words`.
         """
         mentions = names.find_mentions(words or self.folded_words)
         return [NamedValue(next(iter(m.keys)), range(m.start, m.end)) for m in mentions if len(m.keys) == 1]
@@ -252,14 +273,10 @@ class Line:
 
     def find_full_names(self, names: Iterable[str]) -> Sequence[NamedValue]:
         """Returns those of `names` that the line contains in full, without any correction of spelling."""
-        name_index = build_name_index(
-            {name: (name,) for name in {split_normalised(name): name for name in names}.values()}
-        )
-        return [
-            n
-            for n in self.find_named(name_index, self._typed)
-            if len(n.indexes) == len(split_normalised(n.value))
-        ]
+        distinct_names = {split_normalised(name): name for name in names}.values()
+        name_index = build_name_index({name: (name,) for name in distinct_names})
+        found = self.find_named(name_index, self._typed)
+        return [named for named in found if len(named.indexes) == len(split_normalised(named.value))]
 
     @cached_property
     def _group_names(self) -> NameIndex:
@@ -273,10 +290,15 @@ class Line:
     def own_organisation_spans(self) -> Sequence[range]:
         """The word indexes at which the line names the sender's own organisation."""
         name = name_organisation(self.ctx.tx, self.ctx.member.organisation_id)
-        return [named.indexes for named in self.find_full_names([name] if name else [])]
+        names = [name] if name else []
+        return [named.indexes for named in self.find_full_names(names)]
 
     @cached_property
     def organisations(self) -> Sequence[NamedValue]:
+        """The organisations that the line names in full.
+
+        Those that only stand for one person are left out.
+        """
         return self.find_full_names(o.name for o in self.ctx.tx.organisations.all_listed() if not o.is_person)
 
     @cached_property
@@ -307,19 +329,22 @@ class Line:
         spans = (
             range(index, index + size) for size in (3, 2, 1) for index in range(len(self.words) - size + 1)
         )
-        return [
-            NamedValue(" ".join(zones), span)
-            for span in spans
-            if (zones := find_zones(self.text_between(span), self.ctx.now, self.ctx.l10n.zones_of))
-            and not find_zones(self.text_between(span[:-1]), self.ctx.now)
-        ]
+        places = []
+        for span in spans:
+            zones = find_zones(self.text_between(span), self.ctx.now, self.ctx.l10n.zones_of)
+            # `find_zones` also accepts a city with any one word after it. So a span only counts if it names
+            # no zone without its last word.
+            if zones and not find_zones(self.text_between(span[:-1]), self.ctx.now):
+                places.append(NamedValue(" ".join(zones), span))
+        return places
 
     @cached_property
     def people(self) -> Sequence[NamedValue]:
         """The people in the line.
 
-        These are its mentions and email addresses. Otherwise it is one name, after an @ or in a line with a
-        word such as “left” or “lead”.
+        These are its mentions and email addresses. Without any, it is the first name that belongs to a
+        member. Such a name is only looked for after an @, or in a line with a role or a word such as “left”
+        or “delegate”.
         """
         if mentions := [*_MENTION_OR_EMAIL.finditer(self.text[:MAX_PARSED_LENGTH])]:
             return [NamedValue(mention.group(), self.locate_words(*mention.span())) for mention in mentions]
@@ -332,18 +357,21 @@ class Line:
             ]
         for index in starts[:_NAME_SEARCH_LIMIT]:
             for end in range(min(index + _NAME_SEARCH_LIMIT, len(self.words)), index, -1):
-                people = self.ctx.tx.people.find_by_name(name := self.text_between(range(index, end)))
+                name = self.text_between(range(index, end))
+                people = self.ctx.tx.people.find_by_name(name)
                 if any(matches_word_start(name, person.name) for person in people):
                     return [NamedValue(name, range(index, end))]
         return self._find_person_before_role()
 
     def _find_person_before_role(self) -> Sequence[NamedValue]:
         """Finds a name before “as ROLE”, even if it is also an ordinary word: “remove May as lead”."""
-        as_indexes = (
-            {named.indexes.start for named in self.find_translated("keyword", ["as"])} if self.roles else ()
-        )
-        for index in sorted(as_index - 1 for as_index in as_indexes if as_index)[:_NAME_SEARCH_LIMIT]:
-            people = self.ctx.tx.people.find_by_name(name := self.text_between([index]))
+        if not self.roles:
+            return ()
+        as_indexes = {named.indexes.start for named in self.find_translated("keyword", ["as"])}
+        name_indexes = sorted(as_index - 1 for as_index in as_indexes if as_index > 0)
+        for index in name_indexes[:_NAME_SEARCH_LIMIT]:
+            name = self.text_between([index])
+            people = self.ctx.tx.people.find_by_name(name)
             if any(self.folded_words[index] in split_normalised(person.name) for person in people):
                 return [NamedValue(name, range(index, index + 1))]
         return ()
@@ -354,60 +382,61 @@ class Line:
 
         A number in words only counts after a word such as “vote”.
         """
-        vocabulary, numbers = self.vocabulary, []
-        for index, (word, digits) in enumerate(
-            zip(self.plain_words, vocabulary.convert_number_words(self.folded_words), strict=True)
-        ):
-            previous_word = self.folded_words[index - 1] if index else ""
-            next_word = next(
-                (
-                    later_word
-                    for later_word in self.folded_words[index + 1 : index + 3]
-                    if later_word not in vocabulary.words("more")
-                ),
-                "",
-            )
-            number = (
-                digits
-                if previous_word in vocabulary.words("vote") and word not in vocabulary.words("single")
-                else word
-            )
-            units = (
-                vocabulary.find_number(kind, next_word) for kind in ("units", "halves") if len(next_word) > 1
-            )
-            is_date = vocabulary.find_number("months", previous_word) or any(
-                unit is not None for unit in units
-            )
-            if number and number.isdecimal() and not is_date:
+        vocabulary = self.vocabulary
+        with_digits = vocabulary.convert_number_words(self.folded_words)
+        numbers = []
+        for index, word in enumerate(self.plain_words):
+            follows_vote = self._get_word_before(index) in vocabulary.words("vote")
+            is_article = word in vocabulary.words("single")  # French « un » is also a number
+            number = with_digits[index] if follows_vote and not is_article else word
+            if number and number.isdecimal() and not self._is_in_date(index):
                 numbers.append(NamedValue(number, range(index, index + 1)))
         return numbers
 
+    def _get_word_before(self, index: int) -> str:
+        return self.folded_words[index - 1] if index else ""
+
+    def _is_in_date(self, index: int) -> bool:
+        """Whether the number at `index` follows a month, or comes before a unit such as “days” or “pm”."""
+        vocabulary = self.vocabulary
+        if vocabulary.find_number("months", self._get_word_before(index)):
+            return True
+        next_two_words = self.folded_words[index + 1 : index + 3]
+        unit = next((word for word in next_two_words if word not in vocabulary.words("more")), "")
+        if len(unit) < 2:
+            return False
+        # The "halves" of the day are “am” and “pm”.
+        return any(vocabulary.find_number(kind, unit) is not None for kind in ("units", "halves"))
+
     @cached_property
     def mentions_voting(self) -> bool:
-        return not self.vocabulary.words("vote").isdisjoint(filter(None, self.plain_words))
+        return not self.vocabulary.words("vote").isdisjoint(self.content_words)
 
     @cached_property
     def vote_number(self) -> NamedValue | None:
         """The number that is most likely a vote's, or None.
 
         In order of preference, it follows “#”, begins the line before a separator, follows a word such as
-        “vote”, follows a small word, or is the only number.
+        “vote”, follows a small word, or is the only number. A rule only counts if exactly one number meets
+        it.
         """
-        previous_word = {
-            n: self.plain_words[n.indexes.start - 1] if n.indexes.start else None for n in self.numbers
-        }
-        candidates = (
-            [n for n in previous_word if self.text_before(n.indexes.start).endswith("#")],
-            [
-                n
-                for n in previous_word
-                if n.indexes.start == 0 and len(self.words) > 1 and self.has_separator_before(1)
-            ],
-            [n for n in previous_word if previous_word[n] in self.vocabulary.words("vote")],
-            [n for n in previous_word if previous_word[n] in self.vocabulary.words("small")],
+        candidates_by_rule = (
+            [number for number in self.numbers if self.text_before(number.indexes.start).endswith("#")],
+            [number for number in self.numbers if number.indexes.start == 0 and self.has_separator_before(1)],
+            self._list_numbers_after("vote"),
+            self._list_numbers_after("small"),
             self.numbers,
         )
-        return next((matches[0] for matches in candidates if len(matches) == 1), None)
+        return next((candidates[0] for candidates in candidates_by_rule if len(candidates) == 1), None)
+
+    def _list_numbers_after(self, kind: str) -> list[NamedValue]:
+        """Returns the numbers that directly follow a word of this class."""
+        words = self.vocabulary.words(kind)
+        return [
+            number
+            for number in self.numbers
+            if number.indexes.start > 0 and self.plain_words[number.indexes.start - 1] in words
+        ]
 
 
 def _replace_with_spaces(text: str, start: int, end: int) -> str:
