@@ -9,6 +9,9 @@ The texts come from gettext catalogues whose message ids are the English sentenc
 
 A span is a piece of a sentence, such as a string, a `Moment` or a `Person`. A placeholder can be filled with
 spans, so that each translation can put them where its grammar needs them.
+
+People may type a button's label instead of pressing it, even a label from an earlier release of Plenary. So a
+`Localizer` also lists those labels.
 """
 
 from __future__ import annotations
@@ -111,9 +114,9 @@ class Localizer:
     list_rewordings: Callable[[], Sequence[Rewording]] = tuple
     """Returns the labels that have been reworded, each with its earlier text."""
     for_people: Localizer | None = None
-    """The variant for a community whose members are people, in which no sentence mentions organisations.
+    """The variant for a club, whose members are people. None of its sentences mentions organisations.
 
-    See `fit`.
+    `fit` chooses it.
     """
     for_minutes: Localizer | None = None
     """The variant for the minutes of meetings. See `minutes`."""
@@ -134,15 +137,14 @@ class Localizer:
     def title(self, meeting: Meeting, *, is_dated: bool = False) -> str:
         """Returns a meeting's name, as the secretary typed it or as its calendar rule gives it.
 
-        A name from a rule ends with the month and the year. Pass `is_dated` to leave them out if the text
-        around the name already gives the date.
+        A calendar rule plans recurring meetings, and gives them `names` by language. Such a name ends with
+        the month and the year. Pass `is_dated` to leave them out if the text around the name already gives
+        the date.
         """
         if not meeting.names:
             return meeting.title
-        name, local_start = (
-            choose_name(meeting.names, self.language),
-            to_local(meeting.starts_at, meeting.zone),
-        )
+        name = choose_name(meeting.names, self.language)
+        local_start = to_local(meeting.starts_at, meeting.zone)
         if is_dated:
             return name
         message = minutes_noop("{meeting} {month} {year}")
@@ -157,7 +159,8 @@ class Localizer:
         It is for titles and labels, which cannot contain a `Moment`. Even a single reader needs the zone,
         because they may have travelled since we learnt theirs.
         """
-        hour, place = f"{local:%H:%M}", self.place(zone)
+        hour = f"{local:%H:%M}"
+        place = self.place(zone)
         if place.startswith("UTC"):
             return f"{hour} {place}"
         return self.minutes.words(minutes_noop("{hour} ({place} time)"), hour=hour, place=place)
@@ -169,7 +172,8 @@ class Localizer:
 
     def join_some(self, names: Sequence[str], total: int) -> str:
         """Joins the first names of a list that has `total` entries: “Ana, Ben and 3 more”."""
-        joined, more = ", ".join(names), total - len(names)
+        joined = ", ".join(names)
+        more = total - len(names)
         message = gettext_noop("{names} and {count} more")
         return self.words(message, names=joined, count=more) if more > 0 else joined
 
@@ -223,11 +227,10 @@ class Localizer:
 
     def split_phrase(self, phrase: Phrase) -> tuple[views.Spans, views.Spans]:
         """Translates a `Phrase`, and returns its first sentence (without the full stop) and the rest."""
-        first, *others = _SENTENCE_END.split(self.catalogue.gettext(phrase.message), 1)
-        return (
-            self._fill(_split_template(first.removesuffix(".")), phrase.values),
-            self._fill(_split_template(others[0]), phrase.values) if others else (),
-        )
+        first, *others = _SENTENCE_END.split(self.catalogue.gettext(phrase.message), maxsplit=1)
+        first_sentence = self._fill(_split_template(first.removesuffix(".")), phrase.values)
+        rest = self._fill(_split_template(others[0]), phrase.values) if others else ()
+        return first_sentence, rest
 
     def write_command(self, verb: str, *rest: str | int | Phrase) -> views.Typed:
         """Returns a command for the reader to type, with its name translated and `rest` as arguments."""
@@ -293,27 +296,26 @@ class Localizer:
             return pieces
         spans: list[views.Span] = []
         for index, piece in enumerate(pieces):
-            if index % 2 == 0:
+            if index % 2 == 0:  # literal text
                 spans.append(_shorten_possessive(spans, piece))
-            # A group at the start of a sentence gets a capital letter.
-            elif (
-                index == 1
-                and _is_sentence_with_leading_placeholder(pieces)
-                and isinstance(group := values[piece], Group)
-            ):
-                spans.append(group.title_in(self.language))
+                continue
+            value = values[piece]
+            begins_sentence = index == 1 and _is_sentence_with_leading_placeholder(pieces)
+            if begins_sentence and isinstance(value, Group):
+                spans.append(value.title_in(self.language))  # its name with a capital letter
             else:
-                spans.extend(self._to_spans(values[piece]))
+                spans.extend(self._to_spans(value))
         return tuple(filter(None, spans))  # drops empty strings; other spans are always true
 
     def _to_spans(self, value: PlaceholderValue) -> views.Spans:
         match value:
-            case str():  # shows the name instead of the id of somebody who was mentioned
+            case str():  # a mention becomes “@Ana Reyes”, and an encoded link “title (URL)”
                 return (spell_out_markup(value),)
             case tuple():
                 return value
             case Phrase():
                 return self.phrase(value)
+            # A command that the text tells the reader to type.
             case CommandHint():
                 return (self.write_command(value.verb, *value.rest),)
             case Group():

@@ -92,9 +92,9 @@ def decode_reply(text: str) -> Reply:
 @cache
 def _list_written_fields(kind: type) -> tuple[str, ...] | None:
     """Returns the names of a dataclass's fields that have content; None for any other type."""
-    return (
-        tuple(f.name for f in fields(kind) if f.name not in _OMITTED_FIELDS) if is_dataclass(kind) else None
-    )
+    if not is_dataclass(kind):
+        return None
+    return tuple(field.name for field in fields(kind) if field.name not in _OMITTED_FIELDS)
 
 
 def to_json(value: object) -> Any:  # noqa: ANN401 - JSON has no narrower type
