@@ -1,7 +1,9 @@
 """Matches the plain text of a chat message with its formatted version.
 
-A message arrives twice: as plain text (`line`), from which the command is parsed, and with formatting
-(`lines`). To give a parameter its formatting, `rich_text.py` must find the same words in both.
+A message arrives twice: as plain text (`Written.line`), from which the command is parsed, and with formatting
+(`Written.lines`). To give a parameter its formatting, `rich_text.py` must find the same words in both. A
+formatted line consists of *runs*, which are pieces of text with one style or link. A line that `is_row`
+belongs to a table.
 
 The two differ. The plain text may have markup for emphasis and lists, the ids of mentioned people, a URL
 instead of its title, and no space between paragraphs. Tables and forwarded messages may be only in the
@@ -28,7 +30,11 @@ _PUNCTUATION = re.compile(r"[\W_]{0,200}")
 _LIST_MARKER = re.compile(r"(?:[^\W_]{1,4}[.)]|[xX]\\?\])[\W_]{0,200}")
 """A list marker that contains letters or digits, such as “1.”, “a)” or the end of “[x]”."""
 _RESYNC_LENGTH = 20
-"""How many characters must match before words that only the plain text has are skipped."""
+"""How many characters must match before the search may skip words.
+
+The search may skip words that only the plain text has, if it finds this many characters of the formatted text
+further on.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,16 +53,16 @@ def align_message(written: Written) -> list[AlignedPiece]:
     """Returns the pieces that are in both versions of a message, in order."""
     plain_text = _mask_mention_ids(written.line)
     pieces: list[AlignedPiece] = []
-    for number, line in enumerate(written.lines):
+    for line_index, line in enumerate(written.lines):
         for start, part in split_at_links(line):
-            offset = pieces[-1].plain_range.stop if pieces else 0
-            if part.url and (span := _find_url(plain_text, part.url, offset)):
-                pieces.append(AlignedPiece(number, range(start, start + len(part.text)), span))
+            plain_offset = pieces[-1].plain_range.stop if pieces else 0
+            url_span = _find_url(plain_text, part.url, plain_offset) if part.url else None
+            if url_span:
+                pieces.append(AlignedPiece(line_index, range(start, start + len(part.text)), url_span))
                 continue
-            for word, span in _find_words(
-                plain_text, _mask_mention_ids(part.text), offset, may_skip=not line.is_row
-            ):
-                pieces.append(AlignedPiece(number, range(start + word.start(), start + word.end()), span))
+            text = _mask_mention_ids(part.text)
+            for word, span in _find_words(plain_text, text, plain_offset, may_skip=not line.is_row):
+                pieces.append(AlignedPiece(line_index, range(start + word.start(), start + word.end()), span))
     return pieces
 
 
@@ -75,10 +81,15 @@ def _mask_mention_ids(text: str) -> str:
 
 
 def _find_url(plain_text: str, url: str, offset: int) -> range | None:
-    """Returns the span of `url` if it comes next, or of the whole “<!url␣title>” that contains it."""
+    """Returns the span of `url` in the plain text if it comes next after `offset`; otherwise None.
+
+    If the URL is encoded together with its title, as “<!url␣title>”, the span covers all of that.
+    """
     span = _find_next(plain_text, url.removeprefix("mailto:"), offset)
-    word = TITLED_LINK.match(plain_text, max(span.start - len("<!"), 0)) if span else None
-    return range(*word.span()) if word else span
+    if not span:
+        return None
+    titled_link = TITLED_LINK.match(plain_text, max(span.start - len("<!"), 0))
+    return range(*titled_link.span()) if titled_link else span
 
 
 def _find_words(
@@ -91,7 +102,8 @@ def _find_words(
     for word in _WORD.finditer(text):
         span = _find_next(plain_text, word[0], offset)
         if span is None and may_skip and word[0].isalnum():
-            later = plain_text.find(text[word.start() : word.start() + _RESYNC_LENGTH].rstrip(), offset)
+            upcoming_text = text[word.start() : word.start() + _RESYNC_LENGTH].rstrip()
+            later = plain_text.find(upcoming_text, offset)
             span = range(later, later + len(word[0])) if later >= 0 else None
         if span:
             offset = span.stop
@@ -101,10 +113,12 @@ def _find_words(
 def _find_next(plain_text: str, word: str, offset: int) -> range | None:
     """Returns the span of `word` if only punctuation and a list marker are between `offset` and it."""
     punctuation = _PUNCTUATION.match(plain_text, offset)
-    end = punctuation.end() if punctuation else offset
-    start = plain_text.find(word, offset, end + len(word))
-    if start < 0 and (mark := _LIST_MARKER.match(plain_text, end)):
-        start = plain_text.find(word, mark.end(), mark.end() + len(word))
+    punctuation_end = punctuation.end() if punctuation else offset
+    start = plain_text.find(word, offset, punctuation_end + len(word))
+    if start < 0:
+        marker = _LIST_MARKER.match(plain_text, punctuation_end)
+        if marker:
+            start = plain_text.find(word, marker.end(), marker.end() + len(word))
     return range(start, start + len(word)) if start >= 0 else None
 
 
@@ -120,16 +134,19 @@ def slice_formatted_lines(written: Written, pieces: list[AlignedPiece], plain_sp
 
     The result is empty if the formatted version lacks these words, or if they begin inside a table row.
     """
-    inside = [index for index, piece in enumerate(pieces) if piece.plain_range.stop > plain_span.start]
-    inside = [index for index in inside if pieces[index].plain_range.start < plain_span.stop]
+    inside = [
+        index
+        for index, piece in enumerate(pieces)
+        if piece.plain_range.stop > plain_span.start and piece.plain_range.start < plain_span.stop
+    ]
     if not inside:
         return ()
     lines = list(written.lines[: pieces[-1].line + 1])
-    # Each loop runs at most once. The first cuts at the piece that follows the span, and the second at the
-    # piece that precedes it.
-    for after in pieces[inside[-1] + 1 : inside[-1] + 2]:
-        lines[after.line :] = [_slice_line(lines[after.line], 0, after.formatted_range.start)]
-    for before in pieces[: inside[0]][-1:]:
+    if inside[-1] + 1 < len(pieces):  # cut off the pieces that follow the span
+        after = pieces[inside[-1] + 1]
+        lines[after.line :] = [_slice_line(lines[after.line], start=0, stop=after.formatted_range.start)]
+    if inside[0] > 0:  # cut off the pieces that precede it
+        before = pieces[inside[0] - 1]
         line = lines[before.line]
         rest = _slice_line(line, before.formatted_range.stop, len(line.plain_text))
         if line.is_row and rest.plain_text.strip():
@@ -139,6 +156,7 @@ def slice_formatted_lines(written: Written, pieces: list[AlignedPiece], plain_sp
 
 
 def _slice_line(line: ProseLine, start: int, stop: int) -> ProseLine:
+    """Returns the line with only its characters from `start` to `stop`, in their formatting."""
     runs = []
     for run in line.runs:
         runs.append(replace(run, text=run.text[max(start, 0) : max(stop, 0)]))

@@ -1,8 +1,13 @@
 """How a command and its parameters are declared.
 
-A subject's module declares each `Command` by decorating its handler with `@router.command(...)`. From the
-declaration, the framework parses typed text, builds the form, checks permissions and writes the help.
+A module declares each `Command` by decorating its handler with `@router.command(...)`. From the declaration,
+the framework parses typed text, builds the form, checks permissions and writes the help.
 `bot/commands/README.md` explains how to add one.
+
+- A command's *subject* is the thing that it acts on, such as a vote.
+- A *guess* is a command that the parser has inferred from an ordinary sentence.
+- A *proposal* is the question that Plenary asks before it acts, for example on a guess.
+- A *picker* is a form's menu for choosing the subject.
 
 Labels, hints, titles and summaries are in English, and are translated when they are shown.
 """
@@ -82,17 +87,18 @@ class Param:
     """The label of its input in a form."""
     optional: bool = False
     keyword: str = ""
-    """The English keyword that people type before its value, such as “closes”; empty for a positional
-    parameter.
+    """The English keyword that people type before its value, such as “closes”.
+
+    It is empty for a positional parameter.
     """
     hint: str = ""
     """The help text of its input in a form."""
     options: ListOptions | None = None
     """Lists the values that a form offers for it."""
     comes_from: str = ""
-    """The command to suggest if there is nothing to choose.
+    """The command to suggest if `options` is empty.
 
-    It creates one of the `options`, or else lists such things.
+    That command creates such a thing, or else lists such things. For a vote, it is `motion`.
     """
     is_time_optional: bool = False
     """Whether a date without a time of day is enough."""
@@ -117,18 +123,24 @@ class Param:
     precedes_text: bool = False
     """Whether it is a group whose name could also be the first word of the text that follows it."""
     is_common_word: bool = False
-    """Whether its keyword could also be a word of a question or a title: “Keep it secret”, “Fuel for Goma”.
+    """Whether its keyword could also be a word of a question or a title.
 
-    It then counts as a keyword only if it is clearly set apart.
+    Examples are “secret” in “Keep it secret” and “for” in “Fuel for Goma”. Such a word counts as a keyword
+    only if it is clearly set apart, for example by a dash.
     """
     is_preposition: bool = False
-    """Whether its keyword is an ordinary word inside an unquoted title: “Future of training”.
+    """Whether its keyword is only an ordinary word while it is inside an unquoted title.
 
-    If that title follows a colon, all the command's keywords are.
+    An example is “of” in “Future of training”.
+
+    If that title follows a colon, all the command's keywords are ordinary words inside it.
     """
     is_topic_word: bool = False
-    """Whether its keyword is an ordinary word inside an unquoted topic that follows a link or “titled”: “Our
-    meeting place”.
+    """Whether its keyword is only an ordinary word while it is inside a call's unquoted topic.
+
+    An example is “place” in “Our meeting place”.
+
+    A topic follows the call's link or the keyword “titled”.
     """
     takes_everybody: bool = False
     """Whether it is a group for which people may type “everybody”, which means the plenary."""
@@ -161,8 +173,9 @@ class StoredValues:
     at: datetime | None = None
     """When it was saved last; None if unknown."""
     is_draft: bool = False
-    """Whether it is a draft that nobody has sent yet, so that submitting the form unchanged still has an
-    effect.
+    """Whether it is a draft that nobody has sent yet.
+
+    In that case, submitting the form unchanged still has an effect.
     """
 
 
@@ -179,8 +192,8 @@ class Effect(StrEnum):
 class Command:
     """The declaration of one command.
 
-    A subject's module sets all fields through `Router.command`, and the framework reads them. Unless the
-    command `is_simple`, its `requires` or its handler must call `ctx.authorise`.
+    `Router.command` sets all fields, and the framework reads them. Unless the command `is_simple`, its
+    `requires` or its handler must call `ctx.authorise`.
     """
 
     name: str
@@ -236,7 +249,7 @@ class Command:
     If not, the runner refuses it, and neither the help nor the parser's guesses lead to it.
     """
     never_asks: bool = False
-    """Whether the runner skips its question about many recipients, as for an update or a ballot.
+    """Whether it may notify many people without asking the sender first, as an update or a ballot may.
 
     A guess and `ctx.confirm` still ask.
     """
@@ -251,10 +264,10 @@ class Command:
     The runner then runs a guess without confirmation, and does not count the reply as saved.
     """
     is_never_cut: bool = False
-    """Whether `execute` splits a long reply in a chat into parts, instead of showing its beginning with a
-    link to a page.
+    """Whether `execute` splits a long reply in a chat into parts.
 
-    It applies only to a command that `reads`.
+    Otherwise `execute` shows the reply's beginning with a link to a page. The flag applies only to a command
+    that `reads`.
     """
     is_part_of_ballot: bool = False
     """Whether it leads a voter through a ballot or on to the next one, so that its reply replaces the ballot.
@@ -262,9 +275,10 @@ class Command:
     The command handler reads it through `is_for_ballot`.
     """
     shows_numbered: bool = False
-    """Whether it only shows something when it gets no more than a number, although it can write.
+    """Whether it changes nothing if it gets no more than a number.
 
-    The parser may then use it for a question; see `answers_questions`.
+    The command can write otherwise, but `vote 12`, for example, only shows that vote. The parser may use such
+    a command to answer a question; see `answers_questions`.
     """
     is_heading: Callable[[Context, str], bool] = lambda _ctx, _words: False
     """Returns whether the text before a colon is a choice and not free text, as in “on track: We met”.
@@ -279,8 +293,9 @@ class Command:
     title: str = ""
     """The title of its form and of its default proposal; by default the `summary`."""
     submit: str = ""
-    """The label of the button that submits its form or accepts its default proposal; by default the
-    `title`.
+    """The label of the button that submits its form or accepts its default proposal.
+
+    By default, the label is the `title`.
     """
     stored: ReadStored | None = None
     """For a command that edits something.
@@ -295,8 +310,9 @@ class Command:
     `open_form` calls it.
     """
     lists: str = ""
-    """The command that the registry runs instead if somebody types only this one's name: `vote` alone runs
-    `votes`.
+    """The name of a command that lists this one's subjects.
+
+    If somebody types this one's name without arguments, that command runs instead: `vote` alone runs `votes`.
     """
     labels: tuple[str, ...] = ()
     """The labels of other commands' buttons that also lead to this command if people type them.
@@ -352,9 +368,11 @@ class Command:
         The command must have one action, and that may depend only on the sender and on the group that they
         name.
         """
-        action, *others = self.actions
+        action, *other_actions = self.actions
+        if other_actions or depends_on_people(action):
+            return False
         names_group = any(param.name == "group" for param in self.required_params)
-        return not (others or depends_on_people(action)) and (names_group or not depends_on_group(action))
+        return names_group or not depends_on_group(action)
 
     @cached_property
     def subject(self) -> Param | None:
@@ -362,13 +380,14 @@ class Command:
 
         By default it is the first parameter, unless that is a new text or a date.
         """
-        declared = [param for param in self.params if param.is_subject]
-        first = [
-            candidate
-            for candidate in self.params[:1]
-            if candidate.key or candidate.options or candidate.takes not in _NEW_INPUT_TYPES
-        ]
-        return next(iter(declared or first), None)
+        for param in self.params:
+            if param.is_subject:
+                return param
+        if not self.params:
+            return None
+        first = self.params[0]
+        names_existing_thing = first.key or first.options or first.takes not in _NEW_INPUT_TYPES
+        return first if names_existing_thing else None
 
     @cached_property
     def has_preconditions(self) -> bool:

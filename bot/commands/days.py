@@ -22,12 +22,21 @@ def find_days(ctx: Context, text: str) -> list[str]:
     """
     vocabulary = ctx.l10n.vocabulary
     tokens = split_normalised(text)
-    # Neither the first nor the last word may be a filler word such as “on” or “the”.
-    edges = (vocabulary.find_number("around", token) for token in (*tokens[:1], *tokens[-1:]))
-    if set(edges) != {None} or vocabulary.words("ending").intersection(tokens):
+    if not tokens:
         return []
-    dates, remark = find_dates_and_remark(text, ctx.now, ctx.member.zone, vocabulary, ctx.l10n.zones_of, None)
-    return [day for day in dates if ISO_DATE.fullmatch(day) and not remark]
+    # The vocabulary's list "around" has filler words such as “on” and “the”. `find_number` returns a word's
+    # position in a list, or None if the word is not in it.
+    has_filler_at_edge = any(
+        vocabulary.find_number("around", token) is not None for token in (tokens[0], tokens[-1])
+    )
+    if has_filler_at_edge or vocabulary.words("ending").intersection(tokens):  # “until”, “to”
+        return []
+    dates, remark = find_dates_and_remark(
+        text, ctx.now, ctx.member.zone, vocabulary, ctx.l10n.zones_of, planned=None
+    )
+    if remark:  # other words follow the date
+        return []
+    return [day for day in dates if ISO_DATE.fullmatch(day)]
 
 
 def count_day_words(ctx: Context, words: Sequence[str]) -> int:

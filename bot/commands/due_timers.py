@@ -22,13 +22,18 @@ from bot.ports.votes import Seals
 class AfterVote:
     """The hooks through which elections, groups and meetings react to the end of a vote.
 
-    `bot.votes` may not import those subjects, so `bot.service.after_vote` provides the functions.
+    `bot.votes` may not import those packages, so `bot.service.after_vote` provides the functions. `Seals` are
+    the keys that encrypt the ballots of secret votes, and a `Contest` has the figures of a vote between
+    options.
     """
 
     strike_withdrawn: Callable[[Transaction, Vote], object]
     """Removes withdrawn candidates from a count whose winners are not announced yet."""
     keep_outcome: Callable[[Transaction, Vote, Contest], None]
-    """Stores only the winners of a secret vote, if its few ballots would show who chose what."""
+    """Stores only the winners of a secret vote, if its figures would show who chose what.
+
+    That happens if the vote has too few ballots.
+    """
     on_ended: Callable[[Transaction, Vote], None]
     """Runs when the end of a vote is announced."""
     on_no_result: Callable[[Transaction, Vote, Seals], bool]

@@ -2,6 +2,11 @@
 
 The parser uses this to tell a command from a sentence that happens to begin with a command's name. “join
 training” fits, because Training is a group. “join us on Friday” does not.
+
+`param.takes` is a parameter's type. Three types are times: a `MOMENT` is a date, an hour or a duration, a
+`PERIOD` may also have an end (“Friday 15:00-16:30”), and a `WHEN` is a date that follows a text and ends the
+line. `vocabulary.words(name)` returns a named class of words, such as "small" for common little words like
+“the”.
 """
 
 from __future__ import annotations
@@ -13,7 +18,7 @@ from datetime import timedelta
 from functools import cached_property, partial
 from itertools import chain
 
-from bot.commands.command import Command, Param, Takes
+from bot.commands.command import Command, ListOptions, Param, Takes
 from bot.commands.context import Context
 from bot.commands.days import count_day_words, find_days
 from bot.commands.parsing import NameMatchers, assign_words
@@ -33,10 +38,11 @@ from bot.domain.zones import find_zones
 from bot.requests import Args, split_command
 
 _TIME_OF_DAY = re.compile(r"\d[:h]\d\d|\dh\b|\d ?[ap]m\b")
+"""Finds “15:00”, “15h30”, “15h” or “3pm”."""
 _CODE = re.compile(r"\S*[\d@/]\S*")
 """One word with a digit, “@” or “/”, such as a code, an email address or a URL."""
 _MAX_INVALID_DATE_WORDS = 3
-"""Up to this many words where a date belongs count as a mistyped date."""
+"""If a parameter expects a date and gets up to this many other words, they count as a mistyped date."""
 
 FREE_TEXT_TYPES = (Takes.TEXT, Takes.LINES, Takes.LINE)
 """The types of parameters that accept any words."""
@@ -73,14 +79,18 @@ class ParseAttempt:
     @property
     def free_texts(self) -> list[str]:
         """The values that could be any words. A ballot has none, because its vote defines the options."""
+        if self.command.casts_ballot:
+            return []
         free = (param for param in self.given_params if _is_free_text(param, self.values[param.name]))
-        return [] if self.command.casts_ballot else [self.values[param.name] for param in free]
+        return [self.values[param.name] for param in free]
 
     @property
     def is_only_text(self) -> bool:
         """Whether all arguments are one unquoted text, so that any sentence with this first word fits."""
-        is_free = [param.takes in FREE_TEXT_TYPES and not param.keyword for param in self.given_params]
-        return is_free == [True] and not self.args.is_quoted(0)
+        if len(self.given_params) != 1:
+            return False
+        (param,) = self.given_params
+        return param.takes in FREE_TEXT_TYPES and not param.keyword and not self.args.is_quoted(0)
 
 
 def _is_free_text(param: Param, text: str) -> bool:
@@ -119,6 +129,8 @@ class Fitter:
 
     def assign_words(self, command: Command, args: Args) -> tuple[dict[str, str], tuple[str, ...]]:
         """Returns the text of each parameter by its name, and the words that belong to none."""
+        # `self.names` does not count “everybody” as a group's name. So the names are built again for the
+        # parameters that accept that word.
         audiences = (param for param in command.params if param.takes_everybody)
         return assign_words(
             command,
@@ -132,27 +144,37 @@ class Fitter:
     def _is_hour_of_rhythm(self, param: Param, values: Mapping[str, str]) -> bool:
         """Whether the value is a time of day that takes its day from a recurrence: “every Tuesday at 10”."""
         needs_day = param.takes is Takes.PERIOD and REPEAT_PARAM_NAME in values
-        return needs_day and self.is_date(f"{self.ctx.now:%F} {values[param.name]}")
+        return needs_day and self.is_date(f"{self.ctx.now:%F} {values[param.name]}")  # with today's date
 
     def assign_text(self, name: str, text: str) -> dict[str, str]:
         """Returns the values for the command `name`: a question with its options, or else the whole text."""
-        command, keywords = self.registry.commands[name], self.registry.keywords
+        command = self.registry.commands[name]
         if not command.takes_question:
             return {"text": text}
-        question, mark, rest = text.rpartition("?")  # “until” in “do we stay until Friday?” is no keyword
-        values, _ = assign_words(command, Args.from_text(text), keywords, self.names, has_default_group=True)
+        question, mark, rest = text.rpartition("?")  # without a mark, `rest` is the whole text
+        values = self._assign_with_default_group(command, text)
         if "question" in values and rest.strip():
             return values
-        settings, _ = assign_words(
-            command, Args.from_text(rest if mark else ""), keywords, self.names, has_default_group=True
-        )
-        return {**settings, "question": f"{question}{mark}" or text}
+        if not mark:
+            return {"question": text}
+        # All words up to the mark are the question: “until” in “do we stay until Friday?” is no keyword.
+        settings = self._assign_with_default_group(command, rest)
+        return {**settings, "question": f"{question}{mark}"}
+
+    def _assign_with_default_group(self, command: Command, text: str) -> dict[str, str]:
+        """Returns the text of each parameter by its name. The group's name may be left out."""
+        args = Args.from_text(text)
+        values, _ = assign_words(command, args, self.registry.keywords, self.names, has_default_group=True)
+        return values
 
     def accepts(self, command: Command, param: Param, text: str) -> bool:
-        """Whether `text` is a valid value for the parameter, for example a group or a date."""
+        """Whether `text` is a valid value for the parameter, for example a group or a date.
+
+        It is not valid if other words follow the value, such as a remark after a group's name.
+        """
         text = replace_links_with_titles(text)
-        has_rest = split_leftovers(self.ctx, command, {param.name: text}, ())[1]
-        return not has_rest and self._matches_type(command, param, text)
+        _, surplus_words = split_leftovers(self.ctx, command, {param.name: text}, unplaced=())
+        return not surplus_words and self._matches_type(command, param, text)
 
     def _matches_type(self, command: Command, param: Param, text: str) -> bool:
         ctx = self.ctx
@@ -165,60 +187,79 @@ class Fitter:
             case Takes.NUMBER if param.can_name_by_day and find_days(ctx, text):
                 return True
             case _ if param.takes in (Takes.NUMBER, Takes.MEETING) or param.name in NUMERIC_PARAM_NAMES:
-                special_words = ctx.list_spellings("choice", "new") | ctx.list_spellings("choice", "message")
-                is_named = param.takes is Takes.MEETING and self.names[param.takes].count_name_words(
-                    text.split()
-                )
-                # “-3” is a number too, although no vote has it.
-                number = text.strip("#.:,)").replace(".", "").removeprefix("-")
-                return bool(is_named) or number.isdecimal() or fold_text(text) in special_words
+                return self._is_number_or_name(param, text)
             case Takes.MOMENT | Takes.PERIOD | Takes.WHEN:
                 return self._is_time(param, text)
             case Takes.PERSON:
                 return self._is_person(text)
-            case Takes.TEXT if param.is_rich_text:  # “update training please” has no text
-                courtesy = ctx.l10n.vocabulary.mask_phrases(
-                    "courtesy", split_normalised(text[:MAX_PHRASE_LENGTH])
-                )
-                # The words of polite phrases have become None, so any other entry is real text.
-                return any(courtesy) or not courtesy
+            case Takes.TEXT if param.is_rich_text:  # in “update training please”, “please” is no update
+                return not self._is_only_courtesy(text)
             case Takes.HOURS:
                 return bool(normalise_time_range(text, ctx.l10n.vocabulary))
             case Takes.ZONE:
-                is_zone = len(text) <= MAX_PHRASE_LENGTH and bool(
-                    find_zones(text, ctx.now, ctx.l10n.zones_of)
-                )
-                return is_zone and not any(map(self.find_dates, text.split()))  # “I'm in Paris tomorrow”
+                return self._is_zone(text)
             case _ if param.options and (command.reads or (param.takes is Takes.WORD and not param.keyword)):
-                # An option can be typed in any language of the community.
-                contexts = (replace(ctx, l10n=ctx.localizers(code)) for code in ctx.tx.community.languages)
-                options = chain.from_iterable(map(param.options, chain([ctx], contexts)))
-                return fold_text(text) in map(fold_text, chain.from_iterable(options))
+                return self._is_option(param.options, text)
             case _:
                 return True
+
+    def _is_number_or_name(self, param: Param, text: str) -> bool:
+        """Whether it is a number, the name of a meeting, or a word that can replace a number."""
+        ctx = self.ctx
+        # Some commands take “new” instead of a meeting, and `why` takes “message” instead of a vote.
+        special_words = ctx.list_spellings("choice", "new") | ctx.list_spellings("choice", "message")
+        if param.takes is Takes.MEETING and self.names[Takes.MEETING].count_name_words(text.split()):
+            return True
+        # “-3” is a number too, although no vote has it.
+        number = text.strip("#.:,)").replace(".", "").removeprefix("-")
+        return number.isdecimal() or fold_text(text) in special_words
+
+    def _is_only_courtesy(self, text: str) -> bool:
+        """Whether the text has words, and all of them belong to polite phrases."""
+        words = split_normalised(text[:MAX_PHRASE_LENGTH])
+        masked_words = self.ctx.l10n.vocabulary.mask_phrases("courtesy", words)  # None for each polite word
+        return bool(masked_words) and not any(masked_words)
+
+    def _is_zone(self, text: str) -> bool:
+        """Whether it names a time zone and no date. “I'm in Paris tomorrow” does not fit."""
+        if len(text) > MAX_PHRASE_LENGTH or not find_zones(text, self.ctx.now, self.ctx.l10n.zones_of):
+            return False
+        return not any(map(self.find_dates, text.split()))
+
+    def _is_option(self, list_options: ListOptions, text: str) -> bool:
+        """Whether it is the value or the label of an option, in any language of the community."""
+        ctx = self.ctx
+        translated_contexts = (replace(ctx, l10n=ctx.localizers(code)) for code in ctx.tx.community.languages)
+        word = fold_text(text)
+        return any(
+            word == fold_text(value) or word == fold_text(label)
+            for context in chain([ctx], translated_contexts)
+            for value, label in list_options(context)
+        )
 
     def _is_time(self, param: Param, words: str) -> bool:
         """Whether it is a date, or so close to one that its command can say what is wrong with it."""
         match param.takes:
             case Takes.PERIOD:
-                is_close = bool(_TIME_OF_DAY.search(split_period(words).start))
+                resembles_date = bool(_TIME_OF_DAY.search(split_period(words).start))
             case Takes.WHEN:
-                is_close = len(words.split()) <= _MAX_INVALID_DATE_WORDS
+                resembles_date = len(words.split()) <= _MAX_INVALID_DATE_WORDS
+            # The remaining cases are for a `MOMENT`.
             case _ if not param.keyword and self.is_start_date(words):
                 return False
             case _ if param.is_deadline and self.is_date(expand_minutes_unit(words)):
                 return True
-            case _:
-                is_close = self.ctx.is_word_for("choice", "back", words)
-        return is_close or self.is_date(words, moves=param.is_new_time)
+            case _:  # “back” ends an absence or a pause
+                resembles_date = self.ctx.is_word_for("choice", "back", words)
+        return resembles_date or self.is_date(words, moves=param.is_new_time)
 
     def is_start_date(self, words: str) -> bool:
         """Whether the words give a start and no end: “from Friday”."""
-        texts = split_normalised(words)
+        tokens = split_normalised(words)
         vocabulary = self.ctx.l10n.vocabulary
-        return not vocabulary.words("beginning").isdisjoint(texts) and vocabulary.words("ending").isdisjoint(
-            texts
-        )
+        has_start = not vocabulary.words("beginning").isdisjoint(tokens)
+        has_end = not vocabulary.words("ending").isdisjoint(tokens)
+        return has_start and not has_end
 
     def _is_group(self, words: str, command: Command) -> bool:
         """Whether it is a group's full name, or one word that begins a group's name."""
@@ -226,25 +267,29 @@ class Fitter:
             return True
         match = find_group(words.split(), self.ctx.tx.groups.all())
         has_text = any(param.takes in FREE_TEXT_TYPES for param in command.params)
-        is_slight = self.ctx.l10n.vocabulary.is_too_common(fold_text(words), in_text=has_text)
-        return " " not in words and not is_slight and bool(match.group or match.candidates)
+        is_too_common = self.ctx.l10n.vocabulary.is_too_common(fold_text(words), in_text=has_text)
+        return " " not in words and not is_too_common and bool(match.group or match.candidates)
 
     def _is_person(self, words: str) -> bool:
-        """Whether it can be a person's name.
+        """Whether the words can be a person's name, and not the rest of a sentence.
 
-        “Keep vote 12 open” and “confirm my seat at the table” have none.
+        In “Keep vote 12 open” and “confirm my seat at the table”, the words after the command are not a name.
         """
         tokens = fold_text(words).split()
-        small_words = self.ctx.l10n.vocabulary.words("small")
-        is_prose = (len(tokens) > 1 and tokens[0] in small_words) or sum(map(str.islower, words.split())) > 3
-        is_sentence = is_prose and not self.ctx.tx.people.find_by_name(words)
+        begins_with_filler = len(tokens) > 1 and tokens[0] in self.ctx.l10n.vocabulary.words("small")
+        lower_case_count = sum(word.islower() for word in words.split())
+        looks_like_sentence = begins_with_filler or lower_case_count > 3
+        is_sentence = looks_like_sentence and not self.ctx.tx.people.find_by_name(words)
         return not (is_sentence or any(map(str.isdecimal, tokens)))
 
     def is_date(self, words: str, *, moves: bool = False) -> bool:
         return is_exact_time(words) or bool(self.find_dates(words, moves=moves))
 
     def find_dates(self, words: str, *, moves: bool = False) -> tuple[str, ...]:
-        """Returns the dates that the words can mean. “A week earlier” counts only if it `moves` something."""
+        """Returns the dates that the words can mean.
+
+        `moves` says that they reschedule something. Only then does “a week earlier” count as a date.
+        """
         ctx = self.ctx
         l10n = self.ctx.l10n
         # The real time of the thing that moves is not known here, so a date well ahead is used.

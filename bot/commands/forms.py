@@ -1,8 +1,11 @@
 """Builds the form of a command from its parameters, and describes its values for a confirmation.
 
-`open_form` is the entry point. It loads the stored values of the thing that is edited, and calls the
-command's own `form` or the default, `build_form`. A `key` parameter identifies that thing, and is carried as
-a hidden field.
+`open_form` is the entry point. For a command that edits something, it loads that thing's current values with
+`command.stored`. It then calls the command's own `form` or the default, `build_form`.
+
+A `key` parameter identifies the thing that is edited, and is carried as a hidden field. `param.takes` is a
+parameter's type; `MOMENT`, `PERIOD` and `WHEN` are kinds of dates, and `HOURS` is a range such as
+“20:00-07:00”.
 """
 
 from __future__ import annotations
@@ -28,6 +31,7 @@ from bot.requests import Args
 from bot.views import Choice, Element, Form, Holds, Input, Line, Paragraph, Several
 
 _DATE_AND_REST = re.compile(r"(\d{4}-\d\d-\d\d)(.*)")
+"""Splits “2027-05-14 15:00” after its date."""
 _ENDS_WITH_HOUR = re.compile(r"\d:\d\d$")
 
 
@@ -64,14 +68,16 @@ def open_form(ctx: Context, values: Mapping[str, str]) -> Form:
     saved = read_stored_values(ctx)
     initial_values = {**saved.values, **values} if saved else values
     form = command.form(ctx, initial_values) if command.form else build_form(ctx, command, initial_values)
+    # Remove the options that would be refused from the menus.
     form = filter_pickers(ctx, form, initial_values)
     form = replace(form, inputs=tuple(_add_time_zone_hint(ctx, field) for field in form.inputs))
     if saved is None:
         return form
-    # Keep the digests from when the form was first opened. Otherwise a question in between would hide what
-    # somebody else has saved since then.
-    seen = ctx.request.args.by_name.get(SEEN_DIGESTS_FIELD) or format_seen_digests(saved.values)
-    return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, seen)))
+    # The form carries a digest of each stored value, to detect later that somebody else has changed it. If
+    # the form is shown again, for example after a question, it keeps its first digests. New ones would hide
+    # what others have saved in the meantime.
+    seen_digests = ctx.request.args.by_name.get(SEEN_DIGESTS_FIELD) or format_seen_digests(saved.values)
+    return replace(form, args=(*form.args, (SEEN_DIGESTS_FIELD, seen_digests)))
 
 
 def _add_time_zone_hint(ctx: Context, field: Input) -> Input:
@@ -106,28 +112,43 @@ def build_form(
     # A vote's number may carry a stamp, which tells it from an earlier vote with the same number. The input
     # shows only the number, and a hidden field keeps the stamp.
     vote = values.get("vote", "")
+    vote_number = stamps.drop_stamp(vote)
     prefilled = {name: replace_mentions(ctx, value) for name, value in values.items()}
-    prefilled["vote"] = stamps.drop_stamp(vote)
-    keys = tuple((p.name, values[p.name]) for p in command.params if p.key and values.get(p.name))
+    prefilled["vote"] = vote_number
+
     missing_keys = [p for p in command.params if p.key and not (p.optional or values.get(p.name))]
-    inputs = [p for p in command.params if _has_input(p, values)]
-    params = [*missing_keys, *(p for p in inputs if values.get(p.name))] if missing_keys else inputs
-    has_second_form = bool(missing_keys and (inputs or command.form or command.stored))
-    hidden = (*keys, *([(OPEN_FORM_FIELD, "yes")] if has_second_form else ()))
+    input_params = [p for p in command.params if _has_input(p, values)]
+    if missing_keys:
+        params = [*missing_keys, *(p for p in input_params if values.get(p.name))]
+    else:
+        params = input_params
+    has_second_form = bool(missing_keys and (input_params or command.form or command.stored))
+
+    hidden_fields = [(p.name, values[p.name]) for p in command.params if p.key and values.get(p.name)]
+    if has_second_form:
+        hidden_fields.append((OPEN_FORM_FIELD, "yes"))
+    if vote != vote_number:
+        hidden_fields.append((stamps.STAMP_FIELD, vote))
     return Form(
-        format_form_title(command, ctx.l10n),
-        command.name,
-        tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
-        ctx.l10n.words("Continue") if has_second_form else format_submit_label(command, ctx.l10n),
-        ctx.language,
-        args=(*hidden, *([(stamps.STAMP_FIELD, vote)] if vote != prefilled["vote"] else ())),
+        title=format_form_title(command, ctx.l10n),
+        command=command.name,
+        inputs=tuple(_build_input(ctx, param, prefilled.get(param.name, "")) for param in params),
+        submit=ctx.l10n.words("Continue") if has_second_form else format_submit_label(command, ctx.l10n),
+        language=ctx.language,
+        args=tuple(hidden_fields),
         intro=intro,
         folded=tuple(param.name for param in params if param.is_rare and not values.get(param.name)),
     )
 
 
 def _has_input(param: Param, values: Mapping[str, str]) -> bool:
-    return not (param.key or param.name == "yes") and (param.name in values or not param.typed_only)
+    """Whether the full form has an input for the parameter.
+
+    One that is `typed_only` has one only if it already has a value.
+    """
+    if param.key or param.name == "yes":  # the flag “yes” only answers a confirmation in advance
+        return False
+    return param.name in values or not param.typed_only
 
 
 def _is_multiline(param: Param) -> bool:
@@ -151,21 +172,29 @@ def _format_value(ctx: Context, param: Param, value: ArgumentValue) -> str:
         return value.title_in(ctx.language) if isinstance(value, Group) else value.name
     if param.takes is Takes.FLAG:
         return ctx.l10n.words("yes")
-    if param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN) and (
-        day := _DATE_AND_REST.fullmatch(ctx.pinned_values.get(param.name, value))
-    ):
-        with suppress(ValueError):
-            parsed_day = date.fromisoformat(day[1])
-            format_day = ctx.l10n.weekday if parsed_day.year == ctx.now.year else ctx.l10n.day
-            zone_note = (
-                f" ({ctx.l10n.place(ctx.member.zone)})" if _is_time_in_member_zone(param, day[2]) else ""
-            )
-            return f"{format_day(parsed_day)}{day[2]}{zone_note}"
-    return dict(param.options(ctx) if param.options else ()).get(value, stamps.drop_stamp(value))
+    if param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN):
+        exact_value = ctx.pinned_values.get(param.name, value)  # such as the date that “tomorrow” means
+        if match := _DATE_AND_REST.fullmatch(exact_value):
+            iso_date, time_text = match.groups()
+            with suppress(ValueError):  # there is no such day
+                return _format_date(ctx, param, date.fromisoformat(iso_date), time_text)
+    labels = dict(param.options(ctx)) if param.options else {}
+    return labels.get(value, stamps.drop_stamp(value))
+
+
+def _format_date(ctx: Context, param: Param, day: date, time_text: str) -> str:
+    """Returns “Tue, 6 Oct 14:00 (Rome)”. A day in another year has that year instead of its weekday."""
+    day_text = ctx.l10n.weekday(day) if day.year == ctx.now.year else ctx.l10n.day(day)
+    if _is_time_in_member_zone(param, time_text):
+        return f"{day_text}{time_text} ({ctx.l10n.place(ctx.member.zone)})"
+    return f"{day_text}{time_text}"
 
 
 def _is_time_in_member_zone(param: Param, value: str) -> bool:
-    """Whether a value has a time of day in the member's zone. Meetings and action items use other zones."""
+    """Whether a value has a time of day that is meant in the sender's time zone.
+
+    The dates of meetings and action items are in other zones. Their parameters have `is_time_optional`.
+    """
     is_time = param.takes in (Takes.MOMENT, Takes.PERIOD, Takes.HOURS) and not param.is_time_optional
     return is_time and _ENDS_WITH_HOUR.search(value) is not None
 
@@ -177,18 +206,33 @@ def _build_input(ctx: Context, param: Param, value: str) -> Input:
     if options and (param.allows_several or param.takes is Takes.FLAG):  # a checkbox can be cleared again
         return Several(param.name, label, options, tuple(value.split(",")), hint, param.optional)
     if options:
-        only_option = options[0][0] if len(options) == 1 and not (value or param.optional) else ""
-        keys = {fold_text(word): key for key, name in options for word in (name, key) if value}
-        selected = value if value in dict(options) else keys.get(fold_text(value), only_option)
+        selected = _choose_option(param, options, value)
         if not selected and value and ctx.raw_values.get(param.name):
-            selected, options = value, ((value, value), *options)  # the handler reads or refuses this text
+            # The sender's text is not an option. It becomes one, and the handler reads or refuses it.
+            options = ((value, value), *options)
+            selected = value
         return Choice(param.name, label, options, selected, hint, param.optional)
     if _is_multiline(param):
         return Paragraph(param.name, label, value, hint, param.optional, param.limit, param.is_rich_text)
     return Line(param.name, label, value, hint, param.optional, _choose_picker(param))
 
 
+def _choose_option(param: Param, options: tuple[tuple[str, str], ...], value: str) -> str:
+    """Returns the key of the option that `value` names by its key or its label; empty if there is none.
+
+    Without a value, a required parameter gets its only option.
+    """
+    keys = [key for key, _ in options]
+    if value in keys:
+        return value
+    if not value:
+        return keys[0] if len(keys) == 1 and not param.optional else ""
+    keys_by_word = {fold_text(word): key for key, label in options for word in (label, key)}
+    return keys_by_word.get(fold_text(value), "")
+
+
 def _choose_picker(param: Param) -> Holds:
+    """Returns the kind of picker that a platform may offer for a text input; empty for none."""
     match param.takes:
         case Takes.PERSON:
             return "person"
@@ -216,7 +260,8 @@ def build_one_group_refusal(ctx: Context, command: Command, slugs: Collection[st
     """Returns the refusal for a request that names several groups, with a button for each of them."""
     refusal = Refusal("You can only do this for one group at a time.", remedy="Which one do you mean?")
     l10n = ctx.l10n
-    for group in (group for group in ctx.tx.groups.all() if group.slug in slugs):
+    named_groups = (group for group in ctx.tx.groups.all() if group.slug in slugs)
+    for group in named_groups:
         label = f"{l10n.name('verb', command.name).capitalize()} {group.name_in(l10n.language)}"
         args = Args.from_names({"group": group.slug}).to_button()
         refusal.offer(phrase("{name}", name=label), command.name, *args)

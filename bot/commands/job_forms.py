@@ -1,4 +1,4 @@
-"""Opens the form of a specific command for a typed command that can do several things.
+"""Lets a general command open the form of a more specific one.
 
 For example, `session` opens the form of `change-session` if the session already exists.
 """

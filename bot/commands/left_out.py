@@ -1,7 +1,10 @@
 """Tells the sender which links, tables and files of their chat message a command could not keep.
 
-It compares the original message with the values that the command has used, and adds a note to the reply for
-anything that is missing, so that nothing is lost silently.
+It compares the original message (`request.written`) with the values that the command has used, and adds a
+note to the reply for anything that is missing, so that nothing is lost silently.
+
+`written.files` has the names and URLs of the attached files that Plenary has not registered for download. A
+*proposal* is the question that Plenary asks before it acts.
 """
 
 from __future__ import annotations
@@ -41,11 +44,10 @@ def add_left_out_notes(ctx: Context, reply: Reply) -> Reply:
     if ctx.request.written is None and LEFT_OUT_FIELD not in ctx.request.args.by_name:
         return reply
     view = reply.view
-    notes = tuple(
-        _render_notes(ctx, _find_omissions(ctx, _list_kept_values(ctx, reply)), is_refused=reply.refused)
-    )
+    omissions = _find_omissions(ctx, _list_kept_values(ctx, reply))
+    notes = list(_render_notes(ctx, omissions, is_refused=reply.refused))
     if _may_miss_file(ctx, reply):
-        notes += (_render_hidden_files_note(ctx),)
+        notes.append(_render_hidden_files_note(ctx))
     if not notes:
         return reply
     if isinstance(view, Card):
@@ -54,9 +56,10 @@ def add_left_out_notes(ctx: Context, reply: Reply) -> Reply:
 
 
 def _may_miss_file(ctx: Context, reply: Reply) -> bool:
-    """Whether the platform may have hidden an attached file from a text that would have linked to it.
+    """Whether the sender may have attached a file that the platform did not report (`hides_files`).
 
-    Only a receipt or a preview gets a note about that.
+    It matters only if the command takes a rich text, which would have linked to the file. Only a private card
+    that is not a refusal, such as a receipt or a preview, gets a note about it.
     """
     is_receipt = isinstance(reply.view, Card) and not (reply.refused or reply.public)
     return ctx.request.hides_files and is_receipt and any(param.is_rich_text for param in ctx.command.params)
@@ -89,11 +92,14 @@ def _list_kept_values(ctx: Context, reply: Reply) -> Iterable[str]:
     """
     if isinstance(reply.view, Form):
         texts = (field.value for field in reply.view.inputs if isinstance(field, Line | Paragraph))
-        return (*texts, *dict(reply.view.args).values())
+        hidden_fields = dict(reply.view.args)
+        return (*texts, *hidden_fields.values())
     if not ctx.raw_values:
         return (word for button in reply.view.buttons for word in button.args)
+    # A `ReadTracker` records in `used` which of its values the handler has read.
     if isinstance(ctx.raw_values, ReadTracker) and not reply.refused:
-        return [ctx.raw_values[name] for name in ctx.raw_values.used & {*ctx.raw_values}]
+        names_read_by_handler = ctx.raw_values.used & set(ctx.raw_values)
+        return [ctx.raw_values[name] for name in names_read_by_handler]
     return ctx.raw_values.values()
 
 
@@ -112,7 +118,10 @@ def _render_notes(ctx: Context, omissions: Omissions, *, is_refused: bool) -> It
 
 
 def _render_link_only_note(ctx: Context, files: str) -> Text:
-    """Says that only links to these files are saved, and why if Plenary can store other files."""
+    """Says that only links to these files are saved.
+
+    If Plenary can store files in general, it also says why not these.
+    """
     l10n = ctx.l10n
     linked = l10n.say(
         "Only a link to {files} is saved. Other people may need permission to open it.", files=files
@@ -122,6 +131,7 @@ def _render_link_only_note(ctx: Context, files: str) -> Text:
     if not ctx.command.takes_files:
         reason = l10n.say("Files can only be attached to updates, reports, outputs and papers.")
     elif ctx.request.written and ctx.request.written.downloads and not ctx.request.file_ids:
+        # The files could be downloaded but got no ids, which happens if the sender may not post.
         reason = l10n.say("Only confirmed members can share files.")
     else:
         reason = l10n.say("Plenary does not have permission to download the file.")
@@ -137,35 +147,43 @@ def render_left_out_note(ctx: Context, parts: Iterable[str]) -> Text:
 def _find_omissions(ctx: Context, values: Iterable[str]) -> Omissions:
     """Returns the parts of the sender's message that do not appear in `values`."""
     written = ctx.request.written
-    carried = [*filter(None, [ctx.request.args.by_name.get(LEFT_OUT_FIELD)])]
-    if written is None or ctx.request.unasked:
-        return Omissions([], [], carried)
+    carried_text = ctx.request.args.by_name.get(LEFT_OUT_FIELD)  # from `build_left_out_field`
+    carried = [carried_text] if carried_text else []
+    if written is None or ctx.request.unasked:  # no chat message, or one that was only overheard
+        return Omissions(linked_files=[], lost_files=[], lost_texts=carried)
     kept_text = "\n".join(values)
     linked = [file for file in written.files if file.url and file.url in kept_text]
     lost = [file.text or ctx.l10n.words("an attachment") for file in written.files if file not in linked]
     return Omissions(
-        [file.text for file in linked], lost, [*carried, *_describe_lost_texts(ctx, written, kept_text)]
+        linked_files=[file.text for file in linked],
+        lost_files=lost,
+        lost_texts=[*carried, *_describe_lost_texts(ctx, written, kept_text)],
     )
 
 
 def _describe_lost_texts(ctx: Context, written: Written, kept_text: str) -> Iterator[str]:
+    """Describes the titled links, the table and the paragraphs of a message that `kept_text` lacks."""
     parts = (part for line in written.lines for _, part in split_at_links(line))
-    for link in dict.fromkeys(filter(has_title, parts)):
+    titled_links = dict.fromkeys(filter(has_title, parts))  # each only once
+    for link in titled_links:
         if link.url.removeprefix("mailto:") not in kept_text:
             yield ctx.l10n.words("the link {link}", link=spell_out_run(link))
-    added = list_trailing_lines(written, align_message(written)) if len(written.lines) > 1 else ()
-    rows = tuple(line for line in written.lines if line.is_row)
-    others = tuple(line for line in added if not line.is_row)
-    if not _contains_all_words(kept_text, rows[1:] or rows):  # a typed command may be in the first row
-        yield ctx.l10n.words("the table “{words}”", words=_quote(ctx, rows))
-    if not _contains_all_words(kept_text, others):
-        yield ctx.l10n.words("the text “{words}”", words=_quote(ctx, others))
+    # These lines are only in the formatted version of the message, such as a forwarded text.
+    trailing_lines = list_trailing_lines(written, align_message(written)) if len(written.lines) > 1 else ()
+    table_rows = tuple(line for line in written.lines if line.is_row)
+    paragraphs = tuple(line for line in trailing_lines if not line.is_row)
+    checked_rows = table_rows[1:] or table_rows  # a typed command may be in the first row
+    if not _contains_all_words(kept_text, checked_rows):
+        yield ctx.l10n.words("the table “{words}”", words=_quote(ctx, table_rows))
+    if not _contains_all_words(kept_text, paragraphs):
+        yield ctx.l10n.words("the text “{words}”", words=_quote(ctx, paragraphs))
 
 
 def _contains_all_words(text: str, lines: Lines) -> bool:
-    return not lines or set(_WORD.findall(text)).issuperset(
-        w for line in lines for w in _WORD.findall(line.plain_text)
-    )
+    if not lines:
+        return True
+    words = (word for line in lines for word in _WORD.findall(line.plain_text))
+    return set(_WORD.findall(text)).issuperset(words)
 
 
 def _quote(ctx: Context, lines: Lines) -> str:

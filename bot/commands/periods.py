@@ -14,7 +14,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.date_grammar import to_24_hours
 from bot.domain.expecting import expect
-from bot.domain.instants import MAX_DURATION, format_local_time, to_local
+from bot.domain.instants import format_local_time, to_local
 
 _HALF = (
     r"(?P<am>a\.? ?m\b\.?|du matin|de la (?:ma[ñn]ana|madrugada))"
@@ -39,13 +39,17 @@ _WORDED_RANGES = tuple(
         re.IGNORECASE,
     )
     for before, start, joint in (
+        # “from 3 to 4pm”
         (
             "(?:from|at|de|desde) (?:las? )?",
             rf"{_TIME_OF_DAY}|\d\d?",
             "[-–aà]|to|until|till|hasta|jusqu.[aà]",
         ),
+        # “between 3 and 4pm”
         ("(?:between|entre) (?:las? )?", rf"{_TIME_OF_DAY}|\d\d?", "and|et|y"),
+        # “3pm until 4pm”
         ("", _TIME_OF_DAY, "[aà]|to|until|till|hasta|jusqu.[aà]"),
+        # “3 to 4pm”
         ("", r"1[0-2]|\d", "to"),
     )
 )
@@ -54,8 +58,11 @@ _WORDED_RANGES = tuple(
 A bare number usually needs a word before it, because “le 7 à 15h” and “May 7 - 3pm” are a day and a time.
 """
 _TIME_PARTS = re.compile(rf"(?P<hour>\d+)(?:[:h.](?P<minute>\d\d))?.*?(?:{_HALF})?", re.IGNORECASE)
-_HALF_DAY = MAX_DURATION / 2
+"""Splits “4:30pm” into its hour, its minute and its half."""
 _HOUR_AND_MINUTE = re.compile(r"(?<![\dT:+-])(\d\d?):(\d\d)")
+"""Finds “15:00”, but not in “T15:00” or in an offset such as “+02:00”."""
+_DAY = timedelta(days=1)
+_HALF_DAY = _DAY / 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +70,7 @@ class ParsedPeriod:
     """A period whose length is known, but whose start is still text."""
 
     start: str
-    """The text for its start, such as “Friday 15:00”, for `read_new_time`."""
+    """The text for its start, such as “Friday 15:00”, for the date parser."""
     length: timedelta | None
     """None if the text gives no end. An end before the start is on the next day."""
 
@@ -85,36 +92,49 @@ def format_period(starts_at: datetime, ends_at: datetime, zone: str) -> str:
 def split_period(text: str, *, moves: bool = False, is_date: Callable[[str], object] = bool) -> ParsedPeriod:
     """Splits “Friday 15:00-16:30” or “Friday from 3 to 4:30pm” into “Friday 15:00” and 90 minutes.
 
-    If the text `moves` something, “from 2pm to 3pm” may be its old and its new time, and is not a period.
-    “Friday 2 - 3pm” is a period only if `is_date` rejects it as a whole; “May 2 - 3pm” is a date.
+    `moves` says that the text reschedules something. “From 2pm to 3pm” may then be its old and its new time,
+    and is not a period.
+
+    A dash with a space next to it is ambiguous: “Friday 2 - 3pm” is a period, but “May 2 - 3pm” is a day and
+    a time. So such a text is a period only if `is_date` rejects it as a whole.
     """
     patterns = (_DASHED_RANGE,) if moves else (_DASHED_RANGE, *_WORDED_RANGES)
     line = " ".join(text.split())
     if _LOOSE_DASH.search(line) and not is_date(line):
         line = _LOOSE_DASH.sub("-", line)
-    span = next(filter(None, (pattern.search(line) for pattern in patterns)), None)
-    if span is None:
-        return ParsedPeriod(text, None)
-    start = _parse_time(span["start"])
-    end = _parse_time(span["end"])
-    end_may_be_pm = not end.has_half and (start.has_half or end.has_one_digit_hour)  # “11:00-1:00”
-    length = (end.time - start.time) % (
-        _HALF_DAY if end_may_be_pm and end.time < start.time else MAX_DURATION
-    )
-    start_time = start.time
-    if end.has_half and not start.has_half and start.time < _HALF_DAY + timedelta(hours=1):  # “2-3pm”
-        length %= _HALF_DAY
-        start_time = (end.time - length) % MAX_DURATION
-    hour = _format_time(start_time)
-    if start.has_one_digit_hour and not (
-        start.has_half or end.has_half
-    ):  # “2:00” may still be in the afternoon
-        hour = hour.removeprefix("0")
-    return ParsedPeriod(f"{line[: span.start()]}{hour}{line[span.end() :]}", length)
+    matches = (pattern.search(line) for pattern in patterns)
+    times = next(filter(None, matches), None)
+    if times is None:
+        return ParsedPeriod(text, length=None)
+    start = _parse_time(times["start"])
+    end = _parse_time(times["end"])
+    start_time, length = _infer_start_and_length(start, end)
+    start_text = _format_time(start_time)
+    if start.has_one_digit_hour and not (start.has_half or end.has_half):
+        start_text = start_text.removeprefix("0")  # unlike “02:00”, “2:00” may still be in the afternoon
+    return ParsedPeriod(f"{line[: times.start()]}{start_text}{line[times.end() :]}", length)
+
+
+def _infer_start_and_length(start: _TimeOfDay, end: _TimeOfDay) -> tuple[timedelta, timedelta]:
+    """Returns the start's time since midnight and the period's length.
+
+    A time without “am” or “pm” may be on the 12-hour clock. It is then read so that the period is shorter
+    than twelve hours.
+    """
+    difference = end.time - start.time
+    end_may_be_pm = not end.has_half and (start.has_half or end.has_one_digit_hour)
+    if end_may_be_pm and end.time < start.time:  # “11:00-1:00” ends at 13:00
+        return start.time, difference % _HALF_DAY
+    start_may_be_pm = not start.has_half and start.time < timedelta(hours=13)
+    if start_may_be_pm and end.has_half:  # “2-3pm” begins at 14:00, and “11-1pm” at 11:00
+        length = difference % _HALF_DAY
+        return (end.time - length) % _DAY, length
+    return start.time, difference % _DAY  # “22:00-01:00” ends on the next day
 
 
 def _parse_time(text: str) -> _TimeOfDay:
     parts = expect(_TIME_PARTS.fullmatch(text.strip()))
+    # `to_24_hours` takes 0 for “am”, 1 for “pm” and 2 for the night.
     half = next((index for index, name in enumerate(("am", "pm", "night")) if parts[name]), None)
     hour = int(parts["hour"]) if half is None else to_24_hours(int(parts["hour"]), half)
     time = timedelta(hours=hour, minutes=int(parts["minute"] or 0))
@@ -128,8 +148,9 @@ def _format_time(time: timedelta) -> str:
 
 def join_period(start: str, length: timedelta | None) -> str:
     """Reverses `split_period`. A `start` without a time of day is returned unchanged."""
-    hour = _HOUR_AND_MINUTE.search(start)
-    if hour is None or length is None:
+    match = _HOUR_AND_MINUTE.search(start)
+    if match is None or length is None:
         return start
-    end = (timedelta(hours=int(hour[1]), minutes=int(hour[2])) + length) % MAX_DURATION
-    return f"{start[: hour.end()]}-{_format_time(end)}{start[hour.end() :]}"
+    hour, minute = match.groups()
+    end = (timedelta(hours=int(hour), minutes=int(minute)) + length) % _DAY
+    return f"{start[: match.end()]}-{_format_time(end)}{start[match.end() :]}"

@@ -1,7 +1,10 @@
-"""Checks a command's permissions and `requires` in advance, so that nobody is offered a refusal.
+"""Checks a command's permissions and `requires` in advance.
+
+This way, nobody is offered something that would be refused.
 
 The checks are about the command's *subject*: the vote, group or meeting that it acts on, usually its first
-parameter. A *picker* is a form's menu for choosing the subject or a `key` parameter.
+parameter. A `key` parameter identifies the thing that the command changes. A *picker* is a form's menu for
+choosing the subject or a `key` parameter. `NotAllowed` is the kind of `Refusal` for a missing permission.
 """
 
 from __future__ import annotations
@@ -33,6 +36,7 @@ def predict_refusal(ctx: Context, raw_values: Mapping[str, str]) -> Refusal | No
     values = _resolve_subject(ctx, raw_values)
     if values is None:
         return None
+    # The copy has its own collections, so that the checks leave no trace in `ctx`.
     trial = replace(ctx, values=values, raw_values=raw_values, checked_actions=set(), pinned_values={})
     try:
         with ctx.tx.read_only():
@@ -58,6 +62,7 @@ def _resolve_subject(ctx: Context, raw_values: Mapping[str, str]) -> dict[str, A
         return None
     if subject.name not in values:
         return values if subject.optional else None
+    # `resolve_values` turns a meeting's name into its number, and leaves an unknown name as text.
     is_misspelt_meeting = subject.takes is Takes.MEETING and not str(values[subject.name]).isdecimal()
     return None if is_misspelt_meeting else values
 
@@ -65,16 +70,12 @@ def _resolve_subject(ctx: Context, raw_values: Mapping[str, str]) -> dict[str, A
 def require_something_to_pick(ctx: Context, raw_values: Mapping[str, str]) -> None:
     """Refuses if the form would ask for its subject from an empty list, and offers the way to create one."""
     subject = ctx.command.subject
-    if (
-        subject is None
-        or subject.optional
-        or raw_values.get(subject.name)
-        or subject.takes not in _PICKER_TYPES
-    ):
+    if subject is None or subject.optional or raw_values.get(subject.name):
         return
-    if subject.options is None or subject.options(ctx):
+    if subject.takes not in _PICKER_TYPES or subject.options is None or subject.options(ctx):
         return
     refusal = _build_empty_refusal(ctx, Refusal)
+    # `comes_from` names the command that creates or lists such things, such as `motion` for a vote.
     suggested_command = ctx.commands.get(subject.comes_from)
     if suggested_command and suggested_command.is_open_to(ctx.actor):
         refusal.offer(suggested_command.title or suggested_command.summary, suggested_command.name)
@@ -82,7 +83,10 @@ def require_something_to_pick(ctx: Context, raw_values: Mapping[str, str]) -> No
 
 
 def filter_pickers(ctx: Context, form: Form, raw_values: Mapping[str, str]) -> Form:
-    """Removes the options that would be refused from the pickers of the subject and the `key` parameters."""
+    """Removes the options that would be refused from the pickers of the subject and the `key` parameters.
+
+    An optional picker is left out if none of its options remains.
+    """
     command = ctx.commands[form.command]
     if not command.has_preconditions:
         return form
@@ -109,7 +113,8 @@ def _list_accepted_options(
     accepted = []
     refusals = []
     for value, label in picker.options:
-        if value != chosen and (refusal := _try_option(ctx, {**raw_values, picker.name: value})):
+        refusal = None if value == chosen else _try_option(ctx, {**raw_values, picker.name: value})
+        if refusal:
             refusals.append(refusal)
         else:
             accepted.append((value, label))
@@ -136,7 +141,8 @@ def _replace_options(picker: Choice, options: tuple[tuple[str, str], ...]) -> Ch
 def _explain_empty_picker(ctx: Context, refusals: Collection[Refusal]) -> Refusal:
     """Returns the refusal for a picker whose options were all refused.
 
-    It gives the reason if that is the same for all options for which the sender has the permission.
+    Missing permissions are ignored, unless there is no other kind of refusal. If the remaining refusals all
+    give the same reason, the sender gets that reason. Otherwise they only learn that there are no options.
     """
     despite_permission = [refusal for refusal in refusals if not isinstance(refusal, NotAllowed)]
     first, *others = despite_permission or refusals

@@ -1,7 +1,8 @@
 """Redirects a command to another one if its arguments match a pattern.
 
 For example, `item` proposes an agenda item. But “item 3 accept” does not propose one called “3 accept”; it
-runs `item-step`. A subject adds such rules to its router, and `Registry.resolve` applies them.
+runs `item-step`. A module adds such rules to its router, next to its commands, and `Registry.resolve` applies
+them.
 """
 
 from __future__ import annotations
@@ -29,8 +30,9 @@ class OneOf:
 class Redirect:
     """A rule that says when the arguments of the command `typed_command` are meant for `command`.
 
-    They are if every word belongs to a parameter of `command`, and the values match the `patterns`. The
-    database is not read, so the name of a group or meeting can only follow a keyword.
+    The rule applies if every word belongs to a parameter of `command`, and the values match the `patterns`.
+    Matching does not read the database, and so knows no names. The name of a group or meeting can therefore
+    only follow a keyword.
     """
 
     typed_command: str
@@ -38,9 +40,9 @@ class Redirect:
     patterns: Mapping[str, str | OneOf]
     """By parameter name, a regular expression for the whole value, or the words that it can be."""
     field: str = ""
-    """The input of the form of `typed_command` that contains these words.
+    """For a submitted form of `typed_command`, the input whose words are matched like typed arguments.
 
-    Without it, a form is never redirected.
+    If it is empty, a form is never redirected.
     """
     if_field: str = ""
     """A form is redirected only if it has this field."""
@@ -62,12 +64,12 @@ def match_redirect(
     args_to_match = _extract_args(redirect, args)
     if not args_to_match.tokens:
         return None
-    values, leftover_words = assign_words(command, args_to_match, keywords, {})
-    patterns = redirect.patterns.items()
-    if leftover_words or not all(
-        _matches_pattern(values.get(name, ""), pattern, localizers) for name, pattern in patterns
-    ):
+    values, leftover_words = assign_words(command, args_to_match, keywords, names={})
+    if leftover_words:
         return None
+    for name, pattern in redirect.patterns.items():
+        if not _matches_pattern(values.get(name, ""), pattern, localizers):
+            return None
     return Args.from_form({**args.fields, **values}) if args.fields else args
 
 
@@ -76,9 +78,12 @@ def _extract_args(redirect: Redirect, args: Args) -> Args:
     fields = args.fields
     if not fields:
         return args
-    if redirect.unless_field in fields or (redirect.if_field and redirect.if_field not in fields):
+    lacks_required_field = redirect.if_field and redirect.if_field not in fields
+    if not redirect.field or lacks_required_field or redirect.unless_field in fields:
         return Args()
-    return Args.from_button(*fields.get(redirect.field, "").split()) if redirect.field else Args()
+    words = fields.get(redirect.field, "").split()
+    # `from_button` makes exactly one token of each word.
+    return Args.from_button(*words)
 
 
 def _matches_pattern(value: str, pattern: str | OneOf, localizers: Sequence[Localizer]) -> bool:

@@ -16,12 +16,14 @@ def offer_secretariat(refusal: Refusal, text: str) -> Refusal:
 
 
 def refer_to_secretariat(ctx: Context, refusal: Refusal) -> Refusal:
-    """Adds the secretaries' names to a member's refusal, and offers to pass their request on."""
+    """Adds the secretaries' names to a refusal, and offers to pass the request on to them.
+
+    The refusal stays unchanged if there is no secretary, or if the sender may not take part in the community.
+    """
     names = ", ".join(member.name for member in ctx.tx.people.list_with_role("secretary"))
     if not (names and ctx.is_allowed(Action.TAKE_PART)):
         return refusal
     refusal.remedy = phrase("Secretariat contacts: {names}.", names=names)
     values = " · ".join(filter(None, ctx.raw_values.values()))
-    return offer_secretariat(
-        refusal, f"{format_form_title(ctx.command, ctx.l10n)}: {values}" if values else ""
-    )
+    text = f"{format_form_title(ctx.command, ctx.l10n)}: {values}" if values else ""
+    return offer_secretariat(refusal, text)

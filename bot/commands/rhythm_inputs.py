@@ -22,7 +22,10 @@ _FREQUENCY_LABELS = {
     f"{Rhythm.MONTHLY}::4": gettext_noop("Monthly, in the fourth week"),
     Rhythm.MONTHLY_LAST.value: gettext_noop("Monthly, in the last week"),
 }
-"""The keys are the values that `parse_repetition` parses."""
+"""The label of each option, by a value that `parse_repetition` can parse.
+
+The number after “::” is the week of the month.
+"""
 
 
 def list_frequency_options(ctx: Context) -> list[tuple[str, str]]:
@@ -30,7 +33,8 @@ def list_frequency_options(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _list_weekdays(ctx: Context) -> list[tuple[str, str]]:
-    names = ctx.l10n.vocabulary.weekdays[:7]  # the French list continues with « lundi en 8 »
+    # After the seven days, the French list has phrases such as « lundi en 8 ».
+    names = ctx.l10n.vocabulary.weekdays[:7]
     return [(str(number), name.capitalize()) for number, name in enumerate(names)]
 
 
@@ -40,11 +44,14 @@ WEEKDAY_PARAM = Param("weekday", Takes.WORD, "Day", optional=True, options=_list
 
 def build_rhythm_values(rhythm: Rhythm, first: date) -> dict[str, str]:
     """Returns the values of both menus for a rhythm that begins on the day `first`."""
+    # `first` decides whether a monthly rhythm means a numbered week or the last one.
     fitted = fit_rhythm(rhythm, first)
-    value = (
-        f"{fitted}::{compute_weekday_ordinal(first, fitted)}" if fitted is Rhythm.MONTHLY else fitted.value
-    )
-    return {FREQUENCY_PARAM.name: value, WEEKDAY_PARAM.name: str(first.weekday())}
+    if fitted is Rhythm.MONTHLY:
+        week_of_month = compute_weekday_ordinal(first, fitted)
+        frequency = f"{fitted}::{week_of_month}"
+    else:
+        frequency = fitted.value
+    return {FREQUENCY_PARAM.name: frequency, WEEKDAY_PARAM.name: str(first.weekday())}
 
 
 def read_rhythm(ctx: Context) -> Repetition:

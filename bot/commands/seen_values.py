@@ -20,8 +20,9 @@ _DIGEST_LENGTH = 6
 @dataclass(frozen=True, slots=True)
 class FormComparison:
     touched: frozenset[str]
-    """The names of the inputs whose value is neither the one that was shown nor the one that is
-    stored now.
+    """The names of the inputs that have a new value.
+
+    A value is new if it is neither the one that was shown nor the one that is stored now.
     """
     saved_since_opened: frozenset[str]
     """The names of the values that somebody has changed since the form was opened."""
@@ -34,14 +35,14 @@ def format_seen_digests(stored: Mapping[str, str]) -> str:
 
 def compare_with_seen(fields: Mapping[str, str], stored: Mapping[str, str]) -> FormComparison:
     """Compares a submitted form with what it has shown, and with what is stored now."""
-    seen = dict(entry.partition(":")[::2] for entry in fields[SEEN_DIGESTS_FIELD].split(","))
-    shown = {name: seen.get(name, _digest("")) for name in stored}
+    entries = (entry.partition(":") for entry in fields[SEEN_DIGESTS_FIELD].split(","))
+    digests_in_form = {name: digest for name, _, digest in entries}
+    shown = {name: digests_in_form.get(name, _digest("")) for name in stored}
     current = {name: _digest(value) for name, value in stored.items()}
     sent = {name: _digest(fields[name]) for name in stored if name in fields}
-    return FormComparison(
-        frozenset(name for name, digest in sent.items() if digest not in (shown[name], current[name])),
-        frozenset(name for name in stored if current[name] != shown[name]),
-    )
+    touched = frozenset(name for name, digest in sent.items() if digest not in (shown[name], current[name]))
+    saved_since_opened = frozenset(name for name in stored if current[name] != shown[name])
+    return FormComparison(touched, saved_since_opened)
 
 
 def _digest(value: str) -> str:

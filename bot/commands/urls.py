@@ -9,6 +9,7 @@ from bot.requests import Args
 
 _WITH_SCHEME = re.compile(r"\S*://\S+")
 _WITHOUT_SCHEME = re.compile(r"[\w-]+(?:\.[\w-]+)*\.[a-z]{2,}/\S+")
+"""A host with a path: “example.org/abc”."""
 _SURROUNDING_PUNCTUATION = "<>,;"
 
 
