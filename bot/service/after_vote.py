@@ -17,7 +17,11 @@ from bot.ports.votes import Seals
 
 
 def _on_vote_ended(tx: Transaction, vote: Vote) -> None:
-    """Ends the group if it was only waiting for this vote, and plans the routine steps of meetings again."""
+    """Ends the group if it was only waiting for this vote, and plans the routine steps again.
+
+    A routine step is one that Plenary may take automatically, such as making a result final or drafting
+    minutes.
+    """
     end_group_if_ready(tx, vote.group_id)
     replan_routine_steps(tx)
 

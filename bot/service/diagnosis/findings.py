@@ -39,7 +39,10 @@ class Diagnosis:
 
     checked_at: datetime
     epoch: int | None
-    """1, plus 1 for each restored backup; None if the database could not be read."""
+    """Counts the restores: 1 at first, plus 1 for each restored backup.
+
+    None if the database could not be read.
+    """
     problems: tuple[Problem, ...]
     notes: tuple[Problem, ...] = ()
     """Findings that are worth knowing, but do not make the installation unhealthy."""
@@ -47,25 +50,26 @@ class Diagnosis:
 
     def as_json(self) -> str:
         """Returns the result for programs. `version` grows when a field changes its meaning or disappears."""
-        return json.dumps(
-            {
-                "version": 1,
-                "checked_at": self.checked_at.isoformat(timespec="seconds"),
-                "healthy": not self.problems,
-                "epoch": self.epoch,
-                "problems": [asdict(problem) for problem in self.problems],
-                **({"notes": [asdict(note) for note in self.notes]} if self.notes else {}),
-                **({"passed": [success.what for success in self.successes]} if self.successes else {}),
-            },
-            ensure_ascii=False,
-            indent=2,
-        )
+        report: dict[str, object] = {
+            "version": 1,
+            "checked_at": self.checked_at.isoformat(timespec="seconds"),
+            "healthy": not self.problems,
+            "epoch": self.epoch,
+            "problems": [asdict(problem) for problem in self.problems],
+        }
+        if self.notes:
+            report["notes"] = [asdict(note) for note in self.notes]
+        if self.successes:
+            report["passed"] = [success.what for success in self.successes]
+        return json.dumps(report, ensure_ascii=False, indent=2)
 
     def as_text(self) -> str:
         """Returns one line per problem and note."""
         lines = [f"{problem.what} {problem.remedy}" for problem in self.problems]
         notes = [f"{note.what} {note.remedy}".rstrip() for note in self.notes]
-        return "\n".join((*(lines or ["Everything works." if notes else "All is well."]), *notes))
+        if not lines:
+            lines = ["Everything works." if notes else "All is well."]
+        return "\n".join(lines + notes)
 
     def as_checklist(self) -> str:
         """Returns one line per check, with its remedy below it."""

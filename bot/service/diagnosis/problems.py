@@ -33,12 +33,13 @@ MAX_VOTES_CHECKED = 1000
 def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
     """Returns the problems that the database shows.
 
-    The keys of secret votes are checked only with `seals`.
+    `seals` holds the encryption keys of secret votes. Without it, missing keys are not reported.
     """
     key_problems = _find_lost_keys(tx, seals) if seals else ()
     database_problems = (
         _find_undeliverable(tx),
-        _find_late(tx),
+        _find_late_timers(tx),
+        _find_late_messages(tx),
         _find_refused_timers(tx),
         _find_database_rollbacks(tx),
         _find_suspended_votes(tx),
@@ -49,14 +50,14 @@ def find_problems(tx: Transaction, seals: Seals | None) -> list[Problem]:
 
 
 def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
-    """Yields one problem per message that was given up on, or only one for a member whom no message
-    reaches.
+    """Yields one problem per message that was given up on (*parked*).
+
+    A member whom no message reaches is only one problem, however many of their messages are parked.
     """
-    prompts = tx.deliveries.list_parked()
-    parked_counts = Counter(prompt.member_id for prompt in prompts if prompt.member_id is not None)
-    unreachable = {
-        member.id: why for member, why in select_unreachable(tx, map(tx.people.member, sorted(parked_counts)))
-    }
+    private_messages = tx.deliveries.list_parked()
+    parked_counts = Counter(prompt.member_id for prompt in private_messages if prompt.member_id is not None)
+    readers = map(tx.people.member, sorted(parked_counts))
+    unreachable = {member.id: why for member, why in select_unreachable(tx, readers)}
     for member_id, why in unreachable.items():
         cause = REASON_TEXTS[why].format(person=tx.people.member(member_id).name)
         yield Problem(
@@ -65,22 +66,18 @@ def _find_undeliverable(tx: Transaction) -> Iterator[Problem]:
             f"{cause} Messages not sent: {parked_counts[member_id]}.",
             "The secretariat to-do list shows how to fix this.",
         )
-    for parked in (
-        *tx.slots.list_parked(),
-        *(prompt for prompt in prompts if prompt.member_id not in unreachable),
-    ):
-        yield Problem(
-            "undeliverable",
-            parked.key,
-            f"{parked.key} cannot reach {parked.recipient}: {parked.reason}.",
-            "Nothing is broken. If the message matters, ask whether it has arrived."
-            if parked.reason == RESTORED_REASON
-            else "Invite or install Plenary there again, or unlink the channel with “unfollow”.",
-        )
+    channel_messages = tx.slots.list_parked()
+    other_private_messages = [prompt for prompt in private_messages if prompt.member_id not in unreachable]
+    for parked in (*channel_messages, *other_private_messages):
+        if parked.reason == RESTORED_REASON:  # it was pending in a backup that has been restored
+            remedy = "Nothing is broken. If the message matters, ask whether it has arrived."
+        else:
+            remedy = "Invite or install Plenary there again, or unlink the channel with “unfollow”."
+        what = f"{parked.key} cannot reach {parked.recipient}: {parked.reason}."
+        yield Problem("undeliverable", parked.key, what, remedy)
 
 
-def _find_late(tx: Transaction) -> Iterator[Problem]:
-    """Yields a problem for overdue timers, and one for each connection whose messages are overdue."""
+def _find_late_timers(tx: Transaction) -> Iterator[Problem]:
     wait = tx.backlog.waiting_times(tx.now)["timer"]
     if wait > MAX_NORMAL_WAIT:
         yield Problem(
@@ -89,19 +86,36 @@ def _find_late(tx: Transaction) -> Iterator[Problem]:
             f"A timer has been due for {_count_minutes(wait)} minutes.",
             "Start Plenary. If it is already running, look for “duty failed” and “timer failed” in its log.",
         )
+
+
+def _find_late_messages(tx: Transaction) -> Iterator[Problem]:
+    """Yields a problem for each connection with overdue messages.
+
+    A connection is a workspace, a tenant or the email server.
+    """
     for queue in tx.senders.list_queues():
-        # A failure stays recorded until the next success, even if nothing is sent for weeks. So it counts
-        # only while attempts are being made.
-        failing_since = queue.trouble_since if _is_being_tried(queue, tx.now) else None
-        wait = tx.now - min(queue.since, failing_since or queue.since)
+        waiting_since = queue.since  # when its oldest message was due
+        # If a failure (`trouble`) began earlier, the wait counts from then. A failure stays recorded until
+        # the next success, even if nothing is sent for weeks, so it counts only while attempts are being
+        # made.
+        if queue.trouble_since and _is_being_tried(queue, tx.now):
+            waiting_since = min(waiting_since, queue.trouble_since)
+        wait = tx.now - waiting_since
         if wait > MAX_NORMAL_WAIT:
-            name = join_key(queue.connection[0].value, queue.connection[1]) if queue.connection else "anybody"
+            name = _name_connection(queue)
             why, remedy = _explain_wait(queue, tx.now)
             what = (
                 f"{queue.messages} messages are queued for {name}, the oldest for "
                 f"{_count_minutes(wait)} minutes"
             )
             yield Problem("late", name, f"{what}: {why}.", remedy)
+
+
+def _name_connection(queue: ConnectionQueue) -> str:
+    if queue.connection is None:
+        return "anybody"
+    platform, tenant = queue.connection
+    return join_key(platform.value, tenant)
 
 
 def _is_paused(queue: ConnectionQueue, now: datetime) -> bool:
@@ -178,7 +192,8 @@ def _find_suspended_votes(tx: Transaction) -> Iterator[Problem]:
 
 def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
     """Yields the webhooks that are failing, and the API tokens that need to be replaced."""
-    for webhook in (hook for hook in tx.webhooks.all() if hook.trouble_since):
+    failing_webhooks = (webhook for webhook in tx.webhooks.all() if webhook.trouble_since)
+    for webhook in failing_webhooks:
         retry_state = "Plenary will retry" if webhook.next_at else "Plenary has stopped retrying"
         yield Problem(
             "webhook",
@@ -187,11 +202,9 @@ def _find_tool_problems(tx: Transaction) -> Iterator[Problem]:
             f"({webhook.trouble}); {retry_state}.",
             "Ask the person who runs that tool. Then press “Try again” on the secretariat to-do list.",
         )
-    for token in (
-        token
-        for token in tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD)
-        if token.needs_replacement(tx.now)
-    ):
+    for token in tx.tokens.list_expiring_after(tx.now - EXPIRED_DISPLAY_PERIOD):
+        if not token.needs_replacement(tx.now):
+            continue
         yield Problem(
             "token",
             Key.TOKEN.of(token.id),

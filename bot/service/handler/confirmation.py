@@ -1,12 +1,18 @@
 """Decides whether Plenary asks for confirmation before it acts, and builds that question.
 
-It asks if a handler calls `Context.confirm`, if it has guessed a command that changes something, and if many
-people would get a message. It asks once more if the question is no longer true when its button is pressed.
+A `Proposal` is such a question. There are three sorts:
 
-A `Proposal` is such a question. The command has already run and is rolled back, so the question's button must
-run it again. It carries all arguments, and a few extra values: `AGREEMENT_FIELD` (what the sender agreed to),
-`QUESTION_ID_FIELD` (an idempotency key against double clicks) and `QUESTION_DIGEST_FIELD` (a digest of the
-question).
+- A *warning* comes from a handler's call to `Context.confirm`, and is always asked.
+- A handler may prepare a question in `ctx.proposals`. It is only asked if Plenary has guessed a command that
+  changes something, or if many people would get a message.
+- The *default* question lists the command's values. It is asked in those two cases if the handler has
+  prepared none.
+
+Plenary asks once more if the question is no longer true when its button is pressed.
+
+The command has already run and is rolled back, so the question's button must run it again. The button carries
+all arguments, and a few extra values: `AGREEMENT_FIELD` (what the sender agreed to), `QUESTION_ID_FIELD` (an
+idempotency key against double clicks) and `QUESTION_DIGEST_FIELD` (a digest of the question).
 """
 
 from __future__ import annotations
@@ -57,15 +63,19 @@ MAX_HIDDEN_VALUE_LENGTH = 500
 
 def find_confirmation(ctx: Context) -> Proposal | None:
     """Returns the question to ask before the handler's changes may be committed; None if there is none."""
-    # The preview of a draft asks for the confirmation, or has already done so.
+    # A handler sets this flag if the preview of a draft asks for the confirmation, or has already done so.
     if ctx.skips_confirmation:
         return None
-    if ctx.has_confirmed or AGREEMENT_FIELD in ctx.request.args.by_name:
+    # `has_confirmed` covers a warning, and a command typed with “yes”. The field covers any question.
+    has_agreed = ctx.has_confirmed or AGREEMENT_FIELD in ctx.request.args.by_name
+    if has_agreed:
         return _find_changed_question(ctx)
     proposal = ctx.proposals[-1] if ctx.proposals else None
-    is_guess = ctx.request.is_guess and not ctx.command.only_shows
+    # A command that `only_shows` stores no more than a preview, a private link or a bookmark.
+    is_guessed_change = ctx.request.is_guess and not ctx.command.only_shows
+    # An API token always `agrees_to_recipients`.
     asks_if_many = not (ctx.command.never_asks or ctx.agrees_to_recipients)
-    if is_guess or (asks_if_many and _count_recipients(ctx, proposal) >= MANY_RECIPIENTS):
+    if is_guessed_change or (asks_if_many and _count_recipients(ctx, proposal) >= MANY_RECIPIENTS):
         return proposal or _build_default_proposal(ctx)
     return None
 
@@ -76,9 +86,12 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
     If the handler has made several proposals, it takes the last warning, or otherwise the last proposal.
     """
     shown_digest = ctx.request.args.by_name.get(QUESTION_DIGEST_FIELD)
-    if not (shown_digest and ctx.proposals) or shown_digest in map(hash_proposal, ctx.proposals):
+    if not (shown_digest and ctx.proposals):
         return None
-    proposal = max(reversed(ctx.proposals), key=lambda candidate: candidate.is_warning)
+    if shown_digest in map(hash_proposal, ctx.proposals):
+        return None
+    warnings = [candidate for candidate in ctx.proposals if candidate.is_warning]
+    proposal = warnings[-1] if warnings else ctx.proposals[-1]
     notice = ctx.l10n.text(
         "The details have changed since you were asked to confirm. Check them again.", Style.NOTICE
     )
@@ -86,7 +99,10 @@ def _find_changed_question(ctx: Context) -> Proposal | None:
 
 
 def _list_queued_messages(ctx: Context) -> list[Prompt]:
-    """Returns the new messages that the handler has queued and that would reach their recipients."""
+    """Returns the outbox rows that the handler has added and that would reach their recipients.
+
+    Edits of earlier messages are left out.
+    """
     prompts = [prompt for prompt in ctx.tx.deliveries.planned if prompt.kind != MessageEdit.name]
     return select_deliverable(ctx, prompts)
 
@@ -94,11 +110,13 @@ def _list_queued_messages(ctx: Context) -> list[Prompt]:
 def _count_recipients(ctx: Context, proposal: Proposal | None) -> int:
     """Returns how many people other than the sender would get a message.
 
-    It takes the proposal's `reach` if there is one. Otherwise it counts the queued messages, and discounts
-    secretaries, because reading them is their job.
+    The handler may have listed them in the proposal's `reach`. Otherwise this function counts the readers of
+    the queued messages. Secretaries do not count towards the limit, because reading such messages is their
+    job.
     """
     if proposal and proposal.reach:
-        return len(proposal.reach.arrival_times.keys() - {ctx.member.id})
+        recipient_ids = proposal.reach.arrival_times.keys()
+        return len(recipient_ids - {ctx.member.id})
     readers = {prompt.member_id for prompt in _list_queued_messages(ctx)} - {None, ctx.member.id}
     if len(readers) >= MANY_RECIPIENTS:
         readers -= {secretary.id for secretary in ctx.tx.people.list_with_role("secretary")}
@@ -108,9 +126,8 @@ def _count_recipients(ctx: Context, proposal: Proposal | None) -> int:
 def _build_default_proposal(ctx: Context) -> Proposal:
     """Returns a question that lists the command's values, for a handler that has not written its own."""
     title = ctx.l10n.words("{act}?", act=format_form_title(ctx.command, ctx.l10n))
-    return Proposal(
-        title, tuple(describe_values(ctx, ctx.values)), format_submit_label(ctx.command, ctx.l10n)
-    )
+    body = tuple(describe_values(ctx, ctx.values))
+    return Proposal(title, body, yes=format_submit_label(ctx.command, ctx.l10n))
 
 
 def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
@@ -119,39 +136,58 @@ def ask_for_confirmation(ctx: Context, proposal: Proposal) -> Reply:
     The reply is a form if the proposal has inputs, or if the values are too long for a button.
     """
     values = _serialise_values(ctx)
-    agreement = {
+    agreement = _build_agreement(ctx, proposal)
+    texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
+    body = (*texts, *_render_foreign_times(ctx), *_render_recipients(ctx, proposal))
+
+    values_length = sum(map(len, values.values())) + len(agreement.get(LEFT_OUT_FIELD, ""))
+    if proposal.inputs or values_length > MAX_BUTTON_ARGUMENT_LENGTH:
+        form = _build_question_form(ctx, proposal, {**values, **agreement}, body)
+        return Reply(form, is_question=True)
+
+    if _carries_digest(ctx, proposal):
+        agreement[QUESTION_DIGEST_FIELD] = hash_proposal(proposal)
+    buttons = _build_yes_buttons(ctx, proposal, {**values, **agreement})
+    if _can_edit(ctx, proposal):
+        buttons.append(_edit_button(ctx, values))
+    buttons.extend(part for part in proposal.body if isinstance(part, Button))
+    return Reply(ctx.l10n.card(proposal.title, *body, *buttons), is_question=True)
+
+
+def _build_agreement(ctx: Context, proposal: Proposal) -> dict[str, str]:
+    """Returns the extra values that are sent if the sender agrees."""
+    return {
         AGREEMENT_FIELD: WARNING_ACCEPTED if proposal.is_warning else PROPOSAL_ACCEPTED,
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],
-        **build_left_out_field(ctx),
+        **build_left_out_field(ctx),  # names the parts of the sender's message that cannot be kept
     }
-    texts = [part for part in proposal.body if part is not None and not isinstance(part, Button)]
-    other_buttons = [part for part in proposal.body if isinstance(part, Button)]
-    body = (*texts, *_render_foreign_times(ctx), *_render_recipients(ctx, proposal))
-    size = sum(map(len, values.values())) + len(agreement.get(LEFT_OUT_FIELD, ""))
-    if proposal.inputs or size > MAX_BUTTON_ARGUMENT_LENGTH:
-        return Reply(_build_question_form(ctx, proposal, {**values, **agreement}, body), is_question=True)
-    # The button carries a digest of the question, so that `_find_changed_question` notices if it no longer
-    # holds when the button is pressed.
-    if proposal in ctx.proposals or (
-        proposal.is_warning and QUESTION_DIGEST_FIELD not in ctx.request.args.by_name
-    ):
-        agreement[QUESTION_DIGEST_FIELD] = hash_proposal(proposal)
+
+
+def _carries_digest(ctx: Context, proposal: Proposal) -> bool:
+    """Whether the button gets a digest of the question, so that `_find_changed_question` notices a change.
+
+    A question that the handler has prepared gets one, and the default question does not. A warning gets one
+    unless the request already carries a digest, as it does when Plenary asks again because the details have
+    changed.
+    """
+    if proposal in ctx.proposals:
+        return True
+    # `Context.confirm` raises its warning without adding it to `ctx.proposals`.
+    return proposal.is_warning and QUESTION_DIGEST_FIELD not in ctx.request.args.by_name
+
+
+def _build_yes_buttons(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> list[Button]:
+    """Returns the button that confirms, and a second one if the proposal has a `variant`.
+
+    `variant` is the label of another way to say yes, such as sending at once.
+    """
     style = Style.DANGER if proposal.erases else Style.PRIMARY
-    confirm_button = Button(
-        proposal.yes, ctx.command.name, _build_args(ctx, {**values, **agreement}).to_button(), style
-    )
-    variant_button = _variant_button(ctx, proposal, {**values, **agreement}) if proposal.variant else None
-    edit_button = _edit_button(ctx, values) if _can_edit(ctx, proposal) else None
-    return Reply(
-        ctx.l10n.card(proposal.title, *body, confirm_button, variant_button, edit_button, *other_buttons),
-        is_question=True,
-    )
-
-
-def _variant_button(ctx: Context, proposal: Proposal, values: Mapping[str, str]) -> Button:
-    """Returns the button for the proposal's second way to say yes."""
-    args = _build_args(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
-    return Button(proposal.variant, ctx.command.name, args.to_button())
+    buttons = [Button(proposal.yes, ctx.command.name, _build_args(ctx, values).to_button(), style)]
+    if proposal.variant:
+        # `WARNING_ACCEPTED` is simply "yes". It is also the value of a chosen variant.
+        args = _build_args(ctx, {**values, VARIANT_FIELD: WARNING_ACCEPTED})
+        buttons.append(Button(proposal.variant, ctx.command.name, args.to_button()))
+    return buttons
 
 
 def _render_foreign_times(ctx: Context) -> Iterator[Element]:
@@ -163,19 +199,23 @@ def _render_foreign_times(ctx: Context) -> Iterator[Element]:
     time_params = (p for p in ctx.command.params if p.takes in (Takes.MOMENT, Takes.PERIOD, Takes.WHEN))
     for param in time_params:
         start_text = split_period(ctx.raw_values.get(param.name, "")).start
-        for parsed in find_dates(start_text, ctx.now, own_zone, l10n.vocabulary, l10n.zones_of)[:1]:
-            # The result is an ISO date, perhaps with a time, followed by the name of its time zone.
-            local_time, _, zone = parsed.rpartition(" ")
-            if ":" in local_time and zone != own_zone:
-                at = datetime.fromisoformat(local_time)
-                time = f"{l10n.weekday(at.date())}, {l10n.hour(at, zone)}"
-                yield l10n.text("You entered {time}.", Style.MUTED, time=time)
+        dates = find_dates(start_text, ctx.now, own_zone, l10n.vocabulary, l10n.zones_of)
+        if not dates:
+            continue
+        # The most likely date is first. It is an ISO date, perhaps with a time, and then its zone's name.
+        local_time, _, zone = dates[0].rpartition(" ")
+        has_time_of_day = ":" in local_time
+        if has_time_of_day and zone != own_zone:
+            at = datetime.fromisoformat(local_time)
+            time = f"{l10n.weekday(at.date())}, {l10n.hour(at, zone)}"
+            yield l10n.text("You entered {time}.", Style.MUTED, time=time)
 
 
 def _render_recipients(ctx: Context, proposal: Proposal) -> Iterator[Element]:
     """Yields the lines that say who would get a message. A warning names them; otherwise it counts them."""
     if proposal.reach:
-        yield from filter(None, [render_reach(proposal.reach, ctx.l10n, ctx.member.zone)])
+        if reach_line := render_reach(proposal.reach, ctx.l10n, ctx.member.zone):
+            yield reach_line
         return
     messages = preview_messages(ctx, _list_queued_messages(ctx))
     if proposal.is_warning and messages:
@@ -192,8 +232,8 @@ def _render_recipients(ctx: Context, proposal: Proposal) -> Iterator[Element]:
 def _serialise_values(ctx: Context) -> dict[str, str]:
     """Returns all arguments of the request as texts that still mean the same when the button is pressed.
 
-    For example, a member becomes “#12”, and `ctx.pinned_values` has fixed values for words such as
-    “tomorrow”.
+    For example, a member becomes “#12”. The handler may have put a date into `ctx.pinned_values`, which then
+    replaces a word such as “tomorrow”.
     """
     sent = {name: text for name, text in ctx.request.args.by_name.items() if name not in CONFIRMATION_FIELDS}
     values = {name: _serialise_value(value) for name, value in ctx.values.items()}
@@ -213,16 +253,15 @@ def _serialise_value(value: ArgumentValue) -> str:
 
 
 def _build_args(ctx: Context, values: Mapping[str, str]) -> Args:
-    """Returns `values` as the fields of a form if the request came from one, and otherwise as named
-    values.
-    """
+    """Returns `values` as a form's fields if the request came from a form, otherwise as named values."""
     return Args.from_form(values) if ctx.request.args.fields else Args.from_names(values)
 
 
 def _can_edit(ctx: Context, proposal: Proposal) -> bool:
     """Whether to offer *Edit*, which needs a value that the sender has written rather than picked.
 
-    A proposal that erases something never offers it.
+    A `key`, which only says which thing is meant, does not count. A proposal that erases something never
+    offers it.
     """
     written_params = [
         param for param in ctx.command.params if param.takes not in CHOICE_TYPES and not param.key
@@ -231,9 +270,8 @@ def _can_edit(ctx: Context, proposal: Proposal) -> bool:
 
 
 def _edit_button(ctx: Context, values: Mapping[str, str]) -> Button:
-    return ctx.button(
-        "Edit", ctx.command.name, *_build_args(ctx, {**values, OPEN_FORM_FIELD: "yes"}).to_button(), form=True
-    )
+    args = _build_args(ctx, {**values, OPEN_FORM_FIELD: "yes"})
+    return ctx.button("Edit", ctx.command.name, *args.to_button(), form=True)
 
 
 def _build_question_form(
@@ -250,12 +288,14 @@ def _build_question_form(
         Paragraph(p.name, ctx.l10n.words(p.label), values[p.name], limit=p.limit, shaped=p.is_rich_text)
         for p in long_params
     ]
-    checkbox = Several(
-        VARIANT_FIELD, proposal.variant, ((WARNING_ACCEPTED, proposal.variant),), optional=True
-    )
-    inputs = (*proposal.inputs, *text_inputs, *([checkbox] if proposal.variant else []))
+    inputs = (*proposal.inputs, *text_inputs)
+    if proposal.variant:
+        option = (WARNING_ACCEPTED, proposal.variant)
+        checkbox = Several(VARIANT_FIELD, proposal.variant, options=(option,), optional=True)
+        inputs = (*inputs, checkbox)
     input_names = {field.name for field in inputs}
-    hidden = tuple(
-        pair for pair in _build_args(ctx, values).to_fields().items() if pair[0] not in input_names
+    fields = _build_args(ctx, values).to_fields()
+    hidden = tuple((name, text) for name, text in fields.items() if name not in input_names)
+    return Form(
+        proposal.title, ctx.command.name, inputs, proposal.yes, ctx.language, args=hidden, intro=intro
     )
-    return Form(proposal.title, ctx.command.name, inputs, proposal.yes, ctx.language, hidden, intro)

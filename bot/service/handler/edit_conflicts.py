@@ -1,9 +1,13 @@
 """Detects concurrent edits of the same thing (optimistic locking), before the handler runs.
 
-A form or a confirmation that edits something carries `SEEN_DIGESTS_FIELD`, a digest of each value as it was
-stored when the form opened. On submission, it is compared with `Saved`, the values that are stored now. A
-value is *touched* if the sender has changed it, and *overtaken* if somebody else has. If a value is both, the
-sender sees the two versions and chooses one.
+A form or a confirmation that edits something carries the hidden field `SEEN_DIGESTS_FIELD`, with a digest of
+each value as it was stored when the form opened. On submission, these digests are compared with the submitted
+values, and with `saved`, the values that are stored now. A value is `touched` if the sender has changed it,
+and `saved_since_opened` if somebody else has. If a value is both, the sender sees the two versions and
+chooses one.
+
+A *draft* (`saved.is_draft`) is something that nobody has sent yet. Submitting its form has an effect even
+without a change, and any change that somebody else has saved counts as a conflict.
 """
 
 from __future__ import annotations
@@ -36,34 +40,39 @@ def record_stored_values(ctx: Context) -> None:
 
     Pressing that button then overwrites no change that was made in the meantime.
     """
-    if (
-        ctx.command.stored is None
-        or SEEN_DIGESTS_FIELD in ctx.request.args.by_name
-        or ctx.request.args.fields
-    ):
+    edits_something = ctx.command.stored is not None
+    has_digests = SEEN_DIGESTS_FIELD in ctx.request.args.by_name
+    is_from_form = bool(ctx.request.args.fields)
+    if not edits_something or has_digests or is_from_form:
         return
     with suppress(Refusal):  # the handler will give its own refusal
+        # Reading checks the sender's rights, and records that in `checked_actions`. The runner uses that set
+        # to verify that the handler has checked them, so this call gets a copy of `ctx` with a set of its
+        # own.
         if saved := read_stored_values(replace(ctx, checked_actions=set())):
+            # A confirmation's button sends all `pinned_values`.
             ctx.pinned_values[SEEN_DIGESTS_FIELD] = format_seen_digests(saved.values)
 
 
 def find_conflict(ctx: Context, saved: StoredValues) -> Reply | None:
     """Returns a form with both versions if the sender's edit conflicts with another one, or None."""
     comparison = compare_with_seen(ctx.request.args.by_name, saved.values)
-    # Both have changed the same value, or somebody else has changed any value of a draft.
-    if comparison.touched & comparison.saved_since_opened or (
-        saved.is_draft and comparison.saved_since_opened
-    ):
+    changed_by_both = comparison.touched & comparison.saved_since_opened
+    has_draft_changed = saved.is_draft and bool(comparison.saved_since_opened)
+    if changed_by_both or has_draft_changed:
         return _show_both_versions(ctx, saved, merge_with_saved(ctx, saved), comparison)
     return None
 
 
 def is_untouched(ctx: Context, saved: StoredValues) -> bool:
-    """Whether a submitted form has nothing to save."""
+    """Whether a submitted form has nothing to save. This is never true of a draft."""
     fields = ctx.request.args.fields
+    has_changes = bool(compare_with_seen(fields, saved.values).touched)
+    # Some inputs have no stored value to compare with, so any text in them counts as a change. A `key`
+    # parameter does not, because it only says which thing is edited.
     unstored = [param for param in ctx.command.params if not param.key and param.name not in saved.values]
-    has_more = any(fields.get(param.name) for param in unstored)
-    return not (compare_with_seen(fields, saved.values).touched or saved.is_draft or has_more)
+    has_unstored_input = any(fields.get(param.name) for param in unstored)
+    return not (has_changes or has_unstored_input or saved.is_draft)
 
 
 def merge_with_saved(ctx: Context, saved: StoredValues) -> dict[str, str]:
@@ -77,15 +86,15 @@ def _show_both_versions(
     ctx: Context, saved: StoredValues, own_values: Mapping[str, str], comparison: FormComparison
 ) -> Reply:
     """Returns the form again, with the stored version above the sender's own values."""
-    stored_elements = describe_values(
-        ctx, {name: saved.values[name] for name in comparison.saved_since_opened}
-    )
+    other_values = {name: saved.values[name] for name in comparison.saved_since_opened}
+    stored_elements = describe_values(ctx, other_values)
+    # With the current digests, the next submission does not meet the same conflict.
     args = Args.from_form({**own_values, SEEN_DIGESTS_FIELD: format_seen_digests(saved.values)})
     form = open_form(replace(ctx, request=replace(ctx.request, args=args)), own_values)
-    versions = (_truncate_version(ctx, element) for element in stored_elements)
+    other_version = (_truncate_version(ctx, element) for element in stored_elements)
     intro = (
         _render_conflict_notice(ctx, saved),
-        *versions,
+        *other_version,
         ctx.muted("The text you entered is shown below."),
     )
     submit = ctx.l10n.words("Save my version")
@@ -94,8 +103,14 @@ def _show_both_versions(
 
 
 def _truncate_version(ctx: Context, element: Element) -> Element:
-    if isinstance(element, Text) and len(text := plain(element.spans)) > MAX_OTHER_VERSION_LENGTH:
-        element = ctx.l10n.prose(escape_plain_text(text))
+    """Shortens a long text.
+
+    Only `Prose` (a member's formatted text) can be cut, so a long `Text` becomes one.
+    """
+    if isinstance(element, Text):
+        text = plain(element.spans)
+        if len(text) > MAX_OTHER_VERSION_LENGTH:
+            element = ctx.l10n.prose(escape_plain_text(text))
     return element.cut(characters=MAX_OTHER_VERSION_LENGTH) if isinstance(element, Prose) else element
 
 

@@ -24,13 +24,15 @@ MAX_QUOTE_LENGTH = 60
 
 
 def build_refusal_reply(refusal: Refusal, l10n: Localizer) -> Reply:
-    """Returns the card for a refusal, with its reason, its remedy and its buttons.
+    """Returns the card for a refusal, with its reason (`refusal.phrase`), its remedy and its buttons.
 
-    The reason begins in the title, unless it is too long or contains more than plain text, such as a time.
+    The reason's first sentence becomes the title, unless it is too long or contains more than plain text,
+    such as a time. `about` names the parameter that has caused the refusal.
     """
-    cause, details = l10n.split_phrase(refusal.phrase)
-    title = "".join(span for span in cause if isinstance(span, str))
-    if len(title) > MAX_TITLE_LENGTH or not all(isinstance(span, str) for span in cause):
+    first_sentence, details = l10n.split_phrase(refusal.phrase)
+    title = "".join(span for span in first_sentence if isinstance(span, str))
+    is_plain_text = all(isinstance(span, str) for span in first_sentence)
+    if len(title) > MAX_TITLE_LENGTH or not is_plain_text:
         title = l10n.words("That did not work")
         details = l10n.phrase(refusal.phrase)
     body: list[Text | Actions] = [l10n.paragraph(*details, style=Style.NOTICE)] if details else []
@@ -55,7 +57,7 @@ def drop_buttons_with_note(view: View, refusals: Mapping[Button, Reply], l10n: L
     """
     if not refusals:
         return view
-    if not isinstance(view, Card):
+    if not isinstance(view, Card):  # a form; `others` are its buttons apart from the one that submits it
         return replace(view, others=tuple(button for button in view.others if button not in refusals))
     first_button = view.buttons[0]
     card = view.drop_buttons(refusals)
@@ -66,7 +68,10 @@ def drop_buttons_with_note(view: View, refusals: Mapping[Button, Reply], l10n: L
 
 
 def _extract_reason(refusal: View, l10n: Localizer) -> Spans:
-    """Returns the reason from a refusal's card or from a refused form."""
+    """Returns the reason from a refusal's card or from a refused form.
+
+    It is the card's title, unless that is the general one. Otherwise it is the first paragraph.
+    """
     if isinstance(refusal, Card) and refusal.title != l10n.words("That did not work"):
         return (refusal.title,)
     parts = refusal.body if isinstance(refusal, Card) else refusal.intro
@@ -83,7 +88,9 @@ def build_unknown_command_reply(request: Request, similar: Iterable[Command], l1
 
 def report_error(error: Exception, request: Request, l10n: Localizer) -> Reply:
     """Logs an unexpected error, and returns the reply for the sender."""
-    command = "" if request.unasked else request.command[:40]  # never log what people say to each other
+    # In an overheard (`unasked`) message, `command` is its first word. Never log what people say to each
+    # other.
+    command = "" if request.unasked else request.command[:40]
     if isinstance(error, CommitUnknown):
         log.warning("outcome unknown: %s", error, extra={"command": command})
         return _build_unknown_outcome_reply(request, l10n)
@@ -134,6 +141,7 @@ def _render_retry_button(request: Request, l10n: Localizer) -> tuple[Actions, ..
 
     It is needed because this reply may replace the message that had the original button.
     """
-    if not (request.args.pressed or QUESTION_ID_FIELD in request.args.by_name):
+    is_confirmation = QUESTION_ID_FIELD in request.args.by_name
+    if not (request.args.pressed or is_confirmation):
         return ()
     return (Actions((Button(l10n.words("Try again"), request.command, request.args.to_button()),)),)

@@ -17,7 +17,10 @@ log = logging.getLogger("plenary.dispatch")
 
 
 def build_fallback(reply: Reply, error: Exception, localizers: Localizers) -> Reply:
-    """Logs the error. Returns a private reply that says whether the request was saved."""
+    """Logs the error. Returns a private reply that says whether the request was saved.
+
+    With `keeps`, it does not replace the message whose button was pressed.
+    """
     reference = secrets.token_hex(4)
     message = "a reply could not be rendered; “plenary doctor” checks for a broken library"
     log.error(message, exc_info=error, extra={"reference": reference})

@@ -2,6 +2,9 @@
 
 Before the command, `register_files` stores a row for each file. `download_files` fetches the content only
 afterwards: the text is then stored, and the command has checked the sender's rights.
+
+`request.written` is the chat message. Its `files` are links, each with the file's name as its `text`, and it
+has `downloads` for those that can be fetched. `request.origin` identifies the message, even after an edit.
 """
 
 from __future__ import annotations
@@ -40,9 +43,13 @@ async def register_files(service: Service, request: Request, command: Command) -
     if not (command.takes_files and service.stores_files(request)):
         return request
     registered = await _register_own_files(service, request, command)
-    is_typed = bool(request.written or request.args.line) and not (request.is_edit or request.author)
-    if not (is_typed and request.conversation.personal):
+    is_typed = bool(request.written or request.args.line)
+    is_from_menu = bool(request.author)  # *Post as update* in the menu of an earlier message
+    is_new_message = is_typed and not (request.is_edit or is_from_menu)
+    if not (is_new_message and request.conversation.personal):
         return registered
+    # If the sender has just sent files without text, Plenary has asked where they should go. That question is
+    # stored, and has their ids.
     question = await service.read_or_register(
         lambda tx: service.last_questions.load_for_request(service.build_context(tx, request))
     )
@@ -74,12 +81,15 @@ def _add_rows(ctx: Context, downloads: Sequence[Download]) -> tuple[int, ...]:
     if owner is None:
         return ()
     origin = ctx.request.origin or ctx.request_key
-    files = ctx.tx.files.list_by_origin(owner.id, origin)
+    # The keys are the platform's ids of the files.
+    rows_by_download_id = ctx.tx.files.list_by_origin(owner.id, origin)
     for download in downloads:
-        if download.id not in files:
-            has_room = sum(file.is_kept_or_waiting for file in files.values()) < MAX_ATTACHED_FILES
-            files[download.id] = _add_row(ctx, owner, origin, download, has_room=has_room)
-    return tuple(files[download.id].id for download in downloads)
+        if download.id not in rows_by_download_id:
+            has_room = (
+                sum(file.is_kept_or_waiting for file in rows_by_download_id.values()) < MAX_ATTACHED_FILES
+            )
+            rows_by_download_id[download.id] = _add_row(ctx, owner, origin, download, has_room=has_room)
+    return tuple(rows_by_download_id[download.id].id for download in downloads)
 
 
 def _find_owner(ctx: Context) -> Member | None:
@@ -87,6 +97,7 @@ def _find_owner(ctx: Context) -> Member | None:
 
     The author can differ from the sender if the request comes from a message's menu.
     """
+    # `DECIDE` is the right to record a meeting's decisions.
     if not (ctx.is_allowed(Action.TAKE_PART) or ctx.is_allowed(Action.DECIDE)):
         return None
     if ctx.request.author is None:
@@ -102,7 +113,8 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
     """
     conversation_key = ctx.request.conversation
     conversation = ctx.tx.conversations.get(conversation_key)
-    name = "" if download.file.text == download.file.url else clean_file_name(download.file.text)
+    is_bare_url = download.file.text == download.file.url
+    name = "" if is_bare_url else clean_file_name(download.file.text)
     file = ctx.tx.files.add(
         owner.id,
         name,
@@ -112,18 +124,21 @@ def _add_row(ctx: Context, owner: Member, origin: str, download: Download, *, ha
         origin=origin,
         external=download.id,
     )
-    # The name and size may already rule the file out. Otherwise the message may have too many files.
-    if problem := predict_file_problem(name, download.size) or (None if has_room else FileProblem.TOO_MANY):
+    if problem := predict_file_problem(name, download.size):
         ctx.tx.files.refuse(file.id, problem)
+    elif not has_room:
+        ctx.tx.files.refuse(file.id, FileProblem.TOO_MANY)
     else:
-        ctx.tx.file_downloads.add(
-            file.id, (conversation_key.platform, conversation_key.tenant), download.source
-        )
+        connection = (conversation_key.platform, conversation_key.tenant)
+        ctx.tx.file_downloads.add(file.id, connection, download.source)
     return expect(ctx.tx.files.get(file.id))
 
 
 def add_files_to_alternative(service: Service, request: Request, alternative: Button) -> Button:
-    """Adds the message's file ids to a button for another meaning of it, if that command takes files."""
+    """Adds the message's file ids to a button, if its command takes files.
+
+    An `alternative` is a button under the reply that offers another meaning of the sender's text.
+    """
     values = Args.from_button(*alternative.args).by_name
     command = service.registry.commands.get(alternative.command)
     if not (request.file_ids and values and command and command.takes_files):
@@ -153,8 +168,11 @@ def _is_unfinished(reply: Reply) -> bool:
 
 def _list_expiring_file_ids(request: Request) -> list[int]:
     """Returns the ids of the message's files whose download URLs work only for a short time."""
-    downloads = request.written.downloads if request.written and request.file_ids else ()
-    pairs = zip(request.file_ids, downloads, strict=False)  # earlier messages' files come last
+    if request.written is None:
+        return []
+    # `file_ids` is in the order of the downloads. It may end with the files of earlier messages, which `zip`
+    # leaves out.
+    pairs = zip(request.file_ids, request.written.downloads, strict=False)
     return [file_id for file_id, download in pairs if download.expires]
 
 
@@ -172,14 +190,16 @@ def _add_file_notes(ctx: Context, reply: Reply) -> Reply:
     notes = _render_file_notes(ctx, reply)
     view = reply.view
     if isinstance(view, Card):
-        annotated_reply = replace(reply, view=_add_upload_button(ctx, view, reply.file_ids).add_notes(*notes))
-        # A reply that quotes a text has a digest for redrawing, which is calculated again here.
+        card = _add_upload_button(ctx, view, reply.file_ids).add_notes(*notes)
+        annotated_reply = replace(reply, view=card)
+        # A reply that `quotes` a member's text is edited when that text changes, which Plenary notices by a
+        # digest. The downloads have ended since that digest was calculated, so it is calculated again.
         return add_answer_slot(ctx, annotated_reply) if reply.quotes else annotated_reply
     return replace(reply, view=replace(view, intro=(*view.intro, *notes)))
 
 
 def _add_upload_button(ctx: Context, card: Card, file_ids: Sequence[int]) -> Card:
-    """Adds *Add a file* for each version of an output that is left without its file.
+    """Adds *Add a file* for each version of an output (a group's document) that is left without its file.
 
     The handler cannot add it, because it does not know that the download will fail.
     """
@@ -198,6 +218,7 @@ def _render_file_notes(ctx: Context, reply: Reply) -> list[Text]:
     files = ctx.tx.files.list_by_ids(reply.file_ids)
     if _is_unfinished(reply):
         return render_file_receipt(files, ctx.l10n, is_posted=False)
+    # A file is posted once it has a subject, such as the update that it is attached to.
     posted = [file for file in files if ctx.tx.files.list_subjects(file.id)]
     notes = render_file_receipt(posted, ctx.l10n)
     if unposted := [file for file in files if file not in posted and file.member_id == ctx.member.id]:

@@ -1,9 +1,18 @@
 """Shows a card that is too long for one message in parts, each with a button to the next.
 
 Sizes are estimated as a *weight*: roughly the number of characters, with a surcharge for markup. Minimum
-weights for elements and rows also keep a part within Slack's limits on their number. `split_body` first
-splits each element that is too heavy, and then packs neighbouring pieces into parts. Nothing is stored:
+weights for elements and rows also keep a part within Slack's limits on their number. Nothing is stored:
 *Continue reading* runs the command again, with a cursor.
+
+`split_body` first splits each element that is too heavy into *pieces*. Pieces that must stay together form a
+*block*, and neighbouring blocks are packed into *parts*. A part is one message.
+
+A card has two sorts of text:
+
+- `Text` is a paragraph that Plenary has written. It consists of *spans*: plain strings, bold text, links and
+  so on.
+- `Prose` is a member's formatted text. It has lines, and each line consists of *runs*, which are stretches of
+  text in one style. A line can be a heading, a list item or a table's row (`is_row`).
 """
 
 from __future__ import annotations
@@ -12,6 +21,7 @@ import math
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import TypeVar, assert_never
 
 from bot.commands.context import Context
@@ -70,10 +80,11 @@ def paginate_reply(ctx: Context, reply: Reply) -> Reply:
         return reply
     parts = split_body(card.body)
     cursor = ctx.request.args.by_name.get(CURSOR_FIELD, "")
-    parts_read = read_number(cursor.partition("-")[0])
+    count_text, _, _ = cursor.partition("-")
+    read_count = read_number(count_text)
     notes: list[Text] = []
-    if cursor and (parts_read >= len(parts) or cursor != _format_cursor(parts[:parts_read])):
-        parts_read = 0
+    if cursor and (read_count >= len(parts) or cursor != _format_cursor(parts[:read_count])):
+        read_count = 0
         notes.append(
             ctx.l10n.text(
                 "The content changed while you were reading, so you are back at the beginning.", Style.NOTICE
@@ -81,12 +92,11 @@ def paginate_reply(ctx: Context, reply: Reply) -> Reply:
         )
     if len(parts) <= 1:
         return replace(reply, view=replace(card, body=(*notes, *card.body)))
-    notes.append(ctx.muted("Part {number} of {count}", number=parts_read + 1, count=len(parts)))
-    body: list[Element] = [*notes, *parts[parts_read]]
-    if parts_read + 1 < len(parts):
-        args = Args.from_names(
-            {**ctx.raw_values, CURSOR_FIELD: _format_cursor(parts[: parts_read + 1])}
-        ).to_button()
+    notes.append(ctx.muted("Part {number} of {count}", number=read_count + 1, count=len(parts)))
+    body: list[Element] = [*notes, *parts[read_count]]
+    if read_count + 1 < len(parts):
+        next_cursor = _format_cursor(parts[: read_count + 1])
+        args = Args.from_names({**ctx.raw_values, CURSOR_FIELD: next_cursor}).to_button()
         body.append(Actions((ctx.button("Continue reading", ctx.command.name, *args, style=Style.PRIMARY),)))
     return replace(reply, view=replace(card, body=tuple(body)))
 
@@ -102,19 +112,26 @@ def _format_cursor(parts_read: Sequence[Part]) -> str:
 
 def split_body(body: Iterable[Element]) -> list[Part]:
     """Splits a card's body into parts that each fit a message. Headings and buttons stay with their text."""
-    blocks: list[Part] = []
-    for piece in (piece for element in body for piece in _split_element(element)):
-        is_attached = bool(blocks) and (isinstance(piece, Actions) or _is_heading(blocks[-1][-1]))
-        if is_attached and _weigh_part((*blocks[-1], piece)) <= MAX_PART_WEIGHT:
+    pieces = (piece for element in body for piece in _split_element(element))
+    blocks: list[Part] = []  # each block has pieces that must stay together
+    for piece in pieces:
+        if blocks and _belongs_to_block(piece, blocks[-1]):
             blocks[-1] += (piece,)
         else:
             blocks.append((piece,))
-    return [sum(group, ()) for group in _pack_by_weight(blocks, _weigh_part, MAX_PART_WEIGHT)]
+    blocks_per_part = _pack_by_weight(blocks, _weigh_part, MAX_PART_WEIGHT)
+    return [tuple(chain.from_iterable(part_blocks)) for part_blocks in blocks_per_part]
 
 
-def _is_heading(element: Element) -> bool:
+def _belongs_to_block(piece: Element, block: Part) -> bool:
+    """Whether the piece is a row of buttons or follows a heading, and fits into one part with the block."""
+    is_attached = isinstance(piece, Actions) or _ends_with_heading(block[-1])
+    return is_attached and _weigh_part((*block, piece)) <= MAX_PART_WEIGHT
+
+
+def _ends_with_heading(element: Element) -> bool:
     if isinstance(element, Prose):
-        return any(line.is_heading for line in element.lines[-1:])
+        return bool(element.lines) and element.lines[-1].is_heading
     return isinstance(element, Text) and element.style in (Style.HEADING, Style.SUBHEADING)
 
 
@@ -145,7 +162,7 @@ def _split_element(element: Element) -> Iterable[Element]:
             pieces = (chunk for passage in split_tables(lines) for chunk in _split_passage(passage))
             return (replace(element, lines=chunk) for chunk in pieces)
         case Fields(pairs=pairs):
-            return _split_rows(element, [((label,), value) for label, value in pairs], ())
+            return _split_rows(element, [((label,), value) for label, value in pairs], header=())
         case Table(header=header, rows=rows):
             return _split_rows(element, rows, header)
         case Chart(bars=bars):
@@ -187,27 +204,40 @@ def _split_passage(lines: Lines) -> Iterator[Lines]:
     """
     header = lines[0]
     max_rows_weight = MAX_ELEMENT_WEIGHT - _weigh_line(header)
-    if not header.is_row or len(lines) == 1 or max_rows_weight < MAX_ELEMENT_WEIGHT // 2:
+    is_table = header.is_row and len(lines) > 1
+    is_header_too_heavy = max_rows_weight < MAX_ELEMENT_WEIGHT // 2
+    if not is_table or is_header_too_heavy:
         yield from _split_text(lines)
         return
     for rows in _pack_by_weight(lines[1:], _weigh_line, max_rows_weight):
-        yield from (
-            [(header, *rows)] if _weigh_line(rows[0]) <= max_rows_weight else _split_text((header, *rows))
-        )
+        if _weigh_line(rows[0]) <= max_rows_weight:
+            yield (header, *rows)
+        else:
+            yield from _split_text((header, *rows))
 
 
 def _split_text(lines: Lines) -> list[Lines]:
-    """Splits lines as plain text, even if they are table rows. A heading goes with the lines below it."""
+    """Splits the lines of a member's text without regard to tables.
+
+    A heading goes with the lines below it.
+    """
+    # A table's row becomes an ordinary line. `inline_runs` is its text with “|” between the cells.
     text_lines = (
         replace(line, runs=line.inline_runs, is_row=False) if line.is_row else line for line in lines
     )
-    pieces = _pack_by_weight((piece for line in text_lines for piece in _split_line(line)), _weigh_line)
-    # Detach a heading at the end of a piece. `split_body` then joins it to the piece that follows.
-    split_pieces = ((chunk[:-1], chunk[-1:]) if chunk[-1].is_heading else (chunk,) for chunk in pieces)
-    return [chunk for chunks in split_pieces for chunk in chunks if chunk]
+    short_lines = (short_line for line in text_lines for short_line in _split_line(line))
+    pieces: list[Lines] = []
+    for chunk in _pack_by_weight(short_lines, _weigh_line):
+        if len(chunk) > 1 and chunk[-1].is_heading:
+            # Detach the heading. `split_body` then joins it to the piece that follows.
+            pieces += [chunk[:-1], chunk[-1:]]
+        else:
+            pieces.append(chunk)
+    return pieces
 
 
 def _split_line(line: ProseLine) -> Iterator[ProseLine]:
+    """Splits a line that is too heavy. Only the first piece keeps its bullet or its style as a heading."""
     if _weigh_line(line) <= MAX_ELEMENT_WEIGHT:
         yield line
         return
@@ -237,8 +267,9 @@ def _weigh_element(element: Element) -> int:
             return sum(map(_weigh_option, options))
         case Actions(buttons=buttons):
             words = (word for button in buttons for word in (button.label, button.command, *button.args))
-            rows_of_buttons = math.ceil(len(buttons) / BUTTONS_PER_ROW) + bool(element.above)
-            return max(sum(map(_weigh_span, words)), rows_of_buttons * MIN_ELEMENT_WEIGHT)
+            row_count = math.ceil(len(buttons) / BUTTONS_PER_ROW)
+            caption_count = 1 if element.above else 0  # the text above a menu
+            return max(sum(map(_weigh_span, words)), (row_count + caption_count) * MIN_ELEMENT_WEIGHT)
         case Divider():
             return 0
         case _:
@@ -246,7 +277,8 @@ def _weigh_element(element: Element) -> int:
 
 
 def _weigh_span(span: Span) -> int:
-    return len(plain((span,))) + MARKUP_WEIGHT + (len(span.url) if isinstance(span, Link) else 0)
+    url = span.url if isinstance(span, Link) else ""
+    return len(plain((span,))) + MARKUP_WEIGHT + len(url)
 
 
 def _weigh_row(row: tuple[Spans, ...]) -> int:
@@ -254,18 +286,23 @@ def _weigh_row(row: tuple[Spans, ...]) -> int:
 
 
 def _weigh_bar(bar: tuple[str, int]) -> int:
-    return len(bar[0]) + MIN_ROW_WEIGHT
+    label, _ = bar
+    return len(label) + MIN_ROW_WEIGHT
 
 
 def _weigh_option(row: OptionRow) -> int:
-    """Returns the weight of a poll's option. Its label and its bar each count as an element."""
-    return sum(map(_weigh_span, row.to_line(""))) + 2 * MIN_ELEMENT_WEIGHT
+    """Returns the weight of a poll's option: its label and figures as one line of text, plus two elements.
+
+    The two elements are its label and its bar.
+    """
+    return sum(map(_weigh_span, row.to_line(colon=""))) + 2 * MIN_ELEMENT_WEIGHT
 
 
 def _weigh_line(line: ProseLine) -> int:
     """Returns the weight of a line of a member's text.
 
-    Apart from its text, a line has a gap, a break and a marker, and each cell of a row has its own markup.
+    Each line pays for three bits of markup: an empty line before it, its line break, and its `marker`, which
+    is the bullet or number of a list item. In a table's row, each cell has markup of its own.
     """
     weight = 3 * MARKUP_WEIGHT + len(line.marker) + 1 + sum(map(_weigh_run, line.runs))
     return max(weight + 2 * MARKUP_WEIGHT * len(line.cells), MIN_ROW_WEIGHT) if line.is_row else weight

@@ -1,14 +1,23 @@
 """Decides whether a reply replaces the message whose button was pressed, or appears next to it.
 
 Usually the message stays. A *step* is replaced: a private preview or question such as “Post this?”, whose
-buttons are of no use once one of them has worked. The adapters only read the fields of `Reply` that are set
-here:
+buttons are of no use once one of them has worked. This file only sets fields of `Reply`, and the adapters
+follow them:
 
 - `settles`: the reply permanently replaces the private message that the request came from.
 - `keeps`: that message stays, and the reply is a new message or dialog.
 - `lasts`: the reply must still be there after a reload, so it cannot be ephemeral.
 - `closes`: the button that a typed answer has pressed, so that its message loses its buttons.
 - `opens`: the button that opens a form, for a typed message.
+
+It decides by these fields:
+
+- `reply.replaces`: the handler itself asks for the replacement.
+- `reply.public`, `reply.posted`: the whole conversation sees the reply, or gets the result through the
+  outbox.
+- `request.clicked_at`: when a button was pressed; None for typed text and for a submitted form.
+- `request.unasked`: the request was only overheard, or is an automatic refresh.
+- `command.only_shows`: the command stores no more than a preview or a link.
 """
 
 from __future__ import annotations
@@ -23,11 +32,13 @@ from bot.views import Form
 
 def place_reply(reply: Reply, request: Request, command: Command | None, line: str) -> Reply:
     """Returns the reply with its flags. `line` is the text that was typed, or that a button has carried."""
-    if line and request.clicked_at is None:
+    is_typed = bool(line) and request.clicked_at is None
+    if is_typed:
         return _place_after_typing(reply, request, command, line)
     if line:
         reply = _adapt_to_text(reply, request, line)
     is_ballot = command is not None and command.is_for_ballot
+    # With `is_redrawn`, the redrawer is about to make the pressed message say the same as the reply.
     if is_ballot or request.unasked or reply.is_redrawn:
         return reply  # without flags, it replaces the card for this person only
     return _place_after_press(reply, request, command)
@@ -77,20 +88,19 @@ def _replaces_step(reply: Reply, request: Request, command: Command | None) -> b
 
 
 def _completes_step(reply: Reply, request: Request, command: Command | None) -> bool:
-    """Whether the step has served its purpose: True after *Post* or *Discard*, False after *Edit* or
-    *Details*.
-    """
+    """Whether the step has served its purpose, as after *Post* or *Discard*, but not *Edit* or *Details*."""
     if isinstance(reply.view, Form) or reply.refused:
         return False
     if _is_confirmation(request):
         return True
     if reply.is_question or command is None or command.reads:
         return False
-    return reply.view.is_step or not command.only_shows
+    is_next_version = reply.view.is_step
+    return is_next_version or not command.only_shows
 
 
 def _is_confirmation(request: Request) -> bool:
-    """Whether the request is the sender's “yes” to a confirmation."""
+    """Whether the request is the sender's “yes” to a confirmation, and does not just ask to open the form."""
     return AGREEMENT_FIELD in request.args.by_name and OPEN_FORM_FIELD not in request.args.by_name
 
 
@@ -119,11 +129,10 @@ def _adapt_to_text(reply: Reply, request: Request, line: str) -> Reply:
 def _build_opener(request: Request, line: str) -> tuple[str, ...]:
     """Returns the command and the arguments of the button *Open the form*."""
     args = request.args
-    if (
-        request.is_guess and args.by_name
-    ):  # without `OPEN_FORM_FIELD`, the press would run the guessed command
+    if request.is_guess and args.by_name:
+        # Without `OPEN_FORM_FIELD`, the press would run the guessed command.
         open_args = Args.from_form({**args.to_fields(), OPEN_FORM_FIELD: "yes"})
         return (request.command, *open_args.to_button())
     if args.pressed or args.by_name:
         return (request.command, *args.to_button())
-    return (TYPED_LINE_COMMAND, line)
+    return (TYPED_LINE_COMMAND, line)  # the press parses the line again

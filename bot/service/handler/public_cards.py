@@ -16,6 +16,7 @@ def show_public_card(tx: Transaction, service: Service, request: Request) -> Rep
     Plenary has no record of the message.
     """
     channel = tx.conversations.get(request.conversation)
+    # `pressed` is the platform's id of the message. Its key, such as "vote:42", says what it shows.
     key = tx.slots.find_key(request.conversation, request.pressed)
     if channel is None or not key:
         raise NotForUs

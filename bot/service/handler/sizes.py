@@ -39,6 +39,11 @@ class OversizedValue:
 
 
 def find_oversized_value(registry: Registry, request: Request) -> OversizedValue | None:
+    """Returns the first value that is above its limit, or None.
+
+    `args.line` is a typed line, and `args.source` has the joined arguments of a button. No limit is below
+    `MAX_VALUE_LENGTH`, so the command is only looked up if a value is longer than that.
+    """
     args = request.args
     values = {**args.by_name, _WHOLE_LINE: args.line or args.source}
     lengths = {name: len(text) for name, text in values.items() if len(text) > MAX_VALUE_LENGTH}
@@ -54,15 +59,17 @@ def find_oversized_value(registry: Registry, request: Request) -> OversizedValue
 def _find_command(registry: Registry, request: Request) -> Command | None:
     """Finds the request's command from only the beginning of each value."""
     args = request.args
+    command_name = request.command
     if args.line:
-        return registry.resolve(*split_command(args.line[:_MAX_PREFIX_LENGTH]))[0]
-    if args.pressed:
+        command_name, prefixes = split_command(args.line[:_MAX_PREFIX_LENGTH])
+    elif args.pressed:
         prefixes = Args.from_button(*(token[:_MAX_PREFIX_LENGTH] for token in args.tokens))
     else:
         fields = {name: text[:_MAX_PREFIX_LENGTH] for name, text in args.fields.items()}
         named = {name: text[:_MAX_PREFIX_LENGTH] for name, text in args.named.items()}
         prefixes = Args(fields=fields, named=named)
-    return registry.resolve(request.command, prefixes)[0]
+    command, _ = registry.resolve(command_name, prefixes)
+    return command
 
 
 def _list_params(command: Command | None, name: str) -> tuple[Param, ...]:
@@ -74,7 +81,8 @@ def _list_params(command: Command | None, name: str) -> tuple[Param, ...]:
 def _find_limit(command: Command | None, name: str) -> int:
     """Returns the greatest length for the value `name`, with a margin for spaces and the command's name."""
     default_limit = MAX_VALUE_LENGTH + LENGTH_ALLOWANCE if name == _WHOLE_LINE else MAX_VALUE_LENGTH
-    return max([default_limit, *(param.limit + LENGTH_ALLOWANCE for param in _list_params(command, name))])
+    param_limits = [param.limit + LENGTH_ALLOWANCE for param in _list_params(command, name)]
+    return max([default_limit, *param_limits])
 
 
 def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
@@ -89,10 +97,12 @@ def build_oversized_reply(ctx: Context, oversized: OversizedValue) -> Reply:
     if text_param and text_param.explain_length:
         refusal = text_param.explain_length(ctx, oversized.length)
     else:
-        refusal = build_length_refusal(oversized.length, text_param.limit if text_param else MAX_VALUE_LENGTH)
+        limit = text_param.limit if text_param else MAX_VALUE_LENGTH
+        refusal = build_length_refusal(oversized.length, limit)
     refusal.about = oversized.name
     reply = build_refusal_reply(refusal, ctx.l10n)
-    # `present` quotes a line or a form, but not these values.
+    # The refused texts are quoted, so that the sender does not lose them. The step `present` does that for a
+    # typed line or a form, but not for the named values of a button.
     return quote_texts(reply, list_quotable_texts(oversized.command, ctx.request.args.named), ctx.l10n)
 
 

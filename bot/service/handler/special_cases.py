@@ -26,18 +26,25 @@ OPEN_PAGE_COMMAND = "web"
 COMMANDS_KEEPING_QUESTION = frozenset({"thanks"})
 """After these commands, a typed “yes” still answers the question before them."""
 COMMANDS_CHECKING_ALL_BUTTONS = frozenset({"help"})
-"""Each button in the replies of these commands gets a dry run, even if it only reads."""
+"""Each button in the replies of these commands gets a dry run, and is removed if it would be refused.
+
+Most other replies skip the buttons whose commands only read.
+"""
 ALWAYS_OFFERED_COMMANDS = frozenset({"result"})
 """A refusal keeps buttons for these commands without a dry run.
 
-The result that a late voter is offered will be ready within a second.
+A voter who is too late is offered the vote's result. It may not be ready yet, but will be within a second.
 """
 COMMANDS_SHOWING_TIME_ZONES = frozenset({"call"})
 """The confirmations of these commands already repeat a time that was typed for another time zone."""
 SECRET_PARAMS = ("choice", "code")
 """The values of these parameters are never quoted in a reply."""
 _CHAIR_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
-"""During a meeting, the replies of these commands also offer the chair's next steps on the agenda."""
+"""During a meeting, the replies of these commands also offer the chair's next steps on the agenda.
+
+`action` and `item-action` assign action items, `open` and `close` are for votes, and `attendance` is the
+roll-call.
+"""
 
 
 def add_help_button(refusal: Refusal) -> Refusal:
@@ -54,16 +61,20 @@ def add_chair_buttons(ctx: Context, reply: Reply) -> Reply:
 
     `open` and `close` cannot do this themselves, because `bot.votes` may not import `bot.meetings`.
     """
-    if ctx.command.name in _CHAIR_COMMANDS and not (reply.is_question or carries_question(ctx.request.args)):
-        return add_chair_controls(ctx, reply)
-    return reply
+    # A roll-call's arguments may include a question to put to the room. Its reply is then the preview of that
+    # question, and gets no further buttons.
+    if ctx.command.name not in _CHAIR_COMMANDS or reply.is_question or carries_question(ctx.request.args):
+        return reply
+    return add_chair_controls(ctx, reply)
 
 
 def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
-    """Returns the command `contact` in place of suggestions, if the sender has no rights at all.
+    """Returns the command `contact` to run, if a sender without any rights would get `suggestions`.
 
-    They could not use the suggestions, and the refusal of `contact` tells them why. Returns None if they have
-    rights, or if `contact` is not among the suggestions.
+    `suggestions` is the parser's reply to a text that it has not understood, and `contact` writes to the
+    secretariat. This sender could use none of the suggestions, not even `contact`, but its refusal tells them
+    why. Returns None if they have a newcomer's rights (`Action.BASICS`), or if `contact` is not among the
+    suggestions.
     """
     contact = next((button for button in suggestions.view.buttons if button.command == "contact"), None)
     if contact is None or ctx.is_allowed(Action.BASICS):
@@ -73,7 +84,8 @@ def explain_missing_access(ctx: Context, suggestions: Reply) -> Intent | None:
 
 def may_be_ballot(line: str, reply: Reply, l10n: Localizer) -> bool:
     """Whether a line that was not understood may contain a voter's choice."""
-    is_about_vote = not l10n.vocabulary.words("vote").isdisjoint(split_normalised(line))
+    vote_words = l10n.vocabulary.words("vote")
+    is_about_vote = any(word in vote_words for word in split_normalised(line))
     return is_about_vote or any(button.command == "vote" for button in reply.view.buttons)
 
 

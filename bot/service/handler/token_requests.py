@@ -38,6 +38,7 @@ def _post(service: Service, tx: Transaction, request: Request) -> Reply:
         raise TokenEnded
 
     recent_posts = tx.tokens.list_recent_posts(token.id)
+    # A retry gets the key of the post that its first attempt has made, such as "update:12".
     if earlier_post := find_replay(recent_posts, token_use):
         return Reply(ctx.l10n.card(token.name), created=earlier_post.subject)
     check_daily_limit(recent_posts, tx.now)
@@ -62,11 +63,11 @@ def _run_without_questions(ctx: Context, service: Service) -> Reply:
         raise _build_rollback(ctx, _explain_question(ctx, question.proposal.title)) from None
     if reply.created:
         return reply
+    # Nothing was posted, so the reply is a form or a question.
     parts = reply.view.body if isinstance(reply.view, Card) else reply.view.intro
     details = (part.spans for part in parts if isinstance(part, Text))
-    raise _build_rollback(
-        ctx, join_sentences(_explain_question(ctx, reply.view.title), *details), reply.about
-    )
+    reason = join_sentences(_explain_question(ctx, reply.view.title), *details)
+    raise _build_rollback(ctx, reason, reply.about)
 
 
 def _explain_question(ctx: Context, question: str) -> Spans:

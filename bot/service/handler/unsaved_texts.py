@@ -3,7 +3,13 @@
 A refusal, for example, ends with “You wrote: …”, unless it already shows the text or carries it in a button
 or an input. Secrets are never quoted: a ballot's choice, a code or a token.
 
-A *free* parameter accepts any words, and a `shaped` one keeps its formatting as Markdown.
+A *free* parameter accepts any words, and one that `is_rich_text` keeps its formatting as Markdown. Where the
+texts are depends on how they were sent:
+
+- `args.line` is a typed line, and `ctx.raw_values` has its text for each parameter.
+- `args.fields` has the values of a submitted form. `request.form` is set if that form was in a chat.
+- `args.named` has the values of a parsed sentence, or of a button if `request.clicked_at` is set.
+- `args.by_name` is whichever of the last two is set.
 """
 
 from __future__ import annotations
@@ -35,26 +41,41 @@ _SECRET = re.compile(r"\b(?:plenary_|whsec_)\S+|\b(?=[\d–—-]*[A-Z])[A-Z\d]{4
 def quote_unsaved_values(ctx: Context, reply: Reply) -> Reply:
     """Adds the texts of the typed line or the form to the reply of a command that has stored nothing."""
     request = ctx.request
-    command = ctx.command
-    is_only_looking = request.is_link or (command.reads and not request.form)
-    if is_only_looking or (request.is_guess and reply.refused):  # see `quote_request`
+    is_only_looking = request.is_link or (ctx.command.reads and not request.form)
+    if is_only_looking:
         return reply
-    # The request was refused before its form could open.
-    if ctx.needs_form and reply.refused and isinstance(reply.view, Card):
+    if request.is_guess and reply.refused:  # `present` quotes the whole line instead, with `quote_request`
+        return reply
+    # The sender would have got a form with their texts filled in, but got a refusal's card instead.
+    is_refused_before_form = ctx.needs_form and reply.refused and isinstance(reply.view, Card)
+    if is_refused_before_form:
         reply = quote_texts(reply, _list_form_texts(ctx), ctx.l10n)
-    if request.args.line or (request.args.named and request.clicked_at is None):
-        return quote_texts(reply, _list_typed_texts(ctx), ctx.l10n)
-    if (
-        reply.refused and AGREEMENT_FIELD in request.args.by_name
-    ):  # the button of a question carries its texts
-        return quote_texts(reply, list_quotable_texts(command, request.args.by_name), ctx.l10n)
-    if request.form or not (ctx.in_chat or reply.refused):  # a page shows its refused form again
-        return quote_texts(reply, list_quotable_texts(command, request.args.fields), ctx.l10n)
-    return reply
+    return quote_texts(reply, _list_sent_texts(ctx, is_refused=reply.refused), ctx.l10n)
+
+
+def _list_sent_texts(ctx: Context, *, is_refused: bool) -> Iterable[str]:
+    """Returns the texts that the sender would lose, which depend on how they have sent the request."""
+    request = ctx.request
+    args = request.args
+    is_parsed_sentence = bool(args.named) and request.clicked_at is None
+    if args.line or is_parsed_sentence:
+        return _list_typed_texts(ctx)
+    is_confirmation = AGREEMENT_FIELD in args.by_name
+    if is_confirmation and is_refused:  # the button of the question has carried the texts
+        return list_quotable_texts(ctx.command, args.by_name)
+    is_chat_form = bool(request.form)
+    is_lost_on_page = not ctx.in_chat and not is_refused  # a page shows its refused form again
+    if is_chat_form or is_lost_on_page:
+        return list_quotable_texts(ctx.command, args.fields)
+    return ()
 
 
 def quote_request(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
-    """Adds the whole line or form to the reply, for when no command has said which words are a text."""
+    """Adds the whole typed line, or the texts of the form, to the reply.
+
+    It is for requests whose words were not reliably assigned to a command's parameters, such as a wrong
+    guess.
+    """
     if request.form:
         return quote_texts(reply, list_quotable_texts(command, request.args.by_name), l10n)
     line = _find_quotable_line(request, reply, command, l10n)
@@ -62,9 +83,7 @@ def quote_request(reply: Reply, request: Request, command: Command | None, l10n:
 
 
 def attach_unsaved_texts(reply: Reply, request: Request, command: Command | None, l10n: Localizer) -> Reply:
-    """Keeps the sender's line or form as plain text in `unsaved_texts`, in case the reply cannot be
-    rendered.
-    """
+    """Keeps the sender's line or form in `unsaved_texts`, in case the reply cannot be rendered."""
     if reply.is_saved:
         return reply
     texts = [*_select_texts(command, request.args.by_name).values()]
@@ -77,6 +96,7 @@ def _find_quotable_line(request: Request, reply: Reply, command: Command | None,
     """Returns the typed line; "" if it is too short to be worth showing, or may contain a secret."""
     line = truncate_refused_line(request.args.line)
     takes_text = command is not None and any(map(_is_free_text, command.params))
+    # The line includes the command's name, so it needs one word more than a text alone.
     has_text = takes_text and (_count_words(line) > _MIN_TEXT_WORDS or "://" in line)
     is_sentence = len(line.split()) >= _MIN_SENTENCE_WORDS
     if not (has_text or is_sentence) or _may_have_secret(line, reply, command, l10n):
@@ -102,9 +122,11 @@ def _select_texts(command: Command | None, values: Mapping[str, str]) -> dict[st
         value = truncate_refused_text(full_value)
         param = params.get(name)
         is_picked = bool(param and param.options and param.takes not in FREE_TEXT_TYPES)
+        # In a ballot, every value except the voter's reason counts as a choice.
         is_choice = is_picked or (_is_ballot(command) and not name.startswith("reason"))
         is_link = bool(param and param.is_rich_text) and "://" in value
         is_text = _count_words(value) >= _MIN_TEXT_WORDS or is_link
+        # `LEFT_OUT_FIELD` is a hidden field that Plenary has written itself.
         if is_text and not is_choice and name not in (*SECRET_PARAMS, LEFT_OUT_FIELD):
             texts[name] = value
     return texts
@@ -136,9 +158,10 @@ def _list_typed_texts(ctx: Context) -> Iterator[str]:
     """Yields the free texts of a typed command, and the words that fit no parameter."""
     free_params = [param for param in ctx.command.params if _is_free_text(param)]
     values = {param.name: ctx.raw_values.get(param.name, "") for param in free_params}
+    unassigned_text = ctx.leftover_text
     if free_params and not ctx.raw_values:  # it was refused before its words were assigned to parameters
-        values[""] = ctx.request.args.source
-    return list_quotable_texts(ctx.command, {"": ctx.leftover_text, **values})
+        unassigned_text = ctx.request.args.source  # the line without the command's name
+    return list_quotable_texts(ctx.command, {"": unassigned_text, **values})
 
 
 def _list_form_texts(ctx: Context) -> Iterator[str]:
@@ -147,11 +170,9 @@ def _list_form_texts(ctx: Context) -> Iterator[str]:
         return
     for param in ctx.command.params:
         is_written = _is_free_text(param) or param.takes is Takes.LINK
-        if (
-            is_written
-            and not param.key
-            and (text := truncate_refused_text(ctx.raw_values.get(param.name, "")))
-        ):
+        if not is_written or param.key:  # a key only says which thing the command changes
+            continue
+        if text := truncate_refused_text(ctx.raw_values.get(param.name, "")):
             yield text if param.is_rich_text else _plain_to_markdown(text)
     if ctx.leftover_text:
         yield _plain_to_markdown(truncate_refused_text(ctx.leftover_text))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from itertools import takewhile
 
 from bot.files.chat_lines import find_file_link
 from bot.views import (
@@ -34,8 +33,9 @@ def join_languages(first: Card, second: Card) -> Card:
     body: list[Element] = []
     for left, right in zip(first.body, second.body, strict=False):
         body.extend(_join_elements(left, right))
-    longer = max(first.body, second.body, key=len)
-    body.extend(longer[min(len(first.body), len(second.body)) :])
+    # If one body is longer after all, its remaining elements follow.
+    body.extend(first.body[len(second.body) :])
+    body.extend(second.body[len(first.body) :])
     return replace(first, title=_join_labels(first.title, second.title), body=tuple(body))
 
 
@@ -45,8 +45,10 @@ def _join_labels(left: str, right: str) -> str:
 
 def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
     match left, right:
+        # Each paragraph is only a link, to the same URL.
         case Text(spans=(Link() as link,)), Text(spans=(Link() as other,)) if link.url == other.url:
-            return (replace(left, spans=(replace(link, text=_join_labels(link.text, other.text)),)),)
+            joined_link = replace(link, text=_join_labels(link.text, other.text))
+            return (replace(left, spans=(joined_link,)),)
         case Text(), Text() if find_file_link(left):
             return (left,)  # a line about a file: only the unit of its size differs
         case Text(), Text():
@@ -56,21 +58,16 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
         case Table(), Table() if len(left.header) == len(right.header):
             header = tuple(map(_join_labels, left.header, right.header))
             return (replace(left, header=header),) if left.rows == right.rows else (left, right)
-        case Chart(), Chart() if [n for _, n in left.bars] == [n for _, n in right.bars]:
-            bars = tuple(
-                (_join_labels(a, b), n) for (a, n), (b, _) in zip(left.bars, right.bars, strict=True)
-            )
+        case Chart(), Chart() if _list_counts(left) == _list_counts(right):
+            bars = tuple(map(_join_bars, left.bars, right.bars))
             return (replace(left, title=_join_labels(left.title, right.title), bars=bars),)
         case OptionRows(), OptionRows() if len(left.rows) == len(right.rows):
             rows = tuple(map(_join_rows, left.rows, right.rows))
             return (replace(left, rows=rows, choose=_join_labels(left.choose, right.choose)),)
-        case Actions(), Actions() if list(map(_get_action, left.buttons)) == list(
-            map(_get_action, right.buttons)
-        ):
-            pairs = zip(left.buttons, right.buttons, strict=True)
-            buttons = tuple(replace(a, label=_join_labels(a.label, b.label)) for a, b in pairs)
+        case Actions(), Actions() if _list_commands(left) == _list_commands(right):
+            buttons = tuple(map(_join_buttons, left.buttons, right.buttons))
             return (replace(left, buttons=buttons, menu=_join_labels(left.menu, right.menu)),)
-        case (Divider(), Divider()) | (Prose(), Prose()):
+        case (Divider(), Divider()) | (Prose(), Prose()):  # `Prose` is a member's own text
             return (left,)
         case _:
             return (left, right)
@@ -79,28 +76,53 @@ def _join_elements(left: Element, right: Element) -> tuple[Element, ...]:
 def _find_addition(left: Text, right: Text) -> tuple[Text, ...]:
     """Returns what the second language's text adds to the first; nothing if they are equal.
 
-    If it only appends a remark in brackets, as for a question without a translation, that is only the remark.
-    Otherwise it is the whole second text.
+    The second text may only append a remark in brackets, as it does to a question that has no translation.
+    The result is then that remark alone. Otherwise it is the whole second text.
     """
-    pairs = zip(left.spans, right.spans, strict=False)
-    common_length = len(list(takewhile(lambda pair: pair[0] == pair[1], pairs)))
+    common_length = 0
+    for left_span, right_span in zip(left.spans, right.spans, strict=False):
+        if left_span != right_span:
+            break
+        common_length += 1
     rest = right.spans[common_length:]
     if not rest:
         return ()
     addition = plain(rest).strip()
-    return (replace(right, spans=(addition,)),) if common_length and addition.startswith("(") else (right,)
+    if common_length and addition.startswith("("):
+        return (replace(right, spans=(addition,)),)
+    return (right,)
 
 
 def _join_rows(left: OptionRow, right: OptionRow) -> OptionRow:
+    """Joins the labels of a poll's option if both are plain text.
+
+    Otherwise the first language's row stays.
+    """
     if isinstance(left.label, str) and isinstance(right.label, str):
         return replace(left, label=_join_labels(left.label, right.label))
     return left
 
 
 def _join_pair(left: tuple[str, Spans], right: tuple[str, Spans]) -> tuple[str, Spans]:
-    value = left[1] if left[1] == right[1] else (*left[1], " / ", *right[1])
-    return _join_labels(left[0], right[0]), value
+    left_label, left_value = left
+    right_label, right_value = right
+    value = left_value if left_value == right_value else (*left_value, " / ", *right_value)
+    return _join_labels(left_label, right_label), value
 
 
-def _get_action(button: Button) -> tuple[str, tuple[str, ...]]:
-    return button.command, button.args
+def _join_bars(left: tuple[str, int], right: tuple[str, int]) -> tuple[str, int]:
+    left_label, count = left
+    right_label, _ = right
+    return _join_labels(left_label, right_label), count
+
+
+def _join_buttons(left: Button, right: Button) -> Button:
+    return replace(left, label=_join_labels(left.label, right.label))
+
+
+def _list_counts(chart: Chart) -> list[int]:
+    return [count for _, count in chart.bars]
+
+
+def _list_commands(row: Actions) -> list[tuple[str, tuple[str, ...]]]:
+    return [(button.command, button.args) for button in row.buttons]

@@ -15,7 +15,7 @@ from bot.domain.refusal import Refusal
 from bot.files.chat_lines import add_slack_links
 from bot.groups.call_planning import has_missed_call_start
 from bot.meetings.announcements import is_stale_session_notice
-from bot.ports import ContentRejected, Missing, Transaction, Undelivered
+from bot.ports import Address, ContentRejected, Missing, Transaction, Undelivered
 from bot.ports.outgoing import ChannelMessage, ShownContent
 from bot.sending import OutgoingMessage
 from bot.service.messages.failed_edits import handle_channel_failure
@@ -38,21 +38,17 @@ def build_channel_message(
 
     Raises `Refusal` if there is nothing to show, and `MessageTooLate` if the message has missed its time.
     """
-    if not slot.reference and (is_stale_session_notice(tx, slot.key) or has_missed_call_start(tx, slot.key)):
+    is_edit = bool(slot.reference)
+    if not is_edit and (is_stale_session_notice(tx, slot.key) or has_missed_call_start(tx, slot.key)):
         raise MessageTooLate
-    render = render_posted if slot.reference else render_notice
+    # Both render the key's card. If its subject no longer exists, `render_notice` raises `Refusal`, whereas
+    # `render_posted` returns a card that says so.
+    render = render_posted if is_edit else render_notice
     card = render(tx, slot.key, slot.languages, builder.localizers, builder.url)
-    address = slot.address
-    if parent_key := find_parent_key(tx, slot.key):
-        parent_reference = tx.slots.get_reference(parent_key, slot.conversation_id)
-        # "" means that the parent is not posted yet, and None that it never will be.
-        if parent_reference == "":
-            return None
-        if parent_reference:
-            address = replace(address, thread=parent_reference)
-        # Only a vote's result is posted without its parent.
-        elif split_key(slot.key)[0] != Key.RESULT:
-            raise Refusal("The message that this reply refers to cannot be shown.")
+    address = _find_address(tx, slot)
+    if address is None:
+        return None
+    # The redrawer later compares this digest with the current card's, to find out whether an edit is needed.
     shown = ShownContent(digest_card(card))
     rendered_at = tx.now
     if address.conversation.platform is Platform.SLACK:
@@ -63,9 +59,11 @@ def build_channel_message(
         tx.drawings.record_sent_slot(slot.id, slot.key, shown, rendered_at)
 
     def handle_refusal(tx: Transaction, error: Undelivered) -> None:
-        if slot.reference or isinstance(error, Missing):  # the thread of a new reply can be missing too
+        if is_edit or isinstance(error, Missing):  # the thread of a new reply can be missing too
             handle_channel_failure(tx, error, slot)
         else:
+            # To park is to give up. It applies to the whole channel until somebody writes there, or to this
+            # message `alone` if its content is the reason.
             tx.slots.park(slot, str(error), alone=isinstance(error, ContentRejected))
 
     return OutgoingMessage(
@@ -77,5 +75,23 @@ def build_channel_message(
         on_retry=lambda tx, at, tried: tx.slots.retry(slot, at, tried=tried),
         on_refused=handle_refusal,
         reference=slot.reference,
-        is_live=True,
+        is_live=True,  # the card may have changed since an earlier attempt
     )
+
+
+def _find_address(tx: Transaction, slot: ChannelMessage) -> Address | None:
+    """Returns the channel, or the thread of the message's parent; None if that parent is not posted yet."""
+    parent_key = find_parent_key(tx, slot.key)
+    if not parent_key:
+        return slot.address
+    parent_reference = tx.slots.get_reference(parent_key, slot.conversation_id)
+    # "" means that the parent is still in the outbox. None means that it has no slot, or was given up on.
+    if parent_reference == "":
+        return None
+    if parent_reference is not None:
+        return replace(slot.address, thread=parent_reference)
+    # The parent will never be posted. Only a vote's result is posted without it.
+    kind, _ = split_key(slot.key)
+    if kind != Key.RESULT:
+        raise Refusal("The message that this reply refers to cannot be shown.")
+    return slot.address

@@ -34,7 +34,9 @@ def handle_private_failure(tx: Transaction, error: Undelivered, edit: Delivery) 
 def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMessage) -> None:
     """Retries the edit of a channel message, posts the message again, or gives up.
 
-    A deleted message that nobody needs any more is not parked, because `plenary doctor` need not report it.
+    `slot` is the outbox's row for the message. A deleted message is posted again only once, and only if
+    people still need it. If nobody does, its edit is dropped in the end and not parked, because
+    `plenary doctor` need not report it.
     """
     is_deleted = isinstance(error, Missing)
     is_needed = is_deleted and _is_still_needed(tx, slot.key)
@@ -51,7 +53,10 @@ def handle_channel_failure(tx: Transaction, error: Undelivered, slot: ChannelMes
 
 
 def _is_still_needed(tx: Transaction, key: str) -> bool:
-    """Whether people have to act on the message with this key. Any other would be stale if posted again."""
+    """Whether people still have to act on the message with this key, such as "vote:42".
+
+    Any other message would be stale if it were posted again.
+    """
     kind, number = split_key(key)
     match kind:
         case Key.VOTE if vote := tx.votes.get(int(number)):
@@ -61,10 +66,9 @@ def _is_still_needed(tx: Transaction, key: str) -> bool:
         case Key.ELECTION if election := tx.elections.get(int(number)):
             return is_nominating(election, tx.now)
         case Key.CALL if first_call := tx.calls.get(int(number)):
-            return any(
-                call.is_ahead(tx.now)
-                for call in (first_call, *tx.calls.list_remaining_in_series(first_call.id))
-            )
+            calls = (first_call, *tx.calls.list_remaining_in_series(first_call.id))
+            return any(call.is_ahead(tx.now) for call in calls)
         case Key.AGENDA | "briefing" if meeting := tx.meetings.get(int(number)):
+            # `dropped_at` is set if the meeting is cancelled.
             return meeting.dropped_at is None and tx.now < meeting.starts_at
     return False

@@ -34,17 +34,24 @@ class FreshInvitation:
     """The secret in the link. It works only after `issue`."""
     card: Card
     prompt: Prompt
-    """The outbox row that represents this email among the member's invitations."""
+    """An extra outbox row, which records this email among the member's invitations.
+
+    It is only stored once the outcome is known. Its `deadline` is when the link expires.
+    """
 
     def issue(self, tx: Transaction) -> None:
         """Stores the code so that the link works, unless the email address was corrected in the meantime."""
-        if any(member.mail == self.member.mail for member in tx.people.list_by_ids([self.member.id])):
+        stored_members = tx.people.list_by_ids([self.member.id])  # empty if the member no longer exists
+        if any(member.mail == self.member.mail for member in stored_members):
+            # With `is_listed`, using the link also verifies the email address.
             activate_sign_in_link(tx, self.code, self.member, self.prompt.deadline, is_listed=True)
 
     def track(self, outgoing: OutgoingMessage, deliveries: Sequence[Delivery]) -> OutgoingMessage:
         """Returns the message with callbacks that also record its outcome as an invitation.
 
-        A bounce then stops further emails. `deliveries` are the messages that the email contains.
+        A bounce (`Gone`) is recorded as parked, which means given up on, and stops further emails.
+        `deliveries` are the outbox's messages that the email contains. They are marked as sent only in their
+        short version.
         """
 
         def mark_sent(tx: Transaction, reference: str) -> None:
@@ -66,18 +73,32 @@ def build_fresh_invitation(
 ) -> FreshInvitation:
     """Returns the email for these prompts. It changes nothing, so it can run on a snapshot."""
     code, link = make_sign_in_link(url)
+    # The cards append a page's path to this URL, so each of their links signs in and then opens that page.
+    base_url = f"{link}&to="
     cards = []
     for due_prompt in sorted(prompts, key=_rank_card):
-        ctx = RenderContext.from_prompt(tx, due_prompt, member, l10n, f"{link}&to=")
+        ctx = RenderContext.from_prompt(tx, due_prompt, member, l10n, base_url)
         cards.append(load_notification(due_prompt).render_for_invited(ctx))
     expires_at = tx.now + INVITATION_LIFETIME
-    card = combine_with_invitation(tx, [*dict.fromkeys(filter(None, cards))], expires_at, l10n)
+    distinct_cards = list(dict.fromkeys(filter(None, cards)))
+    card = combine_with_invitation(tx, distinct_cards, expires_at, l10n)
     key = join_key(InvitationMail.name, member.id, tx.now)
-    prompt = Prompt(key, InvitationMail.name, member.id, tx.now, expires_at, "", member.id)
+    prompt = Prompt(
+        key,
+        InvitationMail.name,
+        subject_id=member.id,
+        due_at=tx.now,
+        deadline=expires_at,
+        member_id=member.id,
+    )
     return FreshInvitation(member, code, card, prompt)
 
 
 def _rank_card(prompt: Prompt) -> tuple[bool, bool]:
-    """Returns a sort key that puts changes first, and then questions."""
+    """Returns a sort key that puts announcements of a change first.
+
+    Messages that expect an answer come next.
+    """
     kind = KINDS_BY_NAME[prompt.kind]
-    return kind.position is not Position.FIRST, not kind.is_question()
+    is_change = kind.position is Position.FIRST
+    return not is_change, not kind.is_question()

@@ -36,7 +36,11 @@ def find_chat_button(page: str, label: str = "", style: Style = Style.NORMAL) ->
 
 
 def remove_page_links(view: View, url: str, l10n: Localizer) -> View:
-    """Returns the view without links to the pages at `url`."""
+    """Returns the card or form without links to the pages at `url`.
+
+    A form's `intro` is the text above its inputs, and `others` are its buttons apart from the one that
+    submits it.
+    """
     if isinstance(view, Card):
         return remove_page_links_from_card(view, url, l10n)
     remover = _PageLinkRemover(url, l10n, is_form=True)
@@ -45,6 +49,10 @@ def remove_page_links(view: View, url: str, l10n: Localizer) -> View:
 
 
 def remove_page_links_from_card(card: Card, url: str, l10n: Localizer) -> Card:
+    """Returns the card without links to the pages at `url`.
+
+    They are removed from its body and from its shorter version, `brief`.
+    """
     remover = _PageLinkRemover(url, l10n)
     return replace(card, body=remover.change_body(card.body), brief=remover.change_body(card.brief))
 
@@ -64,7 +72,10 @@ class _PageLinkRemover:
         return tuple(new for element in body for new in self._change_element(element, offered))
 
     def change_buttons(self, buttons: tuple[Button, ...]) -> Iterator[Button]:
-        """Yields the buttons. One that opens a page is replaced by its equivalent in the chat, or dropped."""
+        """Yields the buttons. One that opens a page is replaced by its equivalent in the chat, or dropped.
+
+        `button.page` is the path of the page that it leads to, such as "votes/12"; "" for any other button.
+        """
         for button in buttons:
             if button.page == "decisions":
                 yield replace(button, command="decisions", args=())
@@ -88,13 +99,16 @@ class _PageLinkRemover:
                     offered.add((button.command, button.args))
                     yield Actions((button,))
             case Text(spans=spans):
-                if (new_spans := self._change_spans(spans)) or not spans:
+                new_spans = self._change_spans(spans)
+                if new_spans or not spans:  # a paragraph that has lost all its text is dropped
                     yield replace(element, spans=new_spans, picture=None)
             case Fields(pairs=pairs):
                 yield replace(element, pairs=tuple((name, self._change_spans(cell)) for name, cell in pairs))
             case Table(rows=rows):
                 yield replace(element, rows=tuple(tuple(map(self._change_spans, row)) for row in rows))
             case Actions(buttons=buttons):
+                # The page with all of a member's data has no equivalent in the chat, so say why its button is
+                # missing.
                 if any(button.page == "my-data" for button in buttons):
                     yield self.l10n.text(
                         "The full content cannot be shown because no public URL has been set up for Plenary.",
@@ -112,22 +126,25 @@ class _PageLinkRemover:
         """
         new_spans: list[Span] = []
         for span in spans:
-            if span == f" ({urlsplit(self.url).hostname})":  # follows the title of a paper
+            # The link to a meeting's paper is followed by its host, such as “ (plenary.example.org)”.
+            if span == f" ({urlsplit(self.url).hostname})":
                 continue
-            if not (isinstance(span, Link) and (page := self._find_page(span.url))):
+            if not isinstance(span, Link) or not self._find_page(span.url):
                 new_spans.append(span)
-            # A bare URL means nothing without its link.
-            elif span.text == span.url:
+            elif span.text == span.url:  # a bare URL means nothing without its link
                 return _drop_last_clause(new_spans)
-            # A calendar download is dropped together with the separator before it.
-            elif page.startswith("calendar/"):
-                new_spans = new_spans[:-1] if new_spans[-1:] == [" · "] else new_spans
+            elif self._find_page(span.url).startswith("calendar/"):
+                if new_spans and new_spans[-1] == " · ":  # the separator before the download goes too
+                    new_spans.pop()
             else:
                 new_spans.append(span.text)
         return tuple(new_spans)
 
     def _is_only_page_link(self, link: Link) -> bool:
-        """Whether a link leads to one of the pages, and its text is not worth reading without it."""
+        """Whether a link leads to one of the pages, and its text is not worth reading without it.
+
+        A link whose text is worth reading, such as a search result, has `is_quote`.
+        """
         return bool(self._find_page(link.url)) and not link.is_quote
 
     def _find_page(self, link_url: str) -> str:
@@ -140,5 +157,5 @@ def _drop_last_clause(spans: list[Span]) -> Spans:
     """Turns “Send it to me, or enter it at ” into “Send it to me.” A single clause leaves nothing."""
     for index, span in reversed(list(enumerate(spans))):
         if isinstance(span, str) and (match := _BEFORE_LAST_CLAUSE.match(span)):
-            return (*spans[:index], f"{match[0]}.")
+            return (*spans[:index], f"{match.group()}.")
     return ()

@@ -30,7 +30,9 @@ _BUTTONS_DIGEST_LENGTH = 8
 
 def digest_card(card: Card) -> str:
     """Returns a hash of the card's buttons, followed by a hash of the whole card."""
-    if card.own:  # its readers are in the order of their last visit, which is no reason for an edit
+    # `own` is a personal version that some readers see instead of the card. Those readers are listed in the
+    # order of their last visit. They are sorted here, because a new order is no reason for an edit.
+    if card.own:
         card = replace(card, own=replace(card.own, readers=tuple(sorted(card.own.readers))))
     return hash_text(repr(card.buttons))[:_BUTTONS_DIGEST_LENGTH] + hash_text(repr(card))[:16]
 
@@ -59,7 +61,11 @@ def render_sent_message(
     mails: bool,
     find_refused: FindRefusedButtons,
 ) -> tuple[Card, Mapping[Prompt, ShownContent]]:
-    """Returns a private message as it should read now, and what each of its prompts shows."""
+    """Returns a private message as it should read now, and what each of its prompts shows.
+
+    Questions that the reader has answered are shown apart from the others. Buttons that would be refused are
+    left out. `mails` says whether Plenary can send email.
+    """
     current_cards: list[tuple[Prompt, Card]] = []
     answered_by_part: dict[Hashable, Card] = {}
     shown: dict[Prompt, ShownContent] = {}
@@ -70,11 +76,13 @@ def render_sent_message(
             continue
         card = card.drop_buttons(find_refused(tx, reader, card.buttons))
         shown[prompt] = build_shown(prompt, card)
-        # A mere notice keeps its position when it is outdated.
-        if is_current or prompt.kind not in kinds.ASKING_REMINDERS:
-            current_cards.append((prompt, card))
-        else:
+        # A notice that asks nothing keeps its position even when it is outdated.
+        is_answered = not is_current and prompt.kind in kinds.ASKING_REMINDERS
+        if is_answered:
             answered_by_part[kinds.build_part_key(prompt)] = card
+        else:
+            current_cards.append((prompt, card))
+    # Reminders that ask the same question share a part, which stays open as long as one of them does.
     open_parts = {kinds.build_part_key(prompt) for prompt, _ in current_cards}
     answered = [card for part, card in answered_by_part.items() if part not in open_parts]
     if current_cards or answered:
@@ -85,7 +93,11 @@ def render_sent_message(
 def render_sent_prompt(
     tx: Transaction, prompt: Prompt, reader: Member, l10n: Localizer, url: str, *, mails: bool
 ) -> tuple[Card | None, bool]:
-    """Returns the card that a sent prompt shows now, if any, and whether it would still be sent."""
+    """Returns the card that a sent prompt shows now, if any, and whether it would still be sent.
+
+    A prompt that would no longer be sent, for example because it is answered, may have an *expired* card
+    instead.
+    """
     current = kinds.render_prompt(tx, prompt, reader, l10n, url, can_send_email=mails)
     card = current or kinds.render_expired_prompt(tx, prompt, reader, l10n, url)
     if _keeps_text(prompt) and kinds.may_read(tx, prompt, reader):
@@ -98,7 +110,8 @@ def _restore_text(text_json: str, card: Card | None) -> Card | None:
     if not text_json or (card and _serialise_text(card) == text_json):
         return card
     sent_card: Card = from_json(json.loads(text_json))
-    button_rows = (part for part in (card.body if card else ()) if isinstance(part, Actions))
+    current_body = card.body if card else ()
+    button_rows = (part for part in current_body if isinstance(part, Actions))
     return replace(sent_card, body=(*sent_card.body, *button_rows))
 
 
@@ -109,13 +122,12 @@ def _serialise_text(card: Card) -> str:
 
 
 def _render_expired(tx: Transaction, prompts: Sequence[Prompt], reader: Member, l10n: Localizer) -> Card:
-    """Returns the card for a message that has nothing left to say. It shows only the topics.
+    """Returns the card for a message that has nothing left to say. It shows only the topics of its prompts.
 
-    A former member who may read none of the prompts is not even shown those.
+    A former member who may read none of the prompts does not see the topics either.
     """
-    if not reader.is_in_community and not any(
-        kinds.may_read(tx, sent_prompt, reader) for sent_prompt in prompts
-    ):
+    may_see_topics = reader.is_in_community or any(kinds.may_read(tx, prompt, reader) for prompt in prompts)
+    if not may_see_topics:
         community = choose_name(tx.community.names, l10n.language)
         title = l10n.words("You are no longer a member of {community}", community=community)
         return l10n.card(title, l10n.text("This message is only visible to members."))

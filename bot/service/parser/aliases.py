@@ -2,6 +2,10 @@
 
 `bot/home/aliases.py` maps each alias to a command, and `_ALIAS_PARSERS` has those that need logic of their
 own. An alias never changes anything at once. It shows something, opens a form or asks for confirmation.
+
+A parser returns an `Intent` (a command with its arguments), a reply, or None. An intent that is not
+`is_certain` must be confirmed. `line.is_addressed` means that the line follows `/wg` or a mention of Plenary,
+and `ctx.last_question` describes Plenary's last private message.
 """
 
 from __future__ import annotations
@@ -51,11 +55,14 @@ def read_alias(line: Line) -> ParseResult | None:
     if alias in _ALIAS_PARSERS:
         return _ALIAS_PARSERS[alias](rest, line)
     command = ctx.commands[destination.command]
-    return read_new_thing(command, rest, line) if rest.tokens else Intent(command.name, rest, command.reads)
+    if rest.tokens:
+        return read_new_thing(command, rest, line)
+    return Intent(command.name, rest, is_certain=command.reads)
 
 
 def _find_alias(line: Line) -> tuple[Alias, Args] | None:
     """Returns the longest alias with which the line begins, and the words after it."""
+    # Maps the aliases' words in all languages, in lower case and without accents, to their `Alias`.
     aliases = index_translations("alias", tuple(Alias), line.fitter.registry)
     words = Args.from_text(line.text)
     if not words.tokens or words.is_quoted(0):
@@ -104,18 +111,18 @@ def _read_undo(_: Args, line: Line) -> ParseResult:
     """Proposes to withdraw the sender's latest update or poll, or explains “undo” if none is recent."""
     ctx = line.ctx
     since = ctx.now - UNDO_WINDOW
-    updates = ctx.tx.updates.list_by_author(ctx.member.id, 1)
+    updates = ctx.tx.updates.list_by_author(ctx.member.id, limit=1)
     polls = ctx.tx.quick_polls.list_by_asker(ctx.member.id, since)
     posts = [(update.posted_at, "withdraw", update.id) for update in updates if update.posted_at > since]
     posts += [(poll.opened_at, "deletepoll", poll.id) for poll in polls if poll.withdrawn_at is None]
     if not posts:
         return explain_undo(ctx)
-    _posted_at, command, number = max(posts)
+    _posted_at, command, number = max(posts)  # the latest
     return Intent(command, Args.from_text(str(number)))
 
 
 def _read_standup(rest: Args, line: Line) -> ParseResult:
-    """Turns “standup …” into an update request.
+    """Turns “standup …” into an update request, in which Plenary asks a group's members for their news.
 
     A schedule such as “every Monday”, or “stop”, is proposed for confirmation. Any other words open the form,
     because they need not be the question to ask.
@@ -128,14 +135,16 @@ def _read_standup(rest: Args, line: Line) -> ParseResult:
     text = slice_words(rest, group_word_count).source
     if split_schedule(text, line.vocabulary) or line.ctx.is_word_for("schedule", "stop", text):
         return Intent(command.name, Args.from_names({**values, "text": text}))
-    return read_as_form(command.name, values, line.text if text else "")
+    line_above_form = line.text if text else ""
+    return read_as_form(command.name, values, line_above_form)
 
 
 def _read_checkin(rest: Args, line: Line) -> ParseResult | None:
-    """Parses “checkin”, which can mean an update request or attendance.
+    """Parses “checkin”, which can mean an update request (as “standup” does) or attendance at a meeting.
 
     It is an update request if the sender may make one, and either gives a schedule or has no call or meeting
-    coming. Returns None if it is neither.
+    coming. Otherwise it is attendance, if it is alone or followed by a way to attend. Any other line returns
+    None.
     """
     ctx = line.ctx
     if ctx.commands[DESTINATIONS[Alias.STANDUP].command].is_open_to(ctx.actor):
@@ -144,8 +153,8 @@ def _read_checkin(rest: Args, line: Line) -> ParseResult | None:
         calls = ctx.tx.calls.list_upcoming(list_call_group_ids(ctx.tx, ctx.member))
         if has_schedule or not (calls or ctx.tx.meetings.current_or_next()):
             return _read_standup(rest, line)
-    is_answer = not rest.tokens or ctx.find_choice("attendance", Attendance, rest.source)
-    return Intent("attend", rest) if is_answer else None
+    is_attendance = not rest.tokens or ctx.find_choice("attendance", Attendance, rest.source)
+    return Intent("attend", rest) if is_attendance else None
 
 
 def _read_new_group(rest: Args, line: Line) -> ParseResult | None:
@@ -156,16 +165,23 @@ def _read_new_group(rest: Args, line: Line) -> ParseResult | None:
     if not rest.tokens or len(rest.tokens) > _MAX_GROUP_NAME_WORDS:
         return None
     is_quoted = rest.is_quoted(0)
-    first = rest.tokens[0]
-    is_common = first.islower() and (
-        line.vocabulary.is_ordinary_word(fold_text(first)) or len(rest.tokens) > 2
-    )
-    if not is_quoted and (is_common or line.has_quotes or begins_with_bot_term(rest, line.fitter.registry)):
+    if not is_quoted and not _may_be_group_name(rest, line):
         return None
+    # A route names a command for “group new”. The list is empty if the sender may use none of them.
     routes = list_usable_routes(line.ctx, NOUNS["group"][Verb.NEW])
     if not routes:
         return explain_impossible("propose", line.text, line.ctx)
-    return read_as_form(routes[0].command, {"name": first if is_quoted else rest.source}, line.text)
+    name = rest.tokens[0] if is_quoted else rest.source
+    return read_as_form(routes[0].command, {"name": name}, line.text)
+
+
+def _may_be_group_name(rest: Args, line: Line) -> bool:
+    """Whether unquoted words may be a name, rather than a sentence or one of Plenary's own terms."""
+    first = rest.tokens[0]
+    # An ordinary word is one from Plenary's vocabulary or example sentences, and so is no name.
+    if first.islower() and (line.vocabulary.is_ordinary_word(fold_text(first)) or len(rest.tokens) > 2):
+        return False
+    return not (line.has_quotes or begins_with_bot_term(rest, line.fitter.registry))
 
 
 def _read_token_or_webhook_action(step: str, rest: Args, _: Line) -> Intent:
@@ -174,7 +190,9 @@ def _read_token_or_webhook_action(step: str, rest: Args, _: Line) -> Intent:
     Without a number it shows the list, which has a button for each.
     """
     number = read_number(rest.source)
-    return Intent("tools", Args.from_text(f"{step} {number}") if number else Args())
+    if not number:
+        return Intent("tools", Args())
+    return Intent("tools", Args.from_text(f"{step} {number}"))
 
 
 _ALIAS_PARSERS: Mapping[Alias, Callable[[Args, Line], ParseResult | None]] = {

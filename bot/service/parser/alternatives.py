@@ -1,7 +1,12 @@
 """Adds buttons for the other things that a message may mean, so that a wrong guess costs only one press.
 
-While a message is parsed, these buttons are collected in `Intent.alternatives`. `add_alternatives` later puts
-them on the reply.
+A message's `meaning` is an `Intent` (a command with its arguments, which must be confirmed unless it
+`is_certain`), or a `Reply` that asks back. While the message is parsed, the buttons are collected in
+`Intent.alternatives`. `add_alternatives` later puts them on the reply.
+
+`message.guess` is a classifier's opinion on the text. Its `offer_…` methods return tuples of buttons, which
+are empty if the button does not apply. A command that `answers_questions` only shows something, and one that
+`searches` does so for any words.
 """
 
 from __future__ import annotations
@@ -29,15 +34,16 @@ POSTING_COMMANDS = ("update", "preview-update")
 
 
 def add_alternatives(reply: Reply, alternatives: tuple[Button, ...], localizers: Localizers) -> Reply:
-    """Adds those of the buttons that the reply does not have yet. A form gets none."""
+    """Adds those of the buttons that the reply does not have yet, by label or by action. A form gets none."""
     card = reply.view
     if isinstance(card, Form):
         return reply
     new_buttons = tuple(button for button in alternatives if not any(map(button.is_like, card.buttons)))
     if not new_buttons:
         return reply
-    # If a question ends with a row of buttons, the alternatives join that row.
-    if reply.is_question and isinstance(row := card.body[-1], Actions) and not row.menu:
+    # If a request for confirmation ends with a row of buttons, the alternatives join that row.
+    row = card.body[-1] if reply.is_question else None
+    if isinstance(row, Actions) and not row.menu:
         body = (*card.body[:-1], Actions((*row.buttons, *new_buttons)))
     else:
         question = localizers(card.language).text("Did you mean something else?", Style.MUTED)
@@ -49,7 +55,8 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
     """Adds buttons to post the text as an update or to search for it, in case the guess is wrong."""
     ctx = message.ctx
     guess = message.guess
-    if ctx.request.unasked or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
+    is_overheard = ctx.request.unasked
+    if is_overheard or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
         return add_alternatives(meaning, guess.offer_as_update(), ctx.localizers)
@@ -58,6 +65,8 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
         return replace(meaning, alternatives=(*meaning.alternatives, *guess.offer_as_update()))
 
     answers_question = message.line.is_question and command.answers_questions and not command.searches
+    # A question that Plenary answers needs no buttons, unless it has several long words outside Plenary's
+    # vocabulary (`has_topic`). Such a question is seldom meant for Plenary.
     if command.name in POSTING_COMMANDS or (answers_question and not guess.has_topic):
         return meaning
     alternatives = meaning.alternatives or guess.offer_instead_of(command)
@@ -68,7 +77,8 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
 def may_be_secret_ballot(meaning: ParseResult, ctx: Context) -> bool:
     """Whether `meaning` casts or offers a ballot while a secret vote is open.
 
-    No button may then carry the typed text, because the buttons of the last reply are stored.
+    No button may then carry the typed text. Plenary stores the buttons of its last reply, so it would store
+    the voter's choice.
     """
     if isinstance(meaning, Intent):
         command_names = {meaning.command}
@@ -86,16 +96,20 @@ def offer_literal_command(preferred: Intent, message: Message, match: ParseAttem
     or if the line is too long for a button.
     """
     ctx = message.ctx
-    line = _restore_formatting(message, match)
+    command_line = _restore_formatting(message, match)
     is_available = match.command.is_open_to(ctx.actor) and is_in_use(ctx.tx, match.command)
-    if not is_available or len(line) > MAX_BUTTON_ARGUMENT_LENGTH:
+    if not is_available or len(command_line) > MAX_BUTTON_ARGUMENT_LENGTH:
         return replace(preferred, is_certain=False)
-    button = Button(_choose_button_label(match.command, ctx), PROPOSE_LINE_COMMAND, (line,))
+    # A press parses `line` as the command that it begins with, and asks for confirmation.
+    button = Button(_choose_button_label(match.command, ctx), PROPOSE_LINE_COMMAND, (command_line,))
     return replace(preferred, is_certain=False, alternatives=(button, *preferred.alternatives))
 
 
 def _restore_formatting(message: Message, match: ParseAttempt) -> str:
-    """Returns the line with its texts in Markdown, because a button can only carry a string."""
+    """Returns the line with its formatted texts in Markdown, because a button can only carry a string.
+
+    The line itself is plain text, without the lists, tables and links of the chat message.
+    """
     line = message.line.text
     texts = [match.values[param.name] for param in match.given_params if param.is_rich_text]
     for text in texts:

@@ -1,10 +1,13 @@
 """Finds the button of an open question whose label somebody has typed, alone or in a sentence.
 
-`ctx.last_question` describes Plenary's last private message. Its `no` button is set while that message is a
-proposal (a request to confirm the sender's own last line) and has not expired. Earlier notifications may
-still have open questions too.
+`ctx.last_question` describes Plenary's last private message. It `awaits_confirmation` while that message is a
+proposal (a request to confirm the sender's own last line) and has not expired. Its `text` is set if it asks
+for a text. Earlier notifications may still have open questions too.
 
 Strings such as "agreeing" name word classes in `bot/locales/*.toml`.
+
+The result is an `Intent`, which presses the button at once if it `is_certain`, and otherwise asks for
+confirmation. `find_question` extracts the buttons and the awaited text from a card.
 """
 
 from __future__ import annotations
@@ -12,7 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from dataclasses import replace
-from itertools import dropwhile
+from itertools import chain, dropwhile
 
 from bot.commands.command import Takes
 from bot.commands.context import Context
@@ -27,65 +30,78 @@ from bot.views import Button, Card
 from bot.votes.reading.replies import find_lettered_dates
 
 _CLAUSE = re.compile(r"[^.,:;!\n]+[.,:;!]*")
+"""The words up to the next punctuation, and that punctuation: “Yes,” and “ I accept.”."""
 _MAX_CLAUSES = 2
 """How many clauses at the beginning of a line are compared with button labels."""
 
 
 def list_questions(ctx: Context) -> list[Card]:
-    """Returns the notification that the text replies to, or else all whose question is still open."""
+    """Returns the cards of the notifications that a typed text may answer.
+
+    If the text replies to a notification, only that one counts. Otherwise all those with an open question do.
+    """
     if replied_card := find_replied_card(ctx):
         return [replied_card] if replied_card.buttons else []
     return list_open_questions(ctx.tx, ctx.member, ctx.l10n, ctx.url)
 
 
 def read_label(line: Line) -> Intent | None:
-    """Presses the button whose label was typed. If another question is open too, it only proposes that.
+    """Presses the button whose label was typed. If another question is open too, it only proposes the press.
 
-    Returns None unless exactly one button has the label.
+    The buttons of the last message take precedence over those of notifications. Returns None unless exactly
+    one button has the label.
     """
     ctx = line.ctx
     latest_buttons = _list_named_buttons(line, ctx.last_question)
-    if latest_buttons and ctx.last_question.no:  # the proposal for the sender's last line
+    if latest_buttons and ctx.last_question.awaits_confirmation:
         return answer_proposal(latest_buttons[0])
     if _is_older_command(line):
         return None
     questions = [find_question(Reply(card)) for card in list_questions(ctx)]
-    matches = [_list_named_buttons(line, question) for question in questions]
-    buttons = latest_buttons or [button for question_buttons in matches for button in question_buttons]
+    buttons_per_question = [_list_named_buttons(line, question) for question in questions]
+    buttons = latest_buttons or list(chain.from_iterable(buttons_per_question))
     if len({(button.command, button.args) for button in buttons}) != 1:
         return None
-    return read_as_press(buttons[0], is_certain=all(matches) and len(matches) < 2)
+    # An open notification that lacks the typed label also counts as another question.
+    has_other_question = len(questions) > 1 or not all(buttons_per_question)
+    return read_as_press(buttons[0], is_certain=not has_other_question)
 
 
 def _is_older_command(line: Line) -> bool:
-    """Whether the line is a command's name that a button has only got by being reworded: “cancel call”."""
+    """Whether the line is a command's bare name, such as “cancel call”, and also a button's new label.
+
+    The button had another label before, so the words keep their older meaning as the command.
+    """
+    # `attempt` is the line parsed as the command that it begins with, if any.
     if line.attempt is None or line.attempt.args.tokens:
         return False
     typed = split_normalised(line.text)
     labels = (
         button.label for button in line.ctx.last_question.buttons if split_normalised(button.label) == typed
     )
+    # `list_wordings` returns a label together with the labels that the button had in earlier releases.
     return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
 def read_label_in_sentence(line: Line) -> Intent | None:
     """Proposes the button of an open question that the line names: “Yes, I accept. I have run a fleet”.
 
-    If the line says more than that, the whole line becomes the text, except for a label before a colon.
+    If the line says more than the label, the whole line is passed to the button's command as its text. If a
+    colon follows the label, only the words after that colon are passed.
     """
     ctx = line.ctx
     if line.is_question or not ctx.request.conversation.personal:
         return None
     questions = (find_question(Reply(card)) for card in list_questions(ctx))
-    proposable = {name for name, command in ctx.commands.items() if not command.casts_ballot}
-    buttons = {b for question in questions for b in question.buttons if b.command in proposable}
-    for clause in (line.text, *_CLAUSE.findall(line.text[:MAX_PARSED_LENGTH])[:_MAX_CLAUSES]):
+    non_ballot_commands = {name for name, command in ctx.commands.items() if not command.casts_ballot}
+    buttons = {b for question in questions for b in question.buttons if b.command in non_ballot_commands}
+    first_clauses = _CLAUSE.findall(line.text[:MAX_PARSED_LENGTH])[:_MAX_CLAUSES]
+    for clause in (line.text, *first_clauses):
         matching_buttons = [button for button in buttons if _names_button(clause, button, line)]
         if len(matching_buttons) == 1:
-            is_marked = clause.endswith(":") or clause == line.text
-            return _add_text(
-                matching_buttons[0], line.text.removeprefix(clause).strip() if is_marked else line.text, ctx
-            )
+            drops_label = clause.endswith(":") or clause == line.text
+            text = line.text.removeprefix(clause).strip() if drops_label else line.text
+            return _add_text(matching_buttons[0], text, ctx)
     return None
 
 
@@ -97,9 +113,11 @@ def _names_button(clause: str, button: Button, line: Line) -> bool:
     vocabulary = line.vocabulary
     opening_words = vocabulary.words("agreeing", "ourselves") | line.ctx.list_spellings("choice", "yes")
     all_words = split_normalised(clause)
-    words = tuple(dropwhile(opening_words.__contains__, all_words))
-    has_object = words != all_words and len(words) > 2 and words[-2] in vocabulary.words("it")
-    return (words[:-2] if has_object else words) in _list_button_names(button, line.ctx)
+    words = tuple(dropwhile(lambda word: word in opening_words, all_words))
+    has_opening = words != all_words
+    ends_with_object = len(words) > 2 and words[-2] in vocabulary.words("it")  # “the”, “this”, and a noun
+    label_words = words[:-2] if has_opening and ends_with_object else words
+    return label_words in _list_button_names(button, line.ctx)
 
 
 def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
@@ -115,23 +133,32 @@ def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
 
 
 def _list_named_buttons(line: Line, question: Question) -> list[Button]:
-    """Returns the question's buttons that the line names by their label, or by the letter of a date."""
-    words = tuple(filter(None, line.plain_words))
+    """Returns the question's buttons that the line names by their label.
+
+    If the question asks for a text, a phrase such as “no news” names the button for having no update. In a
+    poll about dates, “A” names the first date, “B” the second, and so on.
+    """
+    # The label may be typed with or without polite words and emoji, which `content_words` leaves out.
+    words = tuple(line.content_words)
     spellings = {words, split_normalised(line.text)}
     buttons = [
         button
         for button in question.buttons
         if not spellings.isdisjoint(_list_button_names(button, line.ctx))
     ]
-    if not buttons and question.text and line.vocabulary.is_phrase("nothing", words):
+    if buttons:
+        return buttons
+    if question.awaits_text and line.vocabulary.is_phrase("nothing", words):
         return [button for button in question.buttons if _is_no_update_button(button, line)]
-    return buttons or find_lettered_dates(line.text, question.buttons, line.ctx)
+    return find_lettered_dates(line.text, question.buttons, line.ctx)
 
 
 def find_no_update_button(line: Line) -> Button | None:
     """Returns the button that says there is no update, if the last question asks for a text."""
     question = line.ctx.last_question
-    return next((b for b in question.buttons if question.text and _is_no_update_button(b, line)), None)
+    if not question.awaits_text:
+        return None
+    return next((button for button in question.buttons if _is_no_update_button(button, line)), None)
 
 
 def _is_no_update_button(button: Button, line: Line) -> bool:
@@ -142,8 +169,12 @@ def _is_no_update_button(button: Button, line: Line) -> bool:
 def _list_button_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
     """Returns the names by which people can type a button, each split into words.
 
-    These are its current and former labels, and for an attendance button also “remote” or “in person”.
+    These are its current and former labels, and for an attendance button also “remote” or “in person”. A bare
+    “no” or “in” never names a button.
     """
-    ways = ctx.list_spellings("attendance", "".join(button.args[1:2])) if button.command == "attend" else ()
-    names = (*ctx.l10n.list_wordings(button.label), *ways)
+    attendance_names: Iterable[str] = ()
+    if button.command == "attend":  # its arguments are the meeting and the way to attend
+        attendance = button.args[1] if len(button.args) > 1 else ""
+        attendance_names = ctx.list_spellings("attendance", attendance)
+    names = (*ctx.l10n.list_wordings(button.label), *attendance_names)
     return {split_normalised(name) for name in names} - {("no",), ("in",)}

@@ -2,6 +2,10 @@
 
 A message is *overheard* if it is not addressed to Plenary. It only counts if it is a ballot, an answer to a
 poll, or a *remark*: a comment in the thread of a vote, or a reply in the thread of an update.
+
+The result is an `Intent` (a command with its arguments, which runs without confirmation if it `is_certain`),
+or a `Reply` that asks back. `request.origin` identifies the chat message, even after an edit. An argument
+`AGREEMENT_FIELD: WARNING_ACCEPTED` skips the command's own “Are you sure?”.
 """
 
 from __future__ import annotations
@@ -38,20 +42,23 @@ _MAX_CHOICE_WORDS = 2
 def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
     """Returns the intent that applies an edited message to its update, preview, remark or ballot.
 
-    Refuses all other edits. A ballot is refused later, unless this message has cast the one that counts.
+    Refuses all other edits. For a ballot it returns the command `vote`, which itself refuses the edit unless
+    this same message has cast the sender's current ballot.
     """
     meaning = _try_to_read(typed, ctx, registry)
-    intent = meaning if isinstance(meaning, Intent) else Intent("", Args())
-    source = ctx.member.id, ctx.request.origin
+    intent = meaning if isinstance(meaning, Intent) else Intent(command="", args=Args())
+    source = ctx.member.id, ctx.request.origin  # the author and the chat message
     if ctx.tx.updates.find_by_origin(*source) or ctx.tx.update_drafts.find_by_origin(*source):
+        # The message has become an update or a preview, so its new text is one too, whatever it looks like.
         if intent.command not in ("update", "preview-update"):
             intent = Intent("preview-update", Args.from_names({"text": typed}))
         return replace(intent, is_certain=True, alternatives=())
     place = find_message_place(ctx)
     has_remark = place is not None and ctx.tx.remarks.find_by_message(place) is not None
+    # `unclear` is the remark that flags a vote's question as unclear.
     if intent.command == "vote" or (has_remark and intent.command in ("comment", "unclear", REPLY_COMMAND)):
         return replace(intent, is_certain=True, alternatives=())
-    if has_remark and not ctx.request.is_addressed:  # “Thanks, @Plenary”
+    if has_remark and not ctx.request.is_addressed:  # it does not begin with `/wg` or a mention
         return _build_share_intent(typed)
     raise build_edit_refusal()
 
@@ -59,7 +66,7 @@ def read_edit(typed: str, ctx: Context, registry: Registry) -> Intent:
 def read_deletion(ctx: Context) -> Intent | None:
     """Returns the intent that withdraws the update of a deleted message, or drops its preview.
 
-    Returns None if there is neither. A report is not withdrawn.
+    Returns None if there is neither. A group's report is stored as an update too, but is not withdrawn.
     """
     if not ctx.request.is_deleted:
         return None
@@ -76,27 +83,30 @@ def read_deletion(ctx: Context) -> Intent | None:
 
 def is_under_update(tx: Transaction, request: Request) -> bool:
     """Whether a message is in the thread of an update."""
-    key = tx.slots.find_key(request.conversation, request.answers) if request.answers else ""
-    return split_key(key)[0] == Key.UPDATE
+    replied_to = request.answers
+    if not replied_to:
+        return False
+    kind, _ = split_key(tx.slots.find_key(request.conversation, replied_to))  # a key such as "update:12"
+    return kind == Key.UPDATE
 
 
 def read_overheard(typed: str, ctx: Context, registry: Registry) -> ParseResult | None:
     """Parses an overheard message as a ballot, a remark or an edit of one. Returns None for anything else."""
     place = find_message_place(ctx)
-    if remark := ctx.tx.remarks.find_by_message(place) if place else None:
+    remark = ctx.tx.remarks.find_by_message(place) if place else None
+    if remark:
         # The message is already stored as a remark. Emptying or deleting it withdraws the remark.
         if _is_empty(typed, ctx):
-            return Intent(
-                "unsay",
-                Args.from_names({"remark": str(remark.id), AGREEMENT_FIELD: WARNING_ACCEPTED}),
-                is_certain=True,
-            )
+            confirmed_args = Args.from_names({"remark": str(remark.id), AGREEMENT_FIELD: WARNING_ACCEPTED})
+            return Intent("unsay", confirmed_args, is_certain=True)
         return _build_share_intent(typed)
     line = Line(typed, Fitter(ctx, registry))
-    meaning = (None if line.is_question_or_remark else read_vote_or_poll_reply(typed, ctx)) or _read_ballot(
-        line
-    )
-    return meaning or (_build_share_intent(typed) if not _is_empty(typed, ctx) and _is_remark(line) else None)
+    ballot_or_poll_answer = None if line.is_question_or_remark else read_vote_or_poll_reply(typed, ctx)
+    if meaning := ballot_or_poll_answer or _read_ballot(line):
+        return meaning
+    if not _is_empty(typed, ctx) and _is_remark(line):
+        return _build_share_intent(typed)
+    return None
 
 
 def _is_empty(typed: str, ctx: Context) -> bool:
@@ -112,12 +122,18 @@ def _build_share_intent(typed: str) -> Intent:
 
 def _read_ballot(line: Line) -> ParseResult | None:
     """Parses “vote 12 yes” anywhere, or “yes” under a vote from somebody who has not voted yet."""
+    # The line replies to the message of a vote in which the sender still has to vote.
     is_answer = not line.numbers and is_ballot_pending(find_answered_vote(line.ctx), line.ctx)
-    if len(line.words) > _MAX_BALLOT_WORDS or not (is_answer or (line.mentions_voting and line.vote_number)):
+    if len(line.words) > _MAX_BALLOT_WORDS:
+        return None
+    names_vote = line.mentions_voting and line.vote_number
+    if not (is_answer or names_vote):
         return None
     meaning = _try_to_read(line.text, line.ctx, line.fitter.registry)
     if isinstance(meaning, Reply):
-        return meaning if meaning.is_question and find_question(meaning).vote else None
+        # The reply only counts if it asks for confirmation, with the buttons of a ballot.
+        proposes_ballot = meaning.is_question and find_question(meaning).vote
+        return meaning if proposes_ballot else None
     # The first argument is the vote's number. Without a choice after it, the line is no ballot.
     return meaning if meaning and meaning.command == "vote" and meaning.args.tokens[1:] else None
 
@@ -128,14 +144,15 @@ def _is_remark(line: Line) -> bool:
     Under a vote, a bare choice such as “yes” is no remark, because it may answer anything.
     """
     ctx = line.ctx
-    kind, number = split_key(find_discussed_subject(ctx) if ctx.request.message else "")
+    subject_key = find_discussed_subject(ctx) if ctx.request.message else ""  # such as "vote:12"
+    kind, number = split_key(subject_key)
     vote = ctx.tx.votes.get(int(number)) if kind == Key.VOTE else None
     if vote is None or not accepts_comments(vote):
         return kind == Key.UPDATE
-    reader = build_ballot_reader(ctx, vote.rule)
-    return not (
-        len(line.words) <= _MAX_CHOICE_WORDS and reader.read(line.ballot_text, correct_typos=False).choice
-    )
+    choice_reader = build_ballot_reader(ctx, vote.rule)
+    if len(line.words) > _MAX_CHOICE_WORDS:
+        return True
+    return not choice_reader.read(line.ballot_text, correct_typos=False).choice
 
 
 def _try_to_read(typed: str, ctx: Context, registry: Registry) -> ParseResult | None:

@@ -1,11 +1,19 @@
 """Decides whether a line that fits a command is meant as one.
 
 A command with a free text fits any sentence that begins with its name. “name Ana Reyes” sets a name, but
-“Name tags are printed” is an update. The text is *marked* as an argument by `/wg`, a colon or quotation
-marks.
+“Name tags are printed” is an update. The text is *marked* as an argument by a colon, by quotation marks, or
+because the line `is_addressed`: it follows `/wg` or a mention of Plenary.
 
-In this file, `match` is the line's words assigned to the command's parameters, and `literal` is the intent
-that runs that command as typed. `message.guess` is a second opinion, from a classifier of sentences.
+- `match` is the line's words assigned to the command's parameters. It `is_only_text` if they all make one
+  unquoted text.
+- `literal` is the intent that runs that command as typed. An intent must be confirmed unless it `is_certain`.
+- `message.guess` is a second opinion, from a classifier of sentences. Its `sure_intention` is what the sender
+  probably wants, and its `certain_intention` needs a still higher probability.
+- A command that `reads` changes nothing. One that `takes_question` has a question as its text, as a poll
+  does.
+- A command `is_offered` if the community has a use for it, and `is_in_use` if the community also uses the
+  feature that it belongs to.
+- `read_in_conversation` takes a line as a reply that Plenary awaits, or as a note for the minutes.
 """
 
 from __future__ import annotations
@@ -27,6 +35,7 @@ from bot.service.parser.message import Message
 from bot.service.parser.sentences import MIN_STATEMENT_WORDS, keep_whole_text, read_sentence
 from bot.service.parser.short_answers import read_text_answer
 from bot.service.parser.unknown_commands import refuse_unknown_command
+from bot.views import Button
 
 _MAX_REQUEST_WORDS = 9
 """A longer line is the command's text, and not a request for something else."""
@@ -44,7 +53,9 @@ def read_command_line(message: Message, match: ParseAttempt) -> ParseResult | No
         return None
     if _may_be_question_to_bot(line, match):
         return _propose_command(message, match) if _takes_precedence(message, match) else None
-    if find_marked_note(message.text, line) and (note := read_in_conversation(message.text, line)):
+    is_marked_note = find_marked_note(message.text, line)  # “note: …”, for the minutes
+    note = read_in_conversation(message.text, line) if is_marked_note else None
+    if note:
         return note
     if text_intent := _read_introduced_text(message, match):
         return text_intent
@@ -56,35 +67,50 @@ def read_command_line(message: Message, match: ParseAttempt) -> ParseResult | No
     is_clear = literal.is_certain and (line.is_addressed or has_all_arguments)
     if is_clear or not match.args.tokens:
         return literal  # the usual case
+    return _read_as_text_or_command(message, match, literal)
+
+
+def _read_as_text_or_command(message: Message, match: ParseAttempt, literal: Intent) -> Intent:
+    """Decides about a command that is not clear.
+
+    An awaited reply or a statement wins, and gets a button for the command. Otherwise the command stays.
+    """
+    line = message.line
     is_command = literal.is_certain or commands.begins_with_command(line, match)
-    if not is_command and (reply := read_awaited_reply(message.text, message.ctx)):
+    reply = None if is_command else read_awaited_reply(message.text, message.ctx)
+    if reply:
         return offer_literal_command(reply, message, match)
-    if _is_statement(message, match) and (statement_intent := _read_as_statement(message)):
-        return offer_literal_command(statement_intent, message, match)
+    statement = _read_as_statement(message) if _is_statement(message, match) else None
+    if statement:
+        return offer_literal_command(statement, message, match)
     if commands.is_one_sentence(line, match):
         return _keep_first_word(message, match, literal)
     return literal
 
 
 def _fits_by_chance(line: Line, match: ParseAttempt) -> bool:
-    """Whether a sentence names a command that the community does not use, or has extra words around
-    a role.
+    """Whether the line is a sentence, although its words fit the command.
+
+    That is so if an article comes before a role. It is also so if the community does not use the command, and
+    either the line does not begin with its exact name, or it goes on like a sentence and the command is not
+    offered at all.
     """
-    if line.roles and match.values.get("role", "").partition(" ")[0] in line.vocabulary.words("single"):
+    first_role_word, _, _ = match.values.get("role", "").partition(" ")
+    if line.roles and first_role_word in line.vocabulary.words("single"):
         return True  # “as an observer”
     if is_in_use(line.ctx.tx, match.command):
         return False
-    if line.attempt is None or line.attempt.command is not match.command:
+    begins_with_name = line.attempt is not None and line.attempt.command is match.command
+    if not begins_with_name:
         return True  # “we need to elect …”
     return commands.may_fit_by_chance(line, match) and not match.command.is_offered(line.ctx.tx)
 
 
 def _may_be_question_to_bot(line: Line, match: ParseAttempt) -> bool:
-    """Whether the command's text may be a question: “update on training?” asks for updates, and
-    posts none.
-    """
+    """Whether the command's text may be a question: “update on training?” only asks for updates."""
     if not line.is_question_or_remark or match.command.reads or not match.free_texts:
         return False
+    # `has_separator_before(1)` finds a colon or a dash after the first word.
     is_marked = (
         line.has_quotes or line.has_separator_before(1) or (line.is_addressed and not match.is_only_text)
     )
@@ -94,7 +120,10 @@ def _may_be_question_to_bot(line: Line, match: ParseAttempt) -> bool:
 
 
 def _takes_precedence(message: Message, match: ParseAttempt) -> bool:
-    """Whether the command comes before any guess: “/wg item remind everybody of the fees”."""
+    """Whether the command comes before any guess: “/wg item remind everybody of the fees”.
+
+    The guess still wins if example sentences for it begin with the same word, as for “contact details of …”.
+    """
     command = match.command
     if command.name not in _MESSAGE_COMMANDS or not command.is_offered(message.ctx.tx):
         return False
@@ -127,9 +156,11 @@ def _weigh_guess(message: Message, match: ParseAttempt, literal: Intent) -> Pars
         return _read_as_other_request(message, match, literal)
     if not _sounds_like_other_request(message, match):
         return None
+    # A colon or a capital letter sets the text apart from the command's name, so the command stays.
     if not match.command.reads and commands.begins_with_command(message.line, match):
-        # “update My name is wrong” must not reach a group at once
-        return _propose_command(message, match) if literal.command in POSTING_COMMANDS else None
+        if literal.command in POSTING_COMMANDS:  # “update My name is wrong” must not reach a group at once
+            return _propose_command(message, match)
+        return None
     if _takes_precedence(message, match):
         return _propose_command(message, match)
     return _read_as_other_request(message, match, literal)
@@ -154,14 +185,16 @@ def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
         return False
     min_words = 3 if command.reads else 2  # “find pumps” is always a search
     could_be_request = min_words <= len(line.words) <= _MAX_REQUEST_WORDS and "\n" not in line.text
+    # `outweighs` says that the classifier is certain of a request that the command as typed would not fulfil.
+    # The intention "news" means that the line itself is an update.
     return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure_intention != "news"
 
 
 def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> ParseResult:
     """Parses the line as a sentence, and keeps the literal command as a button.
 
-    If the guess is too weak to show, it proposes the literal command, or refuses if the sender cannot use
-    that.
+    A line that looks like a command needs a very likely guess. If the guess is too weak for that, this
+    proposes the literal command instead, or refuses the line if the sender cannot use that command.
     """
     if message.guess.is_too_weak_to_show:
         has_rights = all(can_be_allowed(message.ctx.actor, action) for action in match.command.actions)
@@ -170,9 +203,8 @@ def _read_as_other_request(message: Message, match: ParseAttempt, literal: Inten
     sentence_meaning = read_sentence(message, may_be_command=False)
     if isinstance(sentence_meaning, Reply):
         return sentence_meaning
-    if (
-        sentence_meaning.command == literal.command and not sentence_meaning.args
-    ):  # an empty form would lose the words
+    if sentence_meaning.command == literal.command and not sentence_meaning.args:
+        # That would open an empty form, and lose the words.
         return replace(literal, is_certain=False, alternatives=sentence_meaning.alternatives)
     return offer_literal_command(sentence_meaning, message, match)
 
@@ -180,21 +212,30 @@ def _read_as_other_request(message: Message, match: ParseAttempt, literal: Inten
 def _is_statement(message: Message, match: ParseAttempt) -> bool:
     """Whether the command's name is only the first word of a sentence: “Name tags are printed”."""
     line = message.line
-    takes_title = any(param.is_preposition for param in match.command.params)
-    is_heading = takes_title and line.has_separator_before(2)  # « Point Niger : … »
-    has_sentence_case = line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
-    if not has_sentence_case or len(line.words) < MIN_STATEMENT_WORDS or line.is_question:
+    if not _has_sentence_case(line, match) or len(line.words) < MIN_STATEMENT_WORDS or line.is_question:
         return False
-    sounds_like_command = (
-        line.has_word_class("personal") or message.guess.certain_intention == match.command.name
-    )
+    speaks_to_bot = line.has_word_class("personal")  # “you”, “me”, “my”, “I”
+    sounds_like_command = speaks_to_bot or message.guess.certain_intention == match.command.name
+    if not sounds_like_command:
+        return True
+    # Even so it is a statement if it has a use as a text, or if the sender cannot use the command.
     return (
-        not sounds_like_command
-        or message.guess.may_be_update
+        message.guess.may_be_update
         or message.ctx.last_question.awaits_text
         or read_in_conversation(message.text, line) is not None
         or not match.command.is_open_to(message.ctx.actor)
     )
+
+
+def _has_sentence_case(line: Line, match: ParseAttempt) -> bool:
+    """Whether the line begins with a capital letter, and goes on in lower case or as a heading.
+
+    A heading is two words before a colon or a dash.
+    """
+    # Only a command with a title, such as `item`, has a keyword that `is_preposition` (“of”, “for”).
+    takes_title = any(param.is_preposition for param in match.command.params)
+    is_heading = takes_title and line.has_separator_before(2)  # « Point Niger : … »
+    return line.text[:1].isupper() and (match.args.tokens[0][:1].islower() or is_heading)
 
 
 def _read_as_statement(message: Message) -> Intent | None:
@@ -215,6 +256,7 @@ def _keep_first_word(message: Message, match: ParseAttempt, literal: Intent) -> 
     if is_lower_case and literal.command == "announce":  # no announcement begins with this verb
         return literal
     args = Args.from_names({match.given_params[0].name: message.text})
-    may_be_command = literal.command in POSTING_COMMANDS and is_lower_case
-    alternatives = offer_without_opening(message.line, "", match.args.source) if may_be_command else ()
+    alternatives: tuple[Button, ...] = ()
+    if literal.command in POSTING_COMMANDS and is_lower_case:
+        alternatives = offer_without_opening(message.line, group="", text=match.args.source)
     return replace(literal, args=args, alternatives=alternatives)

@@ -20,7 +20,8 @@ from bot.views import Button
 def read_in_conversation(typed: str, line: Line) -> Intent | None:
     """Proposes the text as the awaited reply or as a note for the minutes, or returns None.
 
-    If the last message asks for a text, the line is never a note.
+    Only the person who runs a meeting can write a note. If the last message asks for a text, the line is
+    never a note.
     """
     if line.ctx.last_question.awaits_text:
         return read_awaited_reply(typed, line.ctx)
@@ -32,7 +33,9 @@ def read_awaited_reply(typed: str, ctx: Context) -> Intent | None:
     awaited_text = ctx.last_question.text
     if awaited_text is None or awaited_text.command != REPLY_COMMAND or ctx.request.is_addressed:
         return None
-    return Intent(REPLY_COMMAND, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed}))
+    # Like a form, `awaited_text` has hidden values (`args`), and names the parameter for the text (`field`).
+    hidden_values = dict(awaited_text.args)
+    return Intent(REPLY_COMMAND, Args.from_names({**hidden_values, awaited_text.field: typed}))
 
 
 def offer_awaited_reply(typed: str, ctx: Context) -> tuple[Button, ...]:

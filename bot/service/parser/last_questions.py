@@ -28,13 +28,17 @@ log = logging.getLogger("plenary.dispatch")
 def is_private_message(request: Request) -> bool:
     """Whether the request continues a private conversation. Viewing a web page does not."""
     args = request.args
-    is_page = request.identity.platform is Platform.WEB and not (args.line or args.pressed or args.by_name)
-    return request.conversation.personal and not (request.unasked or is_page or request.in_chat is False)
+    has_input = args.line or args.pressed or args.by_name  # typed text, a button or a form
+    is_page = request.identity.platform is Platform.WEB and not has_input
+    is_outside_chat = request.in_chat is False  # such as Slack's Home tab; None is the platform's default
+    is_overheard = request.unasked
+    return request.conversation.personal and not (is_overheard or is_page or is_outside_chat)
 
 
 def store_question(ctx: Context, reply: Reply) -> None:
     """Stores what the reply asks, in the command's own transaction."""
     if is_private_message(ctx.request):
+        # A reply with a code or a token must not be stored. An empty question replaces the previous one.
         question = Question() if ctx.has_secret_reply else find_question(reply)
         ctx.tx.last_questions.put(ctx.identity, question.dump())
 
@@ -44,25 +48,24 @@ def find_replied_card(ctx: Context) -> Card | None:
 
     Returns None if the text replies to no notification, and an empty card if nothing in it is still open.
     """
-    request = ctx.request
-    message = ctx.tx.messages.find_by_reference(request.answers, ctx.member.id) if request.answers else None
+    replied_to = ctx.request.answers
+    message = ctx.tx.messages.find_by_reference(replied_to, ctx.member.id) if replied_to else None
     if message is None:
         return None
-    cards = (
-        (
-            prompt,
-            render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, can_send_email=ctx.can_send_email),
-        )
-        for prompt in message.prompts
-    )
-    open_cards = [(prompt, card) for prompt, card in cards if card]
+    open_cards = []
+    for prompt in message.prompts:
+        card = render_prompt(ctx.tx, prompt, ctx.member, ctx.l10n, ctx.url, can_send_email=ctx.can_send_email)
+        if card:
+            open_cards.append((prompt, card))
     return join_cards(open_cards, ctx.l10n) if open_cards else ctx.l10n.card("")
 
 
 class LastQuestions:
     """Stores the questions of replies that have written nothing else.
 
-    Such replies do not wait for a busy store, so a question stays in memory until it is saved.
+    Such replies do not wait for a busy store, so a question stays in memory until it is saved. It is kept
+    under the stored question that it will replace. If anything else replaces that one in the meantime, the
+    unsaved question is out of date, and is neither found nor written.
     """
 
     def __init__(self, store: Store) -> None:
@@ -75,20 +78,24 @@ class LastQuestions:
         if not is_private_message(request):
             return
         key = request.identity
-        parsed_question = find_question(reply)
-        question = parsed_question.dump()
-        stored_question = await self._store.read(lambda tx: _read_question(tx, key))
-        # An unchanged question needs no write, unless it is a proposal: that expires, so its time matters.
-        if stored_question is None or (stored_question == question and parsed_question.no is None):
+        question = find_question(reply)
+        new_json = question.dump()
+        stored_json = await self._store.read(lambda tx: _read_question(tx, key))
+        # An unchanged question needs no write. A proposal does, because it expires some time after it was
+        # stored.
+        needs_no_write = stored_json == new_json and not question.awaits_confirmation
+        # None means that the sender has no account.
+        if stored_json is None or needs_no_write:
             self.discard_unsaved(request)
             return
-        self._unsaved[key] = unsaved = {stored_question: question}
+        unsaved = {stored_json: new_json}
+        self._unsaved[key] = unsaved
 
         def write(tx: Transaction) -> None:
             identity = tx.accounts.get(key)
-            is_latest = self._unsaved.get(key) is unsaved and _read_question(tx, key) == stored_question
+            is_latest = self._unsaved.get(key) is unsaved and _read_question(tx, key) == stored_json
             if identity and is_latest:  # another answer or a reminder may have come since
-                tx.last_questions.put(identity, question)
+                tx.last_questions.put(identity, new_json)
 
         async def save() -> None:
             await self._store.run(write)
@@ -96,6 +103,7 @@ class LastQuestions:
                 del self._unsaved[key]
 
         try:
+            # The shield lets the write go on after the timeout.
             await asyncio.wait_for(asyncio.shield(save()), MAX_SAVE_WAIT_SECONDS)
         except TimeoutError:
             log.warning("the last question is not stored yet, because the store is busy")
@@ -111,13 +119,17 @@ class LastQuestions:
             return Question()
         if card := find_replied_card(ctx):
             return find_question(Reply(card))
-        stored = ctx.tx.last_questions.get(ctx.identity)
-        if unsaved := self._unsaved.get(ctx.request.identity, {}).get(stored):
-            return load_question(unsaved)
-        latest = limit_awaited_reply(load_question(stored), ctx)
-        asked_at = ctx.tx.last_questions.get_time(ctx.identity) if latest.no else None
+        stored_json = ctx.tx.last_questions.get(ctx.identity)
+        if unsaved_json := self._unsaved.get(ctx.request.identity, {}).get(stored_json):
+            return load_question(unsaved_json)
+        # An announcement stops awaiting a reply once it is old or withdrawn, or if the text follows `/wg`.
+        latest = limit_awaited_reply(load_question(stored_json), ctx)
+        if not latest.awaits_confirmation:
+            return latest
         # An old proposal can no longer be confirmed by typing “yes”.
-        return latest if asked_at and ctx.now - asked_at <= PROPOSAL_LIFETIME else latest.expire()
+        asked_at = ctx.tx.last_questions.get_time(ctx.identity)
+        is_recent = asked_at is not None and ctx.now - asked_at <= PROPOSAL_LIFETIME
+        return latest if is_recent else latest.expire()
 
     def discard_unsaved(self, request: Request) -> None:
         """Discards the unsaved question, because the question of this request's reply is already stored."""

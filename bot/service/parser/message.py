@@ -28,5 +28,6 @@ class Message:
 
 def prepare_message(text: str, ctx: Context, registry: Registry) -> Message:
     line = Line(_STRAW_PREFIX.sub("", text), Fitter(ctx, registry))  # “straw poll …” is the command `poll`
+    # “start a vote until Friday: Buy a saw?” becomes “start a vote: Buy a saw? closes Friday”.
     line = put_deadline_last(line)
     return Message(ctx, text, line, Guess(line, text))

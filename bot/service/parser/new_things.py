@@ -1,10 +1,16 @@
 """Parses the words after `NOUN new`, as in “meeting new …”. They always lead to a preview or a form.
 
-In this file, `rest` is the words after the noun and the verb.
+An `Intent` is a command with its arguments. Unless it `is_certain`, the sender must confirm it.
+
+In this file, `rest` is the words after the noun and the verb, and `attempt` is those words assigned to the
+command's parameters. `param.takes` is a parameter's type: `PERIOD` and `WHEN` are dates, `RHYTHM` is how
+something repeats, and `TEXT` is a long text. A `Sentence` finds groups, people, dates and links among words
+in any order.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.commands.command import Command, Takes
@@ -38,6 +44,7 @@ def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
     """Proposes the command if the words fit it. Otherwise opens its form with the values that are found."""
     if not rest.tokens:
         return Intent(command.name, rest)
+    # `motion` starts a vote.
     if command.name == "motion":
         return read_motion(rest, line)
     if command.name == "poll" and (poll := read_poll(rest, line)):
@@ -49,9 +56,9 @@ def read_new_thing(command: Command, rest: Args, line: Line) -> Intent:
         and set(command.required_params) <= set(attempt.given_params)
         and _has_clear_date(attempt, line)
     )
-    has_flags = bool(list_unknown_flags(command, rest, line.fitter.registry.keywords))
-    has_choices_only = not any(param.takes in FREE_TEXT_TYPES for param in command.params)
-    if (is_complete or has_choices_only) and not has_flags:
+    has_unknown_flags = bool(list_unknown_flags(command, rest, line.fitter.registry.keywords))
+    has_no_free_text = not any(param.takes in FREE_TEXT_TYPES for param in command.params)
+    if (is_complete or has_no_free_text) and not has_unknown_flags:
         return Intent(command.name, rest)
     return read_as_form(command.name, _pick_values(command, rest, line), line.text)
 
@@ -71,45 +78,50 @@ def _has_clear_date(attempt: ParseAttempt, line: Line) -> bool:
 
 
 def _pick_values(command: Command, rest: Args, line: Line) -> dict[str, str]:
-    """Extracts the command's values from words in any order: `"Review" tomorrow 2pm`.
-
-    If the title is not quoted, it gets all the words.
-    """
+    """Extracts the command's values from words in any order: `"Review" tomorrow 2pm`."""
     indexes = range(len(rest.tokens))
     quoted = [rest.tokens[index] for index in indexes if rest.is_quoted(index)]
     unquoted = " ".join(rest.tokens[index] for index in indexes if not rest.is_quoted(index))
     sentence_values = Sentence(Line(unquoted, line.fitter)).values if unquoted else {}
-    extractable_params = (
-        param for param in command.params if param.takes in _SENTENCE_KEY_BY_KIND and not param.is_preposition
-    )
-    values = {
-        param.name: sentence_values.get(_SENTENCE_KEY_BY_KIND[param.takes], "")
-        for param in extractable_params
-    }
-    title_param = next(
-        (param for param in command.params if param.takes in FREE_TEXT_TYPES and not param.keyword), None
-    )
-    if title_param and quoted and title_param.takes is not Takes.TEXT:
-        values[title_param.name] = quoted[0]
-    elif title_param and (title_param.takes is Takes.TEXT or not title_param.optional):
-        values[title_param.name] = rest.source
-    return values
+    values = {}
+    for param in command.params:
+        # A keyword that `is_preposition` may be an ordinary word of the title: “Future of training”.
+        if param.takes in _SENTENCE_KEY_BY_KIND and not param.is_preposition:
+            values[param.name] = sentence_values.get(_SENTENCE_KEY_BY_KIND[param.takes], "")
+    return values | _pick_title(command, rest, quoted)
+
+
+def _pick_title(command: Command, rest: Args, quoted: Sequence[str]) -> dict[str, str]:
+    """Returns the value of the command's first free text, by its name.
+
+    A long text gets all the words. A title gets the first quoted passage, or all the words if it is required.
+    """
+    text_params = (param for param in command.params if param.takes in FREE_TEXT_TYPES and not param.keyword)
+    param = next(text_params, None)
+    if param is None:
+        return {}
+    if param.takes is Takes.TEXT:
+        return {param.name: rest.source}
+    if quoted:
+        return {param.name: quoted[0]}
+    return {} if param.optional else {param.name: rest.source}
 
 
 def read_whole_update(pair: Pair, line: Line) -> Intent:
     """Previews “update new trucks have arrived” as the update “new trucks have arrived”.
 
-    “new” could also be the verb of `update new`, so a button offers that meaning.
+    The second word could also be a verb, which is how `pair` has parsed it. For “new”, a button offers to
+    post the text without that word. For a verb such as “edit”, a button offers that verb's command.
     """
     if form := read_unknown_flag(line):
         return form
     _, args = split_command(line.text)
     whole_text_args = Args.from_names({"text": args.source})
     if pair.verb is Verb.NEW:
-        text = Line(args.source, line.fitter)
-        return Intent(
-            "update", whole_text_args, alternatives=offer_without_opening(text, "", pair.rest.source)
-        )
+        whole_text = Line(args.source, line.fitter)
+        shorten_buttons = offer_without_opening(whole_text, group="", text=pair.rest.source)
+        return Intent("update", whole_text_args, alternatives=shorten_buttons)
+    # A route names the command for a noun and a verb.
     route = NOUNS["update"].get(pair.verb)
     if route is None:
         return Intent("update", whole_text_args)

@@ -1,4 +1,7 @@
-"""Parses a line about an existing poll: “poll 3”, “poll extend 3 by 2 days”, “reopen poll 3”."""
+"""Parses a line about an existing poll: “poll 3”, “poll extend 3 by 2 days”, “reopen poll 3”.
+
+The result is an `Intent`: a command with its arguments, which must be confirmed unless it `is_certain`.
+"""
 
 from __future__ import annotations
 
@@ -16,20 +19,21 @@ from bot.votes.commands.poll_lookup import may_see_poll
 POLL_VERBS = ("extend", "reopen", "remind", "add")
 """The translation catalogues have the words for these verbs, under “poll verb”."""
 _PICKER_COMMANDS = {"extend": "editpoll", "reopen": "reopenpoll", "remind": "polls"}
-"""The command for each verb if no poll number is given. “add” has none: `poll add` begins a new poll."""
+"""For each verb, the command that lets the sender pick the poll if no number is given.
+
+“add” has none, because `poll add` begins a new poll.
+"""
 
 
 def read_numbered_poll(line: Line) -> Intent | None:
     """Returns None for other lines, and for a question such as “poll add 2 more days?”."""
     words = Args.from_text(line.text)
     verb, number, end = _read_opening(words, line)
-    rest = words.text_from(end).lstrip(": \u00a0\u202f")
+    rest = words.text_from(end).lstrip(": \u00a0\u202f")  # French has a no-break space before a colon
     if not number:
-        return (
-            Intent(_PICKER_COMMANDS[verb], Args(line=line.text))
-            if verb in _PICKER_COMMANDS and not rest
-            else None
-        )
+        if rest or verb not in _PICKER_COMMANDS:
+            return None
+        return Intent(_PICKER_COMMANDS[verb], Args(line=line.text))
     if rest == "?":
         rest = ""
     if "?" in rest or (rest and not verb):
@@ -40,6 +44,7 @@ def read_numbered_poll(line: Line) -> Intent | None:
         return _read_new_deadline(verb, number, rest, line)
     if verb == "remind" and _is_own_group_poll(number, line):
         return Intent("remindpoll", Args.from_names({"poll": str(number)}))
+    # Otherwise it shows the poll. The flag "own" means “Show only my answer”.
     return Intent("answers", Args.from_names({"poll": str(number), "own": "own"}), is_certain=True)
 
 
@@ -54,25 +59,27 @@ def _read_opening(words: Args, line: Line) -> tuple[str, int, int]:
 
     A missing verb is "" and a missing number is 0. Without the noun “poll”, the result is `("", 0, 0)`.
     """
+    # Both map the words of all languages, in lower case and without accents, to their English key.
     nouns = index_translations("noun", ("poll",), line.fitter.registry)
     verbs = index_translations("poll verb", POLL_VERBS, line.fitter.registry)
     has_noun = False
     verb = ""
     number = 0
-    end = 0
-    while end < len(words.tokens) and not words.is_quoted(end):
-        word = words.tokens[end]
+    index = 0
+    while index < len(words.tokens) and not words.is_quoted(index):
+        word = words.tokens[index]
         folded = fold_text(word)
+        is_article = verb and index == 1 and folded in line.vocabulary.words("small")  # “extend the poll”
         if folded in nouns and not has_noun and not word.endswith(":"):
             has_noun = True
         elif folded in verbs and not verb:
             verb = verbs[folded]
         elif has_noun and not number and read_number(word.rstrip("?:,.")):
             number = read_number(word.rstrip("?:,."))
-        elif not (verb and end == 1 and folded in line.vocabulary.words("small")):  # “extend the poll”
+        elif not is_article:
             break
-        end += 1
-    return (verb, number, end) if has_noun else ("", 0, 0)
+        index += 1
+    return (verb, number, index) if has_noun else ("", 0, 0)
 
 
 def _read_new_deadline(verb: str, number: int, text: str, line: Line) -> Intent:
@@ -87,7 +94,8 @@ def _read_new_deadline(verb: str, number: int, text: str, line: Line) -> Intent:
     values = {"poll": str(number)}
     if not text:
         return Intent(command, Args.from_names(values))
-    if deadline := _format_deadline(text, poll if is_extended else None, line):
+    extended_poll = poll if is_extended else None
+    if deadline := _format_deadline(text, extended_poll, line):
         return Intent(command, Args.from_names({**values, "closes": deadline}))
     return read_as_form(command, values, line.text)
 
@@ -105,14 +113,14 @@ def _format_deadline(text: str, extended_poll: QuickPoll | None, line: Line) -> 
     if not duration:
         return time_text if line.fitter.is_date(time_text) else ""
     if extended_poll is None:
-        return duration.replace("by", "in", 1)
-    return format_local_time(
-        parse_new_time(duration, extended_poll.closes_at, ctx.now, ctx.member.zone), ctx.member.zone
-    )
+        return duration.replace("by", "in", 1)  # “in 2d” counts from now
+    deadline = parse_new_time(duration, extended_poll.closes_at, ctx.now, ctx.member.zone)
+    return format_local_time(deadline, ctx.member.zone)
 
 
 def _normalise_duration(time_text: str, line: Line) -> str:
     """Turns “2 days” or « de deux jours » into “by 2d”. Returns "" for a date, and for “in 2 days”."""
     short = shorten_units(time_text, line.vocabulary)
+    # `is_shift` accepts “by” and a duration. `moves` lets `find_dates` accept words that move a deadline.
     candidates = (short, f"by {short}", *line.fitter.find_dates(time_text, moves=True))
     return next(filter(is_shift, candidates), "").casefold()

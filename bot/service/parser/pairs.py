@@ -2,6 +2,9 @@
 
 `bot/home/grammar.py` defines the nouns and verbs, and the translation catalogues have their words in each
 language. `nouns_and_verbs.py` turns the `Pair` into a command.
+
+`Args` holds typed text: `source` as it was typed, and `tokens` with each word or quoted passage. `fold_text`
+removes case, accents and punctuation. `read_number` returns 0 for a word that is no number.
 """
 
 from __future__ import annotations
@@ -44,21 +47,24 @@ def find_pair(line: Line) -> Pair | None:
     pair = pair or _find_change_of_poll(words, line.fitter.registry)
     if pair is None or not pair.rest.tokens or pair.rest.follows_colon:
         return pair
-    if pair.rest.source != "?" and find_verb(pair.rest.source, line.fitter.registry) is Verb.HELP:
+    if _find_trailing_verb(pair.rest, line.fitter.registry) is Verb.HELP:
         return replace(pair, verb=Verb.HELP, rest=Args())
     return pair if pair.verb is Verb.NEW else replace(pair, rest=_drop_fillers(pair.rest, line))
 
 
 def _drop_fillers(rest: Args, line: Line) -> Args:
-    """Removes words that name nothing: “my last”, “please” and “#”.
+    """Removes the words that name nothing from `rest`.
+
+    For example, “#3” and “3 please” become “3”, and “my last” becomes empty.
 
     This is safe, because the sender sees which thing is meant before it changes.
     """
     if rest.source.startswith("#") and count_naming_words(Args.from_text(rest.source[1:]), line):
         return Args.from_text(rest.source[1:], rest.line)
     rest_line = Line(rest.source, line.fitter)
+    # These word classes have “the”, “my”, “this” and the like. `content_words` leaves out polite words.
     fillers = line.vocabulary.words("small", "it") | line.ctx.list_spellings("choice", "last")
-    if fillers.issuperset(filter(None, rest_line.plain_words)):
+    if fillers.issuperset(rest_line.content_words):
         return Args(line=rest.line)
     bare_text = strip_courtesy(rest_line).rstrip(" ?")
     return Args.from_text(bare_text, rest.line) if read_number(bare_text) else rest
@@ -73,24 +79,29 @@ def find_verb(word: str, registry: Registry) -> Verb | None:
 
 
 def _find_noun_first(words: Args, line: Line) -> Pair | None:
+    """Finds the pair in “poll close 3” or “poll 3 close”."""
     registry = line.fitter.registry
-    noun, noun_end = find_noun(words, 0, registry)
-    if (
-        not noun
-        or noun_end == len(words.tokens)
-        or words.tokens[noun_end - 1].endswith(":")
-        or words.is_quoted(noun_end)
-    ):
+    noun, noun_end = find_noun(words, start=0, registry=registry)
+    if not noun or noun_end == len(words.tokens):
+        return None
+    is_before_text = words.tokens[noun_end - 1].endswith(":") or words.is_quoted(noun_end)
+    if is_before_text:
         return None
     word = words.tokens[noun_end]
     rest = slice_words(words, noun_end + 1)
     if read_number(word) and noun != "vote":  # “vote 3 list” is a ballot
-        verb = find_verb(rest.source, registry) if rest.source != "?" else None
+        verb = _find_trailing_verb(rest, registry)
         return Pair(noun, verb, Args.from_text(word, words.source), is_noun_first=True) if verb else None
+    # A word with a capital begins a text, unless no more than a number or a group's name follows it.
     if not word.islower() and count_naming_words(rest, line) < len(rest.tokens):
         return None  # “update New trucks are here”
     verb = find_verb(word, registry) or _find_verb_synonym(noun, word, rest, line)
     return Pair(noun, verb, rest, is_noun_first=True) if verb else None
+
+
+def _find_trailing_verb(rest: Args, registry: Registry) -> Verb | None:
+    """Returns the verb if that is all of `rest`. At the end of a line, “?” does not mean “help”."""
+    return None if rest.source == "?" else find_verb(rest.source, registry)
 
 
 def count_naming_words(rest: Args, line: Line) -> int:
@@ -115,16 +126,19 @@ def _find_verb_first(words: Args, registry: Registry) -> Pair | None:
     if not words.tokens or words.is_quoted(0) or words.tokens[0].endswith(":"):
         return None
     verb = find_verb(words.tokens[0], registry)
-    noun, end = find_noun(words, 1, registry)
+    noun, end = find_noun(words, start=1, registry=registry)
     return Pair(noun, verb, slice_words(words, end), is_noun_first=False) if verb and noun else None
 
 
 def _find_change_of_poll(words: Args, registry: Registry) -> Pair | None:
-    """Finds the pair in “delete my poll” or “edit my poll”. For other nouns, the classifier knows these."""
+    """Finds the pair in “delete my poll” or “edit my poll”.
+
+    For other nouns, such lines are left to the classifier, which guesses from example sentences.
+    """
     if len(words.tokens) != 3 or not words.tokens[1].isalpha():
         return None
     verb = find_verb(words.tokens[0], registry)
-    noun, end = find_noun(words, 2, registry)
+    noun, end = find_noun(words, start=2, registry=registry)
     if noun != "poll" or verb is None or verb not in (Verb.EDIT, Verb.DELETE):
         return None
     return Pair(noun, verb, slice_words(words, end), is_noun_first=False)
@@ -145,12 +159,16 @@ def begins_with_bot_term(words: Args, registry: Registry) -> bool:
         return False
     command, _ = registry.resolve(*split_command(words.source))
     is_alias = fold_text(words.tokens[0]) in index_translations("alias", tuple(Alias), registry)
-    return command is not None or is_alias or bool(find_noun(words, 0, registry)[0])
+    if command is not None or is_alias:
+        return True
+    noun, _ = find_noun(words, start=0, registry=registry)
+    return bool(noun)
 
 
 def slice_words(words: Args, start: int) -> Args:
     """Returns the words from index `start` on, without a colon before them."""
     rest = words.raw_text(range(start, len(words.tokens)))
+    # French has a no-break space before a colon.
     return Args.from_text(rest.lstrip(": \u00a0\u202f"), words.source)
 
 

@@ -1,10 +1,21 @@
 """Parses a line that fits no command: first with keyword rules, and last with the classifier's guess.
 
-The keyword rules (`bot/reading/wishes.py`) only match if they explain every word, as in “please add me to
-Training”. The classifier (`message.guess`) compares the line with example sentences.
+The keyword rules (the module `wishes`) only match if they explain every word, as in “please add me to
+Training”. The classifier (`message.guess`) compares the line with example sentences. Its `sure_intention` is
+what the sender probably wants, and its `certain_intention` needs a still higher probability. A guess
+`is_too_weak_to_show` if the line looks like a command and the guess misses the even higher standard for such
+lines.
 
-In this file, `keyword_meaning` is the result of the rules. `conversation_intent` takes the line as a reply
-that Plenary awaits, or as a note in the running meeting.
+A parser returns an `Intent` (a command with its arguments, and buttons for its `alternatives`), a `Reply`
+that asks back, or None. An intent must be confirmed unless it `is_certain`.
+
+- `keyword_meaning` is the result of the keyword rules.
+- `conversation_intent` takes the line as a reply that Plenary awaits, or as a note in the running meeting.
+- An `attempt` is the line's words assigned to a command's parameters.
+- A command that `answers_questions` only shows something.
+- A line `is_addressed` if it follows `/wg` or a mention of Plenary. `has_separator_before(1)` finds a colon
+  or a dash after its first word.
+- `ctx.last_question.awaits_text` is true if Plenary's last private message asks for a text.
 """
 
 from __future__ import annotations
@@ -40,6 +51,7 @@ from bot.votes.reading import ballots
 from bot.votes.reading.replies import read_comment
 
 MIN_STATEMENT_WORDS = 4
+"""A shorter line is not taken for a statement if it begins with a command's name."""
 
 
 def read_sentence(message: Message, *, may_be_command: bool = True) -> ParseResult:
@@ -51,6 +63,7 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> ParseResu
     if attempt and _looks_like_prose(message.line) and not is_in_use(message.ctx.tx, attempt.command):
         may_be_command = False
     conversation_intent = read_in_conversation(message.text, message.line)
+    # The line begins with “note:”.
     if conversation_intent and find_marked_note(message.text, message.line):
         return conversation_intent
     near_command = _read_near_command(message) if may_be_command else None
@@ -65,10 +78,14 @@ def read_sentence(message: Message, *, may_be_command: bool = True) -> ParseResu
         or near_command
         or read_comment(message.text, message.ctx)
         or read_reply_in_thread(message.text, message.ctx)
-        or (_read_faulty_command(message) if may_be_command else None)
-        or (_refuse_doubtful_command(message) if may_be_command else None)
+        or (_explain_mistake(message) if may_be_command else None)
         or _read_by_classifier(message)
     )
+
+
+def _explain_mistake(message: Message) -> ParseResult | None:
+    """Answers a command that has a mistake, or a line that only looks like a command."""
+    return _read_faulty_command(message) or _refuse_doubtful_command(message)
 
 
 def _put_conversation_first(
@@ -86,34 +103,34 @@ def _put_conversation_first(
     if ballot and may_be_secret_ballot(ballot, ctx):
         return ballot
     is_typed_as_command = message.text[:1].islower() and not ctx.last_question.awaits_text
-    if is_typed_as_command and not ballot and (faulty := _read_faulty_command(message)):
-        return faulty
-    return replace(conversation_intent, alternatives=message.guess.offer_commands())
+    faulty_command = _read_faulty_command(message) if is_typed_as_command and not ballot else None
+    return faulty_command or replace(conversation_intent, alternatives=message.guess.offer_commands())
 
 
 def _weigh_request(message: Message, conversation_intent: Intent, request: Intent) -> Intent:
     """Chooses between a request that the keyword rules have found and the reply or note.
 
-    The request wins if it is certain, casts a ballot or says where its text goes. The person who runs a
-    meeting can also ask to see something.
+    The request wins if it is certain, casts a ballot, posts an update, or names its command before a colon. A
+    request to see something wins over a note, but not over an awaited reply.
     """
     ctx = message.ctx
     command = ctx.commands[request.command]
     if request.is_certain or command.casts_ballot:
         return request
     is_lookup = command.answers_questions and not ctx.last_question.awaits_text
-    is_marked = "text" in request.args.named and message.line.has_separator_before(1)
+    is_marked = "text" in request.args.named and message.line.has_separator_before(1)  # “decision: …”
     if is_lookup or is_marked or command.name in POSTING_COMMANDS:
         return replace(request, alternatives=(*offer_awaited_reply(message.text, ctx), *request.alternatives))
     return replace(conversation_intent, alternatives=(build_intent_button(request, ctx),))
 
 
 def _read_near_command(message: Message) -> Intent | None:
-    """Parses a command in which only a date or a name is wrong, or a motion that names no group."""
+    """Parses a command in which only a date or a name is wrong, or a new vote or poll that names no group."""
     line = message.line
     guess = message.guess
     is_update = _looks_like_prose(line) and guess.may_be_update and not guess.asks_for_command
-    if not is_update and (attempt := commands.read_wrong_value(line)):
+    attempt = None if is_update else commands.read_wrong_value(line)
+    if attempt:
         return _convert_attempt(line, attempt)
     return wishes.read_question_without_group(line)
 
@@ -133,7 +150,10 @@ def _read_by_keywords(message: Message) -> ParseResult | None:
 
 
 def _apply_keyword_rules(text: str, line: Line) -> ParseResult | None:
-    """Returns the first match. A text for others goes before a wish, because it may contain any keyword."""
+    """Returns the first match.
+
+    A text for others goes before the general rules (`read_wish`), because it may contain any keyword.
+    """
     return (
         ballots.read_ballot(line)
         or read_invitation(line)
@@ -172,10 +192,10 @@ def _is_overruled(intent: Intent, message: Message) -> bool:
     if not is_in_use(message.ctx.tx, command):
         return True
     guess = message.guess
-    words = [word for word in message.line.plain_words if word]
-    if command.searches and len(words) > 3 and guess.sure_intention != command.name:
+    if command.searches and len(message.line.content_words) > 3 and guess.sure_intention != command.name:
         return True  # “I am looking for the report of Training” asks for the report, not for a search
     is_about_meeting = any(param.takes is Takes.MEETING for param in command.params)
+    # People also say “meeting” for a group's call.
     return is_about_meeting and guess.means_call and guess.contradicts(command.name)
 
 
@@ -187,8 +207,10 @@ def _read_awaited_text(message: Message, keyword_meaning: ParseResult | None) ->
     answer = read_text_answer(message.text, line)
     if answer is None or isinstance(keyword_meaning, Reply):
         return None
+    # The classifier's request wins over an awaited text, unless that text is an update.
     if keyword_meaning is None:
-        if answer.command != "preview-update" and message.guess.asks_for_command:
+        is_update_awaited = answer.command == "preview-update"
+        if not is_update_awaited and message.guess.asks_for_command:
             return None
         return replace(answer, alternatives=message.guess.offer_commands())
     does_the_same = keyword_meaning.command in ("update", answer.command)
@@ -203,6 +225,7 @@ def _read_faulty_command(message: Message) -> ParseResult | None:
     line = message.line
     guess = message.guess
     faulty_attempt = None if _looks_like_prose(line) else commands.read_faulty_attempt(line)
+    # A character such as “½”, or quotation marks, keep the line from being guessed as anything else.
     if faulty_attempt and (line.has_non_decimal_number or line.has_quotes):
         return _convert_attempt(line, faulty_attempt)
     if one_wrong_word := commands.read_wrong_word(line):
@@ -212,6 +235,8 @@ def _read_faulty_command(message: Message) -> ParseResult | None:
     if faulty_attempt is None:
         return None
     name = faulty_attempt.command.name
+    # `contradicts` needs a certain guess of another command. `outweighs` accepts a sure guess, if the line is
+    # an ordinary sentence that the command would not fulfil.
     means_something_else = guess.contradicts(name) if len(line.words) < 3 else guess.outweighs(name)
     return None if means_something_else else _convert_attempt(line, faulty_attempt)
 
@@ -221,7 +246,8 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
 
     If the word in the group's position is no known group, a button offers to take it as part of the text.
     """
-    intent = Intent(attempt.command.name, attempt.args, commands.is_text_marked(line, attempt))
+    intent = Intent(attempt.command.name, attempt.args, is_certain=commands.is_text_marked(line, attempt))
+    # A parameter that `precedes_text` is the group before a text, as in “update training We met”.
     has_unknown_group = any(param.precedes_text for param in attempt.invalid_params)
     if not has_unknown_group:
         return intent
@@ -230,9 +256,8 @@ def _convert_attempt(line: Line, attempt: ParseAttempt) -> Intent:
         return intent
     args = Args.from_names({"text": text}).to_button()
     button_command = "preview-update" if intent.command in POSTING_COMMANDS else intent.command
-    return replace(
-        intent, alternatives=(line.ctx.button("Use my whole message as the text", button_command, *args),)
-    )
+    whole_text_button = line.ctx.button("Use my whole message as the text", button_command, *args)
+    return replace(intent, alternatives=(whole_text_button,))
 
 
 def _looks_like_prose(line: Line) -> bool:
@@ -264,6 +289,8 @@ def _refuse_doubtful_command(message: Message) -> ParseResult | None:
     if suggestion := read_misspelt_command(message):
         return suggestion
     if not guess.is_too_weak_to_show:
+        # There is an explanation if the sender certainly wants something that Plenary cannot do for them. If
+        # there is a button for the guess instead (`has_offer`), `explanation` is None and the guess is shown.
         explanation = explain_impossible(guess.certain_intention, message.text, message.ctx)
         if explanation or guess.has_offer:
             return explanation
@@ -275,7 +302,8 @@ def _read_by_classifier(message: Message) -> ParseResult:
     line = message.line
     guess = message.guess
     speaks_to_bot = line.is_question_or_remark or line.has_word_class("personal")
-    # A line that does not speak to the bot needs the higher probability.
+    # A line speaks to the bot if it asks, or has “you”, “me”, “my” or “I”. Any other line needs the higher
+    # probability.
     intention = guess.sure_intention if speaks_to_bot else guess.certain_intention
     return (
         read_label_in_sentence(line)

@@ -4,11 +4,16 @@ An answer can also be the label of a button, which `button_labels.py` recognises
 
 `ctx.last_question` describes Plenary's last private message. If that is a proposal (a request to confirm the
 sender's own last line), `question.proposed` is the button that accepts it, and `question.no` the one that
-declines it. `question.no` is None once the proposal has expired. Earlier notifications may still have open
+declines it. Once the proposal has expired, `question.no` is None and `awaits_confirmation` is false.
+`question.vote` is set if the message has the buttons of a ballot. Earlier notifications may still have open
 questions too.
 
-Strings such as "agreeing" name word classes in `bot/locales/*.toml`. `mask_phrases` replaces the words of a
-class with None, so `None in …` means that the line has such a phrase.
+Strings such as "agreeing" name word classes in `bot/locales/*.toml`. `line.content_words` are the words
+without polite ones and emoji.
+
+A parser returns an `Intent` (a command with its arguments), a `Reply` or None. `answer_proposal` presses a
+button at once, whereas `read_as_press` asks for confirmation first. `question.accepts_typed_yes` is false for
+a proposal that has expired, erases something or has no main button.
 """
 
 from __future__ import annotations
@@ -32,6 +37,8 @@ from bot.votes.reading.ballots import find_asked_vote, list_lone_choices, read_a
 
 _WORD_OR_EMOJI = re.compile(r"\w|[\U0001f000-\U0001ffff]")
 _MAX_THANKS_WORDS = 3
+_MAX_POLITE_WORDS = 4
+"""How many polite words or emoji may surround a short answer."""
 _MAX_LABEL_WORDS = 8
 _MAX_QUESTION_WORDS = 12
 """A longer text that ends with a question mark may still be an update."""
@@ -39,76 +46,89 @@ _MAX_QUESTION_WORDS = 12
 
 def read_courtesy(line: Line) -> ParseResult | None:
     """Parses a line that is only polite, or only acknowledges a message. “ok” accepts a proposal."""
-    vocabulary = line.vocabulary
-    ctx = line.ctx
-    words = [*filter(None, line.plain_words)]
-    may_acknowledge = ctx.request.conversation.personal or not ctx.request.answers
-    is_polite = None in line.plain_words[:1] and _are_addressees(line, words)
-    if words and not (is_polite or (may_acknowledge and vocabulary.is_phrase("acknowledging", words))):
+    if not _is_only_courtesy(line):
         return None
-    if vocabulary.is_phrase("declining", line.folded_words) and ctx.last_question.no:
-        return answer_proposal(ctx.last_question.no)
+    vocabulary = line.vocabulary
+    question = line.ctx.last_question
+    words = line.content_words
+    if vocabulary.is_phrase("declining", line.folded_words) and question.no:  # “no thanks”
+        return answer_proposal(question.no)
     agrees = vocabulary.is_phrase("agreeing", words) and not line.text.endswith("?")
-    if agrees and (ctx.last_question.proposed or ctx.last_question.no):
+    if agrees and (question.proposed or question.awaits_confirmation):
         return _read_yes_or_no(line, "yes")
-    if not words and ctx.last_question.accepts_typed_yes and (yes_or_no := _find_yes_or_no(line)):  # 👍 or 👎
-        return _read_yes_or_no(line, yes_or_no)
-    greets = None in vocabulary.mask_phrases("greeting", line.folded_words)
-    if greets or not _WORD_OR_EMOJI.search(line.text):
+    thumb = _find_yes_or_no(line) if not words and question.accepts_typed_yes else ""  # 👍 or 👎
+    if thumb:
+        return _read_yes_or_no(line, thumb)
+    if line.has_phrase("greeting") or not _WORD_OR_EMOJI.search(line.text):
         return Intent("home", Args())
-    return Intent("thanks", Args(), alternatives=offer_awaited_reply(line.text, ctx))
+    return Intent("thanks", Args(), alternatives=offer_awaited_reply(line.text, line.ctx))
+
+
+def _is_only_courtesy(line: Line) -> bool:
+    """Whether the line has nothing but polite words, a greeting or an acknowledgement such as “ok”."""
+    words = line.content_words
+    if not words:
+        return True
+    # `plain_words` has None in place of each polite word.
+    begins_politely = line.plain_words[0] is None
+    if begins_politely and _are_addressees(line, words):
+        return True
+    request = line.ctx.request
+    # `answers` refers to the message of Plenary that the text replies to.
+    is_reply_in_channel = request.answers and not request.conversation.personal
+    return not is_reply_in_channel and line.vocabulary.is_phrase("acknowledging", words)
 
 
 def _are_addressees(line: Line, words: Sequence[str]) -> bool:
     """Whether the words after a greeting only say whom it is for: “good morning all”."""
-    vocabulary = line.vocabulary
-    greets = None in vocabulary.mask_phrases("greeting", line.folded_words)
-    return greets and vocabulary.words("everything").issuperset(words)
+    return line.has_phrase("greeting") and line.vocabulary.words("everything").issuperset(words)
 
 
 def read_thanks(line: Line) -> Intent | None:
     """Parses a few words that begin with thanks, name nothing and ask for nothing: “thanks, that helps”."""
-    first_word = "".join(line.folded_words[:1])
+    first_word = line.folded_words[0] if line.folded_words else ""
+    # The beginning of a word is enough: “thank” for “thanks”.
     is_thanks = any(
         len(first_word) > 4 and word.startswith(first_word)
         for word in line.ctx.list_spellings("verb", "thanks")
     )
-    is_request = "?" in line.text or None in line.vocabulary.mask_phrases("request", line.folded_words)
-    is_short = sum(map(bool, line.plain_words)) <= _MAX_THANKS_WORDS and not (
-        line.groups or line.numbers or line.mentions_voting
-    )
-    return Intent("thanks", Args()) if is_thanks and is_short and not is_request else None
+    is_request = "?" in line.text or line.has_phrase("request")
+    if len(line.content_words) > _MAX_THANKS_WORDS:
+        return None
+    names_something = line.groups or line.numbers or line.mentions_voting
+    return Intent("thanks", Args()) if is_thanks and not (names_something or is_request) else None
 
 
 def read_short_answer(line: Line) -> ParseResult | None:
     """Parses a private line that is only the label of a button, a yes, a no or a choice in a vote."""
     ctx = line.ctx
-    words = tuple(filter(None, line.plain_words))
-    if line.text.endswith("?") or len(line.words) > len(words) + 4 or len(words) > _MAX_LABEL_WORDS:
-        return None
-    if not ctx.request.conversation.personal:
+    word_count = len(line.content_words)
+    polite_word_count = len(line.words) - word_count
+    is_long = word_count > _MAX_LABEL_WORDS or polite_word_count > _MAX_POLITE_WORDS
+    if is_long or line.text.endswith("?") or not ctx.request.conversation.personal:
         return None
     yes_or_no = _find_yes_or_no(line)
-    if yes_or_no and ctx.last_question.no and not ctx.last_question.vote:
+    if not yes_or_no:
+        return read_label(line) or read_asked_ballot(line)
+    question = ctx.last_question
+    if question.awaits_confirmation and not question.vote:
         return _read_yes_or_no(line, yes_or_no)
-    if yes_or_no == "no" and (no_update_button := find_no_update_button(line)):
+    no_update_button = find_no_update_button(line) if yes_or_no == "no" else None
+    if no_update_button:
         return read_as_press(no_update_button)
-    if yes_or_no:
-        is_only_question = not (ctx.last_question.proposed or ctx.last_question.vote)
-        reply = read_awaited_reply(line.text, ctx) if is_only_question else None
-        return reply or _ask_which_question(line)
-    return read_label(line) or read_asked_ballot(line)
+    if question.proposed or question.vote:
+        return _ask_which_question(line)
+    return read_awaited_reply(line.text, ctx) or _ask_which_question(line)
 
 
 def _find_yes_or_no(line: Line) -> str:
     """Returns "yes" or "no" if that is all the line says, otherwise ""."""
     if line.mentions_voting or line.numbers:
         return ""
-    if line.vocabulary.is_phrase("agreeing", [*filter(None, line.plain_words)]):
+    if line.vocabulary.is_phrase("agreeing", line.content_words):
         return "yes"
-    choice = (
-        build_motion_reader(line.ctx).read(line.answer_text, must_be_plain=True, correct_typos=False).choice
-    )
+    reader = build_motion_reader(line.ctx)  # the choices of a motion include yes and no
+    choice = reader.read(line.answer_text, must_be_plain=True, correct_typos=False).choice
     return choice if choice in ("yes", "no") else ""
 
 
@@ -123,46 +143,55 @@ def _read_yes_or_no(line: Line, yes_or_no: str) -> ParseResult | None:
         return answer_proposal(question.no)
     if question.accepts_typed_yes and question.proposed:
         return answer_proposal(question.proposed)
-    if question.no and (vote := find_asked_vote(ctx)):
+    if not question.awaits_confirmation:
+        return _ask_which_question(line)
+    if vote := find_asked_vote(ctx):
         return remind_to_press(ctx, vote)
-    if question.no and question.proposed:
+    if question.proposed:  # it erases something
         danger_button = replace(question.proposed, style=Style.DANGER)
-        return Reply(
-            ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), danger_button), is_question=True
-        )
-    if question.no:
-        return Reply(ctx.l10n.card(ctx.l10n.words("Submit the form to confirm")), refused=True)
-    return _ask_which_question(line)
+        card = ctx.l10n.card(ctx.l10n.words("Press the button to confirm"), danger_button)
+        return Reply(card, is_question=True)
+    return Reply(ctx.l10n.card(ctx.l10n.words("Submit the form to confirm")), refused=True)
 
 
 def _ask_which_question(line: Line) -> ParseResult | None:
     """Shows the open questions that a yes or a no may answer, and answers none of them.
 
-    Returns None if there are none.
+    These are the last message, the notifications that are still open, and one vote. If only the last
+    message's vote is in question, it offers that ballot instead. Returns None if there is no question to
+    show.
     """
     ctx = line.ctx
-    question = ctx.last_question
+    last_question = ctx.last_question
+    # If the last message has a vote's buttons, the yes or no is proposed as a ballot in that vote.
     asked_ballot = read_asked_ballot(line)
-    if asked_ballot and not question.proposed:
+    if asked_ballot and not last_question.proposed:
         return asked_ballot
-    ballots = [] if find_replied_card(ctx) else list_lone_choices(line)
+    # The line may also be a choice in the sender's open votes, unless it replies to a particular
+    # notification.
+    votes_and_choices = [] if find_replied_card(ctx) else list_lone_choices(line)
     question_cards = [card for card in list_questions(ctx) if not find_question(Reply(card)).vote]
-    answer_buttons = [question.proposed] if question.proposed else _list_answer_buttons(question)
-    if answer_buttons and not any(
-        answer_buttons[0].args == button.args for card in question_cards for button in card.buttons
-    ):
+    answer_buttons = (
+        [last_question.proposed] if last_question.proposed else _list_answer_buttons(last_question)
+    )
+    if answer_buttons and not _is_on_any_card(answer_buttons[0], question_cards):
         question_cards.insert(0, ctx.l10n.card(ctx.l10n.words("Most recent question"), *answer_buttons))
     if not question_cards:
-        return remind_to_press(ctx, vote) if question.no and (vote := find_asked_vote(ctx)) else None
-    ballot_cards = [propose_ballot(ctx, vote, choice).view for vote, choice in ballots]
+        proposed_vote = find_asked_vote(ctx) if last_question.awaits_confirmation else None
+        return remind_to_press(ctx, proposed_vote) if proposed_vote else None
+    ballot_cards = [propose_ballot(ctx, vote, choice).view for vote, choice in votes_and_choices]
     # At most two questions are shown, with one ballot between them.
-    cards = [
-        *question_cards[:1],
-        *(card for card in ballot_cards[:1] if isinstance(card, Card)),
-        *question_cards[1:2],
-    ]
-    is_clear = len(cards) == 1 and not answer_buttons
-    return Reply(cards[0] if is_clear else _join_questions(ctx, cards), refused=True)
+    cards = question_cards[:2]
+    if ballot_cards and isinstance(ballot_cards[0], Card):
+        cards.insert(1, ballot_cards[0])
+    if len(cards) == 1 and not answer_buttons:
+        return Reply(cards[0], refused=True)
+    return Reply(_join_questions(ctx, cards), refused=True)
+
+
+def _is_on_any_card(button: Button, cards: Sequence[Card]) -> bool:
+    """Whether one of the cards has a button with the same arguments."""
+    return any(button.args == other.args for card in cards for other in card.buttons)
 
 
 def _list_answer_buttons(question: Question) -> list[Button]:
@@ -191,6 +220,6 @@ def read_text_answer(typed: str, line: Line) -> Intent | None:
         return None
     if len(line.words) < _MAX_LABEL_WORDS and _find_yes_or_no(line):
         return None
-    return Intent(
-        awaited_text.command, Args.from_names({**dict(awaited_text.args), awaited_text.field: typed})
-    )
+    # Like a form, `awaited_text` has hidden values (`args`), and names the parameter for the text (`field`).
+    hidden_values = dict(awaited_text.args)
+    return Intent(awaited_text.command, Args.from_names({**hidden_values, awaited_text.field: typed}))

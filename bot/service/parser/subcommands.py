@@ -1,8 +1,13 @@
 """Catches lines after `/wg` whose second word is meant as a subcommand that does not exist.
 
 In `/wg announce list`, the word “list” fits the command as its text, and would be published. `typed_lines.py`
-runs this check on the other parsers' result. `attempt` is the line's words assigned to the command's
-parameters.
+runs this check on `meaning`, the other parsers' result. That is usually an `Intent`: a command with its
+arguments, which gets a preview unless it `is_certain`.
+
+`attempt` is the line's words assigned to the parameters of the command that it begins with. `given_params`
+have a value, and `invalid_params` have one that does not fit. A *verb* is a word such as “list”, “add” or
+“delete”, which follows one of the `NOUNS` in lines such as “poll close 3”. A *bot term* is a command's name,
+a noun or an alias.
 """
 
 from __future__ import annotations
@@ -41,8 +46,12 @@ def read_subcommand(meaning: ParseResult, message: Message) -> ParseResult | Non
     attempt = line.attempt
     if not (isinstance(meaning, Intent) and line.is_addressed and attempt) or line.ctx.request.is_edit:
         return None
-    if meaning.command != attempt.command.name:  # “unsubscribe training” need not mean leaving it
-        return replace(meaning, is_certain=False) if attempt.command.reads and meaning.is_certain else None
+    if meaning.command != attempt.command.name:
+        # The parsers have chosen another command than the typed one. If the typed one only shows something,
+        # the other needs confirmation: “unsubscribe training” need not mean leaving that group.
+        if attempt.command.reads and meaning.is_certain:
+            return replace(meaning, is_certain=False)
+        return None
     if not _begins_with_bare_word(attempt.args):
         return None
     if meaning.args.tokens == attempt.args.tokens and _has_word_instead_of_subject(attempt, line):
@@ -51,9 +60,7 @@ def read_subcommand(meaning: ParseResult, message: Message) -> ParseResult | Non
 
 
 def _begins_with_bare_word(args: Args) -> bool:
-    """Whether the first argument is a lower-case word or begins with @, without a colon or
-    quotation marks.
-    """
+    """Whether the first argument is in lower case or begins with @, without a colon or quotation marks."""
     if not args.tokens or args.follows_colon or args.is_quoted(0):
         return False
     first = args.tokens[0]
@@ -61,31 +68,36 @@ def _begins_with_bare_word(args: Args) -> bool:
 
 
 def _has_word_instead_of_subject(attempt: ParseAttempt, line: Line) -> bool:
-    """Whether a plain word is where the command needs a number or a group: “meeting join”, “show my
-    votes”.
-    """
+    """Whether a plain word takes the place of a number or a group: “meeting join”, “show my votes”."""
     first = next(iter(attempt.command.params), None)
     if first is None or first not in attempt.invalid_params:
         return False
     word = fold_text(attempt.args.tokens[0])
-    if first.takes is Takes.GROUP:  # its refusal lists the groups, which helps with a wrong name
+    if first.takes is Takes.GROUP:
+        # Only a word such as “my” counts. For a wrong name, the command's own refusal lists the groups.
         return not (attempt.takes_text or line.groups) and word in line.vocabulary.words("personal")
-    is_number = line.vocabulary.convert_number_words([word])[0].isdecimal()
-    if first.takes not in (Takes.NUMBER, Takes.MEETING) or is_number:
+    (digits,) = line.vocabulary.convert_number_words([word])
+    if first.takes not in (Takes.NUMBER, Takes.MEETING) or digits.isdecimal():
         return False
     # “attend online” leaves out the meeting, and gives the next value.
-    following = attempt.command.params[1:2] if first.takes is Takes.MEETING else ()
-    options = (option for param in following if param.options for option in param.options(line.ctx))
-    return word not in {fold_text(name) for option in options for name in option}
+    return not (first.takes is Takes.MEETING and _is_option_of_second_param(word, attempt, line))
+
+
+def _is_option_of_second_param(word: str, attempt: ParseAttempt, line: Line) -> bool:
+    """Whether the word is the value or the label of one of that parameter's options."""
+    params = attempt.command.params
+    list_options = params[1].options if len(params) > 1 else None
+    if list_options is None:
+        return False
+    return any(word in (fold_text(value), fold_text(label)) for value, label in list_options(line.ctx))
 
 
 def _begins_text(attempt: ParseAttempt) -> bool:
     """Whether the first word begins a text that the command would store."""
-    if attempt.command.takes_question:
-        return (
-            not attempt.given_params or attempt.given_params[0].takes is not Takes.GROUP or not attempt.fits
-        )
     first = next(iter(attempt.given_params), None)
+    if attempt.command.takes_question:  # such as a poll
+        begins_with_group = first is not None and first.takes is Takes.GROUP and attempt.fits
+        return not begins_with_group
     if attempt.command.reads or first is None or first.takes not in FREE_TEXT_TYPES or first.options:
         return False
     return attempt.values[first.name].startswith(attempt.args.tokens[0])
@@ -101,6 +113,7 @@ def _read_text(meaning: Intent, attempt: ParseAttempt, message: Message) -> Pars
     if "?" in args.source:
         return None
     if _is_instruction(attempt, line):
+        # The refusal keeps one button, which runs the line as it was typed.
         literal = offer_literal_command(meaning, message, attempt)
         return refuse_unknown_command(message, *literal.alternatives[:1])
     return replace(meaning, is_certain=False) if meaning.is_certain and _is_doubtful(attempt, line) else None
@@ -112,6 +125,7 @@ def _has_needless_verb(attempt: ParseAttempt, line: Line) -> bool:
     “item add Customs delays” has one, and “announce new trucks are here” has none.
     """
     args = attempt.args
+    # A command that is also a noun has verbs of its own, as in “poll add …”.
     if attempt.command.name in NOUNS or len(args.tokens) < 2:
         return False
     verb = find_verb(args.tokens[0], line.fitter.registry)
@@ -129,12 +143,14 @@ def _is_instruction(attempt: ParseAttempt, line: Line) -> bool:
         has_options = (
             line.has_quotes or line.has_word_class("or") or any(mark in args.source for mark in ",;|")
         )
+        # A few words without options are no poll.
         return not has_options
     has_number = word_count > 1 and bool(read_number(args.tokens[1]))
-    is_known = _find_any_verb(args.tokens[0], line) is not None or begins_with_bot_term(
-        args, line.fitter.registry
-    )
-    return (has_number and (word_count == 2 or is_known)) or (word_count == 1 and is_known)
+    is_verb = _find_any_verb(args.tokens[0], line) is not None
+    is_known_word = is_verb or begins_with_bot_term(args, line.fitter.registry)
+    if word_count == 1:
+        return is_known_word
+    return has_number and (word_count == 2 or is_known_word)
 
 
 def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
@@ -143,12 +159,16 @@ def _is_doubtful(attempt: ParseAttempt, line: Line) -> bool:
     registry = line.fitter.registry
     if len(args.tokens) == 1 or find_verb(args.tokens[0], registry):
         return True
-    if attempt.command.name != "update":  # which is also a verb: “update poll 3 …”, “update my status”
+    if attempt.command.name != "update":
         return False
+    # “update” is also a verb: “update my status”, “update poll 3 …”.
     word = fold_text(args.tokens[0])
     rest = slice_words(args, 1)
+    # Of the words that begin sentences, only “my” and the like are doubtful, and only before a bot term.
     if line.opens_sentence(word):
         return word in line.vocabulary.words("personal") and begins_with_bot_term(rest, registry)
+    # The first word may be an unknown verb if one word follows it, or if it is an everyday word before a
+    # separate text.
     may_be_verb = len(args.tokens) == 2 or (_starts_new_text(rest) and line.vocabulary.is_ordinary_word(word))
     return may_be_verb or begins_with_bot_term(args, registry)
 

@@ -39,8 +39,10 @@ from bot.votes.reading.questions import read_new_question
 from bot.votes.reading.replies import read_vote_or_poll_reply
 
 _CODE_PATTERNS = {
-    "start-code": START_COMMAND_PATTERN,
+    "start-code": START_COMMAND_PATTERN,  # “start” and a code
+    # “K7MPQ-2XW9D”, without I, O, 0 and 1
     "link": re.compile(r"\W*([A-HJ-NP-Z2-9]{5}[-–—][A-HJ-NP-Z2-9]{5})\W*", re.IGNORECASE),
+    # “A1B2-C3D4-E5F6”
     "receipt": re.compile(r"\W*([A-Z0-9]{4}(?:[-–—][A-Z0-9]{4}){2})\W*", re.IGNORECASE),
 }
 """Codes that people paste alone, by the command that takes them."""
@@ -48,23 +50,28 @@ _CODE_PATTERNS = {
 
 def read_line(text: str, ctx: Context, registry: Registry) -> ParseResult:
     """Returns the command that a typed message means, or the reply to give instead."""
-    if code := find_typed_code(ctx.tx, ctx.identity, text):  # any other parser might store it
+    # A code for linking accounts is looked for first, because any other parser might store it as a text.
+    if code := find_typed_code(ctx.tx, ctx.identity, text):
         return Intent("link", Args.from_button(code), is_certain=True)
     message = prepare_message(text, ctx, registry)
+    # A new poll needs confirmation unless its line can mean nothing else. Other results pass through.
     return preview_doubtful_poll(_read_message(message), message.line)
 
 
 def _read_message(message: Message) -> ParseResult:
     reply_intent = read_reply_to_notice(message.text, message.ctx)  # it quotes “Ana replied to your update”
-    if reply_intent is None and (slash_command := _read_slash_command(message)):
+    slash_command = None if reply_intent else _read_slash_command(message)
+    if slash_command:
         return slash_command
     meaning = reply_intent or _read_special_line(message) or _read_ordinary_line(message)
+    # These catch “announce list”, whose second word is no text, and a guessed command that is forbidden.
     if replacement := read_subcommand(meaning, message) or refuse_forbidden_guess(meaning, message):
         return replacement
     if isinstance(meaning, Intent) and meaning.is_certain:
         if not _has_stray_question_mark(meaning, message.line):
             return meaning
         meaning = replace(meaning, is_certain=False)  # “leave training?”
+    # The meaning may be wrong, so it gets buttons to post the text as an update or to search for it.
     return offer_to_post_or_search(meaning, message)
 
 
@@ -137,6 +144,10 @@ def _read_name_alone(message: Message, match: ParseAttempt | None) -> Intent | N
 
 
 def _read_answer(message: Message, match: ParseAttempt | None) -> ParseResult | None:
+    """Parses a short answer to a question.
+
+    It does not if the line is a command with arguments, or a command that takes none.
+    """
     is_complete_command = match is not None and (bool(match.args.tokens) or not match.command.params)
     return None if is_complete_command else read_short_answer(message.line)
 

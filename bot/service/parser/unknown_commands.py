@@ -1,4 +1,10 @@
-"""Answers a line after `/wg` that is no command: with the nearest one by spelling, or else with the help."""
+"""Answers a line after `/wg` that is no command: with the nearest one by spelling, or else with the help.
+
+An *alias* is a command name from other bots, such as “standup”, and `DESTINATIONS` maps it to a command. A
+*noun* is a word such as “poll” in “poll close 3”. A *bot term* is a command's name, an alias or a noun.
+`line.attempt` is the line parsed as the command that it begins with, or None. The catalogues have the names
+of commands under the context "verb".
+"""
 
 from __future__ import annotations
 
@@ -38,39 +44,39 @@ def read_misspelt_command(message: Message) -> Reply | None:
     line = message.line
     ctx = line.ctx
     words = Args.from_text(line.text)
-    if (
-        line.attempt
-        or begins_with_bot_term(words, line.fitter.registry)
-        or len(line.text) > MAX_BUTTON_ARGUMENT_LENGTH // 2
-    ):
+    is_spelt_correctly = line.attempt or begins_with_bot_term(words, line.fitter.registry)
+    if is_spelt_correctly or len(line.text) > MAX_BUTTON_ARGUMENT_LENGTH // 2:
         return None
-    word = fold_text(words.tokens[0])
     rest = slice_words(words, 1).source
-    candidates = {
-        name: target for name, target in _list_names(ctx, has_rest=bool(rest)) if name[:1] == word[:1]
-    }
-    closest_names = get_close_matches(
-        word,
-        candidates,
-        1,
-        _MIN_KNOWN_WORD_SIMILARITY if line.vocabulary.is_ordinary_word(word) else _MIN_SIMILARITY,
-    )
-    if not closest_names:
+    closest = _find_closest_name(fold_text(words.tokens[0]), line, has_rest=bool(rest))
+    if closest is None:
         return None
-    target = candidates[closest_names[0]]
+    name, target = closest
+    # `TYPED_LINE_COMMAND` parses the corrected line as if it were typed. `PROPOSE_LINE_COMMAND` takes it as
+    # the command that it begins with, and asks for confirmation.
     if isinstance(target, Alias):
-        corrected = f"{closest_names[0]} {rest}".strip()
-        button = Button(closest_names[0].capitalize(), TYPED_LINE_COMMAND, (corrected,))
+        corrected = f"{name} {rest}".strip()
+        button = Button(name.capitalize(), TYPED_LINE_COMMAND, (corrected,))
     elif rest and not target.casts_ballot:  # a button must not carry a ballot's choice
-        corrected = f"{closest_names[0]} {rest}"
+        corrected = f"{name} {rest}"
         attempt = line.fitter.try_command(corrected)
         if attempt is None or not attempt.fits:
             return None
-        button = Button(closest_names[0].capitalize(), PROPOSE_LINE_COMMAND, (corrected,))
+        button = Button(name.capitalize(), PROPOSE_LINE_COMMAND, (corrected,))
     else:
         corrected = ctx.l10n.name("verb", target.name)
         button = Button(corrected.capitalize(), target.name)
     return suggest_command(ctx, words.tokens[0], corrected, button)
+
+
+def _find_closest_name(word: str, line: Line, *, has_rest: bool) -> tuple[str, Command | Alias] | None:
+    """Returns the most similar name with the same first letter, and its command or alias, or None."""
+    targets_by_name = {
+        name: target for name, target in _list_names(line.ctx, has_rest=has_rest) if name[:1] == word[:1]
+    }
+    threshold = _MIN_KNOWN_WORD_SIMILARITY if line.vocabulary.is_ordinary_word(word) else _MIN_SIMILARITY
+    names = get_close_matches(word, targets_by_name, n=1, cutoff=threshold)
+    return (names[0], targets_by_name[names[0]]) if names else None
 
 
 def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command | Alias]]:
@@ -82,9 +88,11 @@ def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command 
     for alias, destination in DESTINATIONS.items():
         command = ctx.commands[destination.command]
         if command.is_open_to(ctx.actor) and is_in_use(ctx.tx, command):
-            is_plain = command.reads and not (command.required_params or has_rest)
-            names = ctx.list_spellings("alias", alias) if destination.takes_arguments or not has_rest else ()
-            yield from ((name, command if is_plain else alias) for name in names if " " not in name)
+            if has_rest and not destination.takes_arguments:
+                continue
+            only_shows = command.reads and not (command.required_params or has_rest)
+            target = command if only_shows else alias
+            yield from ((name, target) for name in ctx.list_spellings("alias", alias) if " " not in name)
     for command in ctx.commands.values():
         if command.is_open_to(ctx.actor) and is_listed(ctx.tx, command):
             yield from ((name, command) for name in ctx.list_spellings("verb", command.name))
@@ -93,12 +101,13 @@ def _list_names(ctx: Context, *, has_rest: bool) -> Iterator[tuple[str, Command 
 def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
     """Returns the refusal of an unknown command, with help on the noun or command that the line begins with.
 
-    Unless `offers` gives other buttons, the first button posts a longer line as an update.
+    `offers` are its first buttons. By default that is a button to post the line as an update, if the line is
+    long enough and the sender can post.
     """
     line = message.line
     ctx = line.ctx
     words = Args.from_text(line.text)
-    noun, _ = find_noun(words, 0, line.fitter.registry)
+    noun, _ = find_noun(words, start=0, registry=line.fitter.registry)
     command = line.attempt.command if line.attempt else None
     is_usable = command is not None and command.is_open_to(ctx.actor) and is_listed(ctx.tx, command)
     topic = noun or (command if is_usable else None)
@@ -119,13 +128,15 @@ def _quote_command(words: Args, line: Line) -> str:
 def refuse_forbidden_guess(meaning: ParseResult, message: Message) -> Reply | None:
     """Refuses the line as unknown if its command was only guessed, and the sender may not use that command.
 
-    This replaces “Only the secretariat can do that”. Somebody who is not confirmed yet still gets the
-    command's refusal, which says what to do first. Returns None if `meaning` can stay.
+    The sender would otherwise get a refusal such as “Only the secretariat can do that”, for a command that
+    they did not type. Somebody who is not confirmed yet lacks `Action.SEE`. They still get the command's
+    refusal, which says what to do first. Returns None if `meaning` can stay.
     """
     line = message.line
     if not (isinstance(meaning, Intent) and line.is_addressed and line.ctx.is_allowed(Action.SEE)):
         return None
-    is_guess = line.attempt.command.name != meaning.command if line.attempt else not meaning.is_certain
+    typed_command = line.attempt.command if line.attempt else None
+    is_guess = (typed_command.name != meaning.command) if typed_command else not meaning.is_certain
     return refuse_unknown_command(message) if is_guess and _is_forbidden(meaning, line) else None
 
 

@@ -22,9 +22,7 @@ from bot.sending.sender import CALL_TIMEOUT
 log = logging.getLogger("plenary.sending")
 
 CHECK_INTERVAL = timedelta(days=1)
-"""Polling is needed because Teams has no event for a closed account, and older Slack apps do not
-get Slack's.
-"""
+"""Plenary has to poll: Teams has no event for a closed account, and older Slack apps do not get one."""
 RETRY_DELAY = timedelta(hours=1)
 IDLE_PAUSE = timedelta(minutes=1)
 """How long to wait before the next search if no account was due."""
@@ -61,6 +59,7 @@ class AccountChecker:
         return task is not None
 
     def _list_due(self, tx: ports.Transaction) -> list[tuple[Identity, ports.Address]]:
+        # With `abs`, a clock that was set far back does not prolong the pause.
         if self._idle_at and abs(tx.now - self._idle_at) < IDLE_PAUSE:
             return []
         accounts = tx.accounts.list_due_for_check(CHECK_INTERVAL, BATCH_SIZE)
@@ -75,7 +74,7 @@ class AccountChecker:
         try:
             for account, address in due:
                 await self._check_account(account, address)
-        except Exception as error:  # noqa: BLE001 - they are still due
+        except Exception as error:  # noqa: BLE001 - the remaining accounts stay due for the next round
             log_failure(log, "storing what a platform said failed", error)
 
     async def _check_account(self, account: Identity, address: ports.Address) -> None:
@@ -83,10 +82,12 @@ class AccountChecker:
 
         Only a clear answer changes the account, so that a removed app or an outage closes none.
         """
-        is_closed, wait = None, CHECK_INTERVAL
+        is_closed = None
+        wait = CHECK_INTERVAL
         try:
             is_closed = await self._fetch_is_closed(address)
         except (ports.Throttled, ports.Deferred, ports.Uncertain, TimeoutError):
+            # A rate limit, a timeout or an outage may be over soon.
             wait = RETRY_DELAY
         except ports.Undelivered as refusal:
             log.debug("an account could not be checked", extra={"reason": str(refusal)[:200]})
@@ -99,10 +100,10 @@ class AccountChecker:
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, AccountReader):
             raise ports.Gone("no connection for this tenant")
-        bucket = self._buckets.setdefault(
-            address.connection, TokenBucket(find_roster_rate(address.connection))
-        )
-        await asyncio.sleep(min(bucket.find_wait(self.monotonic()), 1 / bucket.rate.per_second))
+        rate = find_roster_rate(address.connection)  # the same rate as for listing a channel's members
+        bucket = self._buckets.setdefault(address.connection, TokenBucket(rate))
+        seconds_per_call = 1 / bucket.rate.per_second
+        await asyncio.sleep(min(bucket.find_wait(self.monotonic()), seconds_per_call))
         bucket.take(self.monotonic())
         async with asyncio.timeout(CALL_TIMEOUT.total_seconds()):
             return await reader.is_closed(address)

@@ -14,13 +14,15 @@ from bot.ports.people import Mention
 async def erase_due_people(store: Store, localizers: Localizers) -> None:
     """Erases each member who is due.
 
-    It first removes their name from other people's texts, because nobody knows it after the erasure.
+    It first removes the member's name from other people's texts (`mentions`), one batch at a time. This has
+    to come first, because the name is no longer known after the erasure.
     """
     for member_id in await store.read(erasure.list_due_member_ids):
         # The erasure is cancelled for the last secretary, and for an inactive member who has come back.
         if await store.run(partial(erasure.cancel_erasure_if_needed, member_id=member_id)):
             continue
-        # Number all new entries of the audit log, because only a numbered one can be erased with a proof.
+        # Number all new entries of the audit log, which adds them to its hash tree. Only an entry in that
+        # tree can be erased with a proof.
         while await store.run(lambda tx: tx.log.number_events()):
             pass
         previous_mentions: Sequence[Mention] = ()

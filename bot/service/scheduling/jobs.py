@@ -175,6 +175,8 @@ class ScheduledJobs:
         def claim_and_fire(tx: Transaction) -> None:
             nonlocal claimed  # a return value would be lost if the transaction fails
             self._check_clock(tx)
+            # This claims at most one timer. `PROMPTS` is the timer for planning reminders, which `Planner`
+            # handles.
             for timer in tx.timers.claim_due(1, except_kind=TimerKind.PROMPTS):
                 claimed = timer
                 self._fire_timer(tx, timer)
@@ -209,10 +211,12 @@ class ScheduledJobs:
 
     def _check_clock(self, tx: Transaction) -> None:
         """Resets the timers if the clock was set back, either while Plenary ran or before it started."""
-        latest = tx.now + CLOCK_TOLERANCE
-        has_gone_back = self._last_clock_reading > latest
+        latest_plausible_time = tx.now + CLOCK_TOLERANCE
+        has_gone_back = self._last_clock_reading > latest_plausible_time
+        # The planning timer is never set more than a day ahead. If it is later, it was set while the clock
+        # was ahead.
         next_planning = tx.timers.get_due_time(TimerKind.PROMPTS) or tx.now
-        is_planning_too_far = next_planning > latest + planning.DAY  # we plan at least once a day
+        is_planning_too_far = next_planning > latest_plausible_time + planning.DAY
         if has_gone_back or is_planning_too_far:
             _reset_timers(tx)
         self._last_clock_reading = tx.now
@@ -225,16 +229,25 @@ class ScheduledJobs:
                 self.seals.destroy(vote_id)
 
     async def number_log_entries(self) -> None:
-        """Numbers the new entries of the audit log, and notifies open web pages of them."""
+        """Numbers the new entries of the audit log, which adds them to its hash tree.
+
+        It also notifies open web pages.
+        """
         if await self.store.run(lambda tx: tx.log.number_events()):
             self.on_change()
 
 
 def _reset_timers(tx: Transaction) -> None:
-    """Sets the timers again that fired too early, or were set too late, while the clock was ahead."""
+    """Repairs the timers after the clock was ahead.
+
+    A meeting's timers that have fired too early become pending again, and an agenda that has closed too early
+    opens again. The two daily timers, which were set too late, become due now.
+    """
     tx.timers.reset_fired_early((TimerKind.AGENDA_FREEZE, TimerKind.MEETING_OVER, TimerKind.MEETING_DAY))
     for meeting in tx.meetings.upcoming():
         plan_agenda(tx, meeting)
+        # `tx.days` records the organisations and people as they were on a meeting's day, for its minutes.
+        # That day has not come yet, so any such record was made too early.
         tx.days.delete_snapshot(meeting.id)
     for daily in (TimerKind.PROMPTS, TimerKind.RETENTION):
         tx.timers.ensure_due_by(key=daily, kind=daily, subject_id=0, due_at=tx.now)

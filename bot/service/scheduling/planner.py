@@ -59,6 +59,7 @@ class Planner:
 
     async def _take_lease(self) -> bool:
         """Returns True if planning is due and no other replica has taken it."""
+        # If the write log has a change that can affect reminders, processing it makes the timer due.
         if await self.store.read(lambda tx: tx.writes.has_unplanned()):
             await self.store.run(lambda tx: tx.writes.process())
         elif not await self.store.read(_is_timer_due):
@@ -94,7 +95,11 @@ def _is_timer_due(tx: Transaction) -> bool:
 
 
 def _store_prompts(tx: Transaction, prompts: Sequence[Prompt]) -> None:
-    """Leaves out people who were merged into another member after the plan's snapshot."""
+    """Adds the prompts to the outbox.
+
+    It skips those whose reader was merged with another member after the plan's snapshot.
+    """
     readers = tx.people.list_by_ids({prompt.member_id for prompt in prompts if prompt.member_id})
+    # With None, a prompt that has no reader is kept.
     known_ids = {None, *(reader.id for reader in readers)}
     tx.deliveries.plan([prompt for prompt in prompts if prompt.member_id in known_ids])
