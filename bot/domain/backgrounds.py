@@ -24,7 +24,10 @@ class BackgroundSubject(StrEnum):
     ITEM = "item"
     VOTE = "vote"
     MEETING = "meeting"
-    """A meeting's background is the secretariat's text at the top of the briefing."""
+    """A meeting's background is the secretariat's text at the top of the briefing.
+
+    Members get the briefing before the meeting.
+    """
 
     def build_key(self, subject_id: int) -> str:
         """Returns the key to which the files of this background are attached, such as "item:4"."""
@@ -45,7 +48,10 @@ class Paper:
     @property
     def name(self) -> str:
         """The name to show: the title, otherwise the file name in the URL, otherwise the host."""
-        return self.title or unquote(urlsplit(self.url).path.rstrip("/").rpartition("/")[2]) or self.host
+        if self.title:
+            return self.title
+        _, _, file_name = urlsplit(self.url).path.rstrip("/").rpartition("/")
+        return unquote(file_name) or self.host
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,13 +62,16 @@ class Background:
     """The paragraph, in Markdown."""
     papers: tuple[Paper, ...] = ()
     files: tuple[StoredFile, ...] = ()
-    """The attached files that are listed for readers."""
+    """The attached files that readers see in the list.
+
+    A file that the secretariat has removed stays in it, with the reason.
+    """
 
     def __bool__(self) -> bool:
         return bool(self.text or self.papers or self.files)
 
     def count_papers(self) -> int:
-        """Counts the links and the files that readers can open."""
+        """Counts the links, and the files that have not been removed."""
         return len(self.papers) + sum(file.removed_at is None for file in self.files)
 
 

@@ -23,16 +23,15 @@ class Event:
     """None if the event is a deadline."""
     place: str = ""
     description: str = ""
-    """The event's description."""
     url: str = ""
     cancelled: bool = False
 
 
 EMAILED_FILE_DIGEST = "file"
-"""The `digest` of an entry whose event was emailed as a plain calendar file, by a release of Plenary without
-invitations.
+"""The `CalendarEntry.digest` of an event that was emailed as a plain calendar file instead of an invitation.
 
-The `sequence` of such an entry is the revision of the event in that file.
+Only earlier releases of Plenary sent such files. The entry's `sequence` is then the event's `revision` in
+that file.
 """
 
 
@@ -50,9 +49,15 @@ class CalendarEntry:
     sequence: int = -1
     """Increases with every invitation and cancellation. It is -1 before the first one."""
     digest: str = ""
-    """A digest of the time, place and link that were sent. Empty if the event is not in their calendar."""
+    """A digest of the time, place and link that were sent.
+
+    Empty if the event is not in the person's calendar.
+    """
     is_asked: bool = False
-    """Whether they asked for the invitation, although they are not in the group or signed up."""
+    """Whether the person asked for the invitation.
+
+    They then get it without being in the group or signed up for the meeting.
+    """
     invite_at: datetime | None = None
     """When to replace a plain calendar file (`EMAILED_FILE_DIGEST`) with an invitation."""
 

@@ -29,7 +29,7 @@ class KnownEntry:
     is_used: bool
     """Whether it has been used, so that it cannot simply be deleted."""
     has_ended: bool = False
-    """Whether it has ended, and only its record remains."""
+    """Whether it has ended, so that the database only keeps it for its history."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,9 +40,9 @@ class EntryChanges:
     renamed: Mapping[str, str]
     """The new slug for each old one."""
     dropped: tuple[str, ...]
-    """Entries that the file omits, and that were never used."""
+    """Entries that the file omits, and that were never used. They are deleted."""
     recorded: tuple[str, ...]
-    """Entries that the file omits, and that have ended. They stay in the record."""
+    """Entries that the file omits, and that were used but have ended. The database keeps them."""
     missing: tuple[str, ...]
     """Entries that the file must not omit, because they are still in use."""
 
@@ -54,7 +54,7 @@ def compare_entries(known: Iterable[KnownEntry], entries: Sequence[GroupEntry | 
     """
     known_by_slug = {old.slug: old for old in known}
     file_slugs = {entry.slug for entry in entries}
-    added_names = {
+    names_by_added_slug = {
         entry.slug: {*map(fold_text, _list_entry_names(entry))}
         for entry in entries
         if entry.slug not in known_by_slug
@@ -63,22 +63,21 @@ def compare_entries(known: Iterable[KnownEntry], entries: Sequence[GroupEntry | 
     renamed: dict[str, str] = {}
     for old in omitted:
         old_names = {*map(fold_text, (old.slug, *old.names))}
-        if slug := next((slug for slug, new_names in added_names.items() if new_names & old_names), ""):
-            renamed[old.slug] = slug
-            del added_names[slug]
+        matching_slugs = (slug for slug, new_names in names_by_added_slug.items() if new_names & old_names)
+        if new_slug := next(matching_slugs, ""):
+            renamed[old.slug] = new_slug
+            del names_by_added_slug[new_slug]
     removed = [old for old in omitted if old.slug not in renamed]
     return EntryChanges(
-        tuple(added_names),
-        renamed,
-        tuple(old.slug for old in removed if not old.is_used),
-        tuple(old.slug for old in removed if old.is_used and old.has_ended),
-        tuple(old.slug for old in removed if old.is_used and not old.has_ended),
+        added=tuple(names_by_added_slug),
+        renamed=renamed,
+        dropped=tuple(old.slug for old in removed if not old.is_used),
+        recorded=tuple(old.slug for old in removed if old.is_used and old.has_ended),
+        missing=tuple(old.slug for old in removed if old.is_used and not old.has_ended),
     )
 
 
 def _list_entry_names(entry: GroupEntry | SeatEntry) -> Iterable[str]:
-    return (
-        entry.list_names()
-        if isinstance(entry, GroupEntry)
-        else (entry.slug, *(name for _, name in entry.names))
-    )
+    if isinstance(entry, GroupEntry):
+        return entry.list_names()
+    return (entry.slug, *(name for _, name in entry.names))

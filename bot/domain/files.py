@@ -136,8 +136,10 @@ def clean_file_name(name: str) -> str:
 
     A name that is too long is shortened, but keeps its extension.
     """
-    words = unicodedata.normalize("NFC", name).replace("\\", "/").rpartition("/")[2].split()
-    visible = "".join(char for char in " ".join(words) if char.isprintable() or char in _JOINERS)
+    path = unicodedata.normalize("NFC", name).replace("\\", "/")
+    _, _, base_name = path.rpartition("/")
+    one_line = " ".join(base_name.split())
+    visible = "".join(char for char in one_line if char.isprintable() or char in _JOINERS)
     if len(visible) <= MAX_FILE_NAME_LENGTH:
         return visible
     stem, extension = split_extension(visible)
@@ -160,4 +162,5 @@ def format_file_ids(file_ids: Iterable[int]) -> str:
 
 def parse_file_ids(text: str) -> tuple[int, ...]:
     """Parses the text from `format_file_ids`. Duplicates and invalid ids are skipped."""
-    return tuple(dict.fromkeys(filter(None, map(read_number, text.split(",")))))
+    numbers = map(read_number, text.split(","))  # 0 for an invalid id
+    return tuple(dict.fromkeys(number for number in numbers if number))

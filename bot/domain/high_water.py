@@ -16,12 +16,13 @@ from typing import NamedTuple
 class Removal(NamedTuple):
     """Identifies a text that was withdrawn or hidden.
 
-    It omits the text, as it is kept outside the database.
+    It does not contain the text itself, because marks are saved outside the database.
     """
 
     kind: str
-    """The first part of the text's key, such as `Key.UPDATE`."""
+    """What kind of text it is, such as "update" or "remark"."""
     number: int
+    """The id of its row."""
     is_hidden: bool
     """True if the text was hidden, and False if it was withdrawn."""
 

@@ -78,9 +78,9 @@ def parse_instant(text: str, now: datetime, zone: str, default_time: time | None
     A date without a time, or a number of whole days, gets `default_time`. If that is None, a date means
     17:00, and whole days keep the time of `now`.
     """
-    moment = _add_typed_duration(text, now, zone, default_time) or _parse_date(
-        text, zone, default_time or END_OF_WORKING_DAY
-    )
+    moment = _add_typed_duration(text, now, zone, default_time)
+    if moment is None:
+        moment = _parse_date(text, zone, default_time or END_OF_WORKING_DAY)
     if moment is None:
         raise Refusal(
             "“{words}” is not a valid date or time.",
@@ -100,16 +100,19 @@ def _refuse_past(at: datetime, now: datetime) -> datetime:
 
 def is_exact_time(text: str) -> bool:
     """Whether `text` has a form that `parse_instant` understands."""
+    if _DURATION.fullmatch(text.strip()):
+        return True
     match = _DATE.fullmatch(text.strip())
-    zone = match and (match[5] or "UTC")
-    has_clear_zone = zone and (
-        len(find_abbreviated_zones(zone)) == 1 or is_iana_zone(zone) or parse_utc_offset(zone) is not None
-    )
-    return bool(has_clear_zone or _DURATION.fullmatch(text.strip()))
+    if match is None:
+        return False
+    *_, zone = match.groups()
+    if not zone:
+        return True
+    return len(find_abbreviated_zones(zone)) == 1 or is_iana_zone(zone) or parse_utc_offset(zone) is not None
 
 
 def expand_minutes_unit(text: str) -> str:
-    """Rewrites “in 10m” as “in 10min”."""
+    """Rewrites “in 10m” as “in 10min”. `_DURATION` does not accept a bare “m”, which could also be months."""
     return re.sub(r"(?<=\d) ?m$", "min", text)
 
 
@@ -139,16 +142,18 @@ def parse_postponement(
         return parse_new_time(text, planned, now, zone, default_time)
     tokens = text.split()
     rest = " ".join(tokens[find_instant_start(tokens) :])
-    return parse_new_time(
-        f"by {rest}" if is_shift(f"by {rest}") else rest or text, planned, now, zone, default_time
-    )
+    if is_shift(f"by {rest}"):
+        return parse_new_time(f"by {rest}", planned, now, zone, default_time)
+    return parse_new_time(rest or text, planned, now, zone, default_time)
 
 
 def parse_duration(text: str) -> timedelta:
     """Parses a duration of up to one day, such as "4h" or "90 min". Refuses anything else."""
-    match = _DURATION.fullmatch(text.strip())
-    is_short = match is not None and not _is_month(match[2])
-    duration = int(match[1]) * _UNITS[match[2][0].casefold()] if match and is_short else timedelta(0)
+    duration = timedelta(0)
+    if match := _DURATION.fullmatch(text.strip()):
+        number, unit_name = match.groups()
+        if not _is_month(unit_name):
+            duration = int(number) * _get_unit(unit_name)
     if not timedelta(0) < duration <= MAX_DURATION:
         raise Refusal(
             "“{words}” is not a valid duration.",
@@ -162,7 +167,8 @@ def find_instant_start(words: Sequence[str]) -> int:
     """Returns the index of the word that begins a date or a duration, or `len(words)` if there is none."""
     for index, word in enumerate(words):
         if word[0].isdecimal() or _DURATION.match(word):
-            return index - 1 if index and words[index - 1].casefold() in ("in", "dans") else index
+            follows_in = index > 0 and words[index - 1].casefold() in ("in", "dans")
+            return index - 1 if follows_in else index
     return len(words)
 
 
@@ -176,15 +182,24 @@ def _add_typed_duration(
     match = _DURATION.fullmatch(text.strip())
     if match is None:
         return None
-    count, unit = int(match[1]), _UNITS[match[2][0].casefold()]
+    number, unit_name = match.groups()
+    count = int(number)
+    unit = _get_unit(unit_name)
     local_time = start.astimezone(load_zone(zone)).replace(tzinfo=None)
-    if _is_month(match[2]):
+    if _is_month(unit_name):
         local_time = datetime.combine(add_months(local_time.date(), count), local_time.time())
-    elif unit < MAX_DURATION or not count:
+    elif unit < timedelta(days=1) or count == 0:
         return start + count * unit
     else:
         local_time += count * unit
-    return from_local(datetime.combine(local_time.date(), default_time) if default_time else local_time, zone)
+    if default_time:
+        local_time = datetime.combine(local_time.date(), default_time)
+    return from_local(local_time, zone)
+
+
+def _get_unit(unit_name: str) -> timedelta:
+    """Returns the length of a unit. Check `_is_month` too, because “month” begins like “minute”."""
+    return _UNITS[unit_name[0].casefold()]
 
 
 def _is_month(unit: str) -> bool:
@@ -209,7 +224,7 @@ def _parse_date(text: str, zone: str, default_time: time) -> datetime | None:
         zones = find_abbreviated_zones(zone_name, zone) if zone_name else ()
         if len(zones) > 1:
             return None
-        chosen_zone = zones[0] if zones else zone_name or zone
+        chosen_zone = zones[0] if zones else (zone_name or zone)
         return from_local(datetime.combine(date.fromisoformat(day), time_of_day), chosen_zone)
     except (ValueError, KeyError, OSError, OverflowError):  # a region without a city is an OSError
         return None

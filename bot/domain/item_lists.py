@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence
-from itertools import count, islice
 from string import ascii_lowercase
 
 from bot.domain.refusal import Refusal, blame_parameter
@@ -18,7 +17,10 @@ from bot.domain.typed_words import split_normalised
 _BULLET = re.compile(
     r"([-–—−*+·•‣⁃∙◦○●▪▫■□◆◇►▸▶→>✓✔☐☑o\ue000-\uf8ff]|->|\[[ xX]?\])(?:\s+(?=\S)|(?<=[-–•])(?=[^\W\d]))"
 )
-"""The bullets of editors and email programs. Word's own symbols are in Unicode's private use area."""
+"""The bullet in “- Dakar”, “•Dakar” or “[x] Dakar”, as editors and email programs write it.
+
+Word's own symbols are in Unicode's private use area.
+"""
 _NUMBER_MARKER = re.compile(
     r"\(?(\d{1,2}|[a-z]|[ivx]{1,5})°?(?:[.):/]\s+|\)|\.(?=[^\W\d])|\.?\s*[-–—]\s+(?=\D))(?=\S)", re.IGNORECASE
 )
@@ -43,7 +45,9 @@ _ROMAN_NUMERALS = (
     "xv",
 )
 _QUOTED = re.compile(r"“([^“”]+)”|\"([^\"]+)\"|«\s*([^«»]+?)\s*»|„([^„“”]+)[“”]")
+"""A text in quotation marks. Each style of marks has its own group."""
 _HEADING = re.compile(r".*[:：][*_]*")
+"""A line that ends with a colon, perhaps in bold or italics: “Options:”, “*Options:*”."""
 _LIST_HEADING_WORDS = frozenset(
     split_normalised("""options choices alternatives answers candidates choose pick choix réponses candidats
     choisissez opciones alternativas respuestas candidatos elija elige""")
@@ -65,6 +69,7 @@ other languages too.
 """
 
 
+# The decorator marks each refusal as a problem with the command's parameter `options`.
 @blame_parameter("options")
 def split_items(text: str) -> tuple[str, ...]:
     """Returns the items of a text with one per line, without markers and without a heading like “Options:”.
@@ -81,7 +86,10 @@ def split_items(text: str) -> tuple[str, ...]:
             line=headings[0],
             remedy="Remove this line, or make it part of the question or the options.",
         )
-    while not all_begin_with_date(items) and (unmarked_items := strip_markers(items)):
+    while not all_begin_with_date(items):  # an item can have several markers: “- 1. Dakar”
+        unmarked_items = strip_markers(items)
+        if not unmarked_items:
+            break
         items = unmarked_items
     return items
 
@@ -109,7 +117,8 @@ def strip_markers(lines: Sequence[str]) -> tuple[str, ...] | None:
         markers = [match for line in normalised_lines if (match := pattern.match(line))]
         if len(markers) == len(lines) and form_a_list([marker[1].casefold() for marker in markers]):
             items = tuple(_strip_ends(marker.string[marker.end() :]) for marker in markers)
-            return items if all(items) and len({*map(str.casefold, items)}) == len(lines) else None
+            are_distinct = len({item.casefold() for item in items}) == len(items)
+            return items if all(items) and are_distinct else None
     return None
 
 
@@ -117,14 +126,18 @@ def _replace_enclosed_number(match: re.Match[str]) -> str:
     """Turns “①” at the beginning of a line into “1) ”. Elsewhere it stays as it is."""
     if match.start():
         return match[0]
-    return f"{match[1] or int(unicodedata.numeric(match[2]))}) "
+    keycap_digit, circled_number = match.groups()
+    number = keycap_digit or int(unicodedata.numeric(circled_number))
+    return f"{number}) "
 
 
 def _strip_ends(item: str) -> str:
     """Removes spaces and quotation marks around an item, and a comma or semicolon at its end."""
     bare = item.strip().rstrip(",;").strip()
     quoted = _QUOTED.fullmatch(bare)
-    return next(filter(None, quoted.groups()), "").strip() if quoted else bare
+    if quoted is None:
+        return bare
+    return next((text for text in quoted.groups() if text), "").strip()
 
 
 def _are_same_bullet(markers: Iterable[str]) -> bool:
@@ -135,7 +148,7 @@ def _are_same_bullet(markers: Iterable[str]) -> bool:
 def _are_consecutive(markers: Sequence[str]) -> bool:
     """Whether the markers are 1, 2, 3…, or a, b, c…, or i, ii, iii and so on."""
     if all(marker.isdecimal() for marker in markers):
-        return [int(marker) for marker in markers] == list(islice(count(1), len(markers)))
+        return [int(marker) for marker in markers] == list(range(1, len(markers) + 1))
     return any(
         tuple(markers) == tuple(sequence[: len(markers)]) for sequence in (ascii_lowercase, _ROMAN_NUMERALS)
     )

@@ -1,4 +1,6 @@
-"""Keys such as "vote:12", which identify log subjects, channel messages, timers and private messages.
+"""Keys such as "vote:12".
+
+A key identifies a channel message, a timer, a private message, or what a log entry is about.
 
 Keys are stored, so their text must never change.
 """
@@ -12,7 +14,7 @@ from enum import StrEnum
 def join_key(*parts: str | int | datetime) -> str:
     """Joins the parts with colons.
 
-    Use it for a key that only one place in the code needs, otherwise `Key`.
+    Use it for a key that only one place in the code needs. If several need it, add it to `Key`.
     """
     return ":".join([part.isoformat() if isinstance(part, datetime) else str(part) for part in parts])
 
@@ -41,23 +43,25 @@ class Key(StrEnum):
     ITEM = "item"
     """An agenda item."""
     LISTED = "listed"
-    """The updates in a list that a member has asked for."""
+    """A message that lists several updates at a member's request."""
     MEETING = "meeting"
     MEMBER = "member"
     MINUTES = "note"
     NOT_PRIVATE = "not-private"
     """The warning in a private channel that its group is open to all members."""
     OPENED = "opened"
-    """An update that a member has asked to read."""
+    """A message that shows one update to a member who asked to read it."""
     ORGANISATION = "organisation"
     OUTPUT = "output"
     POLL = "poll"
     POSTED = "posted"
-    """An update as its author sees it after posting."""
+    """The message that shows an update to its author after posting."""
     REMARK = "remark"
+    """A comment on a vote, the reason for a ballot, or a reply to an update."""
     RESULT = "result"
     SEAT = "seat"
     TENANT = "tenant"
+    """A Slack workspace or a Teams tenant."""
     THREAD = "thread"
     """The note in an update's thread that replies are shared."""
     TIMER = "timer"

@@ -8,6 +8,7 @@ from bot.domain.refusal import Refusal
 
 MAX_NAMES = 300
 _NAME = re.compile(r"(?:\([^()\n]*\)|[^,;\n])+")
+"""One name, up to a separator that is not in brackets: “Ana Reyes (Oxfam, Peru)”."""
 _STRIPPED_CHARACTERS = ' "“”«»•-'
 
 

@@ -4,8 +4,13 @@
 `_ALLOWED_RELATIONS` lists the relations that allow each action, such as “lead of the group” or “author”, and
 `_RELATION_TESTS` checks each relation. One of them is enough.
 
-A unit is what has one vote, such as an organisation together with its related organisations. The roll of a
-vote lists the units that may vote in it.
+- A unit is what has one vote. Related organisations, such as a parent and its branches, form one unit. The
+  roll of a vote lists the units that may vote in it.
+- A delegate votes for an organisation, and an alternate stands in for the delegate. A representative
+  represents an organisation in one group.
+- A body is a group whose votes are cast by the holders of seats, such as a board.
+- Lead, co-lead and focal point are roles in a group. Secretary and chair are roles in the whole community.
+- A remark is a comment on a vote, the reason for a ballot, or a reply to an update.
 """
 
 from __future__ import annotations
@@ -24,7 +29,7 @@ class Relation(StrEnum):
     ADMITTED = "admitted"
     """Anybody who is signed in on the web, or comes from an admitted Slack workspace or Teams tenant."""
     MEMBER = "member"
-    """A person who belongs to the community; see `Member.is_in_community`."""
+    """A person who is confirmed for an organisation, or who holds a seat or a role in the whole community."""
     CONFIRMED = "confirmed"
     """A person whose organisation is confirmed."""
     VOTER = "voter"
@@ -34,6 +39,7 @@ class Relation(StrEnum):
     CONCERNED = "concerned"
     """A person who can vote in the vote, who proposed it, or who is in its group."""
     OBJECTOR = "objector"
+    """The person who made the objection in a consensus call."""
     UNIT_DELEGATE = "unit-delegate"
     """The person whose ballot counts for the unit."""
     LEAD = "lead"
@@ -41,7 +47,6 @@ class Relation(StrEnum):
     ANY_LEAD = "any-lead"
     ANY_DELEGATE = "any-delegate"
     FOCAL_POINT = "focal-point"
-    """The focal point of the group."""
     SELF = "self"
     """The person whom the action is about."""
     AUTHOR = "author"
@@ -56,6 +61,7 @@ class Relation(StrEnum):
     """The delegate of a related organisation, while the unit has no delegate."""
     SECRETARY = "secretary"
     CHAIR = "chair"
+    """The chair of the whole community."""
     BODY_CHAIR = "body-chair"
     """The person in the chair's seat of the body that votes, such as an advisory group."""
 
@@ -113,7 +119,10 @@ class Action(StrEnum):
     RULE_ON_CHALLENGE = "rule-on-challenge"
     """Record the advisory group's ruling on a challenge to a result."""
     RULE_AS_CHAIR = "rule-as-chair"
-    """Rule on a challenge if no advisory group has a chair who may. The motion's proposer never may."""
+    """Rule on a challenge if no chair of an advisory group may do so.
+
+    Nobody may rule on a vote that they proposed.
+    """
     CERTIFY = "certify"
     """Make the result of a vote final."""
     CERTIFY_AS_CHAIR = "certify-as-chair"
@@ -168,12 +177,15 @@ class Actor(Protocol):
 
     @property
     def admitted(self) -> bool:
-        """Whether they come from an admitted tenant or are signed in on the web."""
+        """Whether they come from an admitted Slack workspace or Teams tenant, or are signed in on the web."""
 
     @property
     def member_id(self) -> int | None: ...
     @property
-    def is_in_community(self) -> bool: ...
+    def is_in_community(self) -> bool:
+        """Whether they are confirmed for an organisation, or hold a seat or a role in the whole community."""
+        ...
+
     @property
     def organisation_id(self) -> int | None:
         """Their organisation. None until it is confirmed."""
@@ -212,7 +224,10 @@ class Target:
     group_id: int | None = None
     organisation_id: int | None = None
     voters: frozenset[int] = frozenset()
-    """The ids of the members who may vote, object or comment in the vote."""
+    """The ids of the members who have the relation `VOTER`, `ON_ROLL`, `CONCERNED` or `UNIT_DELEGATE`.
+
+    These four relations share one test. The caller fills in the people for the one that its action needs.
+    """
     member_id: int | None = None
     """The person concerned: the author, the objector, the assignee, or whom the action is about."""
     unit_organisation_ids: frozenset[int] = frozenset()
@@ -255,6 +270,8 @@ def _can_apply(relation: Relation, actor: Actor) -> bool:
     if relation in _IDS_BY_ROLE:
         return bool(_IDS_BY_ROLE[relation](actor))
     if relation in _PERSONAL_RELATIONS:
+        # A person who cannot vote at all has no voting relation to any target. Every other personal relation
+        # is possible for some target.
         return _can_vote(actor) or relation not in _VOTING_RELATIONS
     return _has_relation(relation, actor, NO_TARGET)
 
@@ -281,6 +298,7 @@ def _can_write(actor: Actor) -> bool:
 
 
 def _can_vote(actor: Actor) -> bool:
+    """Whether the actor could be a voter at all, because they have a confirmed organisation or a seat."""
     return actor.organisation_id is not None or actor.has_only_seat
 
 

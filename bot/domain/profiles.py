@@ -3,6 +3,9 @@
 A profile is a named template, such as "plenary-motion", that says who votes, how long for, and which quorum
 and majority apply. A unit is what has one vote: an organisation, a person or a seat. The roll of a vote lists
 the units that may vote in it.
+
+“Seat” has two meanings here. In `Body.SEATS` and in elections it is a place on a board, council or committee.
+In `Kind` and `Profile.seats`, the number of seats is the number of options that win.
 """
 
 from __future__ import annotations
@@ -108,11 +111,13 @@ class Base(StrEnum):
     CAST = "cast"
     """The yes and no votes, and the abstentions."""
     PRESENT = "present"
+    """The units at the meeting."""
     ELIGIBLE = "eligible"
+    """The units that may vote."""
 
 
 class Secrecy(StrEnum):
-    """Who can see a ballot. The ballot shows a sentence for each level."""
+    """Who can see how somebody has voted. The ballot explains the level to the voter."""
 
     OPEN = "open"
     """Members see each choice after the vote closes."""
@@ -223,7 +228,7 @@ class Profile:
     shortest: timedelta
     """The shortest `window` that the vote's proposer can choose."""
     from_meeting: bool = False
-    """Whether a vote that is opened early only begins with the meeting's first session."""
+    """Whether voting only begins with the meeting's first session, even if the vote is opened earlier."""
     challenge: timedelta = timedelta(0)
     """How long the result can be challenged after the vote closes. Zero if it is final at once."""
     certified: bool = False
@@ -233,13 +238,14 @@ class Profile:
     early_close: bool = False
     """Whether a vote can be closed early once everybody has voted."""
     recorded: bool = False
-    """Whether the secretariat can enter ballots on behalf of organisations."""
+    """Whether the secretariat can enter a ballot for an organisation that has sent a written instruction."""
     entered_in_room: bool = False
-    """Whether a club's secretary can enter ballots during a meeting, unless the vote is secret or
-    `recorded`.
+    """Whether a club's secretary can enter the ballots of members who are present at a meeting.
+
+    It has no effect on secret votes, group votes, or if `recorded` is set.
     """
     endorses: bool = False
-    """Whether a vote that passes is an endorsement."""
+    """Whether a vote that passes endorses a group's output."""
     joined_for: timedelta = timedelta(days=14)
     """How long a unit must be represented in the group before it is on the roll."""
     seats: int = 1
@@ -258,7 +264,7 @@ class Profile:
     binds_meeting: bool = True
     """Whether `shortest` also applies to a vote on a meeting's agenda item.
 
-    In a club, it does only if the file sets it.
+    It is false only for votes of a club's plenary, if the community file does not state `shortest`.
     """
 
     @property

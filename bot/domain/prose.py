@@ -27,9 +27,10 @@ MIN_PARTIAL_LINE_LENGTH = 80
 MAX_UNBROKEN_WORD_LENGTH = 30
 """An excerpt may end inside a longer word, because some languages have no spaces."""
 _NUMERIC_CELL = re.compile(r"(?:[A-Z]{3}\b(?!-))?\W*+\d[\d\W]*+(?:[^\W\d]{1,3}\W*+)?")
-"""A number, perhaps with a sign, a currency or a short unit."""
+"""A number, perhaps with a sign, a currency or a short unit: “-3.5%”, “USD 1,200”, “40 kg”."""
 _SPACES = re.compile("[ \t\r\n\v\f\x85\u2028\u2029]+")
 LINE_BREAK = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
+"""Every kind of line break other than a plain line feed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +81,7 @@ class ProseLine:
 
     @property
     def cells(self) -> Cells:
+        """The runs of a table's row, split at the tabs between its cells."""
         cells: list[list[Run]] = [[]]
         for run in self.runs:
             first, *others = run.text.split("\t")
@@ -107,28 +109,31 @@ def build_table(rows: Iterable[Sequence[Iterable[Run]]]) -> Lines:
     tidy_rows = ([_tidy_cell(cell) for cell in row] for row in rows)
     filled_rows = [row for row in tidy_rows if any(row)]
     columns = sorted({index for row in filled_rows for index, cell in enumerate(row) if cell})
-    if len(columns) > MAX_TABLE_COLUMNS or len(columns) * len(filled_rows) > MAX_PADDING_FACTOR * sum(
-        map(len, filled_rows)
-    ):
+    cell_count = sum(map(len, filled_rows))
+    padded_cell_count = len(columns) * len(filled_rows)
+    if len(columns) > MAX_TABLE_COLUMNS or padded_cell_count > MAX_PADDING_FACTOR * cell_count:
         return tuple(ProseLine(_join_cells(row, " | ")) for row in filled_rows)
     padded_rows = ([row[index] if index < len(row) else () for index in columns] for row in filled_rows)
     return tuple(ProseLine(_join_cells(row, "\t"), is_row=True) for row in padded_rows)
 
 
 def detect_numeric_columns(rows: Sequence[Cells]) -> tuple[bool, ...]:
-    """Returns for each column whether most cells below the header are numbers, so that it is
-    right-aligned.
+    """Returns for each column whether most cells below the header are numbers.
+
+    Such a column is right-aligned.
     """
 
     def is_numeric(cells: Iterable[tuple[Run, ...]]) -> bool:
         texts = [text for text in map(join_run_texts, cells) if any(map(str.isalnum, text))]
-        return 2 * sum(1 for text in texts if _NUMERIC_CELL.fullmatch(text)) > len(texts)
+        numeric_count = sum(1 for text in texts if _NUMERIC_CELL.fullmatch(text))
+        return 2 * numeric_count > len(texts)
 
     return tuple(is_numeric(column[1:]) for column in zip(*rows, strict=True))
 
 
 def _join_cells(cells: Iterable[Iterable[Run]], separator: str) -> tuple[Run, ...]:
-    return merge_runs([run for cell in cells for run in (Run(separator), *cell)][1:])
+    runs = [run for cell in cells for run in (Run(separator), *cell)]
+    return merge_runs(runs[1:])  # without the separator before the first cell
 
 
 def _tidy_cell(runs: Iterable[Run]) -> tuple[Run, ...]:
@@ -168,12 +173,13 @@ def split_into_lines(runs: Iterable[Run]) -> list[ProseLine]:
 def normalise_lines(lines: Iterable[ProseLine]) -> Lines:
     """Replaces empty lines with a `gap` on the next line, and merges neighbouring runs of the same style."""
     joined: list[ProseLine] = []
-    gap = False
+    follows_empty_line = False
     for line in lines:
-        if is_filled := bool(line.plain_text.strip()):
-            gap = bool(joined) and (gap or line.gap or _starts_new_table(joined[-1], line))
+        is_empty = not line.plain_text.strip()
+        if not is_empty:
+            gap = bool(joined) and (follows_empty_line or line.gap or _starts_new_table(joined[-1], line))
             joined.append(replace(line, runs=merge_runs(line.runs), gap=gap))
-        gap = not is_filled
+        follows_empty_line = is_empty
     return tuple(joined)
 
 
@@ -191,14 +197,22 @@ def merge_runs(runs: Iterable[Run]) -> tuple[Run, ...]:
 def flatten_lines(lines: Lines) -> Lines:
     """Joins all lines into one, for places that have room for only one line."""
     runs: list[Run] = []
-    for previous, line in zip((*lines[:1], *lines), lines, strict=False):
-        is_separate_item = any(
-            neighbour.marker or neighbour.is_row or neighbour.is_heading for neighbour in (previous, line)
-        )
-        separator = " · " if is_separate_item and not previous.plain_text.endswith((":", ",")) else " "
-        marker = "" if line.marker in ("", BULLET) else f"{line.marker} "
-        runs += (Run(separator if runs else ""), Run(marker), *line.inline_runs)
-    return normalise_lines([ProseLine(tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs))])
+    for index, line in enumerate(lines):
+        if index > 0:
+            runs.append(Run(_choose_separator(lines[index - 1], line)))
+        if line.marker not in ("", BULLET):
+            runs.append(Run(f"{line.marker} "))
+        runs += line.inline_runs
+    runs_without_breaks = tuple(replace(run, text=_SPACES.sub(" ", run.text)) for run in runs)
+    return normalise_lines([ProseLine(runs_without_breaks)])
+
+
+def _choose_separator(previous: ProseLine, line: ProseLine) -> str:
+    """Returns a dot next to a list item, row or heading, unless a colon or comma already separates them."""
+    is_separate_item = any(
+        neighbour.marker or neighbour.is_row or neighbour.is_heading for neighbour in (previous, line)
+    )
+    return " · " if is_separate_item and not previous.plain_text.endswith((":", ",")) else " "
 
 
 def shorten_lines(lines: Lines, max_lines: int, max_characters: int) -> Lines:
@@ -212,6 +226,7 @@ def shorten_lines(lines: Lines, max_lines: int, max_characters: int) -> Lines:
     for line in lines[:max_lines]:
         if len(line.plain_text) > room:
             partial_line = replace(line, runs=_cut_runs(line.inline_runs, room), is_row=False)
+            # The partial line can still be too long, because `_cut_runs` keeps a first link whole.
             has_room = room >= max(MIN_PARTIAL_LINE_LENGTH, max_characters // 2, len(partial_line.plain_text))
             if not excerpt or (has_room and not line.is_row):
                 excerpt.append(partial_line)
@@ -220,10 +235,15 @@ def shorten_lines(lines: Lines, max_lines: int, max_characters: int) -> Lines:
         room -= len(line.plain_text)
     if tuple(excerpt) == lines or not excerpt:
         return tuple(excerpt)
-    if excerpt[-1].is_row:  # in a cell, it would look like a part of the figure
-        return (*excerpt, ProseLine((Run("…"),)))
-    ellipsis = Run("…" if excerpt[-1].plain_text.endswith(" ") else " …")
-    return (*excerpt[:-1], replace(excerpt[-1], runs=merge_runs((*excerpt[-1].runs, ellipsis))))
+    return _append_ellipsis(excerpt)
+
+
+def _append_ellipsis(lines: Sequence[ProseLine]) -> Lines:
+    *earlier, last = lines
+    if last.is_row:  # in a cell, the ellipsis would look like a part of the figure
+        return (*lines, ProseLine((Run("…"),)))
+    ellipsis = Run("…" if last.plain_text.endswith(" ") else " …")
+    return (*earlier, replace(last, runs=merge_runs((*last.runs, ellipsis))))
 
 
 def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
@@ -234,9 +254,10 @@ def _cut_runs(runs: Sequence[Run], room: int) -> tuple[Run, ...]:
     kept_runs: list[Run] = []
     for run in runs:
         if len(run.text) > room:
-            whole_words = "" if run.url else _cut_words(run.text, room)
-            fallback = run.text if run.url else run.text[:room]
-            return (*kept_runs, replace(run, text=whole_words if kept_runs else whole_words or fallback))
+            text = "" if run.url else _cut_words(run.text, room)
+            if not text and not kept_runs:  # nothing would be left
+                text = run.text if run.url else run.text[:room]
+            return (*kept_runs, replace(run, text=text))
         kept_runs.append(run)
         room -= len(run.text)
     return tuple(kept_runs)

@@ -22,7 +22,7 @@ class Phrase:
     values: Mapping[str, Any]
 
 
-def phrase(message: str, **values: Any) -> Phrase:  # noqa: ANN401 - spans belong to a layer above
+def phrase(message: str, **values: Any) -> Phrase:  # noqa: ANN401 - styled text is defined outside the domain
     """Builds a `Phrase`. The domain's texts are extracted for translation by the name of this function."""
     return Phrase(message, values)
 
@@ -50,6 +50,9 @@ class Refusal(Exception):
 
     `message` is an English template, and `values` fill its placeholders. `remedy` says what to do next. A
     remedy or a button's label without placeholders may be a plain English string.
+
+    Some refusals ask the sender to choose, with a button for each choice. A form cannot show those buttons,
+    so it lists the `choice_labels` as text instead.
     """
 
     def __init__(
@@ -60,6 +63,7 @@ class Refusal(Exception):
         **values: Any,  # noqa: ANN401
     ) -> None:
         super().__init__(message)
+        # A value may quote typed text, so its encoded mentions and links are made readable.
         placeholders = {
             name: spell_out_markup(value) if isinstance(value, str) else value
             for name, value in values.items()
@@ -71,8 +75,9 @@ class Refusal(Exception):
         self.about = ""
         """The name of the command's parameter that caused the refusal, or ""."""
         self.choice_labels: list[str] = []
-        """The labels of the buttons that answer the refusal's question, for a form that cannot show
-        buttons.
+        """The labels of the buttons that answer the refusal's question.
+
+        They are for a form that cannot show buttons.
         """
 
     def offer(self, label: Phrase | str, command: str, *args: str) -> Refusal:

@@ -27,6 +27,8 @@ from bot.domain.vocabulary import Vocabulary
 NO_REPETITION = "once"
 """What a form or button sends instead of a rhythm, for something that happens only once."""
 
+_FIFTH = 0
+"""The token's number for “fifth”, which is not supported. It cannot be 5, because 5 is `LAST_IN_MONTH`."""
 _TOKEN_BY_WORD_CLASS = {
     "rhythm every": ("e", 0),
     "rhythm other": ("o", 2),
@@ -43,7 +45,7 @@ _TOKEN_BY_WORD_CLASS = {
     "rhythm second": ("r", 2),
     "rhythm third": ("r", 3),
     "rhythm fourth": ("r", 4),
-    "rhythm fifth": ("r", 0),
+    "rhythm fifth": ("r", _FIFTH),
     "rhythm last": ("r", LAST_IN_MONTH),
     "rhythm fifteen": ("n", 15),
     "rhythm plural": ("l", 0),
@@ -53,7 +55,11 @@ _TOKEN_BY_WORD_CLASS = {
     "rhythm count": ("k", 0),
     "and": ("a", 0),
 }
-"""The token's letter and number for each class of words in the vocabulary."""
+"""The token's letter and number for each class of words in the vocabulary.
+
+A class is a named list of phrases in the locale files. "rhythm odd" has the unsupported rhythms, such as
+“daily”.
+"""
 _TOKEN_BY_UNIT = {1: ("Y", 0), 2: ("Y", 0), 3: ("D", 0), 4: ("W", 1), 5: ("M", 0)}
 """The token's letter and number for the vocabulary's units: minute, hour, day, week and month."""
 _DAYS_AS_WEEKS = {7: 1, 8: 1, 14: 2, 15: 2, 28: 4}
@@ -63,7 +69,9 @@ _MIN_WEEKDAY_LENGTH = len("lundi")
 """Shorter names of weekdays are abbreviations, which have no plural."""
 
 _WEEKDAYS = "[dp](?:a?[sl]*[dp])*"
+"""One or more weekdays: “Monday and Thursday”."""
 _ORDINALS = "r(?:a?[sl]*r)*"
+"""One or more ordinals: “first and third”."""
 _PATTERNS = (
     f"(?:m|eM)[sl]*{_ORDINALS}{_WEEKDAYS}g?",  # monthly on the first Monday
     f"e?{_ORDINALS}(?:{_WEEKDAYS}|[DWY])(?:g|s*m|s*eM)",  # first Monday of the month
@@ -74,9 +82,15 @@ _PATTERNS = (
     "e(?:[no]_|_[DWMdp])",  # with a typo: every two weks
     "n?t[DWMY]",  # twice a month
     f"l{_WEEKDAYS}|(?:da?)*p(?:a?s*[dp])*",  # Thursdays
-    "[wmx]",
+    "[wmx]",  # weekly, monthly, daily
 )
+"""The phrases that describe a rhythm.
+
+They include rhythms that Plenary does not support, such as “twice a month”. `_interpret_tokens` rejects
+those.
+"""
 _RHYTHM = re.compile(f"[sl]*?(?:{'|'.join(_PATTERNS)})(?:s+{_WEEKDAYS})?")
+"""One of the patterns, perhaps with small words before it and weekdays after it: “weekly on Mondays”."""
 _END_CLAUSE = re.compile("u|.?n[WMk]")
 """The words after a rhythm that say when it ends: “until June”, “for 6 weeks”, “6 times”."""
 
@@ -97,7 +111,11 @@ class Repetition:
     """The result of parsing a text about how something repeats."""
 
     rhythms: tuple[Rhythm, ...]
-    """The rhythms that the text can mean. Empty if it names none that Plenary supports."""
+    """The rhythms that the text can mean. Empty if it names none that Plenary supports.
+
+    A `Rhythm` repeats every 1, 2 or 4 weeks, or monthly on a weekday: `MONTHLY` is for example the second
+    Tuesday, and `MONTHLY_LAST` the last one.
+    """
     weekday: int | None = None
     """The weekday that the text names, from 0 for Monday."""
     ordinal: int | None = None
@@ -110,32 +128,29 @@ class Repetition:
     def find_first_day(self, since: date) -> date:
         """Returns the first day from `since` on with which the first of the `rhythms` can begin."""
         rhythm = self.rhythms[0]
-        ordinal = (
-            LAST_IN_MONTH if rhythm is Rhythm.MONTHLY_LAST else self.ordinal if rhythm.is_monthly else None
-        )
         weekday = since.weekday() if self.weekday is None else self.weekday
         days = (since + timedelta(days=offset) for offset in count())
-        return next(
-            d
-            for d in days
-            if d.weekday() == weekday and ordinal in (None, compute_weekday_ordinal(d, rhythm))
-        )
+        days_on_weekday = (day for day in days if day.weekday() == weekday)
+        ordinal = LAST_IN_MONTH if rhythm is Rhythm.MONTHLY_LAST else self.ordinal
+        if ordinal is None or not rhythm.is_monthly:
+            return next(days_on_weekday)
+        return next(day for day in days_on_weekday if compute_weekday_ordinal(day, rhythm) == ordinal)
 
     def format_button_value(self, rhythm: Rhythm) -> str:
         """Returns the value of a button that chooses `rhythm` for this weekday: "rhythm:weekday:ordinal"."""
-        return ":".join(
-            (rhythm, *("" if part is None else str(part) for part in (self.weekday, self.ordinal)))
-        )
+        weekday = "" if self.weekday is None else str(self.weekday)
+        ordinal = "" if self.ordinal is None else str(self.ordinal)
+        return f"{rhythm}:{weekday}:{ordinal}"
 
 
 _BUTTON_VALUE = re.compile(f"({'|'.join(Rhythm)})(?::([0-6]?):([1-5]?))?")
+"""A rhythm's value, perhaps with a weekday and an ordinal: "1-week", "nth-weekday:1:2"."""
 
 
 def find_rhythm_spans(line: str, vocabulary: Vocabulary) -> list[range]:
     """Returns the character range of each phrase that describes a rhythm, even an unsupported one."""
-    return [
-        range(part[0].start, part[-1].end) for part in _find_rhythm_phrases([*_tokenise(line, vocabulary)])
-    ]
+    tokens = [*_tokenise(line, vocabulary)]
+    return [range(part[0].start, part[-1].end) for part in _find_rhythm_phrases(tokens)]
 
 
 def starts_with_end_clause(text: str, vocabulary: Vocabulary) -> bool:
@@ -154,46 +169,47 @@ def split_monthly_day(text: str, vocabulary: Vocabulary) -> tuple[Repetition, st
     if match is None:
         return None
     ordinal, weekday = tokens[match.end() - 2 : match.end()]
+    if ordinal.number == _FIFTH:
+        return None
     rhythm = Rhythm.MONTHLY_LAST if ordinal.number == LAST_IN_MONTH else Rhythm.MONTHLY
-    repetition = Repetition((rhythm,), weekday.number, ordinal.number)
-    return (repetition, text[weekday.end :].strip(" ,")) if ordinal.number else None
+    return Repetition((rhythm,), weekday.number, ordinal.number), text[weekday.end :].strip(" ,")
 
 
 def parse_repetition(text: str, vocabulary: Vocabulary) -> Repetition:
     """Parses a typed rhythm, or the value of a form or button.
 
-    With any unrelated word, it finds no rhythm.
+    If the text has any word that is not part of a rhythm, the result has no `rhythms`.
     """
     if match := _BUTTON_VALUE.fullmatch(text):
         weekday, ordinal = (int(part) if part else None for part in match.group(2, 3))
         return Repetition((Rhythm(match[1]),), weekday, ordinal)
     all_tokens = [*_tokenise(text, vocabulary)]
     tokens = [token for part in _find_rhythm_phrases(all_tokens) for token in part]
+    # Words such as “on”, “the” and “all” may be left over.
     other_letters = "".join(token.letter for token in all_tokens if token not in tokens).strip("sl")
     if other_letters:
-        return Repetition((), has_end=bool(_END_CLAUSE.match(other_letters)))
+        return Repetition(rhythms=(), has_end=bool(_END_CLAUSE.match(other_letters)))
     return _interpret_tokens(tokens)
 
 
 def _interpret_tokens(tokens: Sequence[_Token]) -> Repetition:
+    """Returns the rhythms that the tokens of a rhythm's phrases can mean."""
     letters = {token.letter for token in tokens}
     weekdays = {token.number for token in tokens if token.letter in "dp"}
     ordinals = {token.number for token in tokens if token.letter == "r"}
-    # Not supported: these kinds of token, several weekdays or ordinals, and “fifth”, whose number is 0.
-    if not tokens or letters & {*"xtYh_"} or len(weekdays) > 1 or len(ordinals) > 1 or 0 in ordinals:
-        return Repetition(())
-    weekday = min(weekdays, default=None)
-    ordinal = min(ordinals, default=None)
+    has_unsupported_word = letters & {*"xtYh_"}  # “daily”, “twice a”, “year”, the “th” of “15th”, a typo
+    if not tokens or has_unsupported_word or len(weekdays) > 1 or len(ordinals) > 1 or _FIFTH in ordinals:
+        return Repetition(rhythms=())
+    weekday = next(iter(weekdays), None)
+    ordinal = next(iter(ordinals), None)
     monthly = Rhythm.MONTHLY_LAST if ordinal == LAST_IN_MONTH else Rhythm.MONTHLY
-    if letters & {*"mMg"}:
-        month_intervals = {token.number for token in tokens if token.letter in "no"} - (
-            {1} if "g" not in letters else set()
-        )
-        is_unsupported = bool(month_intervals or letters & {*"wWD"} or (ordinal and weekday is None))
-        return Repetition(() if is_unsupported else (monthly,), weekday, ordinal)
-    week_rhythms = tuple(
-        rhythm for rhythm, weeks in WEEKS_BY_RHYTHM.items() if {weeks} == _collect_week_intervals(tokens)
-    )
+    if letters & {*"mMg"}:  # “monthly”, “month”, “of the month”
+        lacks_weekday = ordinal and weekday is None  # “the first of the month”
+        if lacks_weekday or not _is_every_month(tokens):
+            return Repetition(rhythms=(), weekday=weekday, ordinal=ordinal)
+        return Repetition((monthly,), weekday, ordinal)
+    week_intervals = _collect_week_intervals(tokens)
+    week_rhythms = tuple(rhythm for rhythm, weeks in WEEKS_BY_RHYTHM.items() if week_intervals == {weeks})
     if ordinal is None or "W" in letters or weekday is None:
         return Repetition(week_rhythms, weekday)
     # “Every first Tuesday” can only be monthly, but “every second Tuesday” can also be fortnightly.
@@ -202,15 +218,27 @@ def _interpret_tokens(tokens: Sequence[_Token]) -> Repetition:
     return Repetition((*week_rhythms, monthly), weekday, ordinal, is_clear=False)
 
 
+def _is_every_month(tokens: Sequence[_Token]) -> bool:
+    """Whether tokens about months have no weeks, days or numbers, unlike “every other month”."""
+    letters = {token.letter for token in tokens}
+    numbers = {token.number for token in tokens if token.letter in "no"}
+    if "g" not in letters:
+        numbers.discard(1)  # “every 1 month” is monthly, but “1 of the month” is a day
+    return not numbers and letters.isdisjoint("wWD")
+
+
 def _collect_week_intervals(tokens: Sequence[_Token]) -> set[int]:
     """Returns every interval in weeks that the tokens name. More than one is a contradiction."""
-    counts = {token.number for token in tokens if token.letter in "nor"}
-    if any(token.letter == "D" for token in tokens):
+    counts = {token.number for token in tokens if token.letter in "nor"}  # “2”, “other”, “second”
+    if any(token.letter == "D" for token in tokens):  # “every 14 days”
         return {_DAYS_AS_WEEKS.get(days, 0) for days in counts}
+    intervals = {token.number for token in tokens if token.letter == "w"}  # “weekly”, “fortnightly”
     weeks_per_unit = max((token.number for token in tokens if token.letter == "W"), default=0)
-    named_intervals = {token.number for token in tokens if token.letter == "w"}
-    counted_intervals = {number * (weeks_per_unit or 1) for number in counts} or {weeks_per_unit} - {0}
-    return named_intervals | counted_intervals or {1}
+    if counts:  # “every 2 weeks”, “every other Thursday”
+        intervals |= {number * (weeks_per_unit or 1) for number in counts}
+    elif weeks_per_unit:  # “every fortnight”
+        intervals.add(weeks_per_unit)
+    return intervals or {1}  # “every Thursday” is weekly
 
 
 def _find_rhythm_phrases(tokens: Sequence[_Token]) -> list[Sequence[_Token]]:
@@ -226,8 +254,9 @@ def _tokenise(line: str, vocabulary: Vocabulary) -> Iterator[_Token]:
     while index < len(words):
         length, (letter, number) = _classify(texts[index : index + _MAX_TOKEN_WORDS], vocabulary)
         start = words[index].start
-        is_minutes = letter == "n" and line[start - 1 : start] in (":", ".", "h")
-        yield _Token("_" if is_minutes else letter, number, start, words[index + length - 1].end)
+        if letter == "n" and line[start - 1 : start] in (":", ".", "h"):
+            letter = "_"  # the minutes of a time, as in “10:30”, are not a count
+        yield _Token(letter, number, start, end=words[index + length - 1].end)
         index += length
 
 
@@ -244,14 +273,14 @@ def _classify_word(word: str, vocabulary: Vocabulary) -> tuple[str, int]:
     if (weekday := vocabulary.find_number("weekdays", word)) is not None:
         return "d", weekday
     singular = word.removesuffix("s")
-    if (
-        len(singular) >= _MIN_WEEKDAY_LENGTH
-        and (day := vocabulary.find_number("weekdays", singular)) is not None
-    ):
-        return "p", day
+    plural_weekday = vocabulary.find_number("weekdays", singular)
+    if plural_weekday is not None and len(singular) >= _MIN_WEEKDAY_LENGTH:
+        return "p", plural_weekday
     (digits,) = vocabulary.convert_number_words([word])
     if digits.isdecimal():
         return "n", int(digits[:4])
     if unit := vocabulary.find_number("units", word):
         return _TOKEN_BY_UNIT[unit]
-    return "c" if vocabulary.find_number("months", word) else "_", 0
+    if vocabulary.find_number("months", word):
+        return "c", 0
+    return "_", 0

@@ -57,5 +57,6 @@ def iterate_days(rhythm: Rhythm, first: date) -> Iterator[date]:
     days = (first + weeks * _WEEK for weeks in count(0, WEEKS_BY_RHYTHM.get(rhythm, 1)))
     if not rhythm.is_monthly:
         return days
+    # Here `days` has one day in every week. Keep those that have the same place in their month as `first`.
     ordinal = compute_weekday_ordinal(first, rhythm)
     return (day for day in days if compute_weekday_ordinal(day, fit_rhythm(rhythm, first)) == ordinal)

@@ -2,6 +2,10 @@
 
 A value from chat overrides the file. When a new file is loaded, the value is dropped if the file has changed
 that key itself, or if the two are not valid together (`select_surviving_settings`).
+
+A `Setting` is a key of the file, such as "calendar.place", and its `section` is the part before the dot.
+Secretaries edit the settings in a form. `community.prompts` are the reminder rules, and
+`community.calendar.rule` is the meetings' recurrence rule (RFC 5545).
 """
 
 from __future__ import annotations
@@ -41,7 +45,10 @@ class LoadPlan:
     """The text of the file."""
     settings: Settings
     instead_of: str
-    """The community in `PLENARY_COMMUNITY` that this file replaces, or ""."""
+    """The value of the environment variable `PLENARY_COMMUNITY`, or "".
+
+    It is set only if an operator loads this file in place of the one that the variable names.
+    """
 
 
 def find_invitation_rule(community: Community) -> PromptRule | None:
@@ -59,7 +66,12 @@ def list_open_for_profiles(community: Community) -> list[Profile]:
 
 
 def collect_periods(community: Community) -> dict[Setting, timedelta]:
-    """Returns the settings that the form shows as a number of days, if the community has them."""
+    """Returns the settings that the form shows as a number of days, if the community has them.
+
+    `OPEN_FOR` is how long a vote is open. The others count back from the start of a meeting: reports are due
+    (`REPORTS`), the agenda closes and the briefing is sent (`BRIEFING`), and people are first asked to sign
+    up (`NOTICE`).
+    """
     periods = {Setting.REPORTS: community.phases.papers, Setting.BRIEFING: community.phases.freeze}
     if rule := find_invitation_rule(community):
         periods[Setting.NOTICE] = max(rule.before)
@@ -91,6 +103,8 @@ def describe_settings(community: Community) -> dict[Setting, str]:
     if profiles := community.plenary_profiles:
         values[Setting.QUORUM] = format_quorum_setting(profiles[0].quorum)
     if calendar := community.calendar:
+        # A simple rule, such as “every second Tuesday”, is written in a standard form. For any other rule,
+        # `days` is None.
         days = read_meeting_days(calendar.rule)
         values |= {
             Setting.RULE: days.to_rrule() if days else calendar.rule,
@@ -106,8 +120,11 @@ def describe_settings(community: Community) -> dict[Setting, str]:
 def list_read_only_settings(community: Community) -> set[Setting]:
     """Returns the settings whose value a form cannot express, or which a vote profile overrides."""
     periods = collect_periods(community)
+    # The form shows a period as one or more whole days.
     read_only = {setting for setting, period in periods.items() if period % DAY or not period}
+    # These two are missing if the file has no reminder rule or vote profile to which they would apply.
     read_only |= {Setting.NOTICE, Setting.OPEN_FOR} - periods.keys()
+    # The form can only express simple recurrence rules, such as “every second Tuesday”.
     if community.calendar and read_meeting_days(community.calendar.rule) is None:
         read_only.add(Setting.RULE)
     return read_only | community.overridden_settings
@@ -121,18 +138,21 @@ def select_surviving_settings(
     A value survives if the file has not changed its key, and `are_valid` accepts it together with the new
     file.
     """
-    changed = {setting for setting, _ in _list_explicit_values(old_file) ^ _list_explicit_values(new_file)}
+    values_in_only_one_file = _list_explicit_values(old_file) ^ _list_explicit_values(new_file)
+    changed = {setting for setting, _ in values_in_only_one_file}
     if changed & _RECURRENCE_SETTINGS:
         changed |= _RECURRENCE_SETTINGS
     unchanged = {setting: value for setting, value in settings.items() if setting not in changed}
     survivors: Settings = {}
     for subset in _list_subsets(unchanged):
-        if subset.keys() - survivors.keys() and are_valid({**survivors, **subset}):
+        adds_settings = subset.keys() - survivors.keys()
+        if adds_settings and are_valid({**survivors, **subset}):
             survivors = {**survivors, **subset}
     return survivors
 
 
 def _list_explicit_values(file: Community) -> set[tuple[Setting, str]]:
+    """Returns the settings that the file itself states, with their values. Defaults are left out."""
     return {
         (setting, value)
         for setting, value in describe_settings(file).items()
@@ -141,8 +161,9 @@ def _list_explicit_values(file: Community) -> set[tuple[Setting, str]]:
 
 
 def _list_subsets(settings: Settings) -> Iterator[Settings]:
-    """Yields all values, then each section, then single values, so that a conflict drops as few as
-    possible.
+    """Yields all values, then each section, then single values.
+
+    In this order, a conflict drops as few values as possible.
     """
     yield settings
     for section in dict.fromkeys(setting.section for setting in settings):

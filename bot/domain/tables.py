@@ -59,13 +59,15 @@ class ListRefused(Exception):
 
 def read_rows(text: str) -> list[Row]:
     """Parses CSV with any of the delimiters, and skips empty rows. Raises `ListRefused` if it is invalid."""
-    separator_line = _SEPARATOR_LINE.match(text)
-    delimiter, skipped_lines, text = (
-        (separator_line[1], 1, text[separator_line.end() :])
-        if separator_line
-        else (_find_delimiter(text), 0, text)
-    )
-    rows, line = [], skipped_lines + 1
+    if separator_line := _SEPARATOR_LINE.match(text):
+        delimiter = separator_line[1]
+        skipped_lines = 1
+        text = text[separator_line.end() :]
+    else:
+        delimiter = _find_delimiter(text)
+        skipped_lines = 0
+    rows = []
+    line = skipped_lines + 1  # the line on which the next row begins; a row can have several
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, strict=True)
     try:
         for cells in reader:
@@ -107,14 +109,16 @@ def _find_delimiter(text: str) -> str:
 
     In a tie, the one that is more frequent in the first line wins.
     """
-    lines = (_QUOTED.sub("", line) for line in islice(io.StringIO(text, newline=None), 10 * _SAMPLE_LINES))
-    sample = list(islice((line for line in lines if any(d in line for d in _DELIMITERS)), _SAMPLE_LINES))
+    first_lines = islice(io.StringIO(text, newline=None), 10 * _SAMPLE_LINES)
+    without_quotations = (_QUOTED.sub("", line) for line in first_lines)
+    with_delimiters = (line for line in without_quotations if any(d in line for d in _DELIMITERS))
+    sample = list(islice(with_delimiters, _SAMPLE_LINES))
     if not sample:
         return ","
 
     def count_consistent_lines(delimiter: str) -> int:
         lines_by_count = Counter(line.count(delimiter) for line in sample)
-        del lines_by_count[0]
+        del lines_by_count[0]  # the lines without this delimiter
         return max(lines_by_count.values(), default=0)
 
     return max(

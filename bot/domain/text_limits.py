@@ -1,4 +1,9 @@
-"""Length limits and checks for titles and other texts that members write. Lengths are in code points."""
+"""Length limits and checks for titles and other texts that members write.
+
+The module also covers the earlier versions of such texts.
+
+Lengths are in code points.
+"""
 
 from __future__ import annotations
 
@@ -32,34 +37,39 @@ MAX_BUTTON_ARGUMENT_LENGTH = 900
 MAX_TEXT_LENGTH = 3000
 """The default limit for a text that a member writes."""
 MAX_VALUE_LENGTH = 20_000
-"""The longest value that Plenary reads, unless its parameter allows more.
+"""The longest argument of a command that Plenary reads, unless the parameter has a higher limit.
 
 A refusal gives at most this much of a text back to its writer.
 """
 MAX_PHRASE_LENGTH = 1500
-"""The longest text that is parsed as a date, a rhythm or a guessed choice, including any remark.
+"""The limit for the slow parsers of free wording.
 
-Such parsing is slow.
+They read a date, a recurrence (“every other Thursday”) or a loosely worded ballot. Any remark after it, as in
+“Friday, I am away”, counts towards the limit.
 """
 MAX_OPTIONS_LENGTH = 5000
-"""The longest text that is parsed as the options of a poll or a ballot. The longest question and list fit."""
+"""The longest text that is parsed as a new poll or as a typed ballot.
+
+It is enough for the longest question that is allowed, together with the longest list of options.
+"""
 LENGTH_ALLOWANCE = 1000
-"""Extra characters around a value that do not count towards its length, such as spaces or a
-command's name.
+"""Extra characters around a value that do not count towards its length.
+
+Examples are spaces and a command's name.
 """
 
 
 @dataclass(frozen=True, slots=True)
 class TextVersion:
-    """An earlier version of an edited text.
-
-    It was valid `until` a member replaced it. The first is number 1.
-    """
+    """An earlier version of a text that was edited."""
 
     number: int
+    """The original text is number 1."""
     text: str
     member_id: int
+    """The member who replaced this version."""
     until: datetime
+    """When it was replaced."""
 
 
 def check_text(text: str, limit: int = MAX_TEXT_LENGTH) -> str:

@@ -13,13 +13,17 @@ from html import escape, unescape
 from bot.domain.prose import Lines, Run
 
 TITLED_LINK = re.compile(r"<!(https?://[^\s<>␣]+)␣([^\s<>]+)>", re.IGNORECASE)
+"""An encoded link. The groups are the URL and the title."""
 _SCHEME = re.compile(r"^(?:mailto:|https?://)?(?:www\.)?", re.IGNORECASE)
 
 
 def has_title(link: Run) -> bool:
     """Whether the run is a link whose text is more than a repetition of its URL."""
+    if not link.url:
+        return False
     title = _SCHEME.sub("", link.text.strip()).rstrip("/")
-    return bool(link.url and title) and title.casefold() != _SCHEME.sub("", link.url).rstrip("/").casefold()
+    address = _SCHEME.sub("", link.url).rstrip("/")
+    return bool(title) and title.casefold() != address.casefold()
 
 
 def encode_link(link: Run) -> str:
@@ -27,12 +31,14 @@ def encode_link(link: Run) -> str:
     title = _SCHEME.sub("", link.text.strip())
     if title.endswith(("…", "...")) and _SCHEME.sub("", link.url).startswith(title.rstrip("….")):
         return link.url
-    return f"<!{link.url}␣{escape('␣'.join(link.text.split()), quote=False)}>"
+    encoded_title = escape("␣".join(link.text.split()), quote=False)
+    return f"<!{link.url}␣{encoded_title}>"
 
 
 def decode_link(match: re.Match[str]) -> Run:
     """Decodes a match of `TITLED_LINK`."""
-    return Run(unescape(match[2]).replace("␣", " "), url=match[1])
+    url, encoded_title = match.groups()
+    return Run(unescape(encoded_title).replace("␣", " "), url=url)
 
 
 def find_titled_links(text: str) -> Iterator[Run]:
@@ -45,7 +51,11 @@ def spell_out_run(run: Run) -> str:
 
 
 def spell_out_lines(lines: Lines) -> str:
-    """Converts rich text to plain text, with each titled link as “title (URL)”."""
+    """Converts rich text to plain text, with each titled link as “title (URL)”.
+
+    A list item keeps its bullet or number (`marker`). In `inline_runs`, “|” separates the cells of a table's
+    row.
+    """
     return "\n".join(
         f"{line.marker} {''.join(map(spell_out_run, line.inline_runs))}".strip() for line in lines
     )

@@ -12,7 +12,6 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
 from functools import cached_property, lru_cache
-from itertools import takewhile
 
 from bot.domain.spelling import fold_text
 
@@ -49,8 +48,9 @@ class Word:
 
 
 def split_words(line: str) -> tuple[Word, ...]:
-    """Returns the words, numbers, mentions and emoji in a line, without punctuation and invisible
-    characters.
+    """Returns the words, numbers, mentions and emoji in a line.
+
+    Punctuation and invisible characters are left out.
     """
     return tuple(Word(_normalise(m.group()), m.start(), m.end()) for m in _WORD.finditer(line))
 
@@ -82,8 +82,10 @@ class TypoCorrector:
     """
 
     def __init__(self, known: Iterable[str], exact: Collection[str] = ()) -> None:
-        """For the known words that are also in `exact`, a wrong, missing or additional letter is not
-        corrected, but a repeated one is.
+        """Indexes the `known` words.
+
+        For those that are also in `exact`, a wrong, missing or additional letter is not corrected, but a
+        repeated one is.
         """
         self._known = frozenset(known)
         self._words_by_unrepeated: dict[str, set[str]] = defaultdict(set)
@@ -126,16 +128,22 @@ def _drop_repeats(word: str) -> str:
 
 
 def _is_typo(word: str, known: str) -> bool:
-    """Whether two words differ in one letter, or only in their order.
+    """Whether two words differ in one letter, or only in the order of their letters.
 
-    “traning” and “ranking” differ in more.
+    Sharing a variant is not enough: “traning” and “ranking” both give “raning”, but differ in more than one
+    letter.
     """
-    common_letters = _count_common_prefix(word, known) + _count_common_prefix(word[::-1], known[::-1])
-    return max(len(word), len(known)) - common_letters < 2 or sorted(word) == sorted(known)
+    common_start = _count_common_prefix(word, known)
+    common_end = _count_common_prefix(word[::-1], known[::-1])
+    differing_letters = max(len(word), len(known)) - common_start - common_end
+    return differing_letters <= 1 or sorted(word) == sorted(known)
 
 
 def _count_common_prefix(first: str, second: str) -> int:
-    return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False)))
+    for index, (letter, other_letter) in enumerate(zip(first, second, strict=False)):
+        if letter != other_letter:
+            return index
+    return min(len(first), len(second))
 
 
 def _list_deletions(word: str) -> set[str]:
@@ -159,14 +167,17 @@ NamesByKey = tuple[tuple[str, tuple[str, ...]], ...]
 class NameIndex:
     """Finds things by their names. One word of a name is enough, unless it is in `stop_words`.
 
-    Synonyms must match completely: “in favour” means yes, but “in” means nothing.
+    `synonyms` are further phrases for a thing, and must match completely: “in favour” means yes, but “in”
+    means nothing.
     """
 
     def __init__(self, names_by_key: NamesByKey, stop_words: frozenset[str], synonyms: NamesByKey) -> None:
         self._keys_by_name: dict[tuple[str, ...], set[str]] = defaultdict(set)
         self._keys_by_word: dict[str, set[str]] = defaultdict(set)
         self._short_synonyms: set[str] = set()
+        """The one-word synonyms that are too short for their typos to be corrected."""
         self._long_synonyms: list[str] = []
+        """The one-word synonyms that are long enough for two typos."""
         for key, names in names_by_key:
             for name in map(split_normalised, names):
                 self._keys_by_name[name].add(key)
@@ -177,17 +188,21 @@ class NameIndex:
             for name in map(split_normalised, names):
                 self._keys_by_name[name].add(key)
                 if len(name) == 1:
-                    if len(name[0]) < MIN_CORRECTED_SYNONYM_LENGTH and name[0] not in self._keys_by_word:
-                        self._short_synonyms.add(name[0])
-                    self._keys_by_word[name[0]].add(key)
-                    if len(name[0]) >= MIN_LENGTH_FOR_TWO_TYPOS:
-                        self._long_synonyms.append(name[0])
+                    self._add_one_word_synonym(name[0], key)
         self._max_name_words = max(map(len, self._keys_by_name), default=0)
         self.words = frozenset(self._keys_by_word)
 
+    def _add_one_word_synonym(self, word: str, key: str) -> None:
+        # A short word that is also part of a name is still corrected.
+        if len(word) < MIN_CORRECTED_SYNONYM_LENGTH and word not in self._keys_by_word:
+            self._short_synonyms.add(word)
+        self._keys_by_word[word].add(key)
+        if len(word) >= MIN_LENGTH_FOR_TWO_TYPOS:
+            self._long_synonyms.append(word)
+
     @cached_property
     def _typo_corrector(self) -> TypoCorrector:
-        return TypoCorrector(self.words, self._short_synonyms)
+        return TypoCorrector(self.words, exact=self._short_synonyms)
 
     def correct_word(self, word: str, *, allow_two_typos: bool = True) -> str:
         """Returns the word of a name that `word` is a typo for, or `word` itself if that is not clear.
@@ -197,19 +212,13 @@ class NameIndex:
         """
         candidates = sorted(self._typo_corrector.list_corrections(word))
         if allow_two_typos and not candidates and len(word) >= MIN_LENGTH_FOR_TWO_TYPOS:
-            candidates = [
-                candidate
-                for candidate in get_close_matches(word, self._long_synonyms, 3, _MIN_SIMILARITY)
-                if candidate[0] == word[0]
-            ]
-        return (
-            candidates[0]
-            if candidates
-            and all(
-                self._keys_by_word[candidate] == self._keys_by_word[candidates[0]] for candidate in candidates
-            )
-            else word
-        )
+            similar = get_close_matches(word, self._long_synonyms, n=3, cutoff=_MIN_SIMILARITY)
+            candidates = [synonym for synonym in similar if synonym[0] == word[0]]  # the same first letter
+        if not candidates:
+            return word
+        first, *others = candidates
+        all_mean_the_same = all(self._keys_by_word[other] == self._keys_by_word[first] for other in others)
+        return first if all_mean_the_same else word
 
     def find_mentions(self, words: Sequence[str]) -> list[NameMatch]:
         """Returns the names in the words, from left to right. The longest matching name wins.
@@ -223,15 +232,16 @@ class NameIndex:
             if mention is None:
                 index += 1
                 continue
-            previous = mentions[-1] if mentions else None
-            if previous and previous.end == index and (common_keys := previous.keys & mention.keys):
-                mention = NameMatch(common_keys, previous.start, mention.end)
-                mentions.pop()
+            follows_mention = mentions and mentions[-1].end == index
+            if follows_mention and mentions[-1].keys & mention.keys:
+                previous = mentions.pop()
+                mention = NameMatch(previous.keys & mention.keys, previous.start, mention.end)
             mentions.append(mention)
             index = mention.end
         return mentions
 
     def _find_at(self, words: Sequence[str], index: int) -> NameMatch | None:
+        """Returns the longest whole name that begins at `index`, or otherwise a single word of a name."""
         for length in range(min(self._max_name_words, len(words) - index), 0, -1):
             if keys := self._keys_by_name.get(tuple(words[index : index + length])):
                 return NameMatch(frozenset(keys), index, index + length)

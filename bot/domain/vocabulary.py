@@ -2,10 +2,14 @@
 
 In these files, "|" separates phrases, and "/" separates alternatives for one word. They have four sections:
 
-- [words] has classes of words with the same role: `greeting = "hi | hello | good morning/evening"`.
+- [words] has classes of words with the same role: `greeting = "hi | hello | good morning/evening"`. The class
+  "small" has the filler words.
 - [values] has words that stand for their position in a list: `numbers = "zero | one | two"`.
 - [wants] has the keywords with which people ask for each command.
 - [tells] has the keywords before a free text, as in “tell Training that …”.
+
+Words are normalised, which means without case and accents. A `Word` is such a text with its offsets in the
+line.
 """
 
 from __future__ import annotations
@@ -50,7 +54,10 @@ class Vocabulary:
     first_language_words: frozenset[str] = frozenset()
     """The known words of the first language, if several languages are joined."""
     examples: frozenset[tuple[str, str]] = frozenset()
-    """Pairs of an intention and its example sentences, one per line."""
+    """Pairs of an intention and its example sentences, one per line.
+
+    An intention is what the writer wants, usually a command.
+    """
 
     def split_line(self, line: str) -> tuple[Word, ...]:
         """Splits a line into words. “im” and “jai” are split too, as if they had their apostrophe."""
@@ -110,16 +117,16 @@ class Vocabulary:
 
         For the class "courtesy", ["yes", "thank", "you"] gives ["yes", None, None].
         """
-        phrases = [self.classes.get(class_name, frozenset[WordSequence]()) for class_name in (name, *others)]
-        masked, index = list[str | None](words), 0
+        classes = [self.classes.get(class_name, frozenset[WordSequence]()) for class_name in (name, *others)]
+        masked: list[str | None] = list(words)
+        index = 0
         while index < len(words):
-            longest = min(self._max_phrase_words, len(words) - index)
-            parts = ((n, tuple(words[index : index + n])) for n in range(longest, 0, -1))
-            length = next(
-                (n for n, part in parts if any(part in class_phrases for class_phrases in phrases)), 0
-            )
-            masked[index : index + length] = [None] * length
-            index += length or 1
+            next_words = words[index : index + self._max_phrase_words]
+            if length := _measure_first_phrase(next_words, classes):
+                masked[index : index + length] = [None] * length
+                index += length
+            else:
+                index += 1
         return masked
 
     def is_phrase(self, name: str, words: Sequence[str]) -> bool:
@@ -141,24 +148,21 @@ class Vocabulary:
 
     @cached_property
     def known_words(self) -> frozenset[str]:
-        """All words of the vocabulary, except those that only count in one position, such as next
-        to a date.
+        """The words to which typos are corrected.
+
+        These are all words of the vocabulary, except the `_POSITIONAL_CLASSES` and the "rhythm …" classes,
+        which only describe recurrences such as “every other Thursday”.
         """
-        class_names = (
-            name
-            for name in self.classes
-            if name not in _POSITIONAL_CLASSES and not name.startswith("rhythm ")
-        )
-        classes = (self.classes[name] for name in class_names)
-        phrases = chain(*classes, *self.values.values())
-        patterns = (
-            entry
-            for _, command_patterns in (*self.command_patterns, *self.text_command_patterns)
-            for entry in command_patterns
-        )
-        words = (word for phrase in phrases for word in phrase)
-        keywords = (word for pattern in patterns for words in pattern for word in words)
-        return frozenset(chain(words, keywords))
+        words: set[str] = set()
+        for name, phrases in self.classes.items():
+            if name not in _POSITIONAL_CLASSES and not name.startswith("rhythm "):
+                words.update(*phrases)
+        for numbers_by_phrase in self.values.values():
+            words.update(*numbers_by_phrase)
+        for _, patterns in (*self.command_patterns, *self.text_command_patterns):
+            for keywords in patterns:
+                words.update(*keywords)
+        return frozenset(words)
 
     @cached_property
     def _example_words(self) -> frozenset[str]:
@@ -170,6 +174,15 @@ class Vocabulary:
 
 
 EMPTY_VOCABULARY = Vocabulary()
+
+
+def _measure_first_phrase(words: Sequence[str], classes: Sequence[frozenset[WordSequence]]) -> int:
+    """Returns the length of the longest phrase of the `classes` with which the words begin, or 0."""
+    for length in range(len(words), 0, -1):
+        beginning = tuple(words[:length])
+        if any(beginning in phrases for phrases in classes):
+            return length
+    return 0
 
 
 @lru_cache(1)
@@ -186,51 +199,47 @@ def read_vocabulary(
     source: Mapping[str, Mapping[str, str]], examples: Mapping[str, str] | None = None
 ) -> Vocabulary:
     """Builds one language's vocabulary from its parsed TOML file, and its example sentences by intention."""
-    values = {name: _parse_numbers(text) for name, text in source.get("values", {}).items()}
     return Vocabulary(
-        {
-            name: frozenset(chain(*map(_expand_alternatives, _split_phrases(text))))
-            for name, text in source.get("words", {}).items()
-        },
-        values,
-        tuple(
-            (command, tuple(map(_parse_keyword_pattern, _split_phrases(text))))
-            for command, text in source.get("wants", {}).items()
-        ),
-        tuple(
-            (command, tuple(map(_parse_keyword_pattern, _split_phrases(text))))
-            for command, text in source.get("tells", {}).items()
-        ),
-        _list_display_names(source, "months")[1:],
-        _list_display_names(source, "weekdays"),
+        classes={name: _parse_class(text) for name, text in source.get("words", {}).items()},
+        values={name: _parse_numbers(text) for name, text in source.get("values", {}).items()},
+        command_patterns=_parse_command_patterns(source.get("wants", {})),
+        text_command_patterns=_parse_command_patterns(source.get("tells", {})),
+        months=_list_display_names(source, "months")[1:],  # entry 0 is empty, so that January is 1
+        weekdays=_list_display_names(source, "weekdays"),
         examples=frozenset((examples or {}).items()),
+    )
+
+
+def _parse_class(text: str) -> frozenset[WordSequence]:
+    return frozenset(variant for phrase in _split_phrases(text) for variant in _expand_alternatives(phrase))
+
+
+def _parse_command_patterns(section: Mapping[str, str]) -> Sequence[tuple[str, Sequence[KeywordPattern]]]:
+    return tuple(
+        (command, tuple(map(_parse_keyword_pattern, _split_phrases(text))))
+        for command, text in section.items()
     )
 
 
 def join_vocabularies(first: Vocabulary, *others: Vocabulary) -> Vocabulary:
     """Joins several languages. If a word has two meanings, the first language wins."""
-    vocabularies = (first, *others)
-    classes = {name for vocabulary in vocabularies for name in vocabulary.classes}
-    value_kinds = {name for vocabulary in vocabularies for name in vocabulary.values}
+    languages = (first, *others)
+    classes: dict[str, frozenset[WordSequence]] = {}
+    values: dict[str, dict[WordSequence, int]] = {}
+    for language in reversed(languages):  # so that an earlier language overwrites the values of a later one
+        for name, phrases in language.classes.items():
+            classes[name] = phrases.union(classes.get(name, ()))
+        for name, numbers_by_phrase in language.values.items():
+            values.setdefault(name, {}).update(numbers_by_phrase)
     return Vocabulary(
-        {
-            name: frozenset(chain(*(vocabulary.classes.get(name, ()) for vocabulary in vocabularies)))
-            for name in classes
-        },
-        {
-            name: {
-                word: number
-                for vocabulary in reversed(vocabularies)
-                for word, number in vocabulary.values.get(name, {}).items()
-            }
-            for name in value_kinds
-        },
-        tuple(chain(*(vocabulary.command_patterns for vocabulary in vocabularies))),
-        tuple(chain(*(vocabulary.text_command_patterns for vocabulary in vocabularies))),
-        first.months,
-        first.weekdays,
-        first.known_words,
-        frozenset(chain(*(vocabulary.examples for vocabulary in vocabularies))),
+        classes=classes,
+        values=values,
+        command_patterns=tuple(chain(*(language.command_patterns for language in languages))),
+        text_command_patterns=tuple(chain(*(language.text_command_patterns for language in languages))),
+        months=first.months,
+        weekdays=first.weekdays,
+        first_language_words=first.known_words,
+        examples=frozenset(chain(*(language.examples for language in languages))),
     )
 
 
@@ -244,7 +253,8 @@ def _split_phrases(text: str) -> list[str]:
 
 
 def _parse_keyword_pattern(phrase: str) -> KeywordPattern:
-    return tuple(frozenset(chain(*map(_parse_word, words.split("/")))) for words in phrase.split())
+    """Parses "who delegate/alternate" into ({"who"}, {"delegate", "alternate"})."""
+    return tuple(frozenset(chain(*map(_parse_word, keyword.split("/")))) for keyword in phrase.split())
 
 
 def _parse_word(word: str) -> WordSequence:

@@ -33,8 +33,9 @@ Pacific/Port_Moresby Pacific/Noumea Pacific/Auckland Pacific/Fiji Pacific/Apia
 
 
 def _expand_table(zones: Mapping[str, str]) -> Mapping[str, tuple[str, ...]]:
-    """Expands a compact table whose keys and values are lists with spaces, so that each word has
-    its zones.
+    """Expands a compact table, so that each word has its zones.
+
+    The keys and values of the compact table are lists with spaces.
     """
     return {word: tuple(names.split()) for words, names in zones.items() for word in words.split()}
 
@@ -101,6 +102,7 @@ def find_abbreviated_zones(text: str, own_zone: str = "") -> tuple[str, ...]:
     """Returns the IANA zones that “EST” or “Eastern” can mean, or only the writer's `own_zone` if it fits."""
     abbreviation = _ABBREVIATIONS_BY_NAME.get(fold_text(text), text).upper()
     zones = _ZONES_BY_ABBREVIATION.get(abbreviation, ())
+    # “GMT” stays UTC, even for a writer in London, whose zone has that abbreviation in winter.
     if own_zone and "/" in own_zone and zones != ("UTC",):
         # January and July give the zone's abbreviations in winter and in summer.
         abbreviations = {datetime(2026, month, 1, tzinfo=ZoneInfo(own_zone)).tzname() for month in (1, 7)}
@@ -140,7 +142,7 @@ def find_zones(text: str, now: datetime, zones_of: ZoneLookup = lambda _: ()) ->
 def _pick_zone_per_offset(zones: Sequence[str], now: datetime) -> tuple[str, ...]:
     """Returns one zone for each current offset, from west to east. Well-known zones are preferred."""
     well_known = _WELL_KNOWN_ZONES.split()
-    well_known_last = sorted(zones, key=lambda zone: zone in well_known)
+    well_known_last = sorted(zones, key=lambda zone: zone in well_known)  # the last of each offset wins
     zone_by_offset = {f"{now.astimezone(ZoneInfo(zone)):%z}": zone for zone in well_known_last}
     return tuple(zone_by_offset[offset] for offset in sorted(zone_by_offset, key=int))
 
@@ -160,7 +162,8 @@ def parse_zone(text: str) -> str:
 
 def is_iana_zone(zone: str) -> bool:
     """Whether this is the exact name of an IANA zone."""
-    return _index_zones()[0].get(zone.casefold()) == zone
+    zones_by_name, _ = _index_zones()
+    return zones_by_name.get(zone.casefold()) == zone
 
 
 def _find_zone_by_name(name: str) -> str | None:
@@ -174,8 +177,11 @@ def _find_zone_by_name(name: str) -> str | None:
 def _index_zones() -> tuple[dict[str, str], dict[str, str]]:
     """Returns two indexes of all IANA zones: by full name and by city, both in lower case."""
     zones = {zone.casefold(): zone for zone in sorted(available_timezones())}
+    # Reversed, so that the first zone in the alphabet wins if several have the same city.
     places = {name.rpartition("/")[2]: zone for name, zone in reversed(zones.items()) if "/" in name}
-    return zones, {place: zone for place, zone in places.items() if parse_utc_offset(place) is None}
+    # The “GMT+3” of Etc/GMT+3 is no city.
+    cities = {place: zone for place, zone in places.items() if parse_utc_offset(place) is None}
+    return zones, cities
 
 
 def describe_zone(zone: str) -> str:

@@ -1,7 +1,12 @@
 """The stored form of the choice on a ballot: a short text for one option, several, or a ranking.
 
-A choice consists of option keys: "yes", "a=c" (both), "c>a=b?d" (c first, a and b equal, no opinion on d), or
-`ABSTAIN`. Equal ballots have equal texts.
+A choice is `ABSTAIN`, or consists of option keys. Its form depends on the `BallotForm`:
+
+- `ONE`: "yes"
+- `ANY`: "a=c" (both are approved)
+- `ORDER`: "c>a=b?d" (c first, a and b equal, no opinion on d)
+
+Equal ballots have equal texts.
 """
 
 from __future__ import annotations
@@ -30,15 +35,15 @@ def build_option_key(index: int) -> str:
 
 def parse_choice(form: BallotForm, text: str, find_key: OptionKeyLookup) -> str:
     """Returns the stored form of a typed choice such as "yes", "A, C" or "A > C = D ? B"."""
-    ranked, _, no_opinion_text = text.partition("?")
     if form is not BallotForm.ORDER:
         return _parse_unordered(form, text, find_key)
+    ranked, _, no_opinion_text = text.partition("?")
     ranks = [sorted(map(find_key, _split_at(rank, "="))) for rank in _split_at(ranked, ">")]
     if ranks == [[ABSTAIN]]:
         return ABSTAIN
-    no_opinion = sorted(
-        map(find_key, re.split(r"[\s,=]+", no_opinion_text.strip()) if no_opinion_text.strip() else ())
-    )
+    no_opinion_text = no_opinion_text.strip()
+    no_opinion_words = re.split(r"[\s,=]+", no_opinion_text) if no_opinion_text else []
+    no_opinion = sorted(map(find_key, no_opinion_words))
     _check_ranked_keys(chain(*ranks, no_opinion))
     if not ranks:
         raise Refusal("You have not ranked any options.", remedy="Rank at least one option, or abstain.")
@@ -47,11 +52,9 @@ def parse_choice(form: BallotForm, text: str, find_key: OptionKeyLookup) -> str:
 
 
 def _parse_unordered(form: BallotForm, text: str, find_key: OptionKeyLookup) -> str:
-    keys = (
-        [find_key(text)]
-        if form is BallotForm.ONE
-        else sorted({find_key(word) for word in _split_at(text, ",=")})
-    )
+    if form is BallotForm.ONE:
+        return find_key(text)
+    keys = sorted({find_key(word) for word in _split_at(text, ",=")})
     if ABSTAIN in keys and len(keys) > 1:
         raise Refusal(
             "You cannot abstain and choose an option at the same time.",
@@ -81,11 +84,10 @@ def read_ranking(choice: str) -> Ranking:
     """Converts a stored choice into a `Ranking` for the count. An abstention ranks nobody."""
     if choice == ABSTAIN:
         return Ranking()
-    order, _, no_opinion = choice.partition("?")
-    return Ranking(
-        tuple(tuple(rank.split("=")) for rank in order.split(">")),
-        frozenset(no_opinion.split("=") if no_opinion else ()),
-    )
+    order, _, no_opinion_text = choice.partition("?")
+    places = tuple(tuple(rank.split("=")) for rank in order.split(">"))
+    no_opinion = no_opinion_text.split("=") if no_opinion_text else []
+    return Ranking(places, frozenset(no_opinion))
 
 
 def shuffle_options(rule: Rule, unit: str) -> tuple[str, ...]:
@@ -94,10 +96,14 @@ def shuffle_options(rule: Rule, unit: str) -> tuple[str, ...]:
     The order is random, so that no option gains from its position. Anybody can reproduce it from the rule's
     code, which is the short hash that is shown with the ballot.
     """
-    keys, code = (option.key for option in rule.options), rule.code()
+    keys = (option.key for option in rule.options)
+    code = rule.code()
     return tuple(sorted(keys, key=lambda k: hashlib.sha256(f"{code}:{unit}:{k}".encode()).digest()))
 
 
 def measure_longest_choice(rule: Rule) -> int:
-    """Returns the maximum length of a choice under this rule, in bytes."""
+    """Returns the maximum length of a choice under this rule, in bytes.
+
+    The longest choice has every option's key, each with a separator.
+    """
     return max(len(ABSTAIN), sum(len(option.key.encode()) + 1 for option in rule.options))

@@ -1,8 +1,9 @@
 """The input and the result of a count: `Ballots` go into a counting method, and a `Count` comes out.
 
-A candidate is any option of a vote, and `seats` is the number of winners. STV and IRV count in stages: each
-stage after the first transfers the surplus of an elected candidate, or all votes of an excluded one, to the
-voters' next preferences.
+A candidate is any option of a vote, and `seats` is the number of winners. Single transferable vote (STV) and
+instant-runoff voting (IRV) count in stages. Each stage after the first transfers votes to the voters' next
+preferences: either all votes of an excluded candidate, or the surplus of an elected one, which is their votes
+above the quota.
 """
 
 from __future__ import annotations
@@ -80,8 +81,9 @@ class Tie:
     by_stage: int | None = None
     """The earlier stage that settled the tie, because the chosen candidate's total differed there."""
     chosen: tuple[str, ...] = ()
-    """The candidate who is excluded or whose surplus is transferred first, or all of them in the
-    drawn order.
+    """The candidate who was picked to be excluded, or to have their surplus transferred first.
+
+    If a draw only settled an order, it has all the tied candidates in that order.
     """
 
 

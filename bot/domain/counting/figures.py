@@ -3,6 +3,11 @@
 The figures of a vote are its numbers: a `Tally` for a yes-or-no motion, and a `Contest` for a vote between
 options. A unit is what has one vote, such as an organisation or a person. The `Rule` has the vote's options,
 units, quorum and counting method.
+
+The counting method returns a `Count`, in which options are called candidates. It has the `winners`, the
+`totals` of each of its `stages`, and the `ties`. A tie is `settled` by an earlier stage, by a random draw
+(`LOT`), or not at all (`OPEN`). Its `over` says what depends on it, such as the last winning places (`SEAT`)
+or only an `ORDER`.
 """
 
 from __future__ import annotations
@@ -50,7 +55,10 @@ class Contest:
 
     @property
     def unusable(self) -> int:
-        """The number of ballots that are not abstentions but cannot be counted."""
+        """The number of ballots that cannot be counted.
+
+        Unlike `count.invalid`, it does not include the abstentions.
+        """
         return self.count.invalid - self.abstain
 
     @property
@@ -71,14 +79,14 @@ class Contest:
         A draw does not matter if it only decides an order. Nor does one between options without votes, unless
         one of them is elected in the end.
         """
-        ties = (t for t in self.count.ties if t.settled is SettledBy.LOT and t.over is not TieSubject.ORDER)
-        stages, winners = self.count.stages, set(self.count.winners)
-        relevant_ties = (
-            t
-            for t in ties
-            if stages[t.stage - 1].totals[t.candidates[0]] or not winners.isdisjoint(t.candidates)
-        )
-        return next((tie.candidates for tie in relevant_ties), ())
+        winners = set(self.count.winners)
+        for tie in self.count.ties:
+            if tie.settled is not SettledBy.LOT or tie.over is TieSubject.ORDER:
+                continue
+            votes_of_each = self.count.stages[tie.stage - 1].totals[tie.candidates[0]]
+            if votes_of_each or not winners.isdisjoint(tie.candidates):
+                return tie.candidates
+        return ()
 
     @property
     def tied_options(self) -> tuple[str, ...]:
@@ -98,10 +106,16 @@ class Circumstances:
     present: int = 0
     """The number of units at the meeting that have not recused themselves."""
     draw_numbers: tuple[int, ...] = ()
-    """The numbers that seed the random draw: first the one that was committed to in advance, then the
-    chair's.
+    """The numbers that seed the random draw.
+
+    Plenary chooses the first when the vote opens, and shows only its hash. The second is the chair's.
     """
     withdrawals: Withdrawals = field(default_factory=Withdrawals)
+    """The candidates who withdrew.
+
+    They are divided into those who did so `before` the winners were announced, and those who did so `after`
+    that.
+    """
 
 
 def count_figures(rule: Rule, choices: ChoiceCounts, circumstances: Circumstances) -> Figures:
@@ -110,19 +124,19 @@ def count_figures(rule: Rule, choices: ChoiceCounts, circumstances: Circumstance
     if rule.kind is Kind.MOTION:
         answers = Counter(choices).elements()
         return tally_choices(answers, eligible, recused=circumstances.recused, present=circumstances.present)
-    ballots = gather_ballots(
-        (o.key for o in rule.options), ((read_ranking(c), n) for c, n in choices.items())
-    )
+    candidates = (option.key for option in rule.options)
+    rankings = ((read_ranking(choice), number) for choice, number in choices.items())
+    ballots = gather_ballots(candidates, rankings)
     count, protected_winners = _count_without_withdrawn(rule, ballots, circumstances)
     return Contest(
-        eligible,
-        sum(choices.values()),
-        choices.get(ABSTAIN, 0),
-        count,
-        circumstances.recused,
-        circumstances.present,
-        circumstances.withdrawals.keys,
-        protected_winners,
+        eligible=eligible,
+        cast=sum(choices.values()),
+        abstain=choices.get(ABSTAIN, 0),
+        count=count,
+        recused=circumstances.recused,
+        present=circumstances.present,
+        withdrawn=circumstances.withdrawals.keys,
+        protected_winners=protected_winners,
     )
 
 
@@ -134,13 +148,14 @@ def _count_without_withdrawn(
     Those who withdrew before the winners were announced are simply removed. Each later withdrawal causes a
     recount, in which the other winners keep their seats.
     """
-    method, withdrawals = methods.Method(rule.kind.value), circumstances.withdrawals
+    method = methods.Method(rule.kind.value)
+    withdrawals = circumstances.withdrawals
     draw = RandomDraw(build_draw_key([number] for number in circumstances.draw_numbers))
     if withdrawals.before:
         ballots = remove_candidates(ballots, withdrawals.before)
     count = methods.count_ballots(ballots, rule.seats, method, draw)
     protected_winners: tuple[str, ...] = ()
-    for withdrawn in withdrawals.after:
+    for withdrawn in withdrawals.after:  # the candidates who are removed in each recount
         ballots = remove_candidates(ballots, withdrawn)
         protected_winners = tuple(winner for winner in count.winners if winner not in withdrawn)
         count = methods.count_ballots(ballots, rule.seats, method, draw, protected_winners)
@@ -148,7 +163,11 @@ def _count_without_withdrawn(
 
 
 def determine_result(rule: Rule, figures: Figures) -> Result:
-    """Returns the result of a vote. If nobody chose an option, it is never a decision."""
+    """Returns the result of a vote.
+
+    A straw poll decides nothing, and its result is always `POLLED`. A vote in which nobody chose an option
+    never passes.
+    """
     if rule.straw:
         return Result.POLLED
     if isinstance(figures, Tally):

@@ -2,6 +2,10 @@
 
 `count_ballots` is the entry point. A candidate is any option of a vote, and `seats` is the number of winners.
 The `protected` candidates won an earlier count, before another candidate withdrew, and must win again.
+
+`ballots.rankings` has each distinct `Ranking` with its number of ballots. A ranking's `places` are in order
+of preference, and each place has one candidate or several equal ones. Candidates without a place rank last,
+except those in `no_opinion`, who are compared with nobody.
 """
 
 from __future__ import annotations
@@ -45,9 +49,12 @@ def compare_pairs(ballots: Ballots) -> Matrix:
     ballot then costs one addition per candidate instead of one per pair.
     """
     width = sum(number for _, number in ballots.rankings).bit_length()
-    field_bits = {candidate: 1 << width * index for index, candidate in enumerate(ballots.candidates)}
-    all_bits, rows = sum(field_bits.values()), dict.fromkeys(ballots.candidates, 0)
+    # Adding a candidate's bit to a row adds 1 to that candidate's field.
+    field_bits = {candidate: 1 << (width * index) for index, candidate in enumerate(ballots.candidates)}
+    all_bits = sum(field_bits.values())
+    rows = dict.fromkeys(ballots.candidates, 0)
     for ranking, number in ballots.rankings:
+        # From the first place down, the candidates of each place beat all those who are still left.
         lower_ranked_bits = all_bits - sum(field_bits[candidate] for candidate in ranking.no_opinion)
         for place in ranking.places:
             for candidate in place:
@@ -56,7 +63,7 @@ def compare_pairs(ballots: Ballots) -> Matrix:
                 rows[candidate] += number * lower_ranked_bits
     mask = (1 << width) - 1
     return {
-        (first, other): rows[first] >> width * index & mask
+        (first, other): (rows[first] >> (width * index)) & mask
         for first in ballots.candidates
         for index, other in enumerate(ballots.candidates)
         if first != other
@@ -68,6 +75,7 @@ def find_strongest_paths(candidates: tuple[str, ...], wins: Matrix) -> Matrix:
 
     A path is a chain of pairwise wins, and is as strong as its weakest link, measured in winning votes.
     """
+    # `rows[a][b]` is the strongest path from a to b so far. At first that is a direct win, or 0.
     rows = {
         a: {b: wins[a, b] if wins[a, b] > wins[b, a] else 0 for b in candidates if b != a} for a in candidates
     }
@@ -105,23 +113,27 @@ def _count_points(
     method: str, ballots: Ballots, seats: int, select: CandidateSelector, protected: Sequence[str]
 ) -> Count:
     """Gives each candidate one vote per ballot that selects them, and elects those with the most votes."""
-    votes, valid = Counter[str](), 0
+    votes = Counter[str]()
+    valid = 0
     for ranking, number in ballots.rankings:
         chosen = tuple(select(ranking))
-        valid += number if chosen else 0
+        if chosen:
+            valid += number
         for candidate in chosen:
             votes[candidate] += number
     count = _rank_candidates(
         method, ballots, seats, valid, lambda first, other: votes[first] > votes[other], protected
     )
     totals = {candidate: Fraction(votes[candidate]) for candidate in ballots.candidates}
-    return replace(count, stages=(Stage(None, totals, count.winners, ()),))
+    only_stage = Stage(transfer=None, totals=totals, elected=count.winners, excluded=())
+    return replace(count, stages=(only_stage,))
 
 
 class Method(StrEnum):
     STV_SCOTTISH = "stv-scottish"
-    """Single transferable vote by the Scottish rules (SSI 2007/42), which truncate transfer values to five
-    decimals.
+    """Single transferable vote by the Scottish rules (SSI 2007/42).
+
+    These rules truncate transfer values to five decimals.
     """
     STV = "stv"
     """Single transferable vote with exact fractions. Equally ranked candidates share the vote."""
@@ -174,7 +186,9 @@ def _rank_candidates(
     """
 
     def is_ahead(first: str, other: str) -> bool:
-        return is_above(first, other) if (first in protected) == (other in protected) else first in protected
+        if (first in protected) != (other in protected):  # a protected candidate is ahead of all others
+            return first in protected
+        return is_above(first, other)
 
     candidates = ballots.candidates
     count_ahead = {c: sum(is_ahead(other, c) for other in candidates if other != c) for c in candidates}
@@ -188,14 +202,10 @@ def _rank_candidates(
         if all_fit:
             winners += place
         if len(place) > 1:
-            ties.append(
-                Tie(
-                    TieSubject.ORDER if all_fit or ranked_count >= seats else TieSubject.SEAT,
-                    1,
-                    place,
-                    SettledBy.OPEN,
-                )
-            )
+            none_fit = ranked_count >= seats
+            # The tie decides a seat only if some of the tied candidates would fit, but not all.
+            subject = TieSubject.ORDER if all_fit or none_fit else TieSubject.SEAT
+            ties.append(Tie(over=subject, stage=1, candidates=place, settled=SettledBy.OPEN))
         ranked_count += len(place)
     return Count(
         method=method,

@@ -1,6 +1,7 @@
 """Counts a motion (a yes-or-no vote), and applies its quorum, its threshold and the rule for ties.
 
-The numbers count units. A unit is what has one vote, such as an organisation or a person.
+The numbers count units. A unit is what has one vote, such as an organisation or a person. The `Threshold`
+says which `share` of a `base` must vote yes, such as 2/3 of those present, and may add further conditions.
 """
 
 from __future__ import annotations
@@ -65,7 +66,11 @@ def count_base(threshold: Threshold, tally: Tally) -> int:
 
 
 def determine_motion_result(rule: Rule, tally: Tally) -> Result:
-    """Returns the result of a motion. Without any yes or no it never passes, whatever the rule says."""
+    """Returns the result of a motion. Without any yes or no it never passes, whatever the rule says.
+
+    The result is `TIED` only if the rule lets the chair decide a tie (`tie_break`). Otherwise a tied motion
+    fails.
+    """
     if not is_quorum_met(rule.quorum, tally):
         return Result.NO_QUORUM
     if _passes(rule.threshold, tally):
@@ -76,20 +81,29 @@ def determine_motion_result(rule: Rule, tally: Tally) -> Result:
 
 
 def _passes(threshold: Threshold, tally: Tally) -> bool:
-    return _meets_other_conditions(threshold, tally) and threshold.share.is_met(
-        tally.yes, count_base(threshold, tally)
-    )
+    if not _meets_other_conditions(threshold, tally):
+        return False
+    return threshold.share.is_met(tally.yes, count_base(threshold, tally))
 
 
 def _meets_other_conditions(threshold: Threshold, tally: Tally) -> bool:
-    """Whether all conditions except the share are met."""
+    """Whether all conditions except the share are met.
+
+    - `minimum_for` is the smallest number of yes votes.
+    - With `veto`, a single no rejects the motion.
+    - With `unanimous`, the whole base must vote yes.
+    - `at_most_against` is the largest share of the eligible units that may vote no; its `of` is the fraction.
+    """
     if tally.decided == 0 or tally.yes < threshold.minimum_for:
         return False
     if threshold.veto and tally.no:
         return False
     if threshold.unanimous and tally.yes != count_base(threshold, tally):
         return False
-    return threshold.at_most_against is None or tally.no <= threshold.at_most_against.of * tally.eligible
+    if threshold.at_most_against is None:
+        return True
+    max_no_votes = threshold.at_most_against.of * tally.eligible
+    return tally.no <= max_no_votes
 
 
 def _is_tie(threshold: Threshold, tally: Tally) -> bool:

@@ -38,10 +38,10 @@ def is_draw_key(text: str) -> bool:
 
 
 def hash_commitment(code: str, number: int) -> str:
-    """Returns the hash that is shown while a number is still secret: the hexadecimal SHA-256 of
-    "CODE:NUMBER".
+    """Returns the hexadecimal SHA-256 of "CODE:NUMBER". `code` is the short hash of the vote's rule.
 
-    It proves later that the number was not changed.
+    Plenary chooses a secret number for the draw when a vote opens, and shows this hash. It proves later that
+    the number was not changed.
     """
     return hashlib.sha256(f"{code}:{number}".encode()).hexdigest()
 

@@ -1,11 +1,17 @@
-"""Counts by single transferable vote: exactly, by the Scottish rules, or for one seat (IRV).
+"""Counts by single transferable vote: exactly, by the Scottish rules, or for one seat (instant runoff, IRV).
 
-A ballot, or paper, counts for its first preference. If that candidate has more votes than the quota, part of
-each ballot goes to the next preference. If the candidate is excluded, the whole ballot does. A continuing
-candidate is one who is neither elected nor excluded yet.
+A ballot, which the rules call a paper, lists places in order of preference. A place has one candidate, or
+several equal ones. The ballot counts for its first preference. The quota is the number of votes that elects a
+candidate, and votes above it are a surplus: part of each of that candidate's ballots then goes to its next
+preference. If a candidate is excluded, their whole ballots move on. A continuing candidate is one who is
+neither elected nor excluded yet.
 
-Votes are counted as integers in a small unit. In the Scottish count, the unit is 1/100,000 of a vote and
-remainders are lost. Otherwise the unit becomes smaller with each division, so nothing is lost.
+Votes are counted as integers in a small unit, which here means a fraction of a vote. In the Scottish count,
+the unit is 1/100,000 of a vote and remainders are lost. Otherwise the unit becomes smaller with each
+division, so nothing is lost.
+
+“SSI” is a Scottish Statutory Instrument, and “ERS97” the Electoral Reform Society's rules of 1997. A tie that
+is settled by `LOT` is settled by the random draw.
 """
 
 from __future__ import annotations
@@ -43,7 +49,8 @@ class StageHistory:
 
     def __init__(self, drawn_order: Sequence[str]) -> None:
         self.stages: list[Totals] = []
-        self._lowest_first, self._highest_first = list(drawn_order), list(drawn_order)
+        self._lowest_first = list(drawn_order)
+        self._highest_first = list(drawn_order)
 
     def end_stage(self, totals: Totals) -> None:
         self.stages.append(totals)
@@ -61,9 +68,13 @@ class StageHistory:
     def sort_by_votes(self, candidates: Container[str]) -> tuple[list[str], list[Tie]]:
         """Returns the candidates with the most votes first, and the ties that only the draw could settle."""
         ordered = [c for c in self._highest_first if c in candidates]
+        # The candidates in one group have had equal totals in every stage.
         groups = (tuple(group) for _, group in groupby(ordered, key=self._list_totals))
-        stage = len(self.stages)
-        ties = [Tie(TieSubject.ORDER, stage, g, SettledBy.LOT, None, g) for g in groups if len(g) > 1]
+        ties = [
+            Tie(TieSubject.ORDER, len(self.stages), candidates=group, settled=SettledBy.LOT, chosen=group)
+            for group in groups
+            if len(group) > 1
+        ]
         return ordered, ties
 
     def _pick_first(self, ordered: Sequence[str], subject: TieSubject) -> tuple[str, Tie | None]:
@@ -72,10 +83,15 @@ class StageHistory:
         chosen, *others = (c for c in ordered if totals[c] == totals[ordered[0]])
         if not others:
             return chosen, None
-        stage = self._find_differing_stage(chosen, others[0])
-        settled_by = SettledBy.STAGE if stage else SettledBy.LOT
-        tied = tuple(sorted((chosen, *others)))
-        return chosen, Tie(subject, len(self.stages), tied, settled_by, stage, (chosen,))
+        earlier_stage = self._find_differing_stage(chosen, others[0])
+        return chosen, Tie(
+            over=subject,
+            stage=len(self.stages),
+            candidates=tuple(sorted((chosen, *others))),
+            settled=SettledBy.STAGE if earlier_stage else SettledBy.LOT,
+            by_stage=earlier_stage,
+            chosen=(chosen,),
+        )
 
     def _list_totals(self, candidate: str) -> tuple[Fraction, ...]:
         return tuple(stage[candidate] for stage in self.stages)
@@ -110,8 +126,8 @@ IRV_RULES = StvRules("irv", needs_majority=True)
 class _Bundle:
     """A bundle of identical ballots, and how far along their preferences they have moved.
 
-    The continuing candidates in the current place hold equal shares of it. The share of an elected candidate
-    is in that candidate's `Pile`.
+    The continuing candidates in the current place hold equal shares of each ballot. Once a candidate is
+    elected, their share is kept in their `Pile` instead.
     """
 
     places: Preferences
@@ -151,10 +167,16 @@ class _Counting:
     def __init__(
         self, ballots: Ballots, seats: int, rules: StvRules, draw: RandomDraw, protected: Sequence[str]
     ) -> None:
-        self.rules, self.candidates, self.seats = rules, ballots.candidates, seats
+        self.rules = rules
+        self.candidates = ballots.candidates
+        self.seats = seats
         self.protected = protected
-        self.bundles = [_Bundle(p, n) for r, n in ballots.rankings if (p := _list_usable_places(r, rules))]
-        self.valid = sum(papers.number for papers in self.bundles)
+        self.bundles = [
+            _Bundle(places, number)
+            for ranking, number in ballots.rankings
+            if (places := _list_usable_places(ranking, rules))
+        ]
+        self.valid = sum(bundle.number for bundle in self.bundles)
         self.invalid = sum(number for _, number in ballots.rankings) - self.valid
         self.quota = self.valid // (seats + 1) + 1  # rule 46
         self.units_per_vote = rules.units_per_vote or 1
@@ -169,7 +191,8 @@ class _Counting:
         self.excluded: list[str] = []
         self.stages: list[Stage] = []
         self.ties: list[Tie] = []
-        self.draw_key, self.history = draw.key, StageHistory(draw.order(self.candidates))
+        self.draw_key = draw.key
+        self.history = StageHistory(draw.order(self.candidates))
 
     @property
     def vacancies(self) -> int:
@@ -177,8 +200,8 @@ class _Counting:
 
     def run_first_stage(self) -> None:
         """Gives each ballot to its first preference (rule 45)."""
-        self._distribute([(bundle, self.units_per_vote) for bundle in self.bundles], Fraction(1))
-        self._end_stage(None)
+        self._distribute([(bundle, self.units_per_vote) for bundle in self.bundles], share=Fraction(1))
+        self._end_stage(transfer=None)
 
     def run_next_stage(self) -> None:
         """Transfers the largest surplus (rules 48 and 49), or excludes a candidate (rules 50 and 51)."""
@@ -215,23 +238,22 @@ class _Counting:
 
     def _transfer_surplus(self, candidate: str) -> Transfer:
         """Transfers each paper at surplus × value ÷ the candidate's total (rule 48(3))."""
-        pile, total, quota = (
-            self.surpluses.pop(candidate),
-            self.totals[candidate],
-            self.quota * self.units_per_vote,
-        )
+        pile = self.surpluses.pop(candidate)
+        total = self.totals[candidate]
+        quota = self.quota * self.units_per_vote
         self.totals[candidate] = quota
         transfer = Transfer(TransferReason.SURPLUS, candidate, Fraction(total - quota, self.units_per_vote))
-        self._distribute(pile, Fraction(total - quota, total))
+        self._distribute(pile, share=Fraction(total - quota, total))
         return transfer
 
     def _exclude(self, candidate: str) -> Transfer:
         """Transfers each paper at its current value (rule 50(4))."""
-        pile, total = self._take_pile(candidate), self.totals[candidate]
+        pile = self._take_pile(candidate)
+        total = self.totals[candidate]
         self.excluded.append(candidate)
         self.totals[candidate] = 0
         transfer = Transfer(TransferReason.EXCLUSION, candidate, Fraction(total, self.units_per_vote))
-        self._distribute(pile, Fraction(1))
+        self._distribute(pile, share=Fraction(1))
         return transfer
 
     def _take_pile(self, candidate: str) -> Pile:
@@ -252,6 +274,7 @@ class _Counting:
             factor = share.denominator * lcm(*{len(recipients) for _, _, recipients in transfers})
             self._shrink_unit(factor)
         for bundle, value, recipients in transfers:
+            # The pile's `value` is still in the unit from before the shrinking.
             value_per_recipient = value * factor * share.numerator // (share.denominator * len(recipients))
             bundle.value += value_per_recipient
             for candidate in recipients:
@@ -263,11 +286,13 @@ class _Counting:
 
         Returns none if the ballots have no such preference left.
         """
-        places, continuing = bundle.places, self.continuing
+        places = bundle.places
+        continuing = self.continuing
         for index in range(bundle.place_index, len(places)):
             if recipients := [candidate for candidate in places[index] if candidate in continuing]:
                 if index > bundle.place_index:
-                    bundle.place_index, bundle.value = index, 0
+                    bundle.place_index = index
+                    bundle.value = 0  # the candidates in the new place have no share of it yet
                 return recipients
         return []
 
@@ -302,6 +327,7 @@ class _Counting:
         if len(self.continuing) <= self.vacancies:
             return list(self.continuing)
         qualified = {candidate for candidate in self.continuing if self._is_enough(self.totals[candidate])}
+        # Each protected candidate has a seat reserved, and the others can only take the rest.
         unreserved_seats = self.vacancies - len(self.continuing.keys() & self.protected)
         others, _ = self.history.sort_by_votes(qualified.difference(self.protected))
         return [*qualified.intersection(self.protected), *others[:unreserved_seats]]

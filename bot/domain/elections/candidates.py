@@ -1,8 +1,12 @@
 """The rules for candidates in an election: who may stand, their status, and who is next in line.
 
-A nominee must accept, and may need seconders. Seconders are counted by voting unit (an organisation together
-with those below it); `units` maps each organisation's id to the id of its unit. A runner-up was ranked but
-won no seat, and may be offered one that falls vacant. The body is the group to which the seats belong.
+A nominee must accept, and may need seconders (`election.rules.seconders` says how many). Seconders are
+counted by voting unit, which is an organisation together with those below it. `units` maps each
+organisation's id to the id of its unit.
+
+A `Candidate`, defined further down, has a `key` once they are on the ballot, a `place` once the vote has
+ranked them, and a `seat` once they have won one or been offered one. A runner-up has a place but no seat, and
+may be offered a seat that falls vacant. The body is the group to which the seats belong.
 """
 
 from __future__ import annotations
@@ -22,7 +26,10 @@ class CandidateStatus(StrEnum):
     ASKED = "asked"
     """Was nominated and has not answered."""
     SECONDED = "seconded"
-    """Has accepted, in an election that requires seconders, and is not on the ballot yet."""
+    """Has accepted, in an election that requires seconders, and is not on the ballot yet.
+
+    Despite the name, they may not have any seconders so far.
+    """
     STANDS = "stands"
     """Is on the ballot, or has accepted and needs no seconders."""
     OUT = "out"
@@ -43,15 +50,16 @@ def determine_candidate_status(election: Election, candidate: Candidate, now: da
         return CandidateStatus.ELECTED if candidate.consent is Consent.ACCEPTED else CandidateStatus.OFFERED
     if _is_runner_up(candidate) and election.state is not ElectionState.VOTING:
         return CandidateStatus.RUNNER_UP
-    if candidate.key and election.state is ElectionState.SETTLED:
+    is_on_ballot = bool(candidate.key)
+    if is_on_ballot and election.state is ElectionState.SETTLED:
         return CandidateStatus.NOT_ELECTED
-    if not candidate.key and not is_nominating(election, now):
+    if not is_on_ballot and not is_nominating(election, now):
         return CandidateStatus.OUT
     if candidate.consent is Consent.ASKED:
         return CandidateStatus.ASKED
-    return (
-        CandidateStatus.STANDS if candidate.key or not election.rules.seconders else CandidateStatus.SECONDED
-    )
+    if is_on_ballot or not election.rules.seconders:
+        return CandidateStatus.STANDS
+    return CandidateStatus.SECONDED
 
 
 def awaits_answer(election: Election, candidate: Candidate, now: datetime) -> bool:
@@ -113,7 +121,7 @@ def sort_ranked(candidates: Iterable[Candidate], keys: Collection[str]) -> list[
 def cut_after_last_seat(ranked: Sequence[Candidate]) -> Sequence[Candidate]:
     """Returns the ranking down to the last candidate with a seat.
 
-    Anybody in it without one was passed over.
+    Any candidate in the result who has no seat was passed over.
     """
     last = max((index for index, candidate in enumerate(ranked) if candidate.seat), default=-1)
     return ranked[: last + 1]
@@ -126,7 +134,7 @@ def _get_place(candidate: Candidate) -> int:
 def find_candidacy(candidates: Iterable[Candidate], member_id: int) -> Candidate | None:
     """Returns a member's candidacy, if any.
 
-    Somebody who had two accounts can have two; the active one counts.
+    Somebody whose two accounts were merged can have two candidacies. One that is not withdrawn is preferred.
     """
     candidacies = [c for c in candidates if c.member_id == member_id]
     return min(candidacies, key=lambda c: c.consent is Consent.WITHDRAWN, default=None)
@@ -203,8 +211,9 @@ def find_obstacle(
 ) -> NominationObstacle | None:
     """Returns the reason why a person cannot stand, or None if they can.
 
-    `seat` is any seat of the election, since they are alike. `terms` are the person's terms on elected seats
-    of the body.
+    `seat` is the community file's definition of any seat of the election, since they are alike. Its
+    constituency limits which organisations may supply candidates. `organisation` is the person's, and `terms`
+    are their terms on elected seats of the body.
     """
     if not is_nominating(election, now):
         return NominationObstacle.CLOSED

@@ -16,6 +16,7 @@ IMMEDIATE_NOMINATION_PERIOD = timedelta(hours=1)
 REPEAT_VOTING_PERIOD = timedelta(days=5)
 """Voting period if an election is repeated after a missed quorum."""
 MAX_RUN_OFF_PERIOD = timedelta(days=7)
+"""The longest voting period of a run-off, which is a second vote between candidates tied for a seat."""
 
 
 class ElectionState(StrEnum):
@@ -40,7 +41,9 @@ class Election:
     profile: str
     rules: ElectionRules
     question: Names
+    """The question of its vote, in each language."""
     caller_id: int
+    """The member who called the election."""
     called_at: datetime
     closes_at: datetime
     """When nominations close, exclusive."""
@@ -48,9 +51,15 @@ class Election:
     meeting_id: int | None = None
     settled_at: datetime | None = None
     office: str | None = None
-    """The name of the office, if a club elects one. Its vote does not wait for the start of a meeting."""
+    """The name of the office, such as Treasurer, if a club elects one.
+
+    The vote of such an election does not wait for the start of a meeting.
+    """
     item_id: int | None = None
-    """The agenda item under which it is held. `closes_at` is then only the latest possible time."""
+    """The agenda item under which it is held, if any.
+
+    Nominations may then close earlier than `closes_at`, which is only the latest possible time.
+    """
 
 
 def is_nominating(election: Election, now: datetime) -> bool:
@@ -59,7 +68,10 @@ def is_nominating(election: Election, now: datetime) -> bool:
 
 
 def can_change_candidates(election: Election, vote_states: Iterable[VoteState]) -> bool:
-    """Whether candidates can still withdraw or edit their statement, which ends when a vote opens."""
+    """Whether candidates can still withdraw or edit their statement, which ends when a vote opens.
+
+    `vote_states` are the states of the election's votes.
+    """
     if election.state is ElectionState.VOTING:
         return all(state in UNOPENED_STATES for state in vote_states)
     return election.state is ElectionState.NOMINATING

@@ -1,8 +1,11 @@
 """The terms of seats, and how the ranking of an election fills the seats.
 
-A `SeatEntry` is a seat as the community file defines it, and a `Seat` is its current state. The cap limits
-how many seats of a body (the group that has the seats) one voting unit may hold. A voting unit is an
-organisation together with those below it. Candidates are identified by their option keys in the vote.
+A `SeatEntry` is a seat as the community file defines it, and a `Seat` is its current state; `Seat.until` is
+the end of the holder's term. Equal seats are those that one election can fill together. A constituency limits
+which organisations may supply a seat's candidates.
+
+The cap limits how many seats of a body (the group that has the seats) one voting unit may hold. A voting unit
+is an organisation together with those below it. Candidates are identified by their option keys in the vote.
 """
 
 from __future__ import annotations
@@ -22,14 +25,14 @@ from bot.domain.people.organisations import Organisation
 from bot.domain.profiles import ElectionRules, Unopposed
 
 RUNNER_UP_PERIOD = timedelta(days=183)
-"""For this long after an election, runners-up fill vacant seats."""
+"""For this long after an election, vacant seats go to the runners-up: ranked candidates who won no seat."""
 
 MAX_OFFICE_NAME_LENGTH = 40
-"""In code points."""
+"""In code points. An office, such as a club's Treasurer, has one seat for each of its holders."""
 MAX_OFFICE_HOLDERS = 20
 
 TERM_END_MARGIN = timedelta(days=90)
-"""A term counts as ending this long before its end, because meeting dates vary by weeks."""
+"""A seat can be filled again this long before its term ends, because meeting dates vary by weeks."""
 JOINT_TERM_END_WINDOW = timedelta(days=30)
 """Terms of equal seats end together if they end within this time after the first of them."""
 
@@ -49,7 +52,7 @@ class Term:
 
 
 def is_elected_seat(seat: SeatEntry) -> bool:
-    """Whether a seat is filled by election."""
+    """Whether a seat is filled by election. A permanent seat is not, and nor is that of the body's chair."""
     return seat.kind != "permanent" and not seat.chair
 
 
@@ -82,7 +85,10 @@ def list_due_seats(seats: Sequence[Seat], at: datetime) -> list[Seat]:
 
 
 def is_in_constituency(organisation: Organisation, constituency: str) -> bool:
-    """Whether an organisation belongs to a constituency, by its class or its own setting."""
+    """Whether an organisation belongs to a constituency, by its category (`kind`) or its own setting.
+
+    An empty `constituency` includes every organisation.
+    """
     return constituency in ("", organisation.kind, organisation.constituency)
 
 
@@ -91,11 +97,13 @@ def count_terms_in_a_row(terms: Iterable[Term], now: datetime) -> int:
 
     A gap of up to `TERM_END_MARGIN`, as between two meetings, does not break the sequence.
     """
-    count, next_start = 0, now
+    count = 0
+    next_start = now
     for term in sorted(terms, key=lambda term: term.since, reverse=True):
-        if (term.ended_at or next_start) + TERM_END_MARGIN < next_start:
+        if term.ended_at and term.ended_at + TERM_END_MARGIN < next_start:
             break
-        count, next_start = count + 1, term.since
+        count += 1
+        next_start = term.since
     return count
 
 
@@ -162,14 +170,15 @@ class SeatCap:
 
     def count_allowed_seats(self, unit: int) -> int:
         """Returns how many of the election's seats a unit may win."""
-        return self.max_seats - self.seats_held.get(unit, 0) if self.max_seats else len(self.unit_of)
+        if not self.max_seats:
+            return len(self.unit_of)  # enough for all candidates
+        return self.max_seats - self.seats_held.get(unit, 0)
 
 
 def list_places(count: Count) -> TiedRanking:
-    """Returns the ranking of a count as places. Candidates in an unresolved tie share one."""
-    tie_by_candidate = {
-        c: tie.candidates for tie in count.ties if tie.settled is SettledBy.OPEN for c in tie.candidates
-    }
+    """Returns the ranking of a counted vote as places. Candidates in an unresolved tie share one."""
+    unresolved_ties = (tie for tie in count.ties if tie.settled is SettledBy.OPEN)
+    tie_by_candidate = {c: tie.candidates for tie in unresolved_ties for c in tie.candidates}
     places: list[tuple[str, ...]] = []
     for candidate in count.ranking:
         place_members = tie_by_candidate.get(candidate, (candidate,))
@@ -182,7 +191,8 @@ def fill_seats(places: TiedRanking, seat_count: int, cap: SeatCap) -> SeatAlloca
     """Seats candidates in order, within the cap. Tied ones get seats only if all of them can."""
     elected: list[str] = []
     passed_over: list[str] = []
-    seats_won: Counter[int] = Counter()
+    tied: tuple[str, ...] = ()
+    seats_won: Counter[int] = Counter()  # by voting unit
     for place in places:
         within_cap = tuple(
             c for c in place if seats_won[cap.unit_of[c]] < cap.count_allowed_seats(cap.unit_of[c])
@@ -195,10 +205,12 @@ def fill_seats(places: TiedRanking, seat_count: int, cap: SeatCap) -> SeatAlloca
             seats_won[unit] + number <= cap.count_allowed_seats(unit) for unit, number in seats_wanted.items()
         )
         if len(elected) + len(within_cap) > seat_count or not all_fit_cap:
-            return SeatAllocation(tuple(elected), within_cap, seat_count - len(elected), tuple(passed_over))
+            tied = within_cap
+            break
         elected += within_cap
         seats_won += seats_wanted
-    return SeatAllocation(tuple(elected), (), seat_count - len(elected), tuple(passed_over))
+    open_seats = seat_count - len(elected)
+    return SeatAllocation(tuple(elected), tied, open_seats, tuple(passed_over))
 
 
 def find_runner_up_deadline(election: Election) -> datetime:

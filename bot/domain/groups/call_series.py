@@ -1,7 +1,10 @@
 """Recurring calls: the series that describes them, and the start times that follow from it.
 
 A call is a video or in-person appointment of a group. Only the next few calls of a series are stored as
-`Call` rows. Later ones are calculated from the series when they are needed.
+`Call` rows. Later ones are “unplanned”: they are calculated from the series when they are needed.
+
+A series' `Rhythm` is every one, two or four weeks, or monthly. A monthly rhythm keeps the weekday, as in “the
+second Tuesday” or “the last Friday”.
 """
 
 from __future__ import annotations
@@ -25,9 +28,9 @@ _EPOCH = date(2001, 1, 1)
 
 @dataclass(frozen=True, slots=True)
 class SeriesPattern:
-    """When a series takes place, regardless of when it began.
+    """When a series takes place, regardless of when it began: “every Monday at 16:00 in Rome”.
 
-    Two series with the same times have equal patterns.
+    Two series with the same times have equal patterns, because both are described by the same `example`.
     """
 
     rhythm: Rhythm
@@ -58,6 +61,7 @@ class Series:
     It sets the weekday, the hour and the week of the month.
     """
     ends_at: datetime
+    """The end of the call that begins at `starts_at`. It sets the length of every call."""
     zone: str
     """The time zone in which its calls keep the same local hour."""
     link: str
@@ -66,6 +70,7 @@ class Series:
     planned_until: datetime
     """The latest start time for which a call has been stored or skipped."""
     ended_at: datetime | None = None
+    """When the series was stopped, or None while it continues."""
     place: str = ""
 
     @property
@@ -75,16 +80,7 @@ class Series:
     @property
     def pattern(self) -> SeriesPattern:
         first = to_local(self.starts_at, self.zone)
-        # Finds the first day from `_EPOCH` on that fits the rhythm: the same day of the cycle of one, two or
-        # four weeks, or the same weekday of the month, such as the second Tuesday.
-        offset_days = (first.date() - _EPOCH).days % (7 * WEEKS_BY_RHYTHM.get(self.rhythm, 1))
-        candidates = (_EPOCH + timedelta(days=offset_days, weeks=weeks) for weeks in range(5))
-        week_of_month = compute_weekday_ordinal(first.date(), self.rhythm)
-        day = next(
-            d
-            for d in candidates
-            if not self.rhythm.is_monthly or compute_weekday_ordinal(d, self.rhythm) == week_of_month
-        )
+        day = _find_example_day(self.rhythm, first.date())
         return SeriesPattern(self.rhythm, datetime.combine(day, first.time()), self.zone)
 
     def iterate_starts(self, after: datetime) -> Iterator[datetime]:
@@ -117,27 +113,45 @@ class Series:
     def has_moved(self, call: Call) -> bool:
         """Whether a lead has moved this call to a time that is not one of the series' usual times."""
         usual_start = next(self.iterate_starts(call.starts_at - timedelta(seconds=1)))
-        return call.revision > 0 and call.starts_at != usual_start
+        was_edited = call.revision > 0
+        return was_edited and call.starts_at != usual_start
 
     def list_calls_with_follow_up(self, past_calls: Iterable[Call]) -> Iterator[Call]:
-        """Yields the calls after which the leads are asked for an update: the first, then at most one a
-        month.
+        """Yields the calls after which the leads are asked for an update.
+
+        These are the first call of the series, and then at most one a month. `past_calls` are oldest first.
         """
         last_asked_at: datetime | None = None
-        for call in (call for call in past_calls if call.series_id == self.id):
+        for call in past_calls:
+            if call.series_id != self.id:
+                continue
             start = to_local(call.starts_at, self.zone)
             if (
                 last_asked_at is None
                 or start - last_asked_at >= _MONTH
+                # Monthly calls can be only four weeks apart.
                 or (self.rhythm.is_monthly and start.month != last_asked_at.month)
             ):
                 last_asked_at = start
                 yield call
 
 
+def _find_example_day(rhythm: Rhythm, first_day: date) -> date:
+    """Returns the first day from `_EPOCH` on that fits a series which begins on `first_day`."""
+    if not rhythm.is_monthly:
+        # The same day within the cycle of one, two or four weeks.
+        cycle_days = 7 * WEEKS_BY_RHYTHM[rhythm]
+        return _EPOCH + timedelta(days=(first_day - _EPOCH).days % cycle_days)
+    # The same weekday in the same week of the month, such as the second Tuesday.
+    week_of_month = compute_weekday_ordinal(first_day, rhythm)
+    same_weekdays = (_EPOCH + timedelta(days=first_day.weekday(), weeks=weeks) for weeks in range(5))
+    return next(day for day in same_weekdays if compute_weekday_ordinal(day, rhythm) == week_of_month)
+
+
 def keep_next_of_series(calls: Iterable[Call]) -> list[Call]:
     """Returns the calls with only the first one of each series. Single calls are all kept."""
     first_by_series: dict[int, Call] = {}
     for call in calls:
+        # A series has the id of its first call, so a single call's id is never that of another series.
         first_by_series.setdefault(call.series_id or call.id, call)
     return [*first_by_series.values()]

@@ -22,6 +22,7 @@ class Role(StrEnum):
     LEAD = "lead"
     COLEAD = "co-lead"
     FOCAL_POINT = "focal-point"
+    """The group's contact person, who can also write its report."""
     REPRESENTATIVE = "representative"
     OBSERVER = "observer"
     GUEST = "guest"
@@ -37,10 +38,13 @@ NON_VOTING_ROLES = frozenset({Role.OBSERVER, Role.GUEST})
 class GroupState(StrEnum):
     PROPOSED = "proposed"
     APPROVED = "approved"
+    """People can join the group. It becomes `ACTIVE` once it has enough organisations."""
     ACTIVE = "active"
     UNDER_REVIEW = "under-review"
     EXTENDED = "extended"
+    """The group's mandate has been extended."""
     DORMANT = "dormant"
+    """The group is paused. A new update reactivates it."""
     CLOSING = "closing"
     """The group will be closed once its last open vote has ended."""
     COMPLETING = "completing"
@@ -50,7 +54,11 @@ class GroupState(StrEnum):
 
 
 JOINABLE_KINDS = frozenset({GroupKind.WORKING, GroupKind.INFORMATION})
-"""Kinds that people can join and that can end. The others last as long as the community."""
+"""The kinds of group that people can join, and that can end.
+
+An information group only shares updates, and holds no votes. The other two kinds, the advisory group and the
+plenary, last as long as the community.
+"""
 ACTIVE_STATES = frozenset(
     {GroupState.APPROVED, GroupState.ACTIVE, GroupState.UNDER_REVIEW, GroupState.EXTENDED}
 )
@@ -68,6 +76,7 @@ class GroupStep:
     member_id: int | None = None
     """None if it happened automatically."""
     decision: str = ""
+    """The decision under which the step was taken, or ""."""
     reason: str = ""
     report: str = ""
     """The final report, or the outcome of a review."""
@@ -176,6 +185,7 @@ def find_group(words: Sequence[str], groups: Iterable[Group]) -> GroupMatch:
 
     The longest name wins. Without an exact match, the first word may also be the beginning of a name.
     """
+    # `fold_text` removes case, accents and surrounding punctuation.
     by_full_name = {fold_text(name): group for group in groups for name in group.entry.list_names()}
     # A name also matches if it is typed without its spaces.
     by_name = {name.replace(" ", ""): group for name, group in by_full_name.items()} | by_full_name
@@ -183,9 +193,9 @@ def find_group(words: Sequence[str], groups: Iterable[Group]) -> GroupMatch:
     for length in range(min(len(words), MAX_GROUP_NAME_WORDS), 0, -1):
         named_group = by_name.get(fold_text(" ".join(words[:length])))
         if named_group:
-            return GroupMatch(named_group, length)
+            return GroupMatch(named_group, word_count=length)
     if not folded_words or not folded_words[0]:
-        return GroupMatch(None, 0)
+        return GroupMatch(group=None, word_count=0)
     return _find_inexact(folded_words[0], by_name)
 
 
@@ -194,12 +204,17 @@ def _find_inexact(word: str, by_name: dict[str, Group]) -> GroupMatch:
 
     A single character only leads to suggestions.
     """
-    prefix_matches = {g.id: g for name, g in by_name.items() if name.startswith(word)}
+    prefix_matches = _drop_repeats(group for name, group in by_name.items() if name.startswith(word))
     if len(word) == 1:
-        return GroupMatch(None, 0, suggestions=tuple(prefix_matches.values()))
+        return GroupMatch(group=None, word_count=0, suggestions=prefix_matches)
     if len(prefix_matches) == 1:
-        return GroupMatch(next(iter(prefix_matches.values())), 1)
+        return GroupMatch(prefix_matches[0], word_count=1)
     if prefix_matches:
-        return GroupMatch(None, 1, candidates=tuple(prefix_matches.values()))
-    similar = {by_name[name].id: by_name[name] for name in get_close_matches(word, by_name, 5)}
-    return GroupMatch(None, 0, suggestions=tuple(similar.values()))
+        return GroupMatch(group=None, word_count=1, candidates=prefix_matches)
+    similar = _drop_repeats(by_name[name] for name in get_close_matches(word, by_name, n=5))
+    return GroupMatch(group=None, word_count=0, suggestions=similar)
+
+
+def _drop_repeats(groups: Iterable[Group]) -> tuple[Group, ...]:
+    """Returns each group once, although several of its names may have matched."""
+    return tuple({group.id: group for group in groups}.values())

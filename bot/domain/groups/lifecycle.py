@@ -1,7 +1,10 @@
 """The lifecycle of a group: which changes of state are possible, and which happen automatically.
 
-A group whose mandate has ended comes under review automatically, and becomes dormant if the review takes too
-long. For a group that is idle or has no lead, Plenary only proposes dormancy (RULES §2).
+A group whose mandate has ended comes under review automatically, and becomes dormant (paused) if the review
+takes too long. For a group that is idle or has no lead, Plenary only proposes dormancy (RULES §2).
+
+`ACTIVE_STATES` are approved, active, under review and extended. An approved group is still waiting for enough
+organisations to join.
 """
 
 from __future__ import annotations
@@ -73,7 +76,7 @@ class GroupLife:
     steps: Sequence[GroupStep]
     """Its changes of state, oldest first."""
     mandate_ends_at: datetime | None
-    """None without a mandate."""
+    """None without a mandate, or if the mandate had already ended when it was loaded."""
     acted_at: datetime | None
     """The time of its last update, ballot or attendance."""
     last_lead_left_at: datetime | None
@@ -88,16 +91,20 @@ class GroupLife:
         return self.mandate_ends_at is not None and now >= self.mandate_ends_at - RENEWAL_LEAD_TIME
 
     def review_due_since(self, now: datetime) -> datetime | None:
-        """Returns when the mandate's review became due, or None if it is not due or already under way."""
+        """Returns when the mandate's periodic review became due.
+
+        It returns None if the review is not due, or is already under way.
+        """
         if self.mandate is None or self.group.state not in ACTIVE_STATES - {GroupState.UNDER_REVIEW}:
             return None
-        due = find_review_date(self.mandate.since, self.steps, self.mandate.charter.review)
+        due = find_review_date(self.mandate.since, self.steps, interval=self.mandate.charter.review)
         return due if now >= due else None
 
     @property
     def _last_active_at(self) -> datetime:
         """When something last happened in the group. Its founding and changes of state count too."""
-        times = (self.group.founded_at, self.acted_at, *(step.at for step in self.steps[-1:]))
+        changed_at = self.steps[-1].at if self.steps else None
+        times = (self.group.founded_at, self.acted_at, changed_at)
         return max(at for at in times if at is not None)
 
     @property
@@ -124,11 +131,11 @@ class GroupLife:
     def review_began_at(self) -> datetime:
         """When it last came under review from another state, or when it was founded if it never has."""
         since = self.group.founded_at
-        for previous, step in zip((None, *self.steps), self.steps, strict=False):
-            if step.state is GroupState.UNDER_REVIEW and (
-                previous is None or previous.state is not step.state
-            ):
+        previous_state: GroupState | None = None
+        for step in self.steps:
+            if step.state is GroupState.UNDER_REVIEW and previous_state is not GroupState.UNDER_REVIEW:
                 since = step.at
+            previous_state = step.state
         return since
 
     def next_state(self, now: datetime) -> GroupState | None:
@@ -141,9 +148,11 @@ class GroupLife:
 
     def find_dormancy_proposal(self, now: datetime) -> tuple[DormancyReason, datetime] | None:
         """Returns why and since when dormancy is proposed, or None if it is not."""
-        due = ((at, reason) for reason, at in self._dormancy_due_times.items() if now >= at)
-        at, reason = min(due, default=(now, None))
-        return None if reason is None else (reason, at)
+        due = [(at, reason) for reason, at in self._dormancy_due_times.items() if now >= at]
+        if not due:
+            return None
+        since, earliest_reason = min(due)
+        return earliest_reason, since
 
     def next_check_at(self, now: datetime) -> datetime | None:
         """Returns when to check this group again, or None if nothing will become due.
@@ -165,16 +174,15 @@ class GroupLife:
         if self.has_mandate_ended(now):
             return GroupState.UNDER_REVIEW
         earlier_states = [step.state for step in self.steps if step.state is not GroupState.UNDER_REVIEW]
-        return (
-            earlier_states[-1]
-            if earlier_states and earlier_states[-1] in _RUNNING_STATES
-            else GroupState.ACTIVE
-        )
+        if earlier_states and earlier_states[-1] in _RUNNING_STATES:
+            return earlier_states[-1]
+        return GroupState.ACTIVE
 
 
 def find_review_date(since: datetime, steps: Sequence[GroupStep], interval: timedelta) -> datetime:
-    """Returns when a mandate's next review is due, counted from the last review or else from `since`.
+    """Returns when a mandate's next periodic review is due.
 
-    Any step with a `report` counts as a review.
+    That is `interval` after the last review, or after `since` if that is later. A step's `report` has the
+    outcome of a review or a final report, and any step with one counts as a review.
     """
     return max([since, *(step.at for step in steps if step.report)]) + interval

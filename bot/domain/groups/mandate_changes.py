@@ -21,13 +21,16 @@ _WHITESPACE = re.compile(r"\s+")
 class CharterPart(StrEnum):
     PURPOSE = "purpose"
     PILLAR = "pillar"
+    """The pillar and the plan are documents that the mandate is based on."""
     PLAN = "plan"
     OBJECTIVE = "objective"
     DELIVERABLE = "deliverable"
     START = "start"
     END = "end"
     REVIEW = "review"
+    """The time between two reviews, in days."""
     MINIMUM = "minimum"
+    """The number of voting organisations that the group needs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,27 +109,33 @@ def _compare_numbered(
 def _compare_texts(
     part: CharterPart, before: Names, after: Names, language: str, number: int = 0
 ) -> Iterator[CharterChange]:
-    """Yields the change of one text, if any: in `language` if its translation changed, else in the
-    original.
+    """Yields the change of one text, if any.
+
+    It is in `language` if that translation has changed, and otherwise in the original.
     """
     old, new = dict(before), dict(after)
-    if not old or not new:
-        old_text, new_text = (choose_name(texts, language) if texts else "" for texts in (before, after))
-    elif old.get(language) != new.get(language) and language in old.keys() & new.keys():
+    if not old or not new:  # the text was added or removed
+        old_text = choose_name(before, language) if before else ""
+        new_text = choose_name(after, language) if after else ""
+    elif language in old and language in new and old[language] != new[language]:
         old_text, new_text = old[language], new[language]
     else:
-        old_text, new_text = before[0][1], after[0][1]
+        old_text, new_text = _read_original(before), _read_original(after)
     if old_text != new_text:
         yield CharterChange(part, old_text, new_text, number)
+
+
+def _read_original(texts: Names) -> str:
+    _language, text = texts[0]
+    return text
 
 
 def mark_words(change: CharterChange) -> tuple[tuple[WordMark, str], ...]:
     """Returns a word diff of the change: runs of words, each marked as kept, deleted or inserted."""
     old, new = _WHITESPACE.split(change.before), _WHITESPACE.split(change.after)
     marked: list[tuple[WordMark, str]] = []
-    for tag, old_start, old_end, new_start, new_end in SequenceMatcher(
-        None, old, new, autojunk=False
-    ).get_opcodes():
+    opcodes = SequenceMatcher(a=old, b=new, autojunk=False).get_opcodes()
+    for tag, old_start, old_end, new_start, new_end in opcodes:
         if tag == "equal":
             marked.append((WordMark.KEPT, " ".join(old[old_start:old_end])))
         else:

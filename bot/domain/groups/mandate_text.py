@@ -31,9 +31,12 @@ _WEEK = timedelta(weeks=1)
 _NUMBERED_LINE = re.compile(r"(\d{1,3})[.)] (.+)")
 """Matches “2. Text” or “2) Text”."""
 _TITLE_AND_DUE_DATE = re.compile(r"\s*(.*?\S)[\s,;:–—-]+(\d{4}-\d{2}-\d{2})[.,;]?(?=\s|$)")
-"""Matches a deliverable's title, a separator and an ISO date."""
+"""Matches a deliverable's title (group 1), a separator and an ISO date (group 2): “Handbook, 2027-06-30”."""
 _TITLE_AND_URL = re.compile(r"(.*?)\s*(https?://\S+)?")
-"""Matches a `MandateSource`, a document that the mandate is based on. Both parts are optional."""
+"""Matches a title and a URL, which are both optional: “Strategy 2030 https://example.org/strategy”.
+
+They describe a `MandateSource`, a document that the mandate is based on: its `pillar` or its `plan`.
+"""
 
 Fields = Mapping[str, str]
 """The form's text for each field. A missing field keeps its value, and an empty one deletes it."""
@@ -73,18 +76,15 @@ def revise_charter(
     in `earlier` versions are never reused.
     """
     versions = (base, *earlier)
+    purpose = _read_purpose(fields, base, original_language)
     revised = replace(
         base,
-        purpose=_keep_or_replace(
-            base.purpose, original_language, _read_purpose(fields, base, original_language)
-        ),
+        purpose=_keep_or_replace(base.purpose, original_language, purpose),
         objectives=_read_objectives(base, fields, original_language, versions),
         deliverables=_read_deliverables(base, fields, original_language, versions),
         start=_read_date_field(fields, "start", base.start),
         end=_read_date_field(fields, "end", base.end),
-        review=_read_number_field(fields, "review", base.review // _WEEK, MAX_REVIEW_WEEKS) * _WEEK
-        if "review" in fields
-        else base.review,
+        review=_read_review_interval(fields, base.review),
         minimum_units=_read_number_field(fields, "units", base.minimum_units, MAX_MINIMUM_UNITS),
         pillar=_read_source(fields, "pillar", base.pillar, original_language),
         plan=_read_source(fields, "plan", base.plan, original_language),
@@ -133,9 +133,8 @@ def _read_deliverables(
     titles_by_number = {d.number: d.titles for d in base.deliverables}
     highest_number = max((d.number for charter in versions for d in charter.deliverables), default=0)
     titles_and_dates = list(_parse_deliverables(fields["deliverables"]))
-    lines = _number_lines(
-        (title for title, _ in titles_and_dates), titles_by_number, highest_number, original_language
-    )
+    titles = (title for title, _ in titles_and_dates)
+    lines = _number_lines(titles, titles_by_number, highest_number, original_language)
     return tuple(
         Deliverable(n, _keep_or_replace(titles_by_number.get(n, ()), original_language, title), due)
         for (n, title), (_, due) in zip(lines, titles_and_dates, strict=True)
@@ -146,7 +145,8 @@ def _parse_deliverables(text: str) -> Iterator[tuple[str, date]]:
     """Yields the title and due date of each deliverable. Refuses a title without a date."""
     offset = 0
     for match in _TITLE_AND_DUE_DATE.finditer(text):
-        if text[offset : match.start()].strip():
+        has_skipped_text = bool(text[offset : match.start()].strip())
+        if has_skipped_text:  # a line without a date, which is refused below
             break
         yield match[1].strip(), parse_iso_date(match[2])
         offset = match.end()
@@ -169,14 +169,22 @@ def _number_lines(
     number_by_text = {dict(names).get(original_language): number for number, names in existing.items()}
     numbered: dict[int, str] = {}
     for line in _clean_lines(lines):
-        match = _NUMBERED_LINE.fullmatch(line)
-        number, text = (int(match[1]), match[2]) if match else (number_by_text.get(line, 0), line)
+        number, text = _split_number(line, default_number=number_by_text.get(line, 0))
+        # The line is new, or an earlier line has already taken its number.
         if number not in existing or number in numbered:
-            number = highest_number = highest_number + 1
+            highest_number += 1
+            number = highest_number
         numbered[number] = _check_text_length(text)
     if len(numbered) > MAX_MANDATE_ITEMS:
         raise Refusal("You can enter up to {most} items.", most=MAX_MANDATE_ITEMS)
     return list(numbered.items())
+
+
+def _split_number(line: str, default_number: int) -> tuple[int, str]:
+    """Splits “2. Text” into its number and its text. A line without a number gets `default_number`."""
+    if match := _NUMBERED_LINE.fullmatch(line):
+        return int(match[1]), match[2]
+    return default_number, line
 
 
 def _clean_lines(lines: Iterable[str]) -> Iterator[str]:
@@ -192,6 +200,7 @@ def _keep_or_replace(texts: Names, language: str, text: str) -> Names:
 
 
 def _check_text_length(text: str) -> str:
+    """Returns the text unchanged. Refuses one that is too long."""
     if len(text) > MAX_MANDATE_TEXT_LENGTH:
         raise Refusal(
             "“{words}…” is too long ({length} characters, maximum {limit}).",
@@ -205,7 +214,9 @@ def _check_text_length(text: str) -> str:
 
 def _read_date_field(fields: Fields, name: str, previous: date) -> date:
     """Returns the field's date, or `previous` if the field is missing. Refuses if there is neither."""
-    return parse_iso_date(fields.get(name, "")) if name in fields or previous == date.min else previous
+    if name not in fields and previous != date.min:
+        return previous
+    return parse_iso_date(fields.get(name, ""))
 
 
 def parse_iso_date(text: str) -> date:
@@ -217,8 +228,16 @@ def parse_iso_date(text: str) -> date:
         ) from None
 
 
+def _read_review_interval(fields: Fields, previous: timedelta) -> timedelta:
+    if "review" not in fields:
+        return previous
+    weeks = _read_number_field(fields, "review", previous // _WEEK, MAX_REVIEW_WEEKS)
+    return weeks * _WEEK
+
+
 def _read_number_field(fields: Fields, name: str, previous: int, maximum: int) -> int:
     text = fields.get(name, str(previous)).strip()
+    # `read_number` returns 0 for a text that is not a number.
     if not 1 <= read_number(text) <= maximum:
         raise Refusal("“{words}” is not a number between 1 and {most}.", words=text, most=maximum)
     return read_number(text)
@@ -229,16 +248,20 @@ def _read_source(
 ) -> MandateSource | None:
     if name not in fields:
         return previous
-    match = _TITLE_AND_URL.fullmatch(" ".join(fields[name].split()))
-    title, url = (match[1], match[2] or "") if match else ("", "")
+    title, url = _split_title_and_url(fields[name])
     if not title and not url:
         return None
-    return MandateSource(
-        _keep_or_replace(
-            previous.titles if previous else (), original_language, _check_text_length(title or url)
-        ),
-        url,
-    )
+    previous_titles = previous.titles if previous else ()
+    titles = _keep_or_replace(previous_titles, original_language, _check_text_length(title or url))
+    return MandateSource(titles, url)
+
+
+def _split_title_and_url(line: str) -> tuple[str, str]:
+    """Returns the title and the URL of a document. Either may be empty."""
+    match = _TITLE_AND_URL.fullmatch(" ".join(line.split()))
+    if not match:
+        return "", ""
+    return match[1], match[2] or ""
 
 
 def translate_charter(base: Charter, fields: Fields, language: str) -> Charter:
@@ -268,12 +291,10 @@ def _read_translations(fields: Fields, name: str, numbers: Sequence[int]) -> dic
     """
     texts: dict[int, str] = {}
     for line in _clean_lines(fields.get(name, "").splitlines()):
-        undated = dated_match[1] if (dated_match := _TITLE_AND_DUE_DATE.fullmatch(line)) else line
-        numbered_match = _NUMBERED_LINE.fullmatch(undated)
-        next_number = next((n for n in numbers if n not in texts), 0)
-        number, text = (
-            (int(numbered_match[1]), numbered_match[2]) if numbered_match else (next_number, undated)
-        )
+        dated_match = _TITLE_AND_DUE_DATE.fullmatch(line)
+        undated = dated_match[1] if dated_match else line
+        first_free_number = next((n for n in numbers if n not in texts), 0)
+        number, text = _split_number(undated, default_number=first_free_number)
         if number not in numbers or number in texts:
             raise Refusal(
                 "“{words}” does not match any line in the original text.",
@@ -295,5 +316,5 @@ def _translate_source(source: MandateSource | None, language: str, line: str) ->
     """Sets the title in another language; the link is the same in all languages."""
     if source is None:
         return None
-    match = _TITLE_AND_URL.fullmatch(" ".join(line.split()))
-    return replace(source, titles=_set_translation(source.titles, language, match[1] if match else ""))
+    title, _url = _split_title_and_url(line)
+    return replace(source, titles=_set_translation(source.titles, language, title))

@@ -26,6 +26,7 @@ class Mandate:
     version: int
     charter: Charter
     since: datetime
+    """When it was adopted, or loaded from the community file."""
     until: datetime | None = None
     """None while it is in force."""
     decision: str = ""
@@ -51,7 +52,7 @@ def find_mandate_end(charter: Charter, zone: str) -> datetime:
 
 
 def was_expired_on_load(mandate: Mandate, zone: str) -> bool:
-    """Whether the mandate had already ended when it was loaded.
+    """Whether the mandate had already ended when it was loaded from the community file.
 
     Nobody could have renewed it in time, so its end has no consequences for the group.
     """
@@ -89,10 +90,13 @@ def classify_deliverables(mandate: Mandate, now: datetime, zone: str) -> Deliver
 def find_version_at(versions: Sequence[Mandate], at: datetime) -> Mandate | None:
     """Returns the version that was in force at `at`, or None if there are no versions.
 
-    `versions` are oldest first. The first one also applies to updates that are older than it.
+    `versions` are oldest first. For a time before the first version, such as that of an old update, it
+    returns the first version.
     """
-    candidates = [version for version in versions if version.since <= at] or versions[:1]
-    return candidates[-1] if candidates else None
+    if not versions:
+        return None
+    adopted_by_then = [version for version in versions if version.since <= at]
+    return adopted_by_then[-1] if adopted_by_then else versions[0]
 
 
 def find_latest_updates(updates: Iterable[Update]) -> dict[int, Update]:

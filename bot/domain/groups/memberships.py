@@ -24,7 +24,10 @@ class Membership:
     role: Role
     since: datetime
     founder: bool = False
-    """Whether the member may vote at once, without the waiting period for newcomers."""
+    """Whether the member joined soon after the group was founded.
+
+    A founder may vote at once, without the waiting period for newcomers.
+    """
     until: datetime | None = None
     """When it ended, or None while it lasts."""
 
@@ -42,8 +45,12 @@ def find_vacant_roles(group: Group, memberships: Iterable[Membership]) -> tuple[
     if group.kind is not GroupKind.WORKING or group.state not in ACTIVE_STATES:
         return ()
     filled_roles = {m.role for m in memberships}
-    needed = ((Role.LEAD, LEAD_ROLES), (Role.FOCAL_POINT, {Role.FOCAL_POINT}))
-    return tuple(role for role, filled_by in needed if not filled_roles & filled_by)
+    vacant_roles = []
+    if filled_roles.isdisjoint(LEAD_ROLES):
+        vacant_roles.append(Role.LEAD)
+    if Role.FOCAL_POINT not in filled_roles:
+        vacant_roles.append(Role.FOCAL_POINT)
+    return tuple(vacant_roles)
 
 
 def find_represented_organisations(memberships: Iterable[Membership]) -> frozenset[int]:
@@ -60,6 +67,7 @@ def find_last_representatives(memberships: Iterable[Membership], now: datetime) 
     """
     all_memberships = tuple(memberships)
     represented = find_represented_organisations(all_memberships)
+    # Sorted by their end, so that an organisation's last membership overwrites its earlier ones below.
     ended = sorted(
         (m.until, m.id, m) for m in all_memberships if m.role is Role.REPRESENTATIVE and m.until is not None
     )

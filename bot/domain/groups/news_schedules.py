@@ -1,4 +1,8 @@
-"""Recurring update requests: when a group's members are asked, and parsing the schedule a lead types."""
+"""Recurring update requests: when a group's members are asked, and parsing the schedule a lead types.
+
+“News” is the code's word for ordinary updates. A rhythm says on which days something repeats, such as “every
+Friday” or “the second Tuesday of each month”.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,7 @@ _HOUR = re.compile(r"(?i)(?:\w{1,3} ){0,2}?\d{1,2}(?:[:h.]\d\d| ?h)?(?: ?[ap]m)?
 """Matches a time of day, which may follow up to two short words: “at 10”, “a las 10:30”."""
 _SEPARATORS = " ,:;–—\n\u00a0"
 _QUOTED = re.compile(r'["“«]\s*([^"“”«»]*?)\s*["”»]')
+"""Matches a text in quotation marks, such as « Quoi de neuf ? ». Group 1 is the text without them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,12 +62,16 @@ def split_schedule(text: str, vocabulary: Vocabulary) -> TypedSchedule | None:
     Returns None if it does not begin with a rhythm, or is an ordinary sentence: “Fridays are busy”.
     """
     rhythm_end = 0
-    # The rhythm may have several parts, as long as only separators are between them.
+    # `find_rhythm_spans` returns the character range of each phrase that describes a rhythm. The rhythm is
+    # the run of such phrases at the start of the text, with only separators between them.
     for part in find_rhythm_spans(text, vocabulary):
-        if not text[rhythm_end : part.start].strip(_SEPARATORS):
+        text_between = text[rhythm_end : part.start].strip(_SEPARATORS)
+        if not text_between:
             rhythm_end = part.stop
     rest = text[rhythm_end:].lstrip(_SEPARATORS)
     hour = _HOUR.match(rest)
+    # If the text begins with a capital and the word after the rhythm does not, as in “Fridays are busy”, then
+    # the rhythm is only the start of a sentence.
     is_sentence = rest[:1].islower() and not text[:1].islower()
     if not rhythm_end or (is_sentence and not hour):
         return None

@@ -2,6 +2,9 @@
 
 A report is stored as an `Update` of its own kind. The group's ordinary updates since the last meeting are
 attached to it. The briefing is the document that members get before a meeting.
+
+Plenary detects copied text to warn the report's writer, for example if the update has been hidden or
+withdrawn since.
 """
 
 from __future__ import annotations
@@ -41,8 +44,9 @@ EXTRA_LINES_PER_UPDATE = 2
 _WORD = re.compile(r"[^\W_]+")
 _URL = re.compile(r"https?://\S+")
 _DRAFTED_ITEM = re.compile(r"^(?:-|\d+\.) .* \(.+\)$", re.MULTILINE)
-"""Matches the first line of an update as earlier releases copied it into a draft: “- We met.
-(Fraser Aid)”.
+"""Matches a list item with its author in brackets: “- We met. (Fraser Aid)”.
+
+Earlier releases copied the first line of each update into a report's draft in this form.
 """
 
 
@@ -69,24 +73,26 @@ def choose_printed_updates(attached: Sequence[Sequence[Update]]) -> list[Sequenc
     `attached` and the result have one list for each report. Reports share the lines equally, and short ones
     leave the rest of their share to the others. Each report keeps at least its first update.
     """
+    # For each report, the lines of its first update, of its first two, and so on.
     running_totals = [list(accumulate(map(_estimate_lines, updates))) for updates in attached]
     printed = list(attached)
     lines_left = MAX_PRINTED_LINES
+    report_lengths = [totals[-1] if totals else 0 for totals in running_totals]
     # The shortest reports come first, so that the longer ones can use the lines that they leave.
-    for done_count, index in enumerate(
-        sorted(range(len(running_totals)), key=lambda index: running_totals[index][-1:])
-    ):
-        share = lines_left // (len(running_totals) - done_count)
-        fitting = [total for total in running_totals[index] if total <= share] or running_totals[index][:1]
-        printed[index] = attached[index][: len(fitting)]
-        lines_left -= max(fitting, default=0)
+    shortest_first = sorted(range(len(attached)), key=lambda index: report_lengths[index])
+    for done_count, index in enumerate(shortest_first):
+        share = lines_left // (len(attached) - done_count)
+        fitting_totals = [total for total in running_totals[index] if total <= share]
+        if not fitting_totals:  # the first update is printed anyway
+            fitting_totals = running_totals[index][:1]
+        printed[index] = attached[index][: len(fitting_totals)]
+        lines_left -= max(fitting_totals, default=0)
     return printed
 
 
 def _estimate_lines(update: Update) -> int:
-    return EXTRA_LINES_PER_UPDATE + sum(
-        len(line) // PRINTED_LINE_LENGTH + 1 for line in update.text.splitlines()
-    )
+    text_lines = sum(len(line) // PRINTED_LINE_LENGTH + 1 for line in update.text.splitlines())
+    return EXTRA_LINES_PER_UPDATE + text_lines
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,23 +119,34 @@ def reduce_to_words(text: str) -> str:
 
 
 def is_copied(update: Update, wordings: Sequence[str], saved: SavedReport) -> bool:
-    """Whether a report repeats a passage of an update. `wordings` are the texts of the update's versions.
+    """Whether the `saved` report repeats a passage of an update.
 
-    Authors may reuse their own update as the report, so that does not count, unless the update is hidden or
-    Plenary copied it for them.
+    `wordings` are the texts of the update's versions. Authors may reuse their own update in the report, so
+    that does not count as copying. It does count if a lead has hidden the update, or if the report has a
+    `_DRAFTED_ITEM`, which Plenary copied for them.
     """
-    is_drafted = bool(_DRAFTED_ITEM.search(saved.content.text))
-    if update.member_id == saved.member_id and not (update.hidden or is_drafted):
+    report_text = saved.content.text
+    has_copied_item = bool(_DRAFTED_ITEM.search(report_text))
+    if update.member_id == saved.member_id and not (update.hidden or has_copied_item):
         return False
-    report_text = f" {reduce_to_words(saved.content.text)} "
+    return _repeats_passage(report_text, wordings) or _has_drafted_item(report_text, wordings)
+
+
+def _repeats_passage(report_text: str, wordings: Sequence[str]) -> bool:
+    # With the spaces around them, passages match only whole words.
+    report_words = f" {reduce_to_words(report_text)} "
     passages = (passage for wording in wordings for passage in _list_passages(wording))
-    drafted_items = (
-        reduce_to_words(item[0].rpartition(" (")[0]) for item in _DRAFTED_ITEM.finditer(saved.content.text)
-    )
+    return any(f" {passage} " in report_words for passage in passages)
+
+
+def _has_drafted_item(report_text: str, wordings: Sequence[str]) -> bool:
+    """Whether a `_DRAFTED_ITEM` in the report is the first line of one of the wordings."""
     first_lines = {reduce_to_words(wording.partition("\n")[0]) for wording in wordings}
-    return any(f" {passage} " in report_text for passage in passages) or not first_lines.isdisjoint(
-        drafted_items
-    )
+    for item in _DRAFTED_ITEM.finditer(report_text):
+        line, _, _author = item[0].rpartition(" (")
+        if reduce_to_words(line) in first_lines:
+            return True
+    return False
 
 
 def _list_passages(text: str) -> Iterator[str]:

@@ -2,6 +2,9 @@
 
 A member can have several roles at once, such as lead and representative. Lists of people show only the main
 role, which is the first in `ROLES_BY_RANK`.
+
+A representative is an ordinary member. `LEAD_ROLES` are lead and co-lead, and `OFFICE_ROLES` are these two
+and the focal point (the contact person). `NON_VOTING_ROLES` are observer and guest.
 """
 
 from __future__ import annotations
@@ -86,7 +89,9 @@ def rank_roles(roles: Roles) -> int:
 
 def add_role(roles: Roles, role: Role | None) -> Roles:
     """Returns a member's roles after they get `role`. None removes them from the group."""
-    return (roles - _REPLACED_ROLES[role]) | {role} if role else frozenset()
+    if not role:
+        return frozenset()
+    return (roles - _REPLACED_ROLES[role]) | {role}
 
 
 def replace_main_role(roles: Roles, role: Role | None) -> Roles:
@@ -97,9 +102,11 @@ def replace_main_role(roles: Roles, role: Role | None) -> Roles:
     main = find_main_role(roles)
     if role is main:
         return roles
-    return add_role(roles if main is Role.REPRESENTATIVE else roles - {main}, role)
+    kept_roles = roles if main is Role.REPRESENTATIVE else roles - {main}
+    return add_role(kept_roles, role)
 
 
 def drop_role(roles: Roles, role: Role) -> Roles:
     """Returns a member's roles after they lose `role`. If none is left, they stay as a representative."""
-    return roles - {role} or frozenset({Role.REPRESENTATIVE})
+    remaining_roles = roles - {role}
+    return remaining_roles or frozenset({Role.REPRESENTATIVE})

@@ -103,8 +103,9 @@ class Engagement:
 def find_lapse_time(engagement: Engagement, rule: StandingRule) -> datetime:
     """Returns when the organisation will have done too little, if it does nothing more.
 
-    That is `rule.within` after the oldest of its last `rule.acts` acts, or after it joined. The clock stops
-    during pauses.
+    It needs `rule.acts` acts in any period of length `rule.within`. With two acts a year, for example, it
+    lapses a year after its last act but one. With fewer acts than it needs, the period counts from when it
+    joined. The clock stops during pauses.
     """
     latest_times = sorted(act.at for act in engagement.acts)[-rule.acts :]
     has_enough_acts = len(latest_times) == rule.acts
@@ -115,6 +116,7 @@ def find_lapse_time(engagement: Engagement, rule: StandingRule) -> datetime:
             continue
         if pause_start >= counted_from + time_left:
             break
+        # The time up to the pause is used, and the count continues after it.
         time_left -= max(pause_start - counted_from, timedelta(0))
         counted_from = pause_end
     return counted_from + time_left
@@ -146,12 +148,15 @@ def _find_last_change(engagement: Engagement) -> StandingStep | None:
 
 
 def _is_still_inactive(engagement: Engagement, rule: StandingRule) -> bool:
-    """Whether it became inactive automatically after a meeting, and still is.
+    """Whether the organisation became inactive automatically after a meeting, and still is.
 
-    The lapse is calculated again, because earlier acts may have become known since.
+    Its lapse time is calculated again, because earlier acts may have become known since.
     """
     last = _find_last_change(engagement)
-    if last is None or last.standing is not Standing.INACTIVE or last.member_id is not None:
+    if last is None or last.standing is not Standing.INACTIVE:
+        return False
+    was_set_by_hand = last.member_id is not None
+    if was_set_by_hand:
         return False
     return not engagement.has_acted_since(last.at) and find_lapse_time(engagement, rule) <= last.at
 
@@ -159,7 +164,11 @@ def _is_still_inactive(engagement: Engagement, rule: StandingRule) -> bool:
 def _is_at_risk(
     engagement: Engagement, rule: StandingRule, next_meeting: Meeting | None, now: datetime
 ) -> bool:
-    """Whether it has done too little already or, in the warning period, will have by the meeting's end."""
+    """Whether the organisation has done too little by now.
+
+    From `rule.warning` before the next meeting, the question is instead whether it will have done too little
+    by the end of that meeting.
+    """
     lapses_at = find_lapse_time(engagement, rule)
     if next_meeting is None or now < next_meeting.starts_at - rule.warning:
         return lapses_at <= now
@@ -175,7 +184,7 @@ def is_warned(engagement: Engagement, meeting: Meeting) -> bool:
 
 
 def becomes_inactive(engagement: Engagement, rule: StandingRule, meeting: Meeting, now: datetime) -> bool:
-    """Whether it becomes inactive after the meeting: it got a warning and has done nothing since."""
+    """Whether the organisation becomes inactive after the meeting: it got a warning and is still at risk."""
     at_risk = calculate_standing(engagement, rule, meeting, now) is Standing.AT_RISK
     return at_risk and is_warned(engagement, meeting)
 
@@ -183,15 +192,19 @@ def becomes_inactive(engagement: Engagement, rule: StandingRule, meeting: Meetin
 def find_common_absences(absences: Iterable[Absence], member_ids: Iterable[int]) -> tuple[Span, ...]:
     """Returns the periods during which all the members were away at once, or () if there are no members."""
     all_absences = tuple(absences)
-    spans = [
+    spans_of_each_member = [
         _merge_spans((a.since, a.until) for a in all_absences if a.member_id == member_id)
         for member_id in member_ids
     ]
-    if not spans:
+    if not spans_of_each_member:
         return ()
-    common = spans[0]
-    for others in spans[1:]:
-        overlaps = ((max(a, c), min(b, d)) for a, b in common for c, d in others)
+    common = spans_of_each_member[0]
+    for spans in spans_of_each_member[1:]:
+        overlaps = (
+            (max(common_start, start), min(common_end, end))
+            for common_start, common_end in common
+            for start, end in spans
+        )
         common = [(begins, ends) for begins, ends in overlaps if begins < ends]
     return tuple(common)
 
@@ -200,10 +213,12 @@ def _merge_spans(spans: Iterable[Span]) -> list[Span]:
     """Sorts the periods and merges those that overlap."""
     merged: list[Span] = []
     for begins, ends in sorted(spans):
-        if merged and begins <= merged[-1][1]:
-            merged[-1] = (merged[-1][0], max(ends, merged[-1][1]))
-        else:
-            merged.append((begins, ends))
+        if merged:
+            last_begins, last_ends = merged[-1]
+            if begins <= last_ends:
+                merged[-1] = (last_begins, max(ends, last_ends))
+                continue
+        merged.append((begins, ends))
     return merged
 
 
@@ -225,7 +240,8 @@ def list_act_kinds_by_period(
 ) -> tuple[frozenset[ActKind], ...]:
     """Returns the kinds of act in each of several consecutive periods. The first period has no beginning."""
     all_acts = tuple(acts)
+    period_starts = (None, *period_ends)
     return tuple(
         frozenset(act.kind for act in all_acts if (begins is None or begins < act.at) and act.at <= until)
-        for begins, until in zip((None, *period_ends), period_ends, strict=False)
+        for begins, until in zip(period_starts, period_ends, strict=False)
     )

@@ -26,7 +26,10 @@ class UpdateKind(StrEnum):
     ENTERED = "entered"
     """A report that a secretary has entered on the group's behalf."""
     EARLIER = "earlier"
-    """An update for a meeting that began before Plenary had reports. The meeting shows it in their place."""
+    """An update for a meeting that began before Plenary had reports.
+
+    That meeting shows it in place of a report.
+    """
     ANNOUNCEMENT = "announcement"
     """A message that is delivered at once, and does not count as anybody's update.
 
@@ -70,7 +73,10 @@ class Update:
     left_out: tuple[int, ...] = ()
     """For a report, the ids of the group's updates that are not attached to it."""
     is_deleted: bool = False
-    """Whether it is withdrawn only because its chat message was deleted, which its author can undo."""
+    """Whether it is withdrawn only because its chat message was deleted.
+
+    Its author can undo that withdrawal.
+    """
     output_id: int | None = None
     output_version: int | None = None
     """The version of the output whose publication it announces.
@@ -173,6 +179,7 @@ class UpdateDraft:
 def read_objective(text: str) -> int | None:
     """Returns the objective's number in a text such as “#2”, or None if it is empty. Refuses other text."""
     word = text.strip().lstrip("#")
+    # `read_number` returns 0 for a text that is not a number.
     if word and not 0 < read_number(word) <= _MAX_OBJECTIVE_NUMBER:
         raise _build_objective_refusal(word)
     return read_number(word) or None

@@ -101,9 +101,10 @@ class Item:
     group_id: int | None = None
     """The group whose lead accepts and orders it."""
     minutes: int | None = None
-    """Its planned duration."""
+    """Its planned duration in minutes, if it has one."""
     source: Source | None = None
     begun_at: datetime | None = None
+    """When the meeting took it up, or None if it has not."""
     session_id: int | None = None
     """None in the store until a person chooses a session. `assign_sessions` fills it in."""
     placed_at: datetime | None = None
@@ -131,7 +132,9 @@ class Item:
     @property
     def length(self) -> timedelta:
         """The time that it takes from its session. A proposal takes none until it is accepted."""
-        return timedelta(minutes=0 if self.is_pending else self.minutes or 0)
+        if self.is_pending:
+            return timedelta(0)
+        return timedelta(minutes=self.minutes or 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,21 +215,27 @@ def sort_in_default_order(items: Sequence[Item], troubled_group_ids: Container[i
 def shorten_automatic_items(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
     """Shortens the longest of the automatic items until all automatic items fit into the sessions.
 
-    A length that a person has chosen stays, and does not affect the other items.
+    A length that a person has chosen stays, and does not affect the other items: the calculation uses the
+    default length of every automatic item, and ignores typed items.
     """
     available = sum((session.ends_at - session.starts_at for session in sessions), timedelta(0))
     default_lengths = [
         DEFAULT_ITEM_MINUTES[item.source.kind] for item in items if item.source and not item.is_pending
     ]
-    needed = {
-        limit: timedelta(minutes=sum(min(length, limit) for length in default_lengths))
-        for limit in _LENGTH_CAPS
-    }
-    limit = next((limit for limit in _LENGTH_CAPS if needed[limit] <= available), _LENGTH_CAPS[-1])
+    cap = _choose_length_cap(default_lengths, available)
     return [
-        replace(item, minutes=min(item.minutes or 0, limit)) if item.has_default_length else item
+        replace(item, minutes=min(item.minutes or 0, cap)) if item.has_default_length else item
         for item in items
     ]
+
+
+def _choose_length_cap(lengths: Sequence[int], available: timedelta) -> int:
+    """Returns the highest cap with which items of these lengths fit into the time, or else the lowest."""
+    for cap in _LENGTH_CAPS:
+        needed = timedelta(minutes=sum(min(length, cap) for length in lengths))
+        if needed <= available:
+            return cap
+    return _LENGTH_CAPS[-1]
 
 
 def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[Item]:
@@ -237,14 +246,16 @@ def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[
     """
     if not sessions:
         return list(items)
+    # Cancelled sessions are not among `sessions`, so an item in one counts as having no session.
     time_used = {session.id: timedelta(0) for session in sessions}
     for item in items:
         if item.session_id in time_used:
             time_used[item.session_id] += item.length
     assigned = []
-    session = sessions[0]
+    session = sessions[0]  # the one that is being filled
     for item in items:
-        if item.session_id in time_used:
+        has_session = item.session_id in time_used
+        if has_session:
             assigned.append(item)
         elif item is items[-1] and item.source_kind is SourceKind.OTHER_BUSINESS:
             assigned.append(replace(item, session_id=sessions[-1].id))
@@ -257,25 +268,37 @@ def assign_sessions(items: Sequence[Item], sessions: Sequence[Session]) -> list[
 
 
 def _find_session_with_time(
-    item: Item, session: Session, sessions: Sequence[Session], time_used: Mapping[int, timedelta]
+    item: Item, first: Session, sessions: Sequence[Session], time_used: Mapping[int, timedelta]
 ) -> Session:
-    """Returns the first session from `session` on that has time for the item, or else the last one.
+    """Returns the earliest session from `first` on that can take the item.
 
-    An empty session takes an item of any length. A session is skipped if it ended before the item was
-    proposed, or overlaps the one before it.
+    If it finds none, it returns the last session that it tries.
+
+    While the chosen session cannot take the item, it tries the next one that begins after the chosen one has
+    ended. Sessions that overlap the chosen one are therefore skipped.
     """
-    for later in sessions:
-        free = session.ends_at - session.starts_at - time_used[session.id]
-        is_full = bool(time_used[session.id]) and (item.length > free or free <= timedelta(0))
-        if later.starts_at >= session.ends_at and (is_full or session.ends_at <= item.proposed_at):
-            session = later
-    return session
+    chosen = first
+    for session in sessions:
+        follows_chosen = session.starts_at >= chosen.ends_at
+        if follows_chosen and not _can_take_item(chosen, item, time_used[chosen.id]):
+            chosen = session
+    return chosen
+
+
+def _can_take_item(session: Session, item: Item, time_used: timedelta) -> bool:
+    """Whether the session has time for the item, and had not ended when the item was proposed.
+
+    An empty session has time for an item of any length.
+    """
+    free = session.ends_at - session.starts_at - time_used
+    is_full = bool(time_used) and (item.length > free or free <= timedelta(0))
+    return not is_full and item.proposed_at < session.ends_at
 
 
 def schedule_items(items: Sequence[Item], sessions: Sequence[Session]) -> Mapping[int, datetime]:
     """Returns the planned start of each accepted item, by item id.
 
-    Within a session, the items that follow one without a duration get no start.
+    If an item has no duration, the items after it in the same session get no start.
     """
     starts: dict[int, datetime] = {}
     assigned = assign_sessions(items, sessions)

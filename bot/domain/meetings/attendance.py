@@ -3,6 +3,9 @@
 Attendance is stored as a log of marks. A check-in marks one person, and a roll-call marks a whole
 organisation, for one session of the meeting. Each organisation counts once, however many of its people come.
 All functions expect the marks oldest first.
+
+A `Registration` is a sign-up before the meeting, and its `Attendance` is the answer to “Are you coming?”. A
+`Presence` says what actually happened.
 """
 
 from __future__ import annotations
@@ -69,13 +72,14 @@ _PRECEDENCE = (Presence.IN, Presence.ONLINE, Presence.ABSENT)
 
 
 def _find_latest_marks(marks: Iterable[Mark]) -> Mapping[tuple[int, int], Mapping[int | None, Mark]]:
-    """Returns the marks that no later one has replaced, by (session id, organisation id), then by
-    member id.
+    """Returns the marks that no later one has replaced.
+
+    The outer key is (session id, organisation id). The inner key is the member id, or None for a roll-call.
     """
     by_session: dict[tuple[int, int], dict[int | None, Mark]] = {}
     for mark in marks:
         latest = by_session.setdefault((mark.session_id, mark.organisation_id), {})
-        if mark.member_id is None:
+        if mark.member_id is None:  # a roll-call replaces all marks before it
             latest.clear()
         latest[mark.member_id] = mark
     return by_session
@@ -99,7 +103,8 @@ def find_presences(marks: Iterable[Mark]) -> Mapping[int, Presence]:
     """Returns each organisation's best presence at any session, by its id: room, then online, then absent."""
     presences: dict[int, Presence] = {}
     for (_, organisation), presence in find_presences_by_session(marks).items():
-        presences[organisation] = min(presences.get(organisation, presence), presence, key=_PRECEDENCE.index)
+        best_so_far = presences.get(organisation, presence)
+        presences[organisation] = min(best_so_far, presence, key=_PRECEDENCE.index)
     return presences
 
 
@@ -122,10 +127,14 @@ def find_own_presence(marks: Iterable[Mark], session_id: int, member_id: int) ->
     `marks` are those of the member's organisation.
     """
     presence = None
-    for mark in (mark for mark in marks if mark.session_id == session_id):
-        if mark.has_left and mark.member_id in (member_id, None):
+    for mark in marks:
+        if mark.session_id != session_id:
+            continue
+        is_own = mark.member_id == member_id
+        is_roll_call = mark.member_id is None
+        if mark.has_left and (is_own or is_roll_call):
             presence = None
-        elif mark.member_id == member_id:
+        elif is_own:
             presence = mark.presence
     return None if presence is Presence.ABSENT else presence
 
@@ -152,7 +161,9 @@ def find_recorded_presences(
     presences = find_presences(marks)
     if not presences:
         return expected
-    return {**dict.fromkeys(expected), **presences, **find_unmarked_voters(expected, presences, voter_ids)}
+    signed_up = dict.fromkeys(expected)  # their value stays None unless it is overwritten below
+    unmarked_voters = find_unmarked_voters(expected, presences, voter_ids)
+    return {**signed_up, **presences, **unmarked_voters}
 
 
 def find_expected(registrations: Iterable[Registration]) -> Mapping[int, Presence]:

@@ -1,7 +1,8 @@
 """The types that describe corrections to minutes that have been sent for review.
 
-A `MinutedFact` is a snapshot of something that the minutes report, to compare with its current value. A
-`Correction` names a change for the voters who review the minutes.
+When a version of the minutes is stored, so is a `MinutedFact` for each thing that it reports, such as the
+chair or a decision. Comparing these snapshots with the current values shows what has been corrected since. A
+`Correction` names such a change for the voters who review the minutes.
 """
 
 from __future__ import annotations
@@ -15,21 +16,33 @@ class FactKind(StrEnum):
     """What a `MinutedFact` is about. The kind determines the meaning of its `key` and `detail`."""
 
     ENTRY = "entry"
-    """A decision or a note, with its id as the key.
+    """A decision or a discussion note, with its id as the key.
 
-    `detail` is its `HandCount`, or else `PLAIN_TEXT_DETAIL` if it is not Markdown.
+    `detail` has the numbers of its show of hands. Without one, it is `PLAIN_TEXT_DETAIL` if the text is not
+    Markdown.
     """
     TEXT = "text"
-    """A `MinuteText`. The key is its key and language, separated by a space, and `detail` is its source."""
+    """A text in the minutes that the secretariat has reworded or translated (a `MinuteText`).
+
+    The key names the text and its language, such as "report-7 fr". For a translation, `detail` is the digest
+    of the original.
+    """
     ACTION = "action"
+    """An action item, by its id. Its owner and due date are in `member_id` and `due_at`."""
     CHAIR = "chair"
     PLACE = "place"
     ATTENDANCE = "attendance"
-    """`detail` is the number of attendance marks, because a correction only adds marks."""
+    """`detail` is the number of check-ins and roll-call entries.
+
+    These are only ever added, so their number reveals a correction.
+    """
     APOLOGY = "apology"
-    """An apology that was entered after the meeting, by its id. `detail` is the id of its organisation."""
+    """An apology for absence that was entered after the meeting, by its id.
+
+    `detail` is the id of its organisation.
+    """
     GUEST = "guest"
-    """A guest who came, by their id. `detail` is their presence."""
+    """A guest who came, by their id. `detail` says whether they were in the room or online."""
 
 
 PLAIN_TEXT_DETAIL = "plain"

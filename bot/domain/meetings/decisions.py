@@ -54,9 +54,9 @@ class Entry:
     @property
     def editable_text(self) -> str:
         """The text for the correction form: plain text for a decision, and Markdown for notes."""
-        return (
-            self.text if self.is_decision or self.is_markdown(self.version) else escape_plain_text(self.text)
-        )
+        if self.is_decision or self.is_markdown(self.version):
+            return self.text
+        return escape_plain_text(self.text)
 
     @property
     def is_decision(self) -> bool:
@@ -64,6 +64,7 @@ class Entry:
 
     @property
     def is_withdrawn(self) -> bool:
+        """Whether it is a withdrawn decision, which is stored with an empty text."""
         return self.is_decision and not self.text
 
     @property

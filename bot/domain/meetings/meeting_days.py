@@ -35,23 +35,26 @@ class MeetingDays:
         weekday = _WEEKDAYS[self.weekday]
         if self.weeks:
             return f"FREQ=WEEKLY;INTERVAL={self.weeks};BYDAY={weekday}"
-        day = f"BYDAY={-1 if self.week_of_month == LAST_IN_MONTH else self.week_of_month}{weekday}"
+        week = -1 if self.week_of_month == LAST_IN_MONTH else self.week_of_month
+        day = f"BYDAY={week}{weekday}"
         months = ",".join(map(str, self.months))
         return f"FREQ=YEARLY;BYMONTH={months};{day}" if months else f"FREQ=MONTHLY;{day}"
 
     def find_first(self, since: date) -> date:
-        """Returns the first day on or after `since` on which the rule can begin."""
+        """Returns the first matching day on or after `since`.
+
+        A day matches if it has the right weekday, week of the month and month.
+        """
         days = (since + timedelta(days=offset) for offset in count())
         return next(filter(self._can_begin_on, days))
 
     def _can_begin_on(self, day: date) -> bool:
         rhythm = Rhythm.MONTHLY_LAST if self.week_of_month == LAST_IN_MONTH else Rhythm.MONTHLY
         has_month = not self.months or day.month in self.months
-        return (
-            day.weekday() == self.weekday
-            and has_month
-            and self.week_of_month in (0, compute_weekday_ordinal(day, rhythm))
-        )
+        if day.weekday() != self.weekday or not has_month:
+            return False
+        week_of_month = compute_weekday_ordinal(day, rhythm)
+        return not self.week_of_month or week_of_month == self.week_of_month
 
 
 def read_meeting_days(rule: str) -> MeetingDays | None:
@@ -61,13 +64,16 @@ def read_meeting_days(rule: str) -> MeetingDays | None:
     interval = int(parts.pop("INTERVAL", "1"))
     months = tuple(sorted({int(month) for month in parts.pop("BYMONTH", "").split(",") if month}))
     day = _BYDAY.fullmatch(parts.pop("BYDAY", ""))
-    if parts or day is None:
+    has_other_parts = bool(parts)
+    if has_other_parts or day is None:
         return None
-    # In "2TU", `day[1]` is the week of the month and `day[2]` the weekday.
-    weekday = _WEEKDAYS.index(day[2])
+    week_text, weekday_text = day.groups()
+    weekday = _WEEKDAYS.index(weekday_text)
     if frequency == "WEEKLY":
-        is_plain = interval in (1, 2, 4) and not (day[1] or months)
+        is_plain = interval in (1, 2, 4) and not (week_text or months)
         return MeetingDays(weekday, weeks=interval) if is_plain else None
-    if interval > 1 or not day[1] or (frequency == "YEARLY" and not months):
+    # A monthly or yearly rule must name the week, as in "2TU", and a yearly rule must also name its months.
+    if interval > 1 or not week_text or (frequency == "YEARLY" and not months):
         return None
-    return MeetingDays(weekday, week_of_month=LAST_IN_MONTH if day[1] == "-1" else int(day[1]), months=months)
+    week_of_month = LAST_IN_MONTH if week_text == "-1" else int(week_text)
+    return MeetingDays(weekday, week_of_month=week_of_month, months=months)

@@ -1,6 +1,9 @@
 """Whether a meeting is under way, and how far it has got through its agenda (RULES §3).
 
 The progress is not stored. It follows from the time at which each agenda item began, its `begun_at`.
+
+A meeting's `dropped_at` is set if it was cancelled, and its `adjourned_at` if the chair or the secretariat
+has ended it. An item `is_pending` if it is proposed, but not accepted yet.
 """
 
 from __future__ import annotations
@@ -37,8 +40,10 @@ class Progress:
 
 
 def is_under_way(meeting: Meeting, now: datetime) -> bool:
-    """Whether the meeting is running: from check-in until it is ended, or `MAX_OVERRUN` after its planned
-    end.
+    """Whether the meeting is running.
+
+    It runs from the start of check-in until somebody ends it, or at most until `MAX_OVERRUN` after its
+    planned end.
     """
     is_held = meeting.dropped_at is None and meeting.adjourned_at is None
     return is_held and meeting.starts_at - CHECK_IN_WINDOW <= now < meeting.ends_at + MAX_OVERRUN
@@ -55,23 +60,27 @@ def can_be_edited(meeting: Meeting, now: datetime) -> bool:
 
 
 def find_progress(items: Sequence[Item]) -> Progress:
-    """Returns the progress through these items, some of which may have been removed from the agenda."""
+    """Returns the progress through an agenda's items, which are in the agenda's order."""
     starts = [(item.begun_at, index) for index, item in enumerate(items) if item.begun_at]
-    index = max(starts)[1] if starts else -1
-    upcoming = [item for item in items[index + 1 :] if item.begun_at is None]
-    done_ids = frozenset(items[other_index].id for _, other_index in starts if other_index != index)
-    return Progress(items[index] if starts else None, upcoming, done_ids)
+    if not starts:
+        return Progress(upcoming=[item for item in items if item.begun_at is None])
+    _, current_index = max(starts)
+    upcoming = [item for item in items[current_index + 1 :] if item.begun_at is None]
+    done_ids = frozenset(items[index].id for _, index in starts if index != current_index)
+    return Progress(items[current_index], upcoming, done_ids)
 
 
 def is_going_back(items: Sequence[Item], from_item: Item, to_item: Item, *, was_visited: bool) -> bool:
     """Whether moving from `from_item` to `to_item` is a step back on the agenda.
 
-    It is if `to_item` is the item just before, or an earlier one that the meeting has already visited. Taking
-    up an item further up that was skipped is not a step back.
+    A move to the item just before is always a step back. A move further up is one only if the meeting has
+    already been at `to_item` (`was_visited`). Otherwise the meeting is taking up an item that it had skipped.
     """
     order = [item.id for item in items]
     earlier = order[: order.index(from_item.id)]
-    return to_item.id in (earlier if was_visited else earlier[-1:])
+    if was_visited:
+        return to_item.id in earlier
+    return bool(earlier) and to_item.id == earlier[-1]
 
 
 def is_false_start(item: Item, now: datetime) -> bool:

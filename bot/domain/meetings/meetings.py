@@ -1,4 +1,8 @@
-"""Meetings, changes to them, sign-ups, and the deadlines that depend on their dates (RULES §3)."""
+"""Meetings, changes to them, sign-ups, and the deadlines that depend on their dates (RULES §3).
+
+The calendar rule in the community file creates the regular meetings. A “phase” is one of a meeting's
+deadlines, and the community's `PhasePlan` says how long before or after the meeting each one is.
+"""
 
 from __future__ import annotations
 
@@ -62,9 +66,9 @@ class Meeting:
         A title from the calendar rule ends in the month, such as "2027-05", which is updated too.
         """
         old_month, new_month = (f"{to_local(at, self.zone):%Y-%m}" for at in (self.starts_at, starts_at))
-        title = (
-            self.title.removesuffix(old_month) + new_month if self.title.endswith(old_month) else self.title
-        )
+        title = self.title
+        if title.endswith(old_month):
+            title = title.removesuffix(old_month) + new_month
         ends_at = shift_instant(self.ends_at, self.zone, self.starts_at, starts_at)
         return replace(self, title=title, starts_at=starts_at, ends_at=ends_at)
 
@@ -72,7 +76,10 @@ class Meeting:
 def shift_instant(at: datetime, zone: str, old_start: datetime, new_start: datetime) -> datetime:
     """Moves `at` along with a meeting's start, so that their distance in local time stays the same."""
     local_start = new_start.astimezone(ZoneInfo(zone))
-    local = local_start.replace(tzinfo=None) + (to_local(at, zone) - to_local(old_start, zone))
+    distance = to_local(at, zone) - to_local(old_start, zone)
+    local = local_start.replace(tzinfo=None) + distance
+    # When the clocks go back, an hour occurs twice. `fold` says which of the two is meant, but the addition
+    # resets it.
     return from_local(local.replace(fold=local_start.fold), zone)
 
 
@@ -97,7 +104,10 @@ class AnnouncedChange:
     id: int
     meeting_id: int
     heard: Mapping[str, str]
-    """The earlier values of the facts that have changed."""
+    """What the channels were told before the change.
+
+    It has the old value of each changed fact, such as the start or the location, by the fact's name.
+    """
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,8 @@
 """The minutes of a meeting: their versions, state, number and hash (RULES §3).
 
-Minutes are drafted, then circulated in a consensus call, which is a vote that passes if nobody objects. Once
-they are agreed, they are published with a number. A correction adds a version, and may need a new call.
+Minutes are drafted, then circulated in a consensus call, which is a vote that passes if nobody objects.
+“Call” always means that here. Once the minutes are agreed, they are published with a number. A correction
+adds a version, and may need a new call.
 """
 
 from __future__ import annotations
@@ -36,15 +37,15 @@ class Edition(StrEnum):
 
 
 class ErasureScope(StrEnum):
-    """What an erasure has changed in minutes after they were published."""
+    """What has changed in published minutes because a person's data was erased."""
 
     PERSON = "person"
-    """A person whom the minutes store by id.
+    """The minutes refer to the person only by id.
 
-    Only the members' edition changes, and the hash stays the same.
+    The name disappears from the members' edition, and the hash stays the same.
     """
     TEXT = "text"
-    """The stored text itself, and so its hash."""
+    """The stored text itself has changed, and so has its hash."""
 
 
 class MinutesState(StrEnum):
@@ -94,13 +95,19 @@ class MinutesVersion:
 
     @property
     def results(self) -> list[str] | None:
-        """The results of votes and elections that it reports. None if an early release stored it."""
+        """One line for each result of a vote or election that it reports, such as "vote 12: passed".
+
+        The lines are stored to detect later changes. None if an early release stored this version.
+        """
         results: list[str] | None = json.loads(self.content).get("results")
         return results
 
     @property
     def entries(self) -> list[str] | None:
-        """The versions of the decisions and notes that it reports. None if an early release stored it."""
+        """One line for each decision and note that it reports, with that entry's reference and version.
+
+        The lines are stored to detect later changes. None if an early release stored this version.
+        """
         entries: list[str] | None = json.loads(self.content).get("entries")
         return entries
 
@@ -119,8 +126,9 @@ class MinutesVersion:
 
     @property
     def overturned_call_id(self) -> int | None:
-        """The id of the consensus call whose agreement is void, because the minutes were corrected
-        after it.
+        """The id of the consensus call whose agreement this version makes void, or None.
+
+        That happens if the minutes are corrected after a call has agreed them.
         """
         call: int | None = json.loads(self.content).get("overturns")
         return call
@@ -162,11 +170,14 @@ class Minutes:
     def list_opening_changes(self, call_id: int) -> list[Correction]:
         """Returns the corrections that made this consensus call necessary.
 
-        The list is empty unless the call before it had agreed the minutes.
+        These are the corrections that overturned the previous call's agreement. The list is empty for the
+        first call, and if the previous call had not agreed the minutes.
         """
-        previous = self.calls[: self.calls.index(call_id)][-1:]
-        if not previous:
+        position = self.calls.index(call_id)
+        if position == 0:
             return []
-        return next(
-            (version.changes for version in self.versions if version.overturned_call_id in previous), []
-        )
+        previous_call_id = self.calls[position - 1]
+        for version in self.versions:
+            if version.overturned_call_id == previous_call_id:
+                return version.changes
+        return []

@@ -23,31 +23,39 @@ class Party:
     """What is known about the people who attended a meeting for one organisation."""
 
     marks: Sequence[Mark]
-    """The organisation's roll-calls and check-ins, oldest first."""
+    """The organisation's roll-calls and check-ins, oldest first. A roll-call has no `member_id`."""
     ballots: Sequence[Mark]
-    """A mark for each non-secret ballot that was cast during a session.
+    """A `Mark`, which is not stored, for each non-secret ballot that was cast during a session.
 
-    Its `said_by` is the voter, and its `presence` is the one for which the organisation signed up.
+    Its `said_by` is the voter's member id. Its `presence` is the one for which the organisation signed up, or
+    else online.
     """
     expected: Mapping[int, Presence]
     """The presence for which each of its people signed up, by member id."""
     only_person: int | None
-    """The id of its only member, or None if it has several. A roll-call then says where this person was."""
+    """The id of the organisation's only member, or None if it has several.
+
+    If there is only one, a roll-call of the organisation says where that person was.
+    """
 
     def find_checked_in(self) -> dict[int, Presence]:
         """Returns the presence of each person who checked in or whom the secretariat listed, by member id."""
         marked_ids = {mark.member_id for mark in self.marks}
-        marks_by_session = [self._find_in_session(one) for one in {mark.session_id for mark in self.marks}]
+        session_ids = {mark.session_id for mark in self.marks}
+        marks_by_session = [self._find_in_session(session_id) for session_id in session_ids]
+        # A roll-call is not a check-in. `_find_in_session` applies it to `only_person`, so `marked_ids` is
+        # needed to keep only the people who have a mark of their own.
         people = {person for marks in marks_by_session for person in marks if person in marked_ids}
-        return {
-            one: choose_best_presence(marks[one].presence for marks in marks_by_session if one in marks)
-            for one in people
-        }
+        presences = {}
+        for person in people:
+            own_marks = (marks[person] for marks in marks_by_session if person in marks)
+            presences[person] = choose_best_presence(mark.presence for mark in own_marks)
+        return presences
 
     def find_attendees(self, session_id: int) -> dict[int, Mark]:
         """Returns the last mark of each person at a session, by member id.
 
-        A voter who has no mark gets their ballot in its place.
+        For a person who voted but has no mark, it returns the mark that represents their ballot.
         """
         ballots = (ballot for ballot in self.ballots if ballot.session_id == session_id)
         voters = {
@@ -66,12 +74,16 @@ class Party:
     def _find_in_session(self, session_id: int) -> dict[int, Mark]:
         """Returns the last mark of each person who is marked as present in a session, by member id."""
         last_marks: dict[int, Mark] = {}
-        for mark in (mark for mark in self.marks if mark.session_id == session_id):
+        for mark in self.marks:
+            if mark.session_id != session_id:
+                continue
+            is_roll_call = mark.member_id is None
+            marked_person = mark.member_id or self.only_person
             # A roll-call that says “absent” or “has left” applies to all of the organisation's people.
-            if mark.member_id is None and mark.presence is Presence.ABSENT:
+            if is_roll_call and mark.presence is Presence.ABSENT:
                 last_marks.clear()
-            elif person := mark.member_id or self.only_person:
-                last_marks[person] = mark
+            elif marked_person:
+                last_marks[marked_person] = mark
             elif mark.has_left:
                 last_marks = {
                     person: replace(own_mark, has_left=True) for person, own_mark in last_marks.items()
@@ -85,7 +97,7 @@ class Party:
     def find_places(self, checked_in: Mapping[int, Presence]) -> dict[int, Presence]:
         """Returns the presence of each person who checked in or voted, by member id.
 
-        `checked_in` covers the people of all organisations, because a voter may be a proxy.
+        `checked_in` covers the people of all organisations, because a voter may be a proxy from another one.
         """
         voters = {
             ballot.said_by: checked_in.get(ballot.said_by) or self._infer_voter_presence(ballot)
@@ -94,13 +106,17 @@ class Party:
         return voters | self.find_checked_in()
 
     def _infer_voter_presence(self, ballot: Mark) -> Presence:
-        """Returns where a voter probably was.
+        """Returns where a voter who has not checked in probably was.
 
-        A roll-call outweighs the voter's own sign-up, unless it may have meant a colleague.
+        The organisation's roll-call outweighs the voter's own sign-up, unless the roll-call may have meant a
+        colleague. With neither, the organisation's sign-up counts, which is in `ballot.presence`.
         """
         own_sign_up = self.expected.get(ballot.said_by)
         roll_call = choose_best_presence(self.find_roll_calls().values())
-        if roll_call is Presence.ABSENT:
+        if roll_call is Presence.ABSENT:  # also if there was no roll-call
             return own_sign_up or ballot.presence
         presences = {**self.expected, **self.find_checked_in()}
-        return own_sign_up if own_sign_up and roll_call in presences.values() else roll_call
+        # If one of the organisation's people was where the roll-call says, it may have meant that person.
+        if own_sign_up and roll_call in presences.values():
+            return own_sign_up
+        return roll_call

@@ -41,7 +41,10 @@ class PieceKind(StrEnum):
     MINUTES = "note"
     """Published minutes as members see them. The piece's number is the meeting's id."""
     PUBLIC_MINUTES = "public-note"
-    """The public edition of the minutes. A search finds it only if its `allowed_numbers` include it."""
+    """The public edition of the minutes.
+
+    A search finds it only if `SearchCriteria.allowed_numbers` includes it.
+    """
 
 
 DECISION_KINDS = (PieceKind.VOTE, PieceKind.DECISION)
@@ -65,6 +68,7 @@ class Term:
     """Whether each word also matches longer words that begin with it."""
 
     def matches(self, word: str) -> bool:
+        """Whether a word from the index matches any one of the term's words."""
         return word.startswith(self.words) if self.is_prefix else word in self.words
 
 
@@ -77,11 +81,12 @@ class SearchCriteria:
     """The groups whose name matches the terms. All their pieces count as matches."""
     kinds: Collection[PieceKind] = tuple(PieceKind)
     groups: Collection[int] = ()
+    """The ids of the groups to search in."""
     meeting_id: int | None = None
     since: datetime | None = None
     until: datetime | None = None
     allowed_numbers: Mapping[PieceKind, Collection[int]] | None = None
-    """For each kind, the only numbers that may be found. None means no restriction."""
+    """For each kind of piece, the only `Piece.number` values that may be found. None means no restriction."""
     puts_decisions_first: bool = False
     """Whether decisions come first even if there are no terms."""
 
@@ -104,15 +109,20 @@ def parse_terms(text: str, stop_words: Collection[str] = ()) -> tuple[Term, ...]
     empty term, which finds nothing.
     """
     terms = tuple(_split_terms(text))
+    if not terms:
+        return (Term(words=()),) if text.strip() else ()
+    # A quoted term is always kept. Any other term is a prefix, and has a single word.
     important = tuple(t for t in terms if not t.is_prefix or t.words[0] not in stop_words)
-    return (important or terms)[:MAX_SEARCH_TERMS] or ((Term(()),) if text.strip() else ())
+    return (important or terms)[:MAX_SEARCH_TERMS]
 
 
 def matches_name(terms: Collection[Term], names: Iterable[str]) -> bool:
     """Whether all the terms match one of the names."""
-    return bool(terms) and any(
-        all(any(term.matches(word) for word in split_for_index(name)) for term in terms) for name in names
-    )
+    return bool(terms) and any(all(_occurs_in(term, name) for term in terms) for name in names)
+
+
+def _occurs_in(term: Term, text: str) -> bool:
+    return any(term.matches(word) for word in split_for_index(text))
 
 
 def _split_terms(text: str) -> Iterator[Term]:
@@ -133,14 +143,20 @@ def cut_excerpt(
         for word_match in _WORD.finditer(line)
         if any(term.matches(word) for word in split_for_index(word_match[0]) for term in terms)
     ]
-    start, end = _choose_window(line, hits[0] if hits else (0, 0), max_length)
-    segments, offset = [("… ", False)] if start else [], start
+    first_hit = hits[0] if hits else (0, 0)
+    start, end = _choose_window(line, first_hit, max_length)
+    segments: list[tuple[str, bool]] = []
+    if start:
+        segments.append(("… ", False))
+    offset = start
     for hit_start, hit_end in hits:
         if hit_end <= end:
             segments += [(line[offset:hit_start], False), (line[hit_start:hit_end], True)]
             offset = hit_end
-    segments += [(line[offset:end], False), (" …" if end < len(line) else "", False)]
-    return [segment for segment in segments if segment[0]]
+    segments.append((line[offset:end], False))
+    if end < len(line):
+        segments.append((" …", False))
+    return [(fragment, is_match) for fragment, is_match in segments if fragment]
 
 
 def _choose_window(line: str, hit: tuple[int, int], max_length: int) -> tuple[int, int]:
@@ -148,16 +164,26 @@ def _choose_window(line: str, hit: tuple[int, int], max_length: int) -> tuple[in
 
     It ends with a sentence if possible, and otherwise with a whole word.
     """
-    start = line.find(" ", hit[0] - EXCERPT_LEAD_IN, hit[0]) + 1 if hit[1] > max_length else 0
-    if len(line) - start <= max_length:
+    hit_start, hit_end = hit
+    start = 0
+    if hit_end > max_length:
+        # Begins with the first whole word of the lead-in. If there is no space in it, `start` stays 0.
+        start = line.find(" ", hit_start - EXCERPT_LEAD_IN, hit_start) + 1
+    latest_end = start + max_length
+    if len(line) <= latest_end:
         return start, len(line)
-    last_full_stop, last_space = (
-        line.rfind(separator, hit[1], start + max_length) for separator in (". ", " ")
-    )
-    # The full stop after a number, as in “1. Mai”, does not end a sentence.
+    last_full_stop = line.rfind(". ", hit_end, latest_end)
+    last_space = line.rfind(" ", hit_end, latest_end)
+    # If the excerpt begins with a number, as in “1. Mai”, its full stop does not end a sentence.
     is_sentence = last_full_stop > start and not line[start:last_full_stop].isdecimal()
-    end = last_full_stop + 1 if is_sentence else max(last_space, 0) or start + max_length
+    if is_sentence:
+        end = last_full_stop + 1
+    elif last_space > 0:
+        end = last_space
+    else:
+        end = latest_end
     # A URL is never cut, because the part would be a broken link.
-    if "://" in line[start:end].rpartition(" ")[2]:
-        end = f"{line} ".index(" ", end)
+    _, _, last_word = line[start:end].rpartition(" ")
+    if "://" in last_word:
+        end = f"{line} ".index(" ", end)  # the next space, or the end of the line
     return start, end

@@ -17,6 +17,7 @@ _SENTENCE_BREAK = re.compile(r"(?<=[.!?…])(?= +\S)|(?<=[。！？])(?=\w)")
 _ABBREVIATION = re.compile(r"\W*\w{1,4}\.")
 """Matches a short word with a full stop that ends no sentence, such as “Dr.” or a list's “1.”."""
 _TOKEN = re.compile(r"\s*(?:\w+|\S)")
+"""Matches a word or a punctuation mark with the space before it: “ Yes”, “,” and “ but” in “ Yes, but”."""
 _WORD = re.compile(r"\w+")
 
 
@@ -46,7 +47,7 @@ def split_sentences(text: str) -> list[Sentence]:
             last = sentences[-1]
             stripped = fragment.lstrip(" ")
             if last.is_complete:
-                sentences.append(Sentence(stripped, fragment.removesuffix(stripped)))
+                sentences.append(Sentence(stripped, gap=fragment.removesuffix(stripped)))
             else:
                 sentences[-1] = replace(last, text=last.text + fragment)
     return sentences
@@ -59,17 +60,19 @@ def join_sentences(sentences: Iterable[Sentence]) -> str:
     it again.
     """
     text = ""
-    is_complete = False
+    is_previous_complete = False
     for sentence in sentences:
-        text += (sentence.gap if is_complete else "\n") + sentence.text
-        is_complete = sentence.is_complete
+        gap = sentence.gap if is_previous_complete else "\n"
+        text += gap + sentence.text
+        is_previous_complete = sentence.is_complete
     return text.strip()
 
 
 def pair_versions(old: Sequence[Sentence], new: Sequence[Sentence]) -> dict[Sentence, Sentence]:
     """Maps each old sentence that has disappeared to the new one that is probably its rewording.
 
-    That is the new sentence that shares the most words with it, and at least half of its words.
+    That is the new sentence that shares the most words with the old one, if it has at least half of the old
+    one's words. An old sentence of a single word is never paired, and each new sentence is used only once.
     """
     old_sentences = set(old)
     new_sentences = set(new)
@@ -100,8 +103,10 @@ class _Edit:
     tokens: Sequence[str]
 
     def includes(self, other: _Edit) -> bool:
-        """Whether this edit covers the range of `other`, and its tokens begin or end with those of
-        `other`.
+        """Whether this edit already makes the change of `other`, and perhaps more.
+
+        It must cover the range of `other`, and its tokens must begin or end with those of `other`. For
+        example, inserting “very good” includes inserting “very” at the same position.
         """
         size = len(other.tokens)
         ends = (self.tokens[:size], self.tokens[-size:])
@@ -112,8 +117,9 @@ class _Edit:
 
 
 def merge_words(theirs: str, base: str, own: str) -> str | None:
-    """Returns the sentence with the changes of both sides, or None if they replace the same words
-    differently.
+    """Returns the sentence with the changes of both sides.
+
+    Returns None if they replace the same words differently.
     """
     their_edits = _list_edits(base, theirs)
     # An edit that the other side's edit already includes must not be applied twice.
@@ -124,9 +130,10 @@ def merge_words(theirs: str, base: str, own: str) -> str | None:
     tokens = _list_tokens(base)
     # At the same position the writer's words come first, because they continue what the writer has saved.
     edits = sorted((*own_edits, *their_edits), key=lambda edit: (edit.start, edit.end))
-    for edit in reversed(edits):
+    for edit in reversed(edits):  # from the end, so that the positions of the other edits stay valid
         tokens[edit.start : edit.end] = edit.tokens
-    end_mark = _read_end_mark(theirs if _read_end_mark(own) == _read_end_mark(base) else own)
+    has_changed_end_mark = _read_end_mark(own) != _read_end_mark(base)
+    end_mark = _read_end_mark(own) if has_changed_end_mark else _read_end_mark(theirs)
     return "".join(tokens).removeprefix(" ") + end_mark
 
 
@@ -138,7 +145,7 @@ def list_new_words(old: str, new: str) -> list[str]:
 
 def _list_edits(old: str, new: str) -> list[_Edit]:
     tokens = _list_tokens(new)
-    opcodes = SequenceMatcher(None, _list_tokens(old), tokens).get_opcodes()
+    opcodes = SequenceMatcher(a=_list_tokens(old), b=tokens).get_opcodes()
     return [
         _Edit(start, end, tokens[new_start:new_end])
         for opcode, start, end, new_start, new_end in opcodes
@@ -156,4 +163,5 @@ def _list_tokens(text: str) -> list[str]:
 
 def _read_end_mark(text: str) -> str:
     """Returns the punctuation that ends the text, with any space before it, or ""."""
-    return text[len(text.rstrip(_END_MARKS).rstrip()) :]
+    without_end_mark = text.rstrip(_END_MARKS).rstrip()
+    return text.removeprefix(without_end_mark)

@@ -1,7 +1,8 @@
 """The sessions of a meeting, its venues, and the hours at which it is night for participants (RULES §3).
 
 A meeting has one or more sessions, and can take place at several sites (venues) in different time zones. A
-`Sitting` describes when and where a session is, and a `Session` is a sitting that has been stored.
+`Sitting` describes when and where a session is, and a `Session` is a sitting that has been stored. The
+calendar rule in the community file says when the regular meetings are.
 """
 
 from __future__ import annotations
@@ -55,11 +56,13 @@ class ParticipantZone:
 def list_participant_zones(
     meeting: Meeting, sites: Sequence[Site], home_zones: Mapping[str, int]
 ) -> tuple[ParticipantZone, ...]:
-    """Returns the zones of the sites, or else of the meeting, and then the other zones from west to east.
+    """Returns the time zones from which people take part.
 
-    `home_zones` has the number of organisations in each zone where participants live.
+    The zones of the sites come first, or the meeting's own zone if it has no sites. The other zones follow
+    from west to east. `home_zones` has the number of organisations in each zone where participants live.
     """
     site_zones = dict.fromkeys([site.zone for site in sites] or [meeting.zone])
+    # The further west a zone is, the earlier its local time.
     other_zones = sorted(
         home_zones.keys() - site_zones.keys(), key=lambda zone: (to_local(meeting.starts_at, zone), zone)
     )
@@ -125,6 +128,7 @@ class Session:
     revision: int
     changed_at: datetime
     dropped_at: datetime | None = None
+    """When it was cancelled."""
 
     @property
     def starts_at(self) -> datetime:
@@ -182,7 +186,10 @@ def check_place(text: str) -> str:
 
 
 def move_sitting(sitting: Sitting, zone: str, old_start: datetime, new_start: datetime) -> Sitting:
-    """Returns the sitting after the start of its meeting has moved. `zone` is the meeting's time zone."""
+    """Returns the sitting after the start of its meeting has moved. `zone` is the meeting's time zone.
+
+    The sitting keeps its distance from the meeting's start in local time, even if the clocks change.
+    """
     starts_at = shift_instant(sitting.starts_at, zone, old_start, new_start)
     ends_at = shift_instant(sitting.ends_at, zone, old_start, new_start)
     if ends_at <= starts_at:  # a change of the clocks can leave no time between its local start and end

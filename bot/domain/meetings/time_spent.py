@@ -15,16 +15,16 @@ OVERNIGHT_BREAK = timedelta(hours=4)
 def measure_time_spent(begun_at: datetime, now: datetime, sessions: Sequence[Session]) -> timedelta | None:
     """Returns the time since an item began, without the breaks between sessions, or None after a night.
 
-    If the item began during a break, the meeting is running late or has started early. The rest of that break
-    then counts too, unless it is longer than `MAX_OVERRUN`.
+    If the item began during a break, the meeting is running late or has started early. The time that the item
+    has spent in that break then counts too, unless it exceeds `MAX_OVERRUN`, by which a meeting may run late.
     """
     if has_night_passed(begun_at, now, sessions):
         return None
     spent = now - begun_at
-    for starts_at, ends_at in _list_breaks(sessions):
-        overlap = max(min(ends_at, now) - max(starts_at, begun_at), timedelta(0))
-        is_working = starts_at <= begun_at and overlap <= MAX_OVERRUN
-        if not is_working:
+    for break_start, break_end in _list_breaks(sessions):
+        overlap = max(min(break_end, now) - max(break_start, begun_at), timedelta(0))
+        has_worked_in_break = break_start <= begun_at and overlap <= MAX_OVERRUN
+        if not has_worked_in_break:
             spent -= overlap
     return spent
 

@@ -1,6 +1,9 @@
 """Lifetimes and limits of one-time codes, sign-in links and invitations.
 
-Several user-facing texts spell out these durations, so they have to change together.
+A link code joins two accounts of one person: they get it in one account and send it from the other. An
+account code does the same for a Teams account, but is emailed to the member's confirmed address.
+
+Several user-facing texts spell out these durations, so change the texts if you change a duration.
 """
 
 from __future__ import annotations
@@ -19,11 +22,17 @@ INVITATION_LIFETIME = timedelta(days=7)
 LINK_CODE_LIFETIME = timedelta(minutes=10)
 """How long the code that links two accounts is valid."""
 MAX_ACCOUNT_CODES = 3
-"""How many emails with a code for a Teams account one member gets. Afterwards the secretariat decides."""
+"""How many account codes are emailed to one member.
+
+After that, the secretariat decides whose account it is.
+"""
 MAX_WRONG_CODES = 5
-"""After this many wrong attempts, the code for a Teams account stops working."""
+"""After this many wrong attempts, an account code stops working."""
 CODE_REPLY_WINDOW = timedelta(days=1)
-"""For this long after an account code was requested, a message with a code is not treated as an update."""
+"""How long Plenary expects an account code after it was requested.
+
+In that time, it does not mistake a message with a code for an update.
+"""
 
 SESSION_CODE_KIND = "session"
 """The kind of code that keeps a browser signed in."""

@@ -1,9 +1,12 @@
 """Works out who may vote for an organisation or a seat (RULES §2, §4).
 
 A unit is anything that has one vote. Its key is a letter and an id: "o12" for an organisation, "s3" for a
-seat, and "m7" for a member who votes for themselves. An organisation votes through its delegate, and a seat
-through its holder. Each may have an alternate, whose ballot is a reserve. An organisation appoints them for
-the plenary, and may appoint others for a single group.
+seat, and "m7" for a member who votes for themselves.
+
+An organisation votes through its delegate, and a seat through its holder. Either may have an alternate, whose
+ballot is a reserve: it counts if the delegate casts none. An organisation appoints its delegate and alternate
+for the plenary, and may appoint others for a single group. The organisations “below” it are those that have
+it as their parent, directly or indirectly.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+from typing import NamedTuple
 
 from bot.domain.people.organisations import Organisation
 
@@ -38,8 +42,9 @@ class Delegation:
     since: datetime
     until: datetime | None = None
     reference: str = ""
+    """The reference number or date of the organisation's authorisation letter, if there is one."""
     awaited: bool = False
-    """Whether the member has no account yet. The current holder continues until they have one."""
+    """Whether the member has no account yet. Until they have one, the previous appointee continues."""
 
     @property
     def is_plenary_delegate(self) -> bool:
@@ -80,6 +85,11 @@ class VotingPosition:
     alternate_id: int | None
 
 
+class _Appointee(NamedTuple):
+    rank: Rank
+    member_id: int
+
+
 def organisation_unit(organisation_id: int) -> str:
     """Returns the unit key of an organisation. The unit includes the organisations below it."""
     return f"o{organisation_id}"
@@ -116,12 +126,12 @@ def find_voters(
     barred, the alternate ranks as delegate.
     """
     appointees = _list_delegated(unit, group_id, delegations) or _list_seated(unit, seats)
-    appointees.sort(key=lambda pair: (pair[1] in away, pair[0] is not Rank.DELEGATE))
-    is_replaced = any(
+    appointees.sort(key=lambda appointee: (appointee.member_id in away, appointee.rank is not Rank.DELEGATE))
+    is_delegate_replaced = any(
         rank is Rank.DELEGATE and (member in away or member in barred) for rank, member in appointees
     )
     return tuple(
-        Voter(unit, member, Rank.DELEGATE if is_replaced else rank, rank)
+        Voter(unit, member, rank=Rank.DELEGATE if is_delegate_replaced else rank, appointed_rank=rank)
         for rank, member in appointees
         if member not in barred
     )
@@ -145,16 +155,16 @@ def find_voting_units(
     units |= {seat_unit(seat.id) for seat in seats if member_id in (seat.holder_id, seat.stand_in_id)}
     voters: dict[str, Voter] = {}
     for unit in units:
-        for voter in find_voters(
-            unit, group_id, delegations=delegations, seats=seats, away=away, barred=barred
-        ):
+        of_unit = find_voters(unit, group_id, delegations=delegations, seats=seats, away=away, barred=barred)
+        for voter in of_unit:
             if voter.member_id == member_id:
                 voters.setdefault(unit, voter)
-    return tuple(
-        sorted(
-            voters.values(), key=lambda v: (v.appointed_rank is not Rank.DELEGATE, v.unit[0], int(v.unit[1:]))
-        )
-    )
+
+    def sort_key(voter: Voter) -> tuple[bool, str, int]:
+        unit_letter = voter.unit[0]
+        return voter.appointed_rank is not Rank.DELEGATE, unit_letter, read_unit_id(voter.unit)
+
+    return tuple(sorted(voters.values(), key=sort_key))
 
 
 def list_voting_positions(
@@ -174,8 +184,12 @@ def list_voting_positions(
         for d in delegations
         if d.member_id == member_id and d.rank is Rank.DELEGATE
     ]
-    held_seats = (s for s in seats if s.holder_id == member_id)
-    return (*as_delegate, *(VotingPosition(seat_unit(s.id), s.group_id, s.stand_in_id) for s in held_seats))
+    as_seat_holder = [
+        VotingPosition(seat_unit(seat.id), seat.group_id, seat.stand_in_id)
+        for seat in seats
+        if seat.holder_id == member_id
+    ]
+    return (*as_delegate, *as_seat_holder)
 
 
 def has_delegate(organisation_id: int, group_id: int | None, delegations: Iterable[Delegation]) -> bool:
@@ -196,16 +210,13 @@ def list_current_holders(
     """
     all_delegations = list(delegations)
     for_group = [d for d in all_delegations if d.group_id == group_id]
-    return tuple(
-        d.member_id
-        for d in (for_group or all_delegations)
-        if d.rank is rank and d.group_id in (group_id, None)
-    )
+    for_plenary = [d for d in all_delegations if d.group_id is None]
+    return tuple(d.member_id for d in for_group or for_plenary if d.rank is rank)
 
 
 @dataclass(frozen=True, slots=True)
 class Vacancy:
-    """A voting unit without a delegate for the plenary."""
+    """An organisation (`unit`) that has a vote, but no delegate for the plenary."""
 
     unit: Organisation
     alternate_id: int | None
@@ -219,7 +230,7 @@ def find_vacancy(unit: Organisation, delegations: Collection[Delegation]) -> Vac
 
     `delegations` include those of the organisations below it.
     """
-    if has_delegate(unit.id, None, delegations):
+    if has_delegate(unit.id, group_id=None, delegations=delegations):
         return None
     for_plenary = [d for d in delegations if d.group_id is None]
     alternates = (
@@ -231,17 +242,18 @@ def find_vacancy(unit: Organisation, delegations: Collection[Delegation]) -> Vac
     return Vacancy(unit, next(alternates, None), tuple(sorted(appointer_ids)))
 
 
-def _list_delegated(unit: str, group_id: int, delegations: Iterable[Delegation]) -> list[tuple[Rank, int]]:
-    """Returns (rank, member id) of the unit's appointees for the group, or otherwise for the plenary."""
+def _list_delegated(unit: str, group_id: int, delegations: Iterable[Delegation]) -> list[_Appointee]:
+    """Returns the unit's appointees for the group, or otherwise those for the plenary."""
     of_unit = [d for d in delegations if organisation_unit(d.organisation_id) == unit]
     for_group = [d for d in of_unit if d.group_id == group_id]
-    return [(d.rank, d.member_id) for d in for_group or of_unit if d.group_id in (group_id, None)]
+    for_plenary = [d for d in of_unit if d.group_id is None]
+    return [_Appointee(d.rank, d.member_id) for d in for_group or for_plenary]
 
 
-def _list_seated(unit: str, seats: Iterable[Seat]) -> list[tuple[Rank, int]]:
-    """Returns (rank, member id) of the seat's holder and alternate. It is empty if `unit` is no seat."""
+def _list_seated(unit: str, seats: Iterable[Seat]) -> list[_Appointee]:
+    """Returns the seat's holder and alternate. The result is empty if `unit` is no seat."""
     return [
-        (rank, member)
+        _Appointee(rank, member)
         for seat in seats
         if seat_unit(seat.id) == unit
         for rank, member in ((Rank.DELEGATE, seat.holder_id), (Rank.ALTERNATE, seat.stand_in_id))

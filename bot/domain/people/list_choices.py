@@ -2,8 +2,10 @@
 
 A list is a table of organisations or people, and the importer has to guess what its columns, lines and words
 mean. A choice overrides one guess. It is a (name, value) pair that comes from a form or from the command
-line. Most names consist of a subject and the hash of the text in question: the choice
+line. Most names consist of a prefix, called the subject, and the hash of the text in question: the choice
 `role_<hash of "Chair">` with the value "lead" says that “Chair” means the role of lead.
+
+A `Row` is (line number, cells).
 """
 
 from __future__ import annotations
@@ -18,14 +20,19 @@ Choices = tuple[tuple[str, str], ...]
 """Pairs of a choice's name (see `build_choice_name`) and its value."""
 
 COLUMN_CHOICE = "column"
-"""The subject of a choice that says what a column contains: `--column`, or a form of 0.2.0."""
+"""The subject of a choice that says what a column contains.
+
+Such a choice comes from the option `--column`, or from a form of version 0.2.0.
+"""
 FIELD_CHOICE = "field"
 """The subject of a choice that says which column holds a field, such as the first name."""
 SAME_NAME_CHOICE = "same"
 """The subject of a choice that says which known name is meant by a similar name in the list."""
 LINE_CHOICE = "line"
 """The subject of a choice that says how to read a line: `READ_AS_ENTRY`, `READ_AS_HEADINGS` or `LEFT_OUT`."""
-READ_AS_ENTRY, READ_AS_HEADINGS = "load", "headings"
+READ_AS_ENTRY = "load"
+"""The value for a line that is a person or an organisation."""
+READ_AS_HEADINGS = "headings"
 LEFT_OUT = "none"
 """The value for a column or a line that is not read."""
 NEW_NAME = "+"
@@ -46,6 +53,10 @@ _SUBJECTS = (
     "role",
     "votes",
 )
+"""All prefixes of choices' names.
+
+"all" is that of the two choices above. The last five are columns, in which a choice replaces an unknown word.
+"""
 
 
 @lru_cache(maxsize=1024)
@@ -67,7 +78,8 @@ def build_line_choice_name(row: Row) -> str:
 
     It depends on the line's text, not on its number, because the list may be edited before it is sent again.
     """
-    return build_choice_name(LINE_CHOICE, f"text {join_cells(row[1])}")
+    _, cells = row
+    return build_choice_name(LINE_CHOICE, f"text {join_cells(cells)}")
 
 
 def get_line_choice(choices: Mapping[str, str], row: Row) -> str:
@@ -77,6 +89,7 @@ def get_line_choice(choices: Mapping[str, str], row: Row) -> str:
     """
     if not choices:
         return ""
-    return choices.get(build_line_choice_name(row)) or choices.get(
-        build_choice_name(LINE_CHOICE, str(row[0])), ""
-    )
+    if choice_by_text := choices.get(build_line_choice_name(row)):
+        return choice_by_text
+    number, _ = row
+    return choices.get(build_choice_name(LINE_CHOICE, str(number)), "")

@@ -1,8 +1,11 @@
 """Decides for each row of an imported list whether it is an entry: a person or an organisation.
 
-Titles, subheadings, totals and footers are not entries. This is a guess, so the preview names every row that
-is left out, and the secretariat can correct it. A `Row` is (line number, cells). A column's `meaning` is the
-field that it holds; "name" is the organisation's name, and "class" its category.
+Titles, subheadings, totals and footers are not entries. This is a guess, so the import's preview names every
+row that is left out, and the secretariat can correct it. Their corrections are in `context.choices`.
+
+A `Row` is (line number, cells). A `Table` has the rows `above` its `header`, and the `body` below it. A
+column's `meaning` is the field that it holds: "name" is the organisation's name, "class" its category (one of
+`context.kinds`), and `NAME_PARTS` are the columns for a person's name.
 """
 
 from __future__ import annotations
@@ -28,9 +31,9 @@ from bot.domain.spelling import fold_text, quote_text
 from bot.domain.tables import Row
 
 _TOTAL = re.compile(r"\W*(?:sub|sous|grand)?\W?(?:total(?:es)?|totaux)\b", re.IGNORECASE)
-"""The start of a row of totals, in English, French or Spanish."""
+"""The start of a row of totals, in English, French or Spanish: “Total”, “Sous-total”, “Grand total”."""
 _CAPTION = re.compile(r":\s*(?:\d|$)|\b\d{1,4}[./-]\d\d?[./-]\d{1,4}\b|^page \d|^p[aá]gina \d", re.IGNORECASE)
-"""Matches a colon before a number or at the end of the line, a date, or a page number."""
+"""Matches a colon before a number or at the end (“Members: 12”), a date (“31/12/2025”), or “Page 2”."""
 _TITLE_WORDS = frozenset(
     """
     adults board club committee guests juniors list members membership names others section seniors
@@ -55,7 +58,7 @@ class RowVerdict:
     is_doubtful: bool = True
     """Whether the preview offers to read the row in another way."""
     may_be_headings: bool = False
-    """Whether the row could be the header row: it is, or no header and no entry precedes it."""
+    """True for the header row. In a list without one, true for each row down to the first entry."""
 
 
 def judge_rows(table: Table, columns: Sequence[Column], context: ListContext) -> Iterator[RowVerdict]:
@@ -63,22 +66,24 @@ def judge_rows(table: Table, columns: Sequence[Column], context: ListContext) ->
     for row in table.above:
         yield RowVerdict(row, LEFT_OUT, phrase("this text is above the column headings"), is_doubtful=False)
     if table.header:
+        # A header row without known headings is not certain, so the preview mentions it.
         reason = None if table.is_certain else _describe_header_row(table.header)
         is_doubtful = bool(reason or table.above or get_line_choice(context.choices, table.header))
         yield RowVerdict(table.header, READ_AS_HEADINGS, reason, is_doubtful, may_be_headings=True)
     judge = _RowJudge(table, columns, context)
-    is_first = table.header is None
+    may_be_headings = table.header is None  # until the first entry
     for row in table.body:
+        _, cells = row
         answer = get_line_choice(context.choices, row)
-        if judge.repeats_headings(row[1]):
+        if judge.repeats_headings(cells):
             yield RowVerdict(row, LEFT_OUT, _describe_header_row(row), is_doubtful=False)
-        elif answer == READ_AS_ENTRY or (answer != LEFT_OUT and judge.is_entry(row[1])):
-            is_doubtful = is_first or bool(answer) or judge.has_only_a_name(row[1])
-            yield RowVerdict(row, READ_AS_ENTRY, is_doubtful=is_doubtful, may_be_headings=is_first)
-            is_first = False
+        elif answer == READ_AS_ENTRY or (answer != LEFT_OUT and judge.is_entry(cells)):
+            is_doubtful = may_be_headings or bool(answer) or judge.has_only_a_name(cells)
+            yield RowVerdict(row, READ_AS_ENTRY, is_doubtful=is_doubtful, may_be_headings=may_be_headings)
+            may_be_headings = False
         else:
             reason = phrase("{word} does not look like a name", word=_quote_row(row))
-            yield RowVerdict(row, LEFT_OUT, reason, may_be_headings=is_first)
+            yield RowVerdict(row, LEFT_OUT, reason, may_be_headings=may_be_headings)
 
 
 def _describe_header_row(row: Row) -> Phrase:
@@ -86,7 +91,8 @@ def _describe_header_row(row: Row) -> Phrase:
 
 
 def _quote_row(row: Row) -> str:
-    return quote_text(join_cells(row[1]))
+    _, cells = row
+    return quote_text(join_cells(cells))
 
 
 class _RowJudge:
@@ -95,7 +101,11 @@ class _RowJudge:
     def __init__(self, table: Table, columns: Sequence[Column], context: ListContext) -> None:
         self._kinds = context.kinds
         self._meanings = {column.number - 1: column.meaning for column in columns}
-        self._headings = _fold_cells(table.header[1]) if table.header else None
+        self._headings: list[str] | None = None
+        if table.header:
+            _, header_cells = table.header
+            self._headings = _fold_cells(header_cells)
+        # Whether each line is a person. Otherwise it is an organisation.
         self._has_people = has_people(columns)
         rows = [cells for _, cells in table.body if not self.repeats_headings(cells)]
         # A row with several text cells is "full", and shows what the names in this list look like.
@@ -108,8 +118,11 @@ class _RowJudge:
 
     def _read_name(self, cells: Sequence[str]) -> str:
         """Returns the person's name in a row, without an email address; "" in a list of organisations."""
+        if not self._has_people:
+            return ""
         parts = (cell for index, cell in enumerate(cells) if self._meanings.get(index) in NAME_PARTS)
-        return split_name_and_email(" ".join(parts))[0] if self._has_people else ""
+        name, _ = split_name_and_email(" ".join(parts))
+        return name
 
     def has_only_a_name(self, cells: Sequence[str]) -> bool:
         """Whether a row in a list of people has a single text cell, although other rows have more."""
@@ -122,14 +135,18 @@ class _RowJudge:
         text_indexes = _list_text_indexes(cells)
         if not text_indexes:  # an organisation may be called “350”
             return not self._has_people and any(map(str.isalnum, "".join(cells)))
-        text = read_cell(cells[text_indexes[0]])
+        first_text = read_cell(cells[text_indexes[0]])
         meaning = self._meanings.get(text_indexes[0], "")
         if len(text_indexes) > 1:
+            # A full row is an entry, unless it has no address and a caption in place of the person's name.
             has_address = any("@" in cell for cell in cells)
-            return has_address or meaning not in NAME_PARTS or not _is_caption(text)
+            return has_address or meaning not in NAME_PARTS or not _is_caption(first_text)
+        # The row has only one text cell, so its column decides what the row can be.
         if meaning == "name":
-            return self._is_organisation(text, cells)
-        return meaning == "class" or (bool(meaning) and self._is_person(text))
+            return self._is_organisation(first_text, cells)
+        if meaning == "class":  # an entry that lacks its name, which is reported later
+            return True
+        return bool(meaning) and self._is_person(first_text)
 
     def _is_organisation(self, text: str, cells: Sequence[str]) -> bool:
         """Whether a row's only text is an organisation's name.
@@ -141,21 +158,29 @@ class _RowJudge:
         is_total = _TOTAL.match(text) and any(map(str.isdecimal, figures))
         if is_total or _CAPTION.search(text):
             return False
-        lacks_class = self._has_full_rows and "class" in self._meanings.values()
-        is_subheading = lacks_class and (
-            _has_title_word(text) or find_kind(self._kinds, text.removesuffix("s"))
-        )
+        other_rows_have_class = self._has_full_rows and "class" in self._meanings.values()
+        if not other_rows_have_class:
+            return True
+        # Lists are often grouped under the names of their classes, such as “NGOs”.
+        is_subheading = _has_title_word(text) or find_kind(self._kinds, text.removesuffix("s"))
         return not is_subheading
 
     def _is_person(self, text: str) -> bool:
-        """Whether a row's only text is a person: no caption or title, and written like the other names."""
+        """Whether a row's only text is a person: no caption or title, and written like the other names.
+
+        For example, “SMITH” is only a person if at least half of the names are single words, and at least
+        half are in capitals.
+        """
         name, address = split_name_and_email(text)
         if not name or ("@" in text and not address):  # an invalid address is reported later
             return True
-        return not (_is_caption(name) or _has_title_word(name)) and _list_traits(name) <= self._usual_traits
+        if _is_caption(name) or _has_title_word(name):
+            return False
+        return _list_traits(name).issubset(self._usual_traits)
 
 
 def _is_caption(text: str) -> bool:
+    """Whether a text is a total, a label such as “Members: 12”, a date or a page number."""
     return bool(_TOTAL.match(text) or _CAPTION.search(text))
 
 
@@ -175,7 +200,7 @@ def _has_title_word(text: str) -> bool:
 def _list_traits(name: str) -> set[str]:
     """Returns the ways in which a text differs from a typical name such as “Ana de Reyes”."""
     words = name.split()
-    has_case = name.lower() != name.upper()
+    has_case = name.lower() != name.upper()  # Chinese, for example, has none
     traits = {
         "one word": has_case and len(words) == 1,
         "capitals": name.isupper(),

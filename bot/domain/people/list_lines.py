@@ -1,8 +1,11 @@
 """Reads and validates the cells of one line of an imported list, and collects the problems of all lines.
 
-A column is identified by its meaning, such as "mail" or "class". The class is an organisation's category (an
-`OrganisationKind`). If a cell has an unknown word, the secretariat can choose what it means, and the list is
-read again with that choice (see list_choices.py). “Folded” text has no case and no accents.
+A column is identified by its meaning, such as "mail" or "class". The class is an organisation's category; the
+code calls it a kind (`OrganisationKind`). “Folded” text has no case and no accents.
+
+A `Problem` says `what` is wrong on a line, and suggests a `remedy`. A line's own problems are its faults. If
+a cell has an unknown word, the secretariat can choose what it means, and the list is read again. That choice
+is in `context.choices`, under the name `build_choice_name(column, word)`.
 """
 
 from __future__ import annotations
@@ -23,10 +26,11 @@ from bot.domain.typed_words import split_normalised
 
 MAX_CELL_LENGTH = 200
 _FORMULA_ERROR = re.compile(r"#[¡¿]?[A-ZÁÉÍÓÚ0-9/]+[!?]|#N/[AD]|Err:\d+")
-"""What spreadsheets show for a formula with an error, in several languages."""
-_BOOLEAN_WORDS = dict.fromkeys(("yes", "y", "oui", "true", "vrai", "1"), True) | dict.fromkeys(
-    ("no", "n", "non", "false", "faux", "0"), False
-)
+"""What spreadsheets show for a formula with an error, in several languages: “#REF!”, “#N/A”, “Err:502”."""
+_BOOLEAN_WORDS = {
+    **dict.fromkeys(("yes", "y", "oui", "true", "vrai", "1"), True),
+    **dict.fromkeys(("no", "n", "non", "false", "faux", "0"), False),
+}
 
 _NEGATIONS = frozenset({"no", "non", "not"})
 
@@ -39,18 +43,22 @@ class ProblemCollector:
     """Collects problems. Identical ones are merged into one, with all their line numbers."""
 
     _lines: dict[str, tuple[Problem, dict[int, None]]] = field(default_factory=dict)
+    """For each wording, the first problem that had it, and an ordered set of all their line numbers."""
 
     def __len__(self) -> int:
         return len(self._lines)
 
     def add(self, problem: Problem) -> None:
-        _, lines = self._lines.setdefault(repr((problem.what, problem.remedy)), (problem, {}))
+        wording = repr((problem.what, problem.remedy))
+        _, lines = self._lines.setdefault(wording, (problem, {}))
         lines[problem.line] = None
 
     def collect(self) -> tuple[Problem, ...]:
-        """Returns the merged problems, ordered by their first line."""
-        joined = ((problem, sorted(lines)) for problem, lines in self._lines.values())
-        problems = (replace(problem, line=lines[0], also=tuple(lines[1:])) for problem, lines in joined)
+        """Returns the merged problems, ordered by their first line. `also` has each one's further lines."""
+        problems = []
+        for problem, lines in self._lines.values():
+            first_line, *further_lines = sorted(lines)
+            problems.append(replace(problem, line=first_line, also=tuple(further_lines)))
         return tuple(sorted(problems, key=lambda problem: problem.line))
 
 
@@ -64,17 +72,21 @@ class ListContext:
     languages: WordMeanings
     """Pairs of a language's name and its code."""
     roles: Mapping[str, str]
-    """The role or rank that each word means. The keys are folded with `fold_role`."""
+    """The role in a group (such as lead) or the rank (delegate or alternate) that each word means.
+
+    The keys are folded with `fold_role`.
+    """
     choices: Mapping[str, str]
     """The value of each choice that the user has made, by the choice's name."""
     is_of_people: bool
-    """Whether the community's members are people rather than organisations."""
+    """Whether the community is a club, whose members are people rather than organisations."""
     infers_names: bool = False
     """Whether to guess which columns with unknown headings hold the names, because nobody can be asked."""
     used_words: dict[tuple[str, str], tuple[str, str]] = field(default_factory=dict)
     """The classes and roles found so far, as (column, folded word) -> (word as written, meaning)."""
 
     def note_use(self, column: str, word: str, meaning: str) -> None:
+        """Adds a word to `used_words`, unless it is already there."""
         self.used_words.setdefault((column, fold_text(word)), (word, meaning))
 
 
@@ -96,7 +108,7 @@ class ListLine:
         With `column` and `value`, the user can choose a replacement for that value: one of `choices`, or by
         default anything that the column allows.
         """
-        self.faults.append(Problem(self.number, what, remedy, (), column, value, choices))
+        self.faults.append(Problem(self.number, what, remedy, column=column, value=value, choices=choices))
 
     def read(self, column: str) -> str:
         return read_cell(self.cells.get(column, ""))
@@ -104,9 +116,9 @@ class ListLine:
     def read_corrected(self, column: str) -> str:
         """Returns the text of a cell, or the replacement that the user chose for it."""
         text = self.read(column)
-        return (
-            self.context.choices.get(build_choice_name(column, text), text) if self.context.choices else text
-        )
+        if not self.context.choices:
+            return text
+        return self.context.choices.get(build_choice_name(column, text), text)
 
     def check_cells(self) -> None:
         """Adds a fault for each formula, formula error, control character and overlong cell."""
@@ -114,9 +126,12 @@ class ListLine:
             self.add_fault(what, remedy)
 
     def read_email(self) -> str:
+        """Returns the address in the cell, or the cell itself if it has no valid one."""
         cell = self.read("mail")
-        mail = cell and (parse_email_address(cell) or cell)
-        if mail and not is_email_address(mail):
+        if not cell:
+            return ""
+        mail = parse_email_address(cell) or cell
+        if not is_email_address(mail):
             what = phrase("{word} is not a valid email address", word=quote_text(mail))
             self.add_fault(what, phrase("enter an address such as {example}", example="`name@example.org`"))
         return mail
@@ -134,9 +149,8 @@ class ListLine:
         if len(matching_codes) == 1:
             return matching_codes.pop()
         what = phrase("{word} is not a recognised language", word=quote_text(cell))
-        self.add_fault(
-            what, phrase("enter a language code such as {example}", example="`en`, `fr`"), "language", cell
-        )
+        remedy = phrase("enter a language code such as {example}", example="`en`, `fr`")
+        self.add_fault(what, remedy, column="language", value=cell)
         return cell
 
     def read_kind(self, *, is_needed: bool = True) -> OrganisationKind | None:
@@ -150,13 +164,19 @@ class ListLine:
         if kind:
             self.context.note_use("class", word, kind.slug)
         elif word or is_needed:
-            what = phrase("{word} is not an organisation category", word=quote_text(word))
+            if word:
+                what = phrase("{word} is not an organisation category", word=quote_text(word))
+            else:
+                what = phrase("the category is missing")
             remedy = suggest_word(word, tuple(kind.slug for kind in kinds))
-            self.add_fault(what if word else phrase("the category is missing"), remedy, "class", word)
+            self.add_fault(what, remedy, column="class", value=word)
         return kind
 
     def read_class_word(self, kind: OrganisationKind | None) -> str:
-        """Returns the list's own word for `kind` if the user had to choose its meaning, otherwise ""."""
+        """Returns the cell's word for `kind`, such as “National NGO”, if the user had to choose its meaning.
+
+        Returns "" if the word was recognised without their help.
+        """
         word = self.read("class")
         return "" if find_kind(self.context.kinds, word) == kind else word
 
@@ -167,7 +187,8 @@ class ListLine:
         votes = self.context.boolean_words.get(folded, _BOOLEAN_WORDS.get(folded))
         if cell and votes is None:
             what = phrase("{word} is not a valid value in the votes column", word=quote_text(cell))
-            self.add_fault(what, phrase("enter yes or no, or leave the cell empty"), "votes", cell)
+            remedy = phrase("enter yes or no, or leave the cell empty")
+            self.add_fault(what, remedy, column="votes", value=cell)
         return votes
 
 
@@ -178,19 +199,16 @@ def fold_role(word: str) -> str:
 
 def read_cell(cell: str) -> str:
     """Returns the cleaned text of a cell. A dash or “n/a” counts as empty."""
-    text = cell and tables.clean_cell(cell)
+    text = tables.clean_cell(cell) if cell else ""
     return "" if tables.EMPTY_CELL_PLACEHOLDER.fullmatch(text) else text
 
 
 @lru_cache
 def suggest_word(word: str, known_words: tuple[str, ...]) -> Phrase:
     """Suggests the nearest known word, or lists all of them."""
-    nearest = find_nearest(word, known_words)
-    return (
-        ask_if_meant(nearest)
-        if nearest
-        else phrase("use one of these values: {words}", words=", ".join(known_words))
-    )
+    if nearest := find_nearest(word, known_words):
+        return ask_if_meant(nearest)
+    return phrase("use one of these values: {words}", words=", ".join(known_words))
 
 
 def ask_if_meant(suggestion: str) -> Phrase:
@@ -199,6 +217,7 @@ def ask_if_meant(suggestion: str) -> Phrase:
 
 @lru_cache
 def _list_kind_names(kind: OrganisationKind) -> set[str]:
+    """Returns a class's slug and its name in each language, all folded."""
     return {fold_text(word) for word in (kind.slug, *dict(kind.names).values())}
 
 
@@ -211,34 +230,38 @@ def find_kind(kinds: tuple[OrganisationKind, ...], name: str) -> OrganisationKin
     if exact_match := next((kind for kind in kinds if fold_text(name) in _list_kind_names(kind)), None):
         return exact_match
     words = split_normalised(name)
+    if not words:
+        return None
 
-    def fits(kind_words: Sequence[str]) -> bool:
-        return words == kind_words[: len(words)] or (len(words) > 1 and words == kind_words[-len(words) :])
+    def fits(kind_name: str) -> bool:
+        kind_words = split_normalised(kind_name)
+        is_beginning = words == kind_words[: len(words)]
+        is_ending = len(words) > 1 and words == kind_words[-len(words) :]
+        return is_beginning or is_ending
 
-    fitting = [
-        kind for kind in kinds if words and any(map(fits, map(split_normalised, _list_kind_names(kind))))
-    ]
+    fitting = [kind for kind in kinds if any(map(fits, _list_kind_names(kind)))]
     return fitting[0] if len(fitting) == 1 else None
 
 
 def guess_kind(kinds: Iterable[OrganisationKind], name: str) -> OrganisationKind | None:
-    """Returns the only class whose name is part of `name`, as in “National NGO”, or begins with it.
+    """Returns the only class whose name is part of `name`, as in “National NGO”, or begins with `name`.
 
-    This is a guess, which somebody must confirm. A name with a negation, such as “non”, matches nothing.
+    Such a beginning needs more than five characters. This is a guess, which somebody must confirm. A name
+    with a negation, such as “non”, matches nothing.
     """
     words = split_normalised(name)
 
     def fits(kind_name: str) -> bool:
-        return _is_sublist(split_normalised(kind_name), words) or (
-            len(name) > 5 and kind_name.startswith(fold_text(name))
-        )
+        if _is_sublist(split_normalised(kind_name), words):
+            return True
+        return len(name) > 5 and kind_name.startswith(fold_text(name))
 
     fitting = [kind for kind in kinds if any(map(fits, _list_kind_names(kind)))]
     return fitting[0] if len(fitting) == 1 and _NEGATIONS.isdisjoint(words) else None
 
 
 def _is_sublist(words: Sequence[str], line: Sequence[str]) -> bool:
-    """Whether `words` occur in `line`, one directly after the other."""
+    """Whether `words` occur among the words in `line`, one directly after the other."""
     starts = range(len(line) - len(words) + 1)
     return bool(words) and any(tuple(line[start : start + len(words)]) == tuple(words) for start in starts)
 

@@ -1,11 +1,16 @@
 """Guesses which columns of an imported list hold people's names, when no known heading says so.
 
-The evidence is a heading such as “Member”, email addresses that spell the names (ana@ for “Ana Reyes”), and a
-position at the start of the row. A wrong name is worse than a refusal, so there is no answer if two columns
-have equal evidence.
+There are three kinds of evidence: a heading such as “Member”, a position at the start of the row, and email
+addresses that *spell* the names. An address spells a name if it is made from it, as ana@ is from “Ana Reyes”.
+Common words, such as “Active” or “Bass”, are evidence against names. A wrong name is worse than a refusal, so
+there is no answer if two columns have equal evidence.
 
-The entry point is `find_name_columns`. Everywhere, `email_index` is the index of the column with the email
-addresses, or None if the list has none.
+The entry point is `find_name_columns`. It keeps the columns that may hold names (the candidates), picks the
+best one, adds its neighbour if the names are split over two columns, and checks that the evidence is enough.
+The other public functions answer single questions about a row, a heading or a cell.
+
+Everywhere, `email_index` is the index of the column with the email addresses, or None if the list has none. A
+share is a fraction from 0 to 1.
 """
 
 from __future__ import annotations
@@ -20,6 +25,7 @@ from bot.domain.people.mail import split_name_and_email
 from bot.domain.spelling import fold_text
 
 _WORD = re.compile(r"[^\W\d_]+")
+"""A sequence of letters."""
 _ASIDE = re.compile(r"\([^()]*\)|^\d+[.)]\s")
 """A remark in brackets, or a leading line number such as “12. ”."""
 _NOT_IN_NAMES = re.compile(r"[\d@:;=#?!/|]")
@@ -30,6 +36,7 @@ _AMBIGUOUS_HEADINGS = frozenset({"family", "famille", "last"})
 _MAX_NAME_WORDS = 7
 _NAME_HEADINGS = vocabulary.PERSON_HEADINGS | vocabulary.FIRST_NAME_HEADINGS | vocabulary.LAST_NAME_HEADINGS
 _NON_NAME_WORDS = vocabulary.COMMON_WORDS - vocabulary.NAME_LIKE_WORDS
+"""The common words that cannot be a person's name: “Active”, but not “Bass”."""
 
 
 @dataclass(frozen=True)
@@ -48,8 +55,9 @@ class TextColumn:
         A repeated cell with the same address counts once, because a person may have a line for each of their
         groups.
         """
-        rows = dict.fromkeys((cell, address or line) for line, (cell, address) in enumerate(self.rows))
-        return [_read_name(cell) for cell, _ in rows]
+        # Without an address, the line's index keeps equal cells apart.
+        distinct = dict.fromkeys((cell, address or line) for line, (cell, address) in enumerate(self.rows))
+        return [_read_name(cell) for cell, _ in distinct]
 
     @cached_property
     def heading_words(self) -> set[str]:
@@ -63,7 +71,7 @@ class TextColumn:
     @property
     def has_other_topic(self) -> bool:
         """Whether the heading is about something other than names, such as “City”."""
-        return not (self.has_name_heading or self.heading_words.isdisjoint(vocabulary.TOPIC_HEADINGS))
+        return not self.has_name_heading and bool(self.heading_words & vocabulary.TOPIC_HEADINGS)
 
     @property
     def has_relative_heading(self) -> bool:
@@ -86,8 +94,9 @@ class TextColumn:
 
     @cached_property
     def common_share(self) -> float:
-        """The share of cells that are common words, such as “Active” or “Bass”, and that the address on their
-        line does not spell.
+        """The share of cells that are common words, such as “Active” or “Bass”.
+
+        A cell does not count if the address on its line spells the word.
         """
         return _share_true(
             _is_common(cell) and not _email_spells_name(address, cell) for cell, address in self.rows
@@ -109,21 +118,29 @@ class TextColumn:
 
     @property
     def is_contradicted(self) -> bool:
-        """Whether most addresses look like personal names, but none of them spells its cell."""
+        """Whether most addresses look like personal names, but none of them spells its cell.
+
+        Only cells in Latin letters can be compared with an address.
+        """
         comparable = (fold_text(cell).isascii() and _is_personal(address) for cell, address in self.rows)
         return not self.spelt_share and _share_true(comparable) > 1 / 2
 
     @property
     def may_be_names(self) -> bool:
-        """Whether the column passes the loose test: name-like cells, and nothing that speaks
-        against names.
+        """Whether the column is a candidate.
+
+        At least half of its cells must have the form of a name, and neither its heading nor common words may
+        speak against it.
         """
         has_shape = _share_true(map(_has_form_of_name, self.names)) >= 1 / 2
         return has_shape and not (self.has_other_topic or self.has_common_words)
 
     @property
     def looks_like_names(self) -> bool:
-        """Whether it passes the stricter test, for a column whose heading and addresses are no help."""
+        """Whether the cells alone suggest names: they are varied, and few of them are common words.
+
+        A candidate needs this if its heading and the addresses are no help.
+        """
         return self.is_varied and self.common_share <= 1 / 4
 
 
@@ -136,11 +153,13 @@ def find_name_columns(columns: Sequence[TextColumn], email_index: int | None) ->
         return parts
     candidates = [column for column in columns if column.may_be_names]
     candidates = _drop_relatives(candidates, email_index)
-    best = _pick_best(candidates) if candidates else None
-    name_columns = _list_name_parts(best, candidates) if best else []
-    if not name_columns or not any(
-        _is_evident(column, name_columns, candidates, email_index) for column in name_columns
-    ):
+    if not candidates:
+        return {}
+    best = _pick_best(candidates)
+    if best is None:
+        return {}
+    name_columns = _list_name_parts(best, candidates)
+    if not any(_is_evident(column, name_columns, candidates, email_index) for column in name_columns):
         return {}
     meanings = ("person",) if len(name_columns) == 1 else ("first-name", "last-name")
     return {column.index: meaning for column, meaning in zip(name_columns, meanings, strict=True)}
@@ -148,18 +167,32 @@ def find_name_columns(columns: Sequence[TextColumn], email_index: int | None) ->
 
 def _find_headed_parts(columns: Sequence[TextColumn]) -> dict[int, str]:
     """Finds first and last names by headings such as “Vorname” and “Nachname”, in any order."""
-    headed = [column for column in columns if column.has_name_heading]
-    firsts = [column for column in headed if column.heading_words & vocabulary.FIRST_NAME_HEADINGS]
-    lasts = [column for column in headed if column.heading_words & vocabulary.LAST_NAME_HEADINGS]
-    bare = [
-        candidate
-        for candidate in headed
-        if candidate.heading_words & vocabulary.BARE_NAME_HEADINGS and candidate not in firsts + lasts
+    name_headed_columns = [column for column in columns if column.has_name_heading]
+    first_name_columns = [
+        column for column in name_headed_columns if column.heading_words & vocabulary.FIRST_NAME_HEADINGS
     ]
-    firsts, lasts = firsts or bare, lasts or bare
-    if len(firsts) != 1 or not lasts or firsts[0] in lasts or _overlap(firsts[0], lasts[0]):
+    last_name_columns = [
+        column for column in name_headed_columns if column.heading_words & vocabulary.LAST_NAME_HEADINGS
+    ]
+    bare_name_columns = [
+        candidate
+        for candidate in name_headed_columns
+        if candidate.heading_words & vocabulary.BARE_NAME_HEADINGS
+        and candidate not in first_name_columns + last_name_columns
+    ]
+    # A bare “Name” holds the part that has no heading of its own.
+    first_name_columns = first_name_columns or bare_name_columns
+    last_name_columns = last_name_columns or bare_name_columns
+    if (
+        len(first_name_columns) != 1
+        or not last_name_columns
+        or first_name_columns[0] in last_name_columns
+        or _overlap(first_name_columns[0], last_name_columns[0])
+    ):
         return {}
-    return {firsts[0].index: "first-name"} | {column.index: "last-name" for column in lasts}
+    return {first_name_columns[0].index: "first-name"} | {
+        column.index: "last-name" for column in last_name_columns
+    }
 
 
 def _drop_relatives(columns: list[TextColumn], email_index: int | None) -> list[TextColumn]:
@@ -167,32 +200,49 @@ def _drop_relatives(columns: list[TextColumn], email_index: int | None) -> list[
 
     Such a column stays if it is the only candidate and the addresses to its right spell its names.
     """
-    if len(columns) == 1 and columns[0].is_spelt_by_emails and columns[0].index < (email_index or 0):
-        return columns
+    if len(columns) == 1 and email_index is not None:
+        only_column = columns[0]
+        if only_column.is_spelt_by_emails and only_column.index < email_index:
+            return columns
     return [column for column in columns if not column.has_relative_heading]
 
 
 def _pick_best(columns: Sequence[TextColumn]) -> TextColumn | None:
-    """Returns the column with the most evidence, or None if a rival column has different full names."""
+    """Returns the candidate with the most evidence. `columns` are the candidates, from left to right.
+
+    Returns None if a rival exists: another column that may equally hold the names, and has different ones.
+    """
 
     def score(column: TextColumn) -> int:
+        """Gives two points for the heading, and one for each other kind of evidence."""
         leads_with_full_names = column is columns[0] and column.has_full_names and column.is_varied
-        return 2 * column.has_name_heading + column.is_spelt_by_emails + leads_with_full_names
+        heading_points = 2 if column.has_name_heading else 0
+        return heading_points + int(column.is_spelt_by_emails) + int(leads_with_full_names)
 
     top_score = max(map(score, columns))
-    best = [column for column in columns if score(column) == top_score]
-    with_full_names = [column for column in best if column.has_full_names and _overlap(best[0], column)]
+    top_columns = [column for column in columns if score(column) == top_score]
     # In a tie the first column wins, unless another one repeats its names in full.
-    winner = with_full_names[0] if with_full_names else best[0]
+    first = top_columns[0]
+    with_full_names = [column for column in top_columns if column.has_full_names and _overlap(first, column)]
+    winner = with_full_names[0] if with_full_names else first
+
+    # If the winner has direct evidence, only columns with the same score can be rivals. Otherwise every
+    # candidate can.
     has_direct_evidence = winner.has_name_heading or winner.is_spelt_by_emails
-    rivals = (rival for rival in (best if has_direct_evidence else columns) if rival.looks_like_names)
-    others = (rival for rival in rivals if rival.has_full_names and not _overlap(winner, rival))
-    return winner if all(_is_surname(rival, winner) for rival in others) else None
+    possible_rivals = top_columns if has_direct_evidence else columns
+    return None if any(_is_rival(column, winner) for column in possible_rivals) else winner
+
+
+def _is_rival(column: TextColumn, winner: TextColumn) -> bool:
+    """Whether `column` has full names that neither repeat the winner's names nor are their surnames."""
+    has_other_names = column.looks_like_names and column.has_full_names and not _overlap(winner, column)
+    return has_other_names and not _is_surname(column, winner)
 
 
 def _is_surname(column: TextColumn, first: TextColumn) -> bool:
-    """Whether `column` holds surnames such as “Gómez Ruiz”, directly after first names that the addresses
-    spell.
+    """Whether `column` holds surnames such as “Gómez Ruiz”.
+
+    They must come directly after first names that the addresses spell.
     """
     return column.index == first.index + 1 and first.is_spelt_by_emails and not first.has_full_names
 
@@ -203,34 +253,50 @@ def _list_name_parts(best: TextColumn, columns: Sequence[TextColumn]) -> list[Te
     The result is empty if it is unclear which columns belong together.
     """
     neighbours = [column for column in columns if abs(column.index - best.index) == 1]
-    for first in (column for column in neighbours if column.index < best.index):
-        if _emails_join_columns(first, best):
-            return [first, best]
-        if best.has_full_names and _may_be_first_name(first, best):
+    left = next((column for column in neighbours if column.index < best.index), None)
+    if left is not None:
+        if _emails_join_columns(left, best):
+            return [left, best]
+        # The supposed full names in `best` may be double surnames such as “Gómez Ruiz”, with the first names
+        # on their left. Nothing shows which it is.
+        if best.has_full_names and _may_be_first_name(left, best):
             return []
     if best.has_full_names or not neighbours:
         return [best]
-    # `best` holds single words, so a neighbour may hold the other half of the names.
+    other_half = _find_other_half(best, neighbours, columns)
+    if other_half is None:
+        return []
+    return sorted((best, other_half), key=lambda column: column.index)
+
+
+def _find_other_half(
+    best: TextColumn, neighbours: Sequence[TextColumn], columns: Sequence[TextColumn]
+) -> TextColumn | None:
+    """Returns the neighbour that completes the single words in `best` to names; None if that is unclear."""
     neighbour = max(neighbours, key=lambda column: column.spelt_share)
-    is_tied = len(neighbours) > len({column.spelt_share for column in neighbours})
-    skips_a_part = not neighbour.is_spelt_by_emails and any(
+    is_tied = len(neighbours) == 2 and neighbours[0].spelt_share == neighbours[1].spelt_share
+    # If the addresses spell a third column and not the neighbour, the neighbour is in doubt.
+    is_other_column_spelt = not neighbour.is_spelt_by_emails and any(
         candidate.is_spelt_by_emails for candidate in columns if candidate is not best
     )
-    if is_tied or skips_a_part or _overlap(best, neighbour):
-        return []
+    if is_tied or is_other_column_spelt or _overlap(best, neighbour):
+        return None
+    has_full_names_on_left = neighbour.index < best.index and neighbour.has_full_names
+    if has_full_names_on_left:
+        return None
+    # Without help from the addresses, the neighbour must look like names. That is not enough if `best` has a
+    # heading such as “Member”, or if the neighbour has East Asian names, which are complete as one word.
     is_likely = neighbour.looks_like_names and not (best.has_name_heading or neighbour.is_east_asian)
-    if not (neighbour.is_spelt_by_emails or is_likely) or (
-        neighbour.index < best.index and neighbour.has_full_names
-    ):
-        return []
-    return sorted((best, neighbour), key=lambda column: column.index)
+    return neighbour if neighbour.is_spelt_by_emails or is_likely else None
 
 
 def _emails_join_columns(first: TextColumn, last: TextColumn) -> bool:
     """Whether the addresses join both columns, as lgomez@ joins “Lucía” and “Gómez Ruiz”."""
 
     def joins(address: str, first_name: str, last_name: str) -> bool:
-        beginning = fold_text(first_name[0] + last_name.partition(" ")[0])
+        initial = first_name[0]
+        first_surname, _, _ = last_name.partition(" ")
+        beginning = fold_text(initial + first_surname)
         return fold_text(address).replace(".", "").startswith(beginning)
 
     pairs = zip(first.rows, last.rows, strict=False)
@@ -238,9 +304,9 @@ def _emails_join_columns(first: TextColumn, last: TextColumn) -> bool:
 
 
 def _may_be_first_name(column: TextColumn, last: TextColumn) -> bool:
-    """Whether `column` could hold the first names that belong to the names in `last`."""
-    is_apart = column.has_full_names or last.has_name_heading or _overlap(column, last)
-    return column.looks_like_names and not is_apart
+    """Whether `column` could hold the first names that belong to the surnames in `last`."""
+    is_independent = column.has_full_names or last.has_name_heading or _overlap(column, last)
+    return column.looks_like_names and not is_independent
 
 
 def _is_evident(
@@ -259,7 +325,9 @@ def _is_evident(
         return column.has_full_names or (column.looks_like_names and not column.is_contradicted)
     if column is not columns[0] or not column.looks_like_names:
         return False
-    return _count_hints(column, email_index, is_split=len(name_columns) > 1) >= (3 if column.heading else 2)
+    # Only weak hints are left. Under a heading that does not suggest names, all three are needed.
+    needed_hints = 3 if column.heading else 2
+    return _count_hints(column, email_index, is_split=len(name_columns) > 1) >= needed_hints
 
 
 def _count_hints(column: TextColumn, email_index: int | None, *, is_split: bool = False) -> int:
@@ -270,34 +338,44 @@ def _count_hints(column: TextColumn, email_index: int | None, *, is_split: bool 
     """
     is_whole = is_split or column.has_full_names or column.is_east_asian
     is_leading = email_index is None or column.index < email_index
-    return is_whole + is_leading + (not column.is_contradicted)
+    return sum((is_whole, is_leading, not column.is_contradicted))
 
 
 def is_unlikely_name_column(column: TextColumn, email_index: int | None) -> bool:
-    """Whether the only text column next to the addresses holds something else, such as groups or statuses."""
-    entries = replace(column, rows=[(cell, address) for cell, address in column.rows if address])
-    if email_index is None or not entries.rows:
+    """Whether a list's only text column holds something other than names, such as groups or statuses.
+
+    This is never assumed in a list without addresses, or if the addresses spell the cells.
+    """
+    with_addresses = replace(column, rows=[(cell, address) for cell, address in column.rows if address])
+    if email_index is None or not with_addresses.rows:
         return False
-    has_hints = column.index < email_index or _count_hints(entries, email_index) >= 2
-    return not (entries.is_spelt_by_emails or (has_hints and entries.common_share < 1 / 2))
+    if with_addresses.is_spelt_by_emails:
+        return False
+    has_hints = column.index < email_index or _count_hints(with_addresses, email_index) >= 2
+    return not has_hints or with_addresses.common_share >= 1 / 2
 
 
 def looks_like_header_row(first: Sequence[str], other_rows: Sequence[Sequence[str]]) -> bool:
-    """Whether the `first` row is like “Member, Voice”, or has plain words above full names or numbers."""
+    """Whether the `first` row of a list consists of headings.
+
+    It does if it has words that are typical of headings, as “Member, Voice” has. It also does if it has plain
+    words above a column of full names or of numbers, in a list without addresses.
+    """
     texts = [cell for cell in first if _list_words(cell)]
     if len(texts) < 2:
         return False
     if _is_name_heading(texts[0]):  # further right, “Member” may be a status
         return True
-    if len(texts[0].split()) > 1:
+    if len(texts[0].split()) > 1:  # it may be somebody's full name
         return False
     if any(fold_text(text) in vocabulary.TOPIC_HEADINGS for text in texts):
         return True
+    # Digits, symbols and common words such as “Active” suggest that the first row is data.
     has_values = any(_NOT_IN_NAMES.search(cell) or _is_common(cell) for cell in first)
     has_addresses = any("@" in cell for cells in other_rows for cell in cells)
     # For each text of the first row, the non-empty cells below it.
     cells_below = [
-        [cells[index] for cells in other_rows if any(cells[index : index + 1])]
+        [cells[index] for cells in other_rows if index < len(cells) and cells[index]]
         for index in map(first.index, texts)
     ]
     has_full_names = _share_true(len(cell.split()) > 1 for cell in cells_below[0]) == 1
@@ -317,16 +395,19 @@ def repeats_name(cell: str, parts: str) -> bool:
 
     For “Ana Reyes”, the cell “Reyes, Dr Ana” does, but “Ana Reyes Consulting” does not.
     """
-    words = set(_list_words(cell))
-    wanted = set(_list_words(parts))
-    is_unspaced = "".join(cell.split()) in ("".join(parts.split()), "".join(reversed(parts.split())))
-    return is_unspaced or (wanted <= words and vocabulary.ORGANISATION_WORDS.isdisjoint(words - wanted))
+    # The parts may be joined without a space, in either order.
+    unspaced_names = ("".join(parts.split()), "".join(reversed(parts.split())))
+    if "".join(cell.split()) in unspaced_names:
+        return True
+    cell_words = set(_list_words(cell))
+    name_words = set(_list_words(parts))
+    return name_words <= cell_words and vocabulary.ORGANISATION_WORDS.isdisjoint(cell_words - name_words)
 
 
 def _is_name_heading(heading: str) -> bool:
     """Whether a heading is one such as “Member” or “Your name”, but not “Horse's name”."""
     words = set(_list_words(heading)) - vocabulary.FILLER_WORDS
-    if words & vocabulary.MEMBER_HEADINGS:
+    if words & vocabulary.MEMBER_HEADINGS:  # “Team member” means names, but “Team name” does not
         words -= vocabulary.GROUP_HEADINGS
     return bool(words) and all(_is_known_word(word, _NAME_HEADINGS) for word in words)
 
@@ -344,7 +425,8 @@ def _has_non_name_word(text: str) -> bool:
 
 def _read_name(cell: str) -> str:
     """Returns a cell without its email address, remarks in brackets and line number."""
-    return _ASIDE.sub("", split_name_and_email(cell)[0]).strip()
+    name, _ = split_name_and_email(cell)
+    return _ASIDE.sub("", name).strip()
 
 
 def _overlap(column: TextColumn, other: TextColumn) -> bool:
@@ -355,6 +437,10 @@ def _overlap(column: TextColumn, other: TextColumn) -> bool:
 
 
 def _has_form_of_name(text: str) -> bool:
+    """Whether a text has the form of a name.
+
+    It must have a few words, and must not be a sentence, a single letter, or text with digits or symbols.
+    """
     words = text.split()
     is_sentence = len(words) > 1 and text[0].isupper() and words[-1].islower()
     is_letter = len(text) == 1 and text.isascii()
@@ -363,17 +449,22 @@ def _has_form_of_name(text: str) -> bool:
 
 def _email_spells_name(address: str, cell: str) -> bool:
     """Whether an address is made from a name, as ana@, areyes@ and ar@ are from “Ana Reyes”."""
-    pieces = _list_words(address.partition("@")[0])
-    letters = "".join(pieces)
+    local_part, _, _ = address.partition("@")
+    local_words = _list_words(local_part)
+    local_letters = "".join(local_words)
     words = _list_words(_read_name(cell))
     name_words = [word for word in words if len(word) > 1 and not _is_known_word(word, _NON_NAME_WORDS)]
     initials = "".join(word[0] for word in words)
-    has_initials = fold_text(address.partition("@")[0]) in (initials, initials[:1]) and name_words == words
-    has_word = any(word in pieces or (len(word) > 3 and word in letters) for word in name_words)
-    has_beginning = len(letters) > 2 and any(
-        word.startswith(letters) or (len(word) > 2 and letters.startswith(word)) for word in name_words
+    # ana.r@ or areyes@
+    has_word = any(word in local_words or (len(word) > 3 and word in local_letters) for word in name_words)
+    # rey@ or anar@
+    has_beginning = len(local_letters) > 2 and any(
+        word.startswith(local_letters) or (len(word) > 2 and local_letters.startswith(word))
+        for word in name_words
     )
-    return has_word or has_beginning or (has_initials and bool(words))
+    # ar@ or a@
+    has_initials = bool(words) and name_words == words and fold_text(local_part) in (initials, initials[:1])
+    return has_word or has_beginning or has_initials
 
 
 def _is_personal(address: str) -> bool:

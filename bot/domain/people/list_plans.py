@@ -46,7 +46,10 @@ class SimilarName:
     name: str
     other: str
     answer: str
-    """`other` if both are the same, `NEW_NAME` if they are not, and "" until somebody has answered."""
+    """The user's answer; "" until they have given one.
+
+    It is the value of `other` if both names mean the same, and "+" (`NEW_NAME`) if `name` is a new one.
+    """
     labels: tuple[str, str]
     """Both names for display, with email addresses if they are people."""
 
@@ -59,6 +62,7 @@ class ImportPlan:
     ended: list[str] = field(default_factory=list)
     """The names of organisations that are skipped because their membership has ended."""
     without_delegate: list[str] = field(default_factory=list)
+    """The names of the list's organisations that need a delegate and would have none."""
     people: dict[PlannedPerson, None] = field(default_factory=dict)
     """Everybody who is not left out, whether new or known."""
     new_groups: dict[str, None] = field(default_factory=dict)

@@ -1,7 +1,11 @@
 """Splits the text of an imported list into its header row, if it has one, and the rows below.
 
-A `Row` is (line number, cells). `heading_meanings` maps each known heading, normalised by `fold_heading`, to
-the field that it stands for, such as "mail".
+A `Row` is (line number, cells), and an entry is a row for a person or an organisation. `heading_meanings`
+maps each known heading, normalised by `fold_heading`, to the field that it stands for: "mail", "name" for an
+organisation's name, one of `NAME_PARTS` for a person's, and so on.
+
+`context.choices` has the user's corrections, such as “this line has the headings”. `context.infers_names`
+allows more guessing, because nobody can be asked.
 """
 
 from __future__ import annotations
@@ -28,11 +32,12 @@ from bot.domain.tables import ListRefused, Problem, Row
 
 MAX_LIST_LENGTH = 5_000_000
 """In characters."""
-MAX_ROWS, MAX_COLUMNS = 50_000, 1_000
+MAX_ROWS = 50_000
+MAX_COLUMNS = 1_000
 _MAX_LINES = 4 * MAX_ROWS
 """Higher than `MAX_ROWS`, because spreadsheets also export their empty rows."""
 TOO_LARGE_PROBLEM = Problem(
-    0, phrase("the list is larger than 5 MB"), phrase("split the list into smaller parts")
+    line=0, what=phrase("the list is larger than 5 MB"), remedy=phrase("split the list into smaller parts")
 )
 
 _HEADER_SEARCH_ROWS = 10
@@ -50,27 +55,34 @@ def read_table(text: str, header: str, heading_meanings: Mapping[str, str], cont
     if len(text) > MAX_LIST_LENGTH:
         raise ListRefused([TOO_LARGE_PROBLEM])
     too_long = Problem(
-        0, phrase("the list has more than {limit} lines", limit=MAX_ROWS), TOO_LARGE_PROBLEM.remedy
+        line=0,
+        what=phrase("the list has more than {limit} lines", limit=MAX_ROWS),
+        remedy=TOO_LARGE_PROBLEM.remedy,
     )
     if max(text.count("\n"), text.count("\r")) > _MAX_LINES:
         raise ListRefused([too_long])
-    top = (re.split("[,;\t]", line.replace('"', "")) for line in text.splitlines()[:_HEADER_SEARCH_ROWS])
-    has_headings = any(_are_headings(cells, heading_meanings, context) for cells in top)
-    rows = ([] if has_headings else read_recipients(text)) or tables.read_rows(text)
+    rows = _parse_rows(text, heading_meanings, context)
     if len(rows) > MAX_ROWS:
         raise ListRefused([too_long])
     if not rows:
-        raise ListRefused(
-            [Problem(1, phrase("the list is empty"), phrase("start with the line {header}", header=header))]
-        )
+        remedy = phrase("start with the line {header}", header=header)
+        raise ListRefused([Problem(line=1, what=phrase("the list is empty"), remedy=remedy)])
     for line, cells in rows:
         if any(cells[MAX_COLUMNS:]):
             what = phrase("the list has more than {limit} columns", limit=MAX_COLUMNS)
-            raise ListRefused(
-                [Problem(line, what, phrase("the first line should be {header}", header=header))]
-            )
+            remedy = phrase("the first line should be {header}", header=header)
+            raise ListRefused([Problem(line, what, remedy)])
         del cells[MAX_COLUMNS:]
     return _split_rows(rows, heading_meanings, context)
+
+
+def _parse_rows(text: str, heading_meanings: Mapping[str, str], context: ListContext) -> list[Row]:
+    """Reads the text as an email's recipients if it looks so and has no headings, and otherwise as CSV."""
+    top_lines = text.splitlines()[:_HEADER_SEARCH_ROWS]
+    top_cells = (re.split("[,;\t]", line.replace('"', "")) for line in top_lines)
+    if any(_are_headings(cells, heading_meanings, context) for cells in top_cells):
+        return tables.read_rows(text)
+    return read_recipients(text) or tables.read_rows(text)
 
 
 def _split_rows(rows: Sequence[Row], heading_meanings: Mapping[str, str], context: ListContext) -> Table:
@@ -79,31 +91,41 @@ def _split_rows(rows: Sequence[Row], heading_meanings: Mapping[str, str], contex
     In order of preference, it is the row above a row of tags, the row that the user chose, the row with the
     most known headings, or a first row that is unlike the entries. Otherwise the table has no header.
     """
-    top = range(min(len(rows), _HEADER_SEARCH_ROWS))
-    answers = [get_line_choice(context.choices, rows[index]) for index in top]
-    if tagged := [index for index in top if _are_tags(rows[index][1])]:
-        table = _split_at(rows, max(tagged[0] - 1, 0))
-        return replace(table, tags=rows[tagged[0]][1], body=rows[tagged[0] + 1 :])
-    if chosen := [index for index in top if answers[index] == READ_AS_HEADINGS]:
-        return _split_at(
-            rows, chosen[0], is_certain=_are_headings(rows[chosen[0]][1], heading_meanings, context)
-        )
-    unanswered = [index for index in top if not answers[index]]
-    if known := [index for index in unanswered if _are_headings(rows[index][1], heading_meanings, context)]:
-        return _split_at(
-            rows, max(known, key=lambda index: len(_list_heading_meanings(rows[index][1], heading_meanings)))
-        )
-    widths = [count_filled_cells(rows[index]) for index in top]
+    top_rows = rows[:_HEADER_SEARCH_ROWS]
+    top_cells = [cells for _, cells in top_rows]
+    # How the user chose to read each row: as headings, as an entry or not at all; "" if they did not choose.
+    answers = [get_line_choice(context.choices, row) for row in top_rows]
+
+    for index, cells in enumerate(top_cells):
+        if _are_tags(cells):
+            table = _split_at(rows, max(index - 1, 0))
+            return replace(table, tags=cells, body=rows[index + 1 :])
+
+    if READ_AS_HEADINGS in answers:
+        chosen = answers.index(READ_AS_HEADINGS)
+        return _split_at(rows, chosen, is_certain=_are_headings(top_cells[chosen], heading_meanings, context))
+
+    unanswered = [index for index, answer in enumerate(answers) if not answer]
+    if known := [index for index in unanswered if _are_headings(top_cells[index], heading_meanings, context)]:
+        best = max(known, key=lambda index: len(_list_heading_meanings(top_cells[index], heading_meanings)))
+        return _split_at(rows, best)
+
+    widths = [count_filled_cells(row) for row in top_rows]
     # Skip titles: take the first row that has several cells and is more than half as wide as the widest.
-    first = next((index for index in top if widths[index] > max(1, max(widths) / 2)), 0)
+    first = next((index for index, width in enumerate(widths) if width > 1 and width > max(widths) / 2), 0)
     if first in unanswered and _is_unlike_entries(rows[first:], heading_meanings, context):
         return _split_at(rows, first, is_certain=False)
-    return Table((), None, (), rows)
+    return Table(above=(), header=None, tags=(), body=rows)
 
 
 def _split_at(rows: Sequence[Row], index: int, *, is_certain: bool = True) -> Table:
-    """Returns the table whose header is the row at `index`."""
-    return Table(rows[:index], rows[index], (), rows[index + 1 :], is_certain)
+    """Returns the table whose header is the row at `index`.
+
+    `is_certain` is False if that row has no known headings and is only presumed to be the header.
+    """
+    return Table(
+        above=rows[:index], header=rows[index], tags=(), body=rows[index + 1 :], is_certain=is_certain
+    )
 
 
 def _list_heading_meanings(cells: Iterable[str], heading_meanings: Mapping[str, str]) -> list[str]:
@@ -118,17 +140,17 @@ def _list_heading_meanings(cells: Iterable[str], heading_meanings: Mapping[str, 
 def _are_headings(cells: Sequence[str], heading_meanings: Mapping[str, str], context: ListContext) -> bool:
     """Whether the cells are a header row.
 
-    They are if the operator has chosen a meaning for one of them. Otherwise they need a heading for names or
-    two known headings, and must not contain an email address.
+    They are if a choice names one of them as a column's heading, as the option `--column` does. Otherwise
+    they need a heading for names or two known headings, and must not contain an email address.
     """
     cells = cells[:MAX_COLUMNS]
     texts = (cell for cell in map(read_cell, cells) if cell and not cell.isdecimal())
     if context.choices and any(build_choice_name(COLUMN_CHOICE, text) in context.choices for text in texts):
         return True
     known = _list_heading_meanings(cells, heading_meanings)
-    has_names = not {"name", *NAME_PARTS}.isdisjoint(known) or EMPLOYER in _list_heading_meanings(
-        cells[:1], heading_meanings
-    )
+    # A heading such as “Company” (`EMPLOYER`) stands for names only in the first cell.
+    begins_with_employer = EMPLOYER in _list_heading_meanings(cells[:1], heading_meanings)
+    has_names = begins_with_employer or any(meaning in ("name", *NAME_PARTS) for meaning in known)
     return (has_names or len(known) > 1) and not any(fits_column("mail", cell, context) for cell in cells)
 
 
@@ -138,28 +160,33 @@ def _is_unlike_entries(
     """Whether the first row looks like a header, judging by the rows below it.
 
     It does if one of its cells is a known heading or does not fit its column, and no other row repeats that
-    cell.
+    cell. With `context.infers_names`, a row such as “Member, Voice” does too.
     """
-    (_, first), *others = rows
-    if not others or any("@" in cell for cell in first):
+    first_row, *other_rows = rows
+    _, first_cells = first_row
+    if not other_rows or any("@" in cell for cell in first_cells):
         return False
-    if context.infers_names and looks_like_header_row(
-        first, [cells for _, cells in others[:_HEADER_SEARCH_ROWS]]
-    ):
-        return True
-    table = Table((), None, (), rows)
+    if context.infers_names:
+        cells_below = [cells for _, cells in other_rows[:_HEADER_SEARCH_ROWS]]
+        if looks_like_header_row(first_cells, cells_below):
+            return True
+    # Guess the columns from their cells alone, and look for a cell in the first row that does not fit.
+    table = Table(above=(), header=None, tags=(), body=rows)
     for column in find_columns(table, heading_meanings, context):
         index = column.number - 1
-        cell = read_cell(first[index]) if index < len(first) else ""
+        cell = read_cell(first_cells[index]) if index < len(first_cells) else ""
+        # In a column like “Ana Reyes <ana@example.org>”, only a cell with an address fits.
         needs_address = (
             column.meaning == "person"
-            and count_filled_cells(rows[0]) > 1
+            and count_filled_cells(first_row) > 1
             and has_named_addresses(table, index)
         )
         meaning = "mail" if needs_address else column.meaning
         is_odd = _list_heading_meanings([cell], heading_meanings) or not fits_column(meaning, cell, context)
-        if cell and is_odd and not any(first[index] in cells for _, cells in others if cells != first):
-            return True
+        if cell and is_odd:
+            is_repeated = any(first_cells[index] in cells for _, cells in other_rows if cells != first_cells)
+            if not is_repeated:
+                return True
     return False
 
 

@@ -33,7 +33,7 @@ LAST_NAME_HEADINGS = _word_set(
     """
 )
 BARE_NAME_HEADINGS = _word_set("name nom nombre nome naam имя")
-"""Next to a heading for one part of a name, these mean the other part."""
+"""These just mean “name”. Next to “Surname” they mean the first name, and next to “Vorname” the surname."""
 GROUP_HEADINGS = _word_set("board club committee group team bureau comite equipe groupe equipo grupo junta")
 FILLER_WORDS = _word_set("and d de del der des du et l la of primer s segundo su the tu und votre y your")
 """Words that are ignored in a heading, such as “your” in “Your name”."""

@@ -13,10 +13,12 @@ from bot.domain.people.people import Member
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import clean_text
 
+# Any character but white space and the punctuation that may surround an address in a text.
 _ADDRESS_CHARACTER = r"[^@\s,;:.<>\"“”„«»‹›()\[\]\\|?!/*]"
 _ADDRESS = re.compile(
     rf"(?:{_ADDRESS_CHARACTER}|\.){{1,64}}@(?:{_ADDRESS_CHARACTER}{{1,63}}\.){{1,9}}{_ADDRESS_CHARACTER}{{2,63}}"
 )
+"""An address such as “ana.reyes@mail.example.org”. Its domain has two to ten parts."""
 
 
 def is_email_address(text: str) -> bool:
@@ -26,8 +28,12 @@ def is_email_address(text: str) -> bool:
 _ADDRESS_IN_TEXT = re.compile(rf"(?:mailto:)?({_ADDRESS.pattern})(?:\?\S*)?", re.IGNORECASE)
 """An address, possibly as a `mailto:` link with a query. Group 1 is the address itself."""
 _DELIMITED_ADDRESS = re.compile(r"[<(\[:]\s*[^\s@]+@|^\s*[^\s@]+@\S+\s*[(\[<][^@]*[)\]>]\W*$")
-"""An address after a bracket or colon, or before a name in brackets, as email programs write it."""
+"""An address after a bracket or colon, or before a name in brackets, as email programs write it.
+
+Examples are “Ana <ana@example.org>”, “Ana: ana@example.org” and “ana@example.org (Ana)”.
+"""
 _NAME_DELIMITERS = re.compile(r"[<>()\[\]\"“”„«»‹›;*|!/]+")
+"""The brackets, quotation marks and other punctuation that are removed from a name next to an address."""
 
 
 def split_name_and_email(raw_text: str) -> tuple[str, str]:
@@ -37,11 +43,14 @@ def split_name_and_email(raw_text: str) -> tuple[str, str]:
     """
     text = "".join(filter(str.isprintable, clean_text(unicodedata.normalize("NFKC", raw_text))))
     matches = _ADDRESS_IN_TEXT.findall(text) if "@" in text else ()
-    addresses = {(address := candidate.strip("'‘’")).casefold(): address for candidate in matches}
-    if len(addresses) != 1:
+    unquoted = (match.strip("'‘’") for match in matches)
+    distinct_addresses = {address.casefold(): address for address in unquoted}
+    if len(distinct_addresses) != 1:
         return text, ""
-    name = " ".join(_NAME_DELIMITERS.sub(" ", _ADDRESS_IN_TEXT.sub(" ", text)).split())
-    return name.strip(" ,.:'‘’-–—"), addresses.popitem()[1]
+    _, address = distinct_addresses.popitem()
+    without_address = _ADDRESS_IN_TEXT.sub(" ", text)
+    name_words = _NAME_DELIMITERS.sub(" ", without_address).split()
+    return " ".join(name_words).strip(" ,.:'‘’-–—"), address
 
 
 def parse_email_address(raw_text: str) -> str:
@@ -50,7 +59,9 @@ def parse_email_address(raw_text: str) -> str:
     A name may accompany it if brackets or a colon separate the two, as in “Ana <ana@example.org>”.
     """
     name, address = split_name_and_email(raw_text)
-    return "" if name and not _DELIMITED_ADDRESS.search(unicodedata.normalize("NFKC", raw_text)) else address
+    if name and not _DELIMITED_ADDRESS.search(unicodedata.normalize("NFKC", raw_text)):
+        return ""
+    return address
 
 
 def check_email_address(raw_text: str) -> str:
@@ -106,7 +117,8 @@ def build_invitation_progress(
 ) -> InvitationProgress:
     """Groups the people without an account by the state of their invitation. Expired ones are ignored.
 
-    `invitations` maps a member's id to the due time and the outbox state of their latest invitation.
+    `invitations` maps a member's id to the due time and the outbox state of their latest invitation. That is
+    "new" while it is queued, "sent", "parked" if it could not be delivered, or "skipped" if it was dropped.
     """
     states = {member: state for member, (at, state) in invitations.items() if now < at + INVITATION_LIFETIME}
     with_email = [m for m in without_account if m.mail]

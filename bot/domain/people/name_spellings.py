@@ -1,11 +1,12 @@
 """Finds a person's name or email address in a text, however it is written, and replaces it.
 
-This removes names from stored texts, for example when a member's data is erased. The texts may be plain,
-Markdown, HTML or JSON, so “José Díaz” may appear as “**Jose** Diaz” or “Jos%C3%A9+D%C3%ADaz”.
+This removes names from stored texts, for example when a member's data is erased. The name is replaced by a
+label such as “Former member”. The texts may be plain, Markdown, HTML or JSON, so “José Díaz” may appear as
+“**Jose** Diaz” or “Jos%C3%A9+D%C3%ADaz”.
 
-A text is therefore first reduced to its outline: letters without case, accents and escapes, and one character
-for each kind of space, hyphen, apostrophe or formatting mark. Names are searched in the outline, and the
-matches are mapped back to the original text.
+A text is therefore first reduced to its *outline*: letters without case, accents and escapes, and one
+character for each kind of space, hyphen, apostrophe or formatting mark. The outline of “<b>José</b>%20Díaz”
+is “*jose* diaz”. Names are searched in the outline, and the matches are mapped back to the original text.
 """
 
 from __future__ import annotations
@@ -29,8 +30,11 @@ RUN_SEPARATOR = "\0"
 A name can span several runs, for example if only a part of it is bold.
 """
 _ESCAPES = (
+    # JSON: \u00e9, a surrogate pair or \n. JSON inside JSON has more backslashes.
     r"\\{1,8}u(?:(?i:d[89ab][0-9a-f]{2})\\{1,8}u)?(?i:[0-9a-f]{4})|\\{1,8}[nrt]"
+    # A URL: %20 or %C3%A9.
     r"|(?i:%[0-7][0-9a-f]|%[c-f][0-9a-f](?:%[89ab][0-9a-f])+)"
+    # HTML: &eacute;, the doubly escaped &amp;#233;, or a tag such as </b>.
     r"|&(?:amp;)?#?\w{2,8};|</?(?:[bius]|em|strong|at|br) ?/?>"
 )
 """Matches one character as it is escaped in JSON, a URL or HTML, or an HTML formatting tag."""
@@ -54,9 +58,10 @@ _MARKS = "*_\0"
 """The formatting marks of an outline, and `RUN_SEPARATOR`."""
 _TRAILING_REMARK = re.compile(r"\s+[(\[][^()\[\]]*[)\]]$")
 """A remark in brackets at the end of a name, as in “José Díaz (ICRC)”."""
-_JSON_STRING = re.compile(r'("text": ?)?("(?:[^"\\]|\\.)*+")')
-"""A JSON string (group 2). Group 1 is set if it is the value of the key "text", which makes it a run."""
+_JSON_STRING = re.compile(r'(?P<text_key>"text": ?)?(?P<literal>"(?:[^"\\]|\\.)*+")')
+"""A JSON string with its quotation marks. If it is the value of the key "text", it is a run."""
 _IDENTIFIER = re.compile(r"[a-z0-9_:.-]+")
+"""A value such as "vote-opened" or "vote:12"."""
 
 Span = tuple[int, int]
 
@@ -73,16 +78,20 @@ class NameMatcher:
         # “Diallo, Marc” is also written “Marc Diallo”.
         full_names |= {" ".join(reversed(name.split(", "))) for name in full_names if name.count(", ") == 1}
         self._addresses = {address for address in addresses if _list_words(address)} - full_names
+        # For each name and address, the list of its words. `_may_be_in` needs them.
         self._words = [_list_words(spelling) for spelling in full_names | self._addresses]
         self._own_patterns = [*map(_compile_name, full_names), *map(_compile_address, self._addresses)]
+        # “Marc Diallo” is also written “Diallo, Marc”. That form needs extra checks; see `_find_inverted`.
         self._inverted_patterns = [
             _compile_name(inverted) for name in full_names for inverted in _invert_name(name)
         ]
-        words = {word for name in full_names for word in _list_words(name)}
-        similar = [name for name in others if self._may_be_in(name) or words.intersection(_list_words(name))]
-        self._other_patterns = [_compile_name(name) for name in similar if self._may_be_in(name)]
+        own_words = {word for name in full_names for word in _list_words(name)}
+        similar_names = [
+            name for name in others if self._may_be_in(name) or own_words & set(_list_words(name))
+        ]
+        self._other_patterns = [_compile_name(name) for name in similar_names if self._may_be_in(name)]
         """Other people's names that may contain this person's name."""
-        self._namesake_patterns = [_compile_name(name) for name in similar if _is_full_name(name)]
+        self._namesake_patterns = [_compile_name(name) for name in similar_names if _is_full_name(name)]
         """Other people's full names that contain this person's name or share a word with it."""
 
     def is_in(self, text: str) -> bool:
@@ -92,52 +101,59 @@ class NameMatcher:
         """Returns the text with `label` in place of each spelling. Markdown and JSON stay valid."""
         if not self._may_be_in(text):
             return text
-        return (
-            self._replace_in_json(text, label) if _is_json(text) else self._replace_in_plain_text(text, label)
-        )
+        if _is_json(text):
+            return self._replace_in_json(text, label)
+        return self._replace_in_plain_text(text, label)
 
     def _may_be_in(self, text: str) -> bool:
-        """Whether the text has all words of a name or address.
+        """Whether the text has all words of one of the person's names or addresses.
 
-        This filter is cheap, because every stored text is searched.
+        This is a quick first test. It has to be cheap, because every stored text is searched.
         """
         letters = _reduce_to_outline(text).replace("*", "")
         return any(all(word in letters for word in words) for words in self._words)
 
     def _replace_in_json(self, text: str, label: str) -> str:
-        """Rewrites only the strings that contain the name.
-
-        Identifiers such as "vote-opened" are not names.
-        """
+        """Rewrites only the strings that contain the name."""
         strings = list(_JSON_STRING.finditer(text))
-        before: list[str] = [json.loads(string[2]) for string in strings]
-        after = [
-            value
-            if _IDENTIFIER.fullmatch(value) and value not in self._addresses
-            else self.replace(value, label)
-            for value in before
-        ]
+        old_values: list[str] = [json.loads(string["literal"]) for string in strings]
+        new_values = [self._replace_in_json_value(value, label) for value in old_values]
+
         # A name may span several runs, so they are searched once more as one text.
         run_indexes = [
-            index for index, string in enumerate(strings) if string[1] and RUN_SEPARATOR not in after[index]
+            index
+            for index, string in enumerate(strings)
+            if string["text_key"] and RUN_SEPARATOR not in new_values[index]
         ]
-        joined = self._replace_in_plain_text(RUN_SEPARATOR.join(after[index] for index in run_indexes), label)
-        for index, value in zip(run_indexes, joined.split(RUN_SEPARATOR), strict=False):
-            after[index] = value
-        for string, old_value, value in reversed(list(zip(strings, before, after, strict=True))):
-            if value != old_value:
-                encoded = json.dumps(value, ensure_ascii="\\ud" in string[2].lower())
-                text = f"{text[: string.start(2)]}{encoded}{text[string.end(2) :]}"
+        joined_runs = RUN_SEPARATOR.join(new_values[index] for index in run_indexes)
+        new_runs = self._replace_in_plain_text(joined_runs, label).split(RUN_SEPARATOR)
+        for index, run in zip(run_indexes, new_runs, strict=False):
+            new_values[index] = run
+
+        # Going backwards keeps the positions of the remaining strings valid.
+        for string, old_value, new_value in reversed(list(zip(strings, old_values, new_values, strict=True))):
+            if new_value != old_value:
+                has_escaped_surrogate = "\\ud" in string["literal"].lower()
+                literal = json.dumps(new_value, ensure_ascii=has_escaped_surrogate)
+                start, end = string.span("literal")
+                text = text[:start] + literal + text[end:]
         return text
+
+    def _replace_in_json_value(self, value: str, label: str) -> str:
+        """Leaves identifiers such as "vote-opened" alone, because they are not names."""
+        if _IDENTIFIER.fullmatch(value) and value not in self._addresses:
+            return value
+        return self.replace(value, label)
 
     def _replace_in_plain_text(self, text: str, label: str) -> str:
         if not self._may_be_in(text):
             return text
         outline = _build_outline(text)
         for start, end in reversed(list(self._find_spans(outline))):
-            first = outline.spans[start][0]
-            last = outline.spans[end - 1][1]
-            text = f"{text[:first]}{_format_label(label, outline.text[first:last])}{text[last:]}"
+            text_start, _ = outline.spans[start]
+            _, text_end = outline.spans[end - 1]
+            replacement = _format_label(label, outline.text[text_start:text_end])
+            text = text[:text_start] + replacement + text[text_end:]
         return text
 
     def _find_spans(self, outline: _Outline) -> Iterator[Span]:
@@ -150,21 +166,27 @@ class NameMatcher:
         own_spans += self._find_inverted(outline)
         previous_end = 0
         for start, end in sorted(own_spans, key=lambda span: (span[0], -span[1])):
-            if start >= previous_end and not any(
-                first <= start and end <= last for first, last in other_spans
-            ):
+            if start < previous_end:
+                continue
+            is_inside_other_name = any(
+                other_start <= start and end <= other_end for other_start, other_end in other_spans
+            )
+            if not is_inside_other_name:
                 previous_end = end
                 yield start, end
 
     def _find_inverted(self, outline: _Outline) -> Iterator[Span]:
         """Finds “Diallo, Marc”, but not in a list of other people such as “Ana Diallo, Marc Roy”."""
-        for start, end in (
-            span for pattern in self._inverted_patterns for span in outline.find_words(pattern)
-        ):
+        spans = (span for pattern in self._inverted_patterns for span in outline.find_words(pattern))
+        for start, end in spans:
+            # The patterns also match without punctuation, but here the comma is required.
             if "," not in outline.characters[start:end] or outline.is_before_name(end):
                 continue
             namesakes = (span for pattern in self._namesake_patterns for span in outline.find_words(pattern))
-            if not any(first < end and start < last for first, last in namesakes):
+            overlaps_namesake = any(
+                namesake_start < end and start < namesake_end for namesake_start, namesake_end in namesakes
+            )
+            if not overlaps_namesake:
                 yield start, end
 
 
@@ -182,7 +204,8 @@ class NameListMatcher:
         self._by_rarest_word: dict[str, list[str]] = defaultdict(list)
         for name, words in self._words.items():
             if words:
-                self._by_rarest_word[min(words, key=frequency.__getitem__)].append(name)
+                rarest_word = min(words, key=frequency.__getitem__)
+                self._by_rarest_word[rarest_word].append(name)
         self._others_by_word: dict[str, list[str]] = defaultdict(list)
         for other in others:
             for word in self._finder.find(_reduce_to_outline(other)):
@@ -208,8 +231,10 @@ class NameListMatcher:
     def get_matcher(self, name: str) -> NameMatcher:
         """Returns the cached matcher for one of the names."""
         if name not in self._matchers:
-            others = self._others_by_word.get(max(self._words[name], key=len), ())
-            self._matchers[name] = NameMatcher((name,), (), others)
+            # Another name can only contain this one if it contains its longest word.
+            longest_word = max(self._words[name], key=len)
+            others = self._others_by_word.get(longest_word, ())
+            self._matchers[name] = NameMatcher(names=(name,), addresses=(), others=others)
         return self._matchers[name]
 
 
@@ -250,12 +275,13 @@ class _Outline:
         """Yields the spans in `characters` at which the pattern matches whole words."""
         for match in pattern.finditer(self.characters):
             start, end = match.span()
-            if not (self._word_continues(match, start, -1) or self._word_continues(match, end - 1, 1)):
-                yield start, end
+            if self._word_continues(match, start, step=-1) or self._word_continues(match, end - 1, step=1):
+                continue
+            yield start, end
 
     def is_before_name(self, end: int) -> bool:
         """Whether a space and a capital letter follow the match that ends at `end`."""
-        after = self.spans[end - 1][1]
+        _, after = self.spans[end - 1]
         return self.text.startswith((" ", "\u00a0"), after) and self.text[after + 1 : after + 2].isupper()
 
     def _word_continues(self, match: re.Match[str], edge: int, step: int) -> bool:
@@ -267,9 +293,11 @@ class _Outline:
         neighbour = self._get_character(edge + step)
         if _is_spaced_letter(neighbour):
             return _is_spaced_letter(self.characters[edge])
-        if neighbour != "-" or not self._get_character(edge + 2 * step).isalpha():
+        beyond_hyphen = edge + 2 * step
+        if neighbour != "-" or not self._get_character(beyond_hyphen).isalpha():
             return False
-        initial = edge + 2 * step
+        # Find the first letter of the word beyond the hyphen. On the left, that means going back.
+        initial = beyond_hyphen
         while step < 0 and self._get_character(initial - 1).isalpha():
             initial -= 1
         # The word beyond the hyphen belongs to the name if it is capitalised, or if the match is itself a
@@ -281,20 +309,27 @@ class _Outline:
 
     def _is_lower(self, index: int) -> bool:
         """Whether the character at this index of the outline is lower case in the original text."""
-        return _ESCAPE.sub(_decode_escape, self.text[slice(*self.spans[index])]).islower()
+        start, end = self.spans[index]
+        return _ESCAPE.sub(_decode_escape, self.text[start:end]).islower()
 
 
 def _build_outline(text: str) -> _Outline:
     pieces = []
     spans: list[Span] = []
-    for unit in _TOKEN.finditer(text):
-        piece = _reduce_to_outline(unit[0])
+    for token in _TOKEN.finditer(text):
+        piece = _reduce_to_outline(token[0])
         pieces.append(piece)
-        spans += [unit.span()] * len(piece)
+        spans += [token.span()] * len(piece)
         # A combining accent belongs to the span of the letter before it.
-        if spans and unicodedata.combining(_ESCAPE.sub(_decode_escape, unit[0])[:1] or " "):
-            spans[-1] = (spans[-1][0], unit.end())
+        if spans and _is_combining_accent(token[0]):
+            letter_start, _ = spans[-1]
+            spans[-1] = (letter_start, token.end())
     return _Outline(text, "".join(pieces), spans)
+
+
+def _is_combining_accent(token: str) -> bool:
+    decoded = _ESCAPE.sub(_decode_escape, token)
+    return bool(decoded) and unicodedata.combining(decoded[0]) != 0
 
 
 class _OutlineTable(dict[int, str]):
@@ -307,7 +342,8 @@ class _OutlineTable(dict[int, str]):
         elif character.isspace():
             self[code] = " "
         else:
-            self[code] = "" if unicodedata.category(character) == "Cf" else fold_letters(character)
+            is_invisible = unicodedata.category(character) == "Cf"  # such as a soft hyphen
+            self[code] = "" if is_invisible else fold_letters(character)
         return self[code]
 
 
@@ -329,15 +365,16 @@ def _decode_escape(escape: re.Match[str]) -> str:
     if escaped.startswith("%"):
         return unquote(escaped)
     if escaped.startswith("&"):
-        return html.unescape(html.unescape(escaped))
-    decoded: str = json.loads('"' + re.sub(r"\\+", r"\\", escaped) + '"')
+        return html.unescape(html.unescape(escaped))  # it may be escaped twice, as in “&amp;#233;”
+    with_single_backslashes = re.sub(r"\\+", r"\\", escaped)
+    decoded: str = json.loads(f'"{with_single_backslashes}"')
     return decoded
 
 
 @lru_cache(maxsize=1024)
 def _is_letter(character: str) -> bool:
     """Whether a character is part of a word. Digits count, and so do the vowel signs of Indian scripts."""
-    return unicodedata.category(character)[0] in "LMN"
+    return unicodedata.category(character)[0] in "LMN"  # letter, mark or number
 
 
 def _is_spaced_letter(character: str) -> bool:
@@ -363,7 +400,7 @@ def _is_full_name(name: str) -> bool:
     """
     parts = [part for part in name.split() if _list_words(part)]
     if len(parts) != 1:
-        return bool(parts)
+        return len(parts) > 1
     return len(parts[0]) > 1 and re.match(f"[{_EAST_ASIAN}]", _list_words(name)[0]) is not None
 
 
@@ -377,10 +414,13 @@ def _compile_name(name: str) -> re.Pattern[str]:
     """Returns the pattern for a name in an outline. It allows marks anywhere, and missing punctuation."""
     outline = _reduce_to_outline(name).strip()
     letter_indexes = [index for index, character in enumerate(outline) if _is_letter(character)]
-    pattern = f"(?:{re.escape(outline[: letter_indexes[0]])})?{outline[letter_indexes[0]]}"
+    letters_pattern = outline[letter_indexes[0]]
     for previous, index in pairwise(letter_indexes):
-        pattern += _build_gap_pattern(outline[previous : index + 1]) + outline[index]
-    return re.compile(f"{pattern}{_ENDS_SYLLABLE}(?:{re.escape(outline[letter_indexes[-1] + 1 :])})?")
+        letters_pattern += _build_gap_pattern(outline[previous : index + 1]) + outline[index]
+    # The punctuation before the first letter and after the last, such as the full stop of “Jr.”.
+    leading = re.escape(outline[: letter_indexes[0]])
+    trailing = re.escape(outline[letter_indexes[-1] + 1 :])
+    return re.compile(f"(?:{leading})?{letters_pattern}{_ENDS_SYLLABLE}(?:{trailing})?")
 
 
 def _build_gap_pattern(piece: str) -> str:
@@ -389,17 +429,23 @@ def _build_gap_pattern(piece: str) -> str:
     `piece` consists of both letters and whatever is between them in the name.
     """
     gap = piece[1:-1]
-    if not gap and not _UNSPACED_LETTER.match(piece):
+    is_unspaced_script = _UNSPACED_LETTER.match(piece)
+    if not gap and not is_unspaced_script:
+        # Inside a word, only formatting may occur: “**A**na”.
         return "[*\0]*+"
-    between = f"[{re.escape(f'{_MARKS} |{gap}')}]"
-    if " " not in gap or _UNSPACED_LETTER.match(piece):
-        return f"{between}*+"
-    return f"(?:[{_MARKS}]*+-[{_MARKS}]*+|{between}++)"
+    separators = re.escape(f"{_MARKS} |{gap}")
+    if " " not in gap or is_unspaced_script:
+        # The separator is optional: “O'Neill” is also written “O Neill” or “ONeill”.
+        return f"[{separators}]*+"
+    # Two words need a hyphen or another separator between them: “ana-reyes”, “Ana_Reyes”, “Ana | Reyes”.
+    return f"(?:[{_MARKS}]*+-[{_MARKS}]*+|[{separators}]++)"
 
 
 def _compile_address(address: str) -> re.Pattern[str]:
     """Returns a pattern for the whole address, so that ana@example.org does not match jo.ana@example.org."""
-    return re.compile(rf"(?<![^\W_][._-]){re.escape(_reduce_to_outline(address))}(?![.][^\W_])")
+    not_after_word = r"(?<![^\W_][._-])"  # such as “jo.” or “jo-”
+    not_before_domain = r"(?![.][^\W_])"  # such as “.uk”
+    return re.compile(not_after_word + re.escape(_reduce_to_outline(address)) + not_before_domain)
 
 
 def _is_json(text: str) -> bool:
@@ -412,21 +458,39 @@ def _is_json(text: str) -> bool:
 def _format_label(label: str, replaced_text: str) -> str:
     """Returns the label with the marks and separators that were inside the replaced name.
 
-    This keeps the markup balanced: “**Ana** Reyes” becomes “**Former** member”.
+    They take the place of the label's first space, or follow a label of one word. This keeps the markup
+    balanced: in “**Ana** Reyes”, the replaced text is “Ana** Reyes”, so the result is “**Former** member”.
     """
-    if "@" in replaced_text:
+    if "@" in replaced_text:  # an address keeps only its run separators
         return label + RUN_SEPARATOR * replaced_text.count(RUN_SEPARATOR)
+    gap = _collect_separators(replaced_text)
+    # The label's words need something between them. A space or a lone underscore will do (“Former_member”).
+    # Otherwise add a hyphen if the name had one (“Former-member”), or a space.
+    separates_words = gap == "_" or " " in _reduce_to_outline(gap)
+    if not separates_words:
+        is_hyphenated = "-" in replaced_text and RUN_SEPARATOR not in replaced_text
+        gap += "-" if is_hyphenated else " "
+    if " " in label:
+        return label.replace(" ", gap, 1)
+    return label + gap.strip(" -")
+
+
+def _collect_separators(name: str) -> str:
+    """Returns the spaces, marks and boundaries of runs or table cells in a name: “** ” for “Ana** Reyes”."""
     separators: list[str] = []
-    for piece in _TOKEN.findall(replaced_text):
+    for piece in _TOKEN.findall(name):
         outline = _reduce_to_outline(piece)
+        is_mark = bool(outline) and not outline.strip("*_")
         if piece in (RUN_SEPARATOR, "|", "\t"):
             separators.append(piece)
-        elif outline == " " and not (separators and _reduce_to_outline(separators[-1]) == " "):
-            separators.append(" " if piece.isspace() and piece != "\n" else piece)
-        elif outline and not outline.strip("*_"):
-            # Two equal marks in a row cancel each other out.
-            separators = separators[:-1] if separators[-1:] == [piece] else [*separators, piece]
-    gap = "".join(separators)
-    if gap != "_" and " " not in _reduce_to_outline(gap):
-        gap += "-" if "-" in replaced_text and RUN_SEPARATOR not in replaced_text else " "
-    return label.replace(" ", gap, 1) if " " in label else label + gap.strip(" -")
+        elif outline == " ":
+            follows_space = bool(separators) and _reduce_to_outline(separators[-1]) == " "
+            # A line break stays as it is written, and so does an escaped space such as “%20”.
+            is_plain_space = piece.isspace() and piece != "\n"
+            if not follows_space:
+                separators.append(" " if is_plain_space else piece)
+        elif is_mark and separators and separators[-1] == piece:
+            separators.pop()  # two equal marks in a row cancel each other out
+        elif is_mark:
+            separators.append(piece)
+    return "".join(separators)

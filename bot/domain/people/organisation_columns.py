@@ -1,8 +1,12 @@
 """The table and the columns of an imported list of organisations or people, and the meanings they can have.
 
 A meaning is the field that a column holds, or "" if it is not imported. "name" is the organisation's name,
-"class" its category, and "person" a person's full name. A `Row` is (line number, cells). `column_guesses.py`
-works out the meaning of each column.
+"class" its category, and "person" a person's full name. `column_guesses.py` works out the meaning of each
+column. A `Row` is (line number, cells).
+
+The user can override a guess with a *choice*, a (name, value) pair from a form or the command line.
+`build_choice_name` makes the name from a prefix and the hash of a text. A `COLUMN_CHOICE` gives one column a
+meaning. A `FIELD_CHOICE` is a menu of the form, and picks the column for one field.
 """
 
 from __future__ import annotations
@@ -86,12 +90,14 @@ class Table:
 
     @property
     def first_line(self) -> int:
-        return (self.header or self.body[0])[0]
+        number, _ = self.header or self.body[0]
+        return number
 
     @property
     def layout(self) -> str:
-        """A text that identifies the table's columns: the header, or otherwise the first row with several
-        cells.
+        """A text that identifies the table's columns.
+
+        It is the header, or otherwise the first row with several cells.
         """
         full = (row for row in self.body if count_filled_cells(row) > 1)
         _, cells = self.header or next(full, self.body[0])
@@ -99,7 +105,8 @@ class Table:
 
 
 def count_filled_cells(row: tables.Row) -> int:
-    return sum(1 for cell in row[1] if read_cell(cell))
+    _, cells = row
+    return sum(1 for cell in cells if read_cell(cell))
 
 
 def build_field_choice_name(layout: str, meaning: str) -> str:
@@ -116,7 +123,7 @@ def format_column_numbers(columns: Iterable[Column], meaning: str) -> str:
 
 
 def list_meanings(*, is_of_people: bool) -> tuple[str, ...]:
-    """Returns the meanings that a column can have in a community of people, or in one of organisations."""
+    """Returns the meanings that a column can have. `is_of_people` says that the community is a club."""
     return PERSON_COLUMNS if is_of_people else tuple(dict.fromkeys((*ORGANISATION_COLUMNS, *PERSON_COLUMNS)))
 
 

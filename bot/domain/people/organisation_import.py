@@ -1,11 +1,14 @@
 """Parses an imported list of organisations or people, and reports all its problems at once.
 
 `read_list` is the entry point. It splits the text into a table, works out the meaning of each column, decides
-which rows are entries, and reads those. It stores nothing. A problem stops the import, whereas a note only
-reports what is skipped.
+which rows are entries (a person or an organisation), and reads those. It stores nothing.
 
-The column "name" is the organisation's name, and "class" is its category (an `OrganisationKind`). “Folded”
-text has no case and no accents.
+Three things have the type `Problem`. A *problem* stops the import. A *note* only reports what is skipped. A
+*fault* is what reading a `ListLine` has found wrong, and becomes a problem or a note.
+
+The column "name" is the organisation's name, and "class" is its category, which the code calls its kind
+(`OrganisationKind`). “Folded” text has no case and no accents. A `RowVerdict` says whether a row of the table
+is an entry, and if not, why. An `OrganisationRow` is an organisation that has been read.
 """
 
 from __future__ import annotations
@@ -14,7 +17,6 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from itertools import takewhile
 
 from bot.domain.community import OrganisationKind, OrganisationRow
 from bot.domain.people.column_guesses import find_columns
@@ -65,7 +67,10 @@ class ParsedList:
     doubts: tuple[RowVerdict, ...]
     """The rows that the user may want to have read in another way."""
     layout: str
-    """Identifies the table's columns in the names of form fields; see `Table.layout`."""
+    """The text of the headings.
+
+    The names of the form's menus include it, so that they apply only to this table.
+    """
 
     @property
     def ignored_columns(self) -> tuple[str, ...]:
@@ -78,7 +83,11 @@ class ParsedList:
 
 
 class ListUnclear(ListRefused):
-    """A list has problems that the user may solve by choosing other meanings for its columns or words."""
+    """A list has problems that the user may solve by choosing other meanings for its columns or words.
+
+    `columns`, `doubts` and `layout` are as in `ParsedList`. `lacks_names` says that the user must be asked
+    which column holds the names.
+    """
 
     def __init__(
         self,
@@ -121,14 +130,16 @@ def read_list(
       meanings.
     - `known_names` are the names of registered organisations, which may be parents.
     - `former` has their old names, and the names of those whose membership has ended.
-    - `choices` are the user's corrections (see list_choices.py).
-    - `is_of_people` says that the community's members are people.
+    - `choices` are the user's corrections of the guesses, as (name, value) pairs.
+    - `is_of_people` says that the community is a club.
     - `infers_names` allows guessing the name columns under unknown headings.
 
-    The last result is cached. The caller first reads the list on a snapshot, so that parsing does not hold up
-    the single writer, for which everybody waits.
+    The last result is cached, so all arguments must be hashable. The caller first calls this in a read-only
+    transaction. Its second call, in the transaction that writes, then takes no time. That matters because all
+    other writes wait for that transaction.
     """
-    header = f"`{build_people_header(is_of_people=True) if is_of_people else ORGANISATIONS_HEADER}`"
+    usual_headings = build_people_header(is_of_people=True) if is_of_people else ORGANISATIONS_HEADER
+    header = f"`{usual_headings}`"
     heading_meanings = dict(headings)
     context = ListContext(
         kinds, dict(boolean_words), languages, dict(roles), dict(choices), is_of_people, infers_names
@@ -137,17 +148,23 @@ def read_list(
     columns = find_columns(table, heading_meanings, context)
     verdicts = list(judge_rows(table, columns, context))
     doubts = tuple(verdict for verdict in verdicts if verdict.is_doubtful)
-    if problems := [
-        *list_duplicate_columns(table, columns),
-        *list_missing_columns(table, columns, context, header),
-    ]:
-        asks_names = lacks_names(table, columns, context)
-        if asks_names:
+
+    problems = list(list_duplicate_columns(table, columns))
+    problems += list_missing_columns(table, columns, context, header)
+    if problems:
+        must_ask_for_names = lacks_names(table, columns, context)
+        # The form that asks for the column with the names also asks about unknown words.
+        if must_ask_for_names:
             problems += find_unknown_words(verdicts, columns, context)
-        raise ListUnclear(problems, columns, doubts, table.layout, lacks_names=asks_names)
+        raise ListUnclear(problems, columns, doubts, table.layout, lacks_names=must_ask_for_names)
+
     reader = _ListReader(context, columns)
-    for verdict in takewhile(lambda _: reader.can_continue, verdicts):
+    for verdict in verdicts:
+        if not reader.can_continue:
+            break
         reader.add_row(verdict)
+    # The user can have the lines with problems left out. That only solves the problems found so far, not
+    # those that `resolve_classes` and `resolve_parents` add.
     can_skip = bool(reader.problems)
     if reader.can_continue:
         reader.resolve_classes({fold_text(name) for name in (*known_names, *former)})
@@ -170,8 +187,9 @@ class _ListReader:
     row_indexes: dict[str, int] = field(default_factory=dict)
     """The index in `rows` of each organisation, by folded name."""
     details: dict[str, dict[str, tuple[int, object]]] = field(default_factory=dict)
-    """The details that a list of people gives for each organisation: folded name -> column ->
-    (line, value).
+    """The details that a list of people gives for each organisation.
+
+    The structure is folded name -> column -> (line, value).
     """
     people: list[PersonLine] = field(default_factory=list)
 
@@ -181,46 +199,55 @@ class _ListReader:
         ]
         self._has_people = has_people(self.columns)
         self._is_mail_inferred = any(one.is_inferred and one.meaning == "mail" for one in self.columns)
-        is_classed = any(column.meaning == "class" for column in self.columns)
-        self._only_kind = self.context.kinds[0] if len(self.context.kinds) == 1 and not is_classed else None
+        has_class_column = any(column.meaning == "class" for column in self.columns)
+        kinds = self.context.kinds
+        self._only_kind = kinds[0] if len(kinds) == 1 and not has_class_column else None
+        """The community's only class, if the list has no column for it."""
 
     @property
     def can_continue(self) -> bool:
         return len(self.problems) < _MAX_PROBLEMS
 
     def finish(self, doubts: tuple[RowVerdict, ...], layout: str) -> ParsedList:
+        used_words = self.context.used_words
         return ParsedList(
-            tuple(row for _, row in self.rows),
-            tuple(line for line, _ in self.rows),
-            self.columns,
-            tuple(self.people),
-            tuple((column, *use) for (column, _), use in self.context.used_words.items()),
-            self.notes.collect(),
-            doubts,
-            layout,
+            rows=tuple(row for _, row in self.rows),
+            lines=tuple(line for line, _ in self.rows),
+            columns=self.columns,
+            people=tuple(self.people),
+            meanings=tuple((column, word, meaning) for (column, _), (word, meaning) in used_words.items()),
+            notes=self.notes.collect(),
+            doubts=doubts,
+            layout=layout,
         )
 
     def add_row(self, verdict: RowVerdict) -> None:
         """Turns a row into an entry, a problem or a note. Every row of the list passes through here."""
+        number, cells = verdict.row
         if verdict.reading == READ_AS_ENTRY:
-            self._add_entry(*verdict.row)
+            self._add_entry(number, cells)
         elif verdict.reason:
-            self.notes.add(Problem(verdict.row[0], verdict.reason, phrase("skipped")))
+            self.notes.add(Problem(number, verdict.reason, phrase("skipped")))
 
-    def _add_entry(self, number: int, cells: Sequence[str]) -> None:
-        width = len(self.columns)
+    def _pick_cells(self, cells: Sequence[str]) -> dict[str, str]:
+        """Returns the non-empty cells of the imported columns, by meaning."""
         cell_by_meaning: dict[str, str] = {}
         for index, meaning in self._imported_columns:
-            if index < len(cells) and cells[index]:  # two columns may hold surnames
-                cell = (
-                    f"{cell_by_meaning[meaning]} {cells[index]}"
-                    if meaning in cell_by_meaning
-                    else cells[index]
-                )
+            if index < len(cells) and cells[index]:
+                cell = cells[index]
+                if meaning in cell_by_meaning:  # two columns may hold surnames
+                    cell = f"{cell_by_meaning[meaning]} {cell}"
                 # One character too many is kept, so that `check_cells` reports the length.
                 cell_by_meaning[meaning] = cell[: MAX_CELL_LENGTH + 1]
+        return cell_by_meaning
+
+    def _add_entry(self, number: int, cells: Sequence[str]) -> None:
+        """Reads an entry. Its faults become problems, or notes if the user chose to leave out such lines."""
+        width = len(self.columns)
+        cell_by_meaning = self._pick_cells(cells)
         mail = read_cell(cell_by_meaning.get("mail", ""))
-        # A column that was only guessed must not stop the import.
+        # If the column for addresses was only guessed from its cells, an invalid address must not stop the
+        # import.
         if self._is_mail_inferred and mail and not parse_email_address(mail):
             what = phrase("{word} is not a valid email address", word=quote_text(mail))
             self.notes.add(Problem(number, what, phrase("the email address will not be imported")))
@@ -249,24 +276,28 @@ class _ListReader:
     def _add_organisation(self, line: ListLine) -> None:
         """Adds a line of a list of organisations. An exact duplicate is skipped; any other is a fault."""
         row = _read_organisation(line, self._only_kind or line.read_kind())
-        name = fold_text(row.name)
-        if name in self.row_indexes:
-            first, earlier = self.rows[self.row_indexes[name]]
-            what = phrase("{word} already appears on line {line}", word=quote_text(row.name), line=first)
-            if replace(earlier, class_word=row.class_word) == row:
+        folded_name = fold_text(row.name)
+        if folded_name in self.row_indexes:
+            first_line, earlier_row = self.rows[self.row_indexes[folded_name]]
+            what = phrase("{word} already appears on line {line}", word=quote_text(row.name), line=first_line)
+            # The two lines may use different words (`class_word`) for the same class.
+            is_exact_duplicate = replace(earlier_row, class_word=row.class_word) == row
+            if is_exact_duplicate:
                 self.notes.add(Problem(line.number, what, phrase("skipped")))
                 return
             line.add_fault(what, phrase("keep one line for each organisation"))
         if self._is_skipped(line):
             return
-        if name:
-            self.row_indexes.setdefault(name, len(self.rows))
+        if folded_name:
+            self.row_indexes.setdefault(folded_name, len(self.rows))
         self.rows.append((line.number, row))
+        # In a list of organisations, the address is the delegate's.
         if row.mail and not row.delegate:
             what = phrase("there is an email address but no name for the delegate")
             self.notes.add(Problem(line.number, what, phrase("the email address will not be imported")))
 
     def _add_people(self, line: ListLine) -> None:
+        """Adds a line of a list of people. Its column "name" has their organisation, if any."""
         people = read_people(line)
         if line.read("name"):
             self._add_employer(line)
@@ -280,15 +311,15 @@ class _ListReader:
         each other.
         """
         name = line.read("name")
-        key = fold_text(name)
-        if not key:
+        folded_name = fold_text(name)
+        if not folded_name:
             line.add_fault(phrase("the name is missing"), phrase("enter the organisation’s name"))
         kind = line.read_kind() if line.read("class") else None
         parent = line.read_corrected("parent")
         votes = line.read_votes()
         values = {"class": kind, "parent": fold_text(parent) or None, "votes": votes}
         line_details = {column: (line.number, value) for column, value in values.items() if value is not None}
-        details = line_details | self.details.get(key, {})
+        details = line_details | self.details.get(folded_name, {})  # what earlier lines have said wins
         for column, (first_line, value) in details.items():
             if values[column] not in (None, value):
                 what = phrase(
@@ -299,19 +330,28 @@ class _ListReader:
                 line.add_fault(what, phrase("use the same value in column {column}", column=f"`{column}`"))
         if self._is_skipped(line):
             return
-        self.details[key] = details
-        if self.row_indexes.setdefault(key, len(self.rows)) == len(self.rows):
-            self.rows.append((line.number, OrganisationRow(name, "", votes=False)))
-        first_line, row = self.rows[self.row_indexes[key]]
+        self.details[folded_name] = details
+        # Create the organisation's row on its first line, and fill in what this line adds.
+        if folded_name not in self.row_indexes:
+            self.row_indexes[folded_name] = len(self.rows)
+            self.rows.append((line.number, OrganisationRow(name, kind="", votes=False)))
+        first_line, row = self.rows[self.row_indexes[folded_name]]
         if kind and not row.kind:
             row = self._classify(row, kind, line.read_class_word(kind))
-        row = replace(row, parent=row.parent or parent, votes=row.votes if votes is None else votes)
-        self.rows[self.row_indexes[key]] = (first_line, row)
+        row = replace(row, parent=row.parent or parent)
+        if votes is not None:
+            row = replace(row, votes=votes)
+        self.rows[self.row_indexes[folded_name]] = (first_line, row)
 
     def _classify(self, row: OrganisationRow, kind: OrganisationKind, word: str = "") -> OrganisationRow:
-        """Returns the row with this class, and with the class's right to vote unless the list states one."""
+        """Returns the row with this class. `word` is the list's own word for it, if that was not recognised.
+
+        The class also decides whether the organisation has a vote, unless the list says so in its column
+        "votes".
+        """
         has_own_votes = "votes" in self.details[fold_text(row.name)]
-        return replace(row, kind=kind.slug, votes=row.votes if has_own_votes else kind.votes, class_word=word)
+        votes = row.votes if has_own_votes else kind.votes
+        return replace(row, kind=kind.slug, votes=votes, class_word=word)
 
     def resolve_classes(self, registered: set[str]) -> None:
         """In a list of people, gives a class to each organisation that has none.
@@ -324,63 +364,90 @@ class _ListReader:
         for index, (number, row) in enumerate(self.rows):
             if row.kind:
                 continue
-            line = ListLine(number, {}, self.context)
-            if kind := self._only_kind or line.read_kind(is_needed=fold_text(row.name) not in registered):
+            # On a line without cells, `read_kind` finds the class that the user chose for empty cells.
+            line = ListLine(number, cells={}, context=self.context)
+            kind = self._only_kind or line.read_kind(is_needed=fold_text(row.name) not in registered)
+            if kind:
                 self.rows[index] = (number, self._classify(row, kind))
             for fault in line.faults:
                 self.problems.add(fault)
 
     def resolve_parents(self, known_names: Iterable[str]) -> None:
         """Replaces each parent's name by its exact spelling. Reports unknown parents and cycles."""
-        names = {fold_text(name): name for name in known_names} | {
-            fold_text(row.name): row.name for _, row in self.rows
-        }
-        sorted_names = sorted(names)
-        for index, (line, row) in enumerate(takewhile(lambda _: self.can_continue, self.rows)):
-            parent = names.get(fold_text(row.parent))
-            if parent and row.parent:
-                self.rows[index] = line, replace(row, parent=parent)
-            elif row.parent:
-                position = bisect_left(sorted_names, fold_text(row.parent))
-                neighbours = sorted_names[max(position - _NEIGHBOURS, 0) : position + _NEIGHBOURS]
-                nearest = find_nearest(row.parent, (names[key] for key in neighbours))
-                remedy = ask_if_meant(nearest) if nearest else phrase("add a separate line with that name")
-                what = phrase("no organisation called {word} was found", word=quote_text(row.parent))
-                problem = Problem(line, what, remedy)
-                choosable = replace(problem, column="parent", value=row.parent, choices=(nearest or "",))
-                self.problems.add(choosable if nearest else problem)
+        spellings = {fold_text(name): name for name in known_names}
+        spellings |= {fold_text(row.name): row.name for _, row in self.rows}
+        folded_names = sorted(spellings)
+        for index, (line, row) in enumerate(self.rows):
+            if not self.can_continue:
+                break
+            if not row.parent:
+                continue
+            if parent := spellings.get(fold_text(row.parent)):
+                self.rows[index] = (line, replace(row, parent=parent))
+            else:
+                self.problems.add(_describe_unknown_parent(line, row.parent, spellings, folded_names))
+        self._report_cycles(spellings)
+
+    def _report_cycles(self, spellings: Mapping[str, str]) -> None:
+        """Reports organisations that are their own parent. `spellings` has the names, by folded name."""
         parents = {fold_text(row.name): fold_text(row.parent) for _, row in self.rows if row.parent}
-        for cycle in takewhile(lambda _: self.can_continue, _find_cycles(parents)):
-            word = quote_text(names[cycle[0]])
+        for first, *others in _find_cycles(parents):
+            if not self.can_continue:
+                break
+            word = quote_text(spellings[first])
             what = phrase("{word} is listed as its own parent organisation", word=word)
-            if intermediates := ", ".join(quote_text(names[key]) for key in cycle[1:]):
+            if intermediates := ", ".join(quote_text(spellings[key]) for key in others):
                 what = phrase(
                     "{word} is listed as its own parent organisation, via {words}",
                     word=word,
                     words=intermediates,
                 )
-            line, _ = self.rows[self.row_indexes[cycle[0]]]
-            self.problems.add(
-                Problem(line, what, phrase("leave the parent empty for the top-level organisation"))
-            )
+            line, _ = self.rows[self.row_indexes[first]]
+            remedy = phrase("leave the parent empty for the top-level organisation")
+            self.problems.add(Problem(line, what, remedy))
+
+
+def _describe_unknown_parent(
+    line: int, parent: str, spellings: Mapping[str, str], folded_names: Sequence[str]
+) -> Problem:
+    """Returns the problem of an unknown parent. If a known name is similar, the user can choose that one.
+
+    `spellings` has the known names by folded name, and `folded_names` are its keys in alphabetical order.
+    """
+    position = bisect_left(folded_names, fold_text(parent))
+    neighbours = folded_names[max(position - _NEIGHBOURS, 0) : position + _NEIGHBOURS]
+    nearest = find_nearest(parent, (spellings[key] for key in neighbours))
+    what = phrase("no organisation called {word} was found", word=quote_text(parent))
+    if nearest:
+        return Problem(line, what, ask_if_meant(nearest), column="parent", value=parent, choices=(nearest,))
+    return Problem(line, what, phrase("add a separate line with that name"))
+
+
+def _split_person(cell: str) -> tuple[str, str]:
+    """Returns (name, email address) for a delegate's or alternate's cell. A bare address is the name too."""
+    if not cell:
+        return "", ""
+    name, address = split_name_and_email(cell)
+    return name or cell, address
 
 
 def _read_organisation(line: ListLine, kind: OrganisationKind | None) -> OrganisationRow:
     """Reads a line of a list of organisations."""
-    delegate_cell = line.read("delegate")
-    delegate, address = split_name_and_email(delegate_cell) if delegate_cell else ("", "")
-    alternate = line.read("alternate")
+    delegate, delegate_address = _split_person(line.read("delegate"))
+    alternate, _ = _split_person(line.read("alternate"))
     votes = line.read_votes()
+    if votes is None:
+        votes = bool(kind and kind.votes)
     row = OrganisationRow(
-        line.read("name"),
-        kind.slug if kind else "",
-        bool(kind and kind.votes) if votes is None else votes,
-        line.read_corrected("parent"),
-        delegate or delegate_cell,
-        alternate and (split_name_and_email(alternate)[0] or alternate),
-        line.read_email() or address,
-        line.read_language(),
-        line.read_class_word(kind),
+        name=line.read("name"),
+        kind=kind.slug if kind else "",
+        votes=votes,
+        parent=line.read_corrected("parent"),
+        delegate=delegate,
+        alternate=alternate,
+        mail=line.read_email() or delegate_address,
+        language=line.read_language(),
+        class_word=line.read_class_word(kind),
     )
     if not fold_text(row.name):
         line.add_fault(phrase("the name is missing"), phrase("enter the organisation’s name"))

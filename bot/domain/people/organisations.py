@@ -49,7 +49,10 @@ class Organisation:
 
     @property
     def needs_adding(self) -> bool:
-        """Whether the secretariat must give it a class and put it on the list before anybody is confirmed."""
+        """Whether the secretariat must add it to the community, with a class.
+
+        That must happen before anybody is confirmed for it.
+        """
         return self.unlisted is not None and not self.is_person
 
 
@@ -80,8 +83,10 @@ Organisations = Mapping[int, Organisation]
 def find_ancestors(organisation_id: int, organisations: Organisations) -> tuple[Organisation, ...]:
     """Returns the organisation itself and then its parents, the topmost last."""
     chain = [organisations[organisation_id]]
-    while (parent := chain[-1].parent_id) is not None and parent not in {o.id for o in chain}:
-        chain.append(organisations[parent])
+    parent_id = chain[-1].parent_id
+    while parent_id is not None and parent_id not in {o.id for o in chain}:  # a cycle ends the chain
+        chain.append(organisations[parent_id])
+        parent_id = chain[-1].parent_id
     return tuple(chain)
 
 

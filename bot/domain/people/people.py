@@ -26,6 +26,7 @@ class Platform(StrEnum):
 OFFICES = ("chair", "secretary")
 """Roles in the whole community, not in a group (RULES §2)."""
 _ADDRESS = re.compile(r"\S@[^\s@]+\.\w")
+"""Finds an email address in a text, by the part around its @: “a@example.o” in “ana@example.org”."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +64,10 @@ class Member:
     has_stopped_mail: bool = False
     """Whether they get no email except the links and codes that they request."""
     wants_invitations: bool | None = None
-    """Whether they want calendar invitations. With None, they get them unless they use a chat."""
+    """Whether they want calendar invitations.
+
+    None means that they have not chosen. They then get invitations only if they use no chat platform.
+    """
 
     @property
     def has_name(self) -> bool:
@@ -102,7 +106,7 @@ class UnreachableReason(StrEnum):
     REFUSED = "refused"
     """The chat platform rejects messages to them."""
     CUT = "cut"
-    """Their workspace currently accepts no messages from Plenary."""
+    """The connection to their workspace is broken, so it currently accepts no messages from Plenary."""
     UNMAILED = "unmailed"
     """They get messages by email, and the email server currently accepts none."""
     STOPPED = "stopped"
@@ -119,7 +123,7 @@ class ClosureState(StrEnum):
     """How an account that its platform has closed was dealt with."""
 
     ASKED = "asked"
-    """Its sessions have ended, and the secretaries have to say whether its owner has left."""
+    """Its browser sessions have ended, and the secretaries have to say whether its owner has left."""
     GIVEN_UP = "given-up"
     """Its owner stays in the community, and is treated as not having this account."""
 
@@ -160,15 +164,19 @@ MAX_NAME_LENGTH = 100
 def find_profile_changes(
     member: Member, old_profile: Mapping[str, str], new_profile: Mapping[str, str]
 ) -> dict[str, str]:
-    """Returns the fields of a member to update after their profile on a platform has changed.
+    """Returns the fields of a member to update after the profile of one of their accounts has changed.
 
-    A field is left alone if somebody set it in Plenary, or if another account has changed it.
+    A field is left alone if somebody set it in Plenary. It is also left alone if the member's value differs
+    from `old_profile`, because it then comes from another account.
     """
-    return {
-        field: value
-        for field, value in new_profile.items()
-        if value and field not in member.own and getattr(member, field) == old_profile[field] != value
-    }
+    changes = {}
+    for field, value in new_profile.items():
+        if not value or field in member.own:
+            continue
+        follows_this_account = getattr(member, field) == old_profile[field]
+        if follows_this_account and value != old_profile[field]:
+            changes[field] = value
+    return changes
 
 
 def merge_profiles(duplicate: Member, survivor: Member, *, survivor_is_listed: bool) -> dict[str, str]:
@@ -211,9 +219,9 @@ def compare_members(
 ) -> Likeness:
     """Decides whether `member` is the person `listed`, who has the same email address (RULES §2).
 
-    The address is enough to identify somebody who is on the member list and has no account. It is only a hint
-    if `listed` has an account (`has_account`), or if it comes from another organisation's workspace.
-    `workspace_owner_id` is the organisation that owns the workspace, if any.
+    The address is enough if `listed` is confirmed for an organisation and has no account. It is only a hint
+    if `listed` has an account (`has_account`), or if `member` writes from the workspace of another
+    organisation. `workspace_owner_id` is the organisation that owns that workspace, if any.
     """
     if listed.organisation_id is None or member.organisation_id not in (None, listed.organisation_id):
         return Likeness.OTHER
@@ -227,9 +235,10 @@ def have_two_organisations(member: Member, other: Member) -> bool:
 
 
 def are_namesakes(member: Member, other: Member) -> bool:
-    """Whether two people of one organisation have the same name, and their email addresses do not
-    conflict.
+    """Whether two people have the same name, and their email addresses do not conflict.
+
+    It is meant for people of one organisation, but does not check that.
     """
-    return fold_text(member.name) == fold_text(other.name) and (
-        not (member.mail and other.mail) or fold_text(member.mail) == fold_text(other.mail)
-    )
+    if fold_text(member.name) != fold_text(other.name):
+        return False
+    return not member.mail or not other.mail or fold_text(member.mail) == fold_text(other.mail)

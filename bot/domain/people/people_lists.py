@@ -1,7 +1,8 @@
 """Reads the people on one line of an imported list, with their groups and roles.
 
-The column "name" is the organisation's name; a person's name is in the columns `NAME_PARTS`. Invalid cells do
-not raise, but are recorded as faults of the line.
+`line.read(column)` returns the text of a cell. The column "name" is the organisation's name; a person's name
+is in the columns `NAME_PARTS` (first name, full name, last name). Invalid cells do not raise, but are
+recorded as faults of the line.
 """
 
 from __future__ import annotations
@@ -19,6 +20,7 @@ from bot.domain.refusal import phrase
 from bot.domain.spelling import fold_text, quote_text
 
 _BULLET = re.compile(r"^(?:\d{1,4}[.)]|[-–*•·])\s+")
+"""The number or bullet before an item of a list, such as “12. ” or “• ”."""
 _GROUP_SEPARATOR = re.compile(r"[;|\r\n]")
 _ROLE_SEPARATOR = re.compile(r"[,;|/&+\r\n]")
 
@@ -40,29 +42,46 @@ class PersonLine:
 
 def read_people(line: ListLine) -> list[PersonLine]:
     """Returns the person whom the line is about, and anybody in its columns for delegate and alternate."""
+    person = _read_person(line)
+    appointees = [_read_appointee(line, rank) for rank in Rank if line.read(rank.value)]
+    if person.name or person.groups or person.roles:
+        return [person, *appointees]
+    return appointees
+
+
+def _read_person(line: ListLine) -> PersonLine:
     organisation = line.read("name")
     full_name = " ".join(filter(None, map(line.read, NAME_PARTS)))
-    name, address = _split_name(_BULLET.sub("", full_name))
-    mail = line.read_email() or address
+    name, address_in_name = _split_name(_BULLET.sub("", full_name))
+    mail = line.read_email() or address_in_name
     if mail and not name:
-        name = _split_name(line.read("mail"))[0] or mail
-    groups = tuple(filter(None, map(read_cell, _GROUP_SEPARATOR.split(line.cells.get("group", "")))))
+        name_in_mail_cell, _ = _split_name(line.read("mail"))
+        name = name_in_mail_cell or mail
+    groups = tuple(_split_cell(line, "group", _GROUP_SEPARATOR))
     person = PersonLine(line.number, name, organisation, mail, line.read_language(), groups, read_roles(line))
-    if not fold_text(name) and (name or mail or not organisation):
+    names_only_organisation = bool(organisation) and not name and not mail
+    if not fold_text(name) and not names_only_organisation:
         line.add_fault(phrase("the name is missing"), phrase("enter the person’s name"))
     if len(name) > MAX_NAME_LENGTH:
         what = phrase(
             "{word} is longer than {limit} characters", word=quote_text(name), limit=MAX_NAME_LENGTH
         )
         line.add_fault(what, phrase("shorten the text"))
-    delegates = ((rank, *_split_name(line.read(rank.value))) for rank in Rank if line.read(rank.value))
-    others = [
-        PersonLine(
-            line.number, delegate_name or delegate_email, organisation, delegate_email, roles=(rank.value,)
-        )
-        for rank, delegate_name, delegate_email in delegates
-    ]
-    return [person, *others] if name or groups or person.roles else others
+    return person
+
+
+def _read_appointee(line: ListLine, rank: Rank) -> PersonLine:
+    """Returns the person in the line's column "delegate" or "alternate"."""
+    name, mail = _split_name(line.read(rank.value))
+    return PersonLine(
+        line.number, name or mail, organisation=line.read("name"), mail=mail, roles=(rank.value,)
+    )
+
+
+def _split_cell(line: ListLine, column: str, separator: re.Pattern[str]) -> list[str]:
+    """Returns the non-empty items of a cell such as “Group 1; Group 2”."""
+    items = map(read_cell, separator.split(line.cells.get(column, "")))
+    return [item for item in items if item]
 
 
 def _split_name(cell: str) -> tuple[str, str]:
@@ -75,12 +94,14 @@ def read_roles(line: ListLine) -> tuple[str, ...]:
     """Returns the distinct roles in the line's column "role", and adds a fault for each unknown word."""
     role_by_word = line.context.roles
     roles: dict[str, None] = {}
-    for word in filter(None, map(read_cell, _ROLE_SEPARATOR.split(line.cells.get("role", "")))):
+    for word in _split_cell(line, "role", _ROLE_SEPARATOR):
+        # The user may have chosen a known role for an unknown word.
         corrected_word = line.context.choices.get(build_choice_name("role", word), word)
         if role := role_by_word.get(fold_role(corrected_word)):
             line.context.note_use("role", word, role)
             roles[role] = None
         else:
             remedy = suggest_word(word, tuple(dict.fromkeys(role_by_word.values())))
-            line.add_fault(phrase("{word} is not a valid role", word=quote_text(word)), remedy, "role", word)
+            what = phrase("{word} is not a valid role", word=quote_text(word))
+            line.add_fault(what, remedy, column="role", value=word)
     return tuple(roles)

@@ -25,6 +25,7 @@ class PersonalDataKind(StrEnum):
     WORDINGS = "wordings"
     """Earlier versions of edited texts."""
     ABSENCES = "absences"
+    """The dates on which they were away."""
     READS = "reads"
     """The log of who exported votes."""
 
@@ -48,7 +49,7 @@ MIN_RETENTION = timedelta(days=90)
 """The shortest period allowed, because a vote can be open or challenged for weeks."""
 
 FULL_EXPORT_SUBJECT = "community"
-"""The subject under which an export of all votes is logged. Others look like "vote:12" or "meeting:3"."""
+"""In the log of exports, this stands for all votes. Other entries name one "vote:12" or "meeting:3"."""
 
 ERASURE_DELAY = timedelta(days=7)
 """Time between a request for erasure and the erasure."""

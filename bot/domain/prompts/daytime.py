@@ -59,10 +59,9 @@ def find_latest_within_hours(at: datetime, zone: str, hours: Hours) -> datetime:
     if is_within_hours(at, zone, hours):
         return at
     for day in range(0, -MAX_SEARCH_DAYS, -1):
-        ends = (
-            boundary - timedelta(minutes=1)
-            for boundary in _list_instants((hours.end, MIDNIGHT), at, zone, day)
-        )
+        # The hours can also end at midnight, when a weekend begins.
+        boundaries = _list_instants((hours.end, MIDNIGHT), at, zone, day)
+        ends = (boundary - timedelta(minutes=1) for boundary in boundaries)
         if candidates := [end for end in ends if end <= at and is_within_hours(end, zone, hours)]:
             return max(candidates)
     return at
@@ -73,6 +72,7 @@ def find_next_within_hours(at: datetime, zone: str, hours: Hours) -> datetime:
     if is_within_hours(at, zone, hours):
         return at
     for day in range(MAX_SEARCH_DAYS):
+        # The hours can also begin at midnight, when a weekend ends.
         starts = _list_instants((hours.start, MIDNIGHT), at, zone, day)
         if candidates := [start for start in starts if start >= at and is_within_hours(start, zone, hours)]:
             return min(candidates)
@@ -82,7 +82,7 @@ def find_next_within_hours(at: datetime, zone: str, hours: Hours) -> datetime:
 def find_start_of_working_day(at: datetime, zone: str, hours: Hours) -> datetime:
     """Returns when the hours begin on the day of `at`, or on the last working day if they have not begun."""
     latest = find_latest_within_hours(at, zone, hours)
-    midnight = min(_list_instants((MIDNIGHT,), latest, zone, 0))
+    midnight = min(_list_instants((MIDNIGHT,), latest, zone, day_offset=0))
     return min(find_next_within_hours(midnight, zone, hours), latest)
 
 

@@ -17,9 +17,10 @@ MANDATE_NOTICE = timedelta(weeks=6)
 
 
 class TaskKind(Enum):
-    """The reasons for the secretariat to act.
+    """The reasons for the secretariat to act. Each value describes its reason.
 
-    Of two equally urgent tasks, the one listed first comes first.
+    Of two equally urgent tasks, the one listed first comes first. “Tools” are programs that use a webhook or
+    an API token, and “actions” are the action items of meetings.
     """
 
     PEOPLE = "the community has no members yet"
@@ -66,9 +67,11 @@ def rank_task(kind: TaskKind, deadline: datetime | None, now: datetime) -> tuple
 
     A task whose deadline has passed is treated as having none, so that it does not come first.
     """
-    act_by = (
-        deadline if deadline and deadline > now else now + RESPONSE_TIMES.get(kind, DEFAULT_RESPONSE_TIME)
-    )
-    if kind is TaskKind.PROPOSALS:  # the proposer is waiting for an answer
+    if deadline and deadline > now:
+        act_by = deadline
+    else:
+        act_by = now + RESPONSE_TIMES.get(kind, DEFAULT_RESPONSE_TIME)
+    # The proposer is waiting, so this is as urgent as somebody who waits to be let in.
+    if kind is TaskKind.PROPOSALS:
         act_by = min(act_by, now + RESPONSE_TIMES[TaskKind.ADMISSION])
     return act_by, list(TaskKind).index(kind)

@@ -1,11 +1,15 @@
 """Defines `Prompt`, and calculates when a reminder rule sends prompts to a reader (RULES §3).
 
-A rule such as “4 weeks and 1 week before” is applied to a `Deadline` in three steps. `list_send_times` gives
-the times that are the same for everybody. `schedule_reader` moves them into one reader's working hours.
-`drop_covered` removes those that a recent message has made unnecessary.
+A `PromptRule` comes from the community file. It sends reminders `at` milestones (the opening of the period,
+or half way) and at times `before` the deadline, such as “4 weeks and 1 week before”. It is applied to a
+`Deadline` in three steps:
+
+- `list_send_times` gives the times that are the same for everybody.
+- `schedule_reader` moves them into one reader's working hours.
+- `drop_covered` removes those that a recent message has made unnecessary.
 
 The subject is what a reminder is about, such as a vote or a meeting. A pause is a period for which a reader
-has snoozed their reminders.
+has snoozed their reminders. A meeting's notice is its formal invitation.
 """
 
 from __future__ import annotations
@@ -55,11 +59,14 @@ MAX_UNANSWERED_REMINDERS = 2
 AFTER_PAUSE_NAME = "after a pause"
 """The name of the send time at which a reader is asked again because their pause has ended."""
 LAST_REPORT_NOTICE = timedelta(days=2)
-"""The last reminder of a report comes at most this long before its deadline."""
+"""A rule for groups' reports gets a reminder this long before the deadline, unless it has a later one."""
 REMINDER_MERGE_WINDOW = timedelta(days=3)
 """A reminder that was sent off schedule replaces those that are planned within this time after it."""
 HELD_REMINDER_WINDOW = timedelta(days=5)
-"""Reminders that were held back are dropped if several others remain and the next is within this time."""
+"""Reminders that were held back are dropped if the next one follows within this time.
+
+If the next one is the only one left, the shorter `REMINDER_MERGE_WINDOW` applies instead.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,8 +81,9 @@ class Deadline:
     due_before: timedelta = timedelta(0)
     """How long before `at` the work is due, if late work is still accepted."""
     held_until: datetime = BEGINNING_OF_TIME
-    """Earlier reminders are held back and merged into one at this time, or dropped if another
-    follows soon.
+    """Reminders are held back until this time, for example until the previous meeting is over.
+
+    Those that were planned earlier are merged into one at this time, or dropped if another follows soon.
     """
     unchanged_since: datetime | None = None
     """When the subject last changed. It is set only for work that can also be done later.
@@ -100,7 +108,7 @@ class SendTime:
     at: datetime
     """When the reminder goes out. `schedule_reader` moves it into a reader's working hours."""
     is_last: bool = False
-    """Whether it is the reader's last reminder, which need not keep its distance from the one before."""
+    """Whether it is the reader's last reminder, which is sent even if it closely follows the one before."""
     is_notice: bool = False
     """Whether it is the invitation to a meeting, at the community's notice period. It is never held back."""
 
@@ -121,37 +129,46 @@ class SendTime:
 def list_send_times(rule: PromptRule, deadline: Deadline) -> tuple[SendTime, ...]:
     """Returns the times at which a rule sends reminders about a deadline, in order."""
     planned = sorted(_iterate_send_times(rule, deadline), key=lambda time: (time.at, not time.is_opening))
-    if rule.is_notice and planned:
-        return (replace(planned[0], is_notice=True), *_merge_held(planned[1:], deadline))
+    if rule.is_notice and planned:  # the first one is a meeting's formal notice, which is never held back
+        notice, *reminders = planned
+        return (replace(notice, is_notice=True), *_merge_held(reminders, deadline))
     return _merge_held(planned, deadline)
 
 
 def _merge_held(planned: Sequence[SendTime], deadline: Deadline) -> tuple[SendTime, ...]:
-    """Replaces the times before `deadline.held_until` with one at that time, or with none if another follows
-    soon.
+    """Replaces the times before `deadline.held_until` with one at that time.
+
+    If another time follows soon, they are dropped without a replacement.
     """
     held_times = [time for time in planned if time.at < deadline.held_until]
     later_times = planned[len(held_times) :]
     window = HELD_REMINDER_WINDOW if len(later_times) > 1 else REMINDER_MERGE_WINDOW
-    if not held_times or (later_times and later_times[0].at <= deadline.held_until + window):
+    if not held_times:
+        return tuple(later_times)
+    another_follows_soon = bool(later_times) and later_times[0].at <= deadline.held_until + window
+    if another_follows_soon:
         return tuple(later_times)
     return (SendTime.nominal(held_times[-1].name, deadline.held_until), *later_times)
 
 
 def _iterate_send_times(rule: PromptRule, deadline: Deadline) -> Iterator[SendTime]:
+    """Yields the rule's milestones (the opening, or half way), and then its times before the deadline."""
     for milestone in rule.at:
         length = deadline.at - deadline.runs_from
         offset = length / 2 if milestone is Milestone.HALF_WAY else timedelta(0)
         yield SendTime.nominal(milestone.value, deadline.runs_from + offset)
     for before in rule.before:
-        if deadline.due_at - before >= deadline.runs_from:
-            yield SendTime.nominal(f"{before // timedelta(minutes=1)}m", deadline.due_at - before)
+        at = deadline.due_at - before
+        if at >= deadline.runs_from:
+            minutes = before // timedelta(minutes=1)
+            yield SendTime.nominal(f"{minutes}m", at)
 
 
 def build_prompt_key_prefix(rule: PromptRule, time: SendTime, deadline: Deadline) -> str:
     """Returns the part of a prompt's key that all readers share. Planning again gives the same result."""
     instants = (f"{at:%Y-%m-%dT%H:%M}" for at in sorted({deadline.due_at, deadline.at}))
     key = join_key(rule.slug, time.name, deadline.subject_id, *instants)
+    # A reader can pause more than once, so the time tells these reminders apart.
     return join_key(key, time.nominal_at) if time.name == AFTER_PAUSE_NAME else key
 
 
@@ -177,7 +194,8 @@ def schedule_reader(
     for time in moved_times:
         is_last = time is moved_times[-1]
         gap = timedelta(minutes=1) if is_last else min_gap
-        if time.at >= since and not (scheduled and time.at - scheduled[-1].at < gap):
+        is_too_close = bool(scheduled) and time.at - scheduled[-1].at < gap
+        if time.at >= since and not is_too_close:
             scheduled.append(replace(time, is_last=is_last))
     return tuple(scheduled)
 
@@ -185,15 +203,19 @@ def schedule_reader(
 def drop_covered(times: Sequence[SendTime], sent_times: Sequence[datetime]) -> tuple[SendTime, ...]:
     """Returns the reminders that a reader still needs, given when they got messages about this deadline.
 
-    A late or extra message replaces a reminder that would follow it closely. One that came on time does not.
-    `sent_times` is oldest first.
+    A reminder is covered, and so dropped, if the latest message was sent after its time or within a margin
+    before it. So a late or extra message replaces a reminder that would follow it closely. `sent_times` is
+    oldest first.
     """
     needed = []
     for index, time in enumerate(times):
         margin = REMINDER_MERGE_WINDOW / 2 if time.is_last else REMINDER_MERGE_WINDOW
-        if index:
+        if index > 0:
+            # The margin reaches back at most half way to the previous reminder. So if that reminder was sent
+            # on time, it does not cover this one.
             margin = min(margin, (time.at - times[index - 1].at) / 2)
-        if not sent_times or sent_times[-1] < time.at - margin:
+        is_covered = bool(sent_times) and sent_times[-1] >= time.at - margin
+        if not is_covered:
             needed.append(time)
     return tuple(needed)
 
@@ -203,9 +225,11 @@ def may_remind(
 ) -> bool:
     """Whether to send a reminder although the reader has ignored the messages sent at `ignored_times`.
 
-    The last reminder before a real deadline is always sent.
+    `rule.stops_after` is how many they may ignore; None means no limit. The last reminder before a real
+    deadline is always sent.
     """
-    if rule.stops_after is None or (time.is_last and deadline.unchanged_since is None):
+    is_real_deadline = deadline.unchanged_since is None
+    if rule.stops_after is None or (time.is_last and is_real_deadline):
         return True
     return len(set(ignored_times)) < rule.stops_after
 
@@ -214,8 +238,8 @@ def may_remind(
 def move_into_hours(time: SendTime, deadline: Deadline, zone: str, hours: Hours) -> datetime:
     """Returns a time within the reader's working hours for a reminder, earlier than planned if possible.
 
-    If no such time is left before the deadline, the planned one stays. The notice of a meeting goes out when
-    the hours begin, so that it still arrives on its day after an outage.
+    If no such time is left before the deadline, the planned one stays. The notice of a meeting is moved to
+    the start of the working day, so that it still arrives on that day if Plenary is down for a few hours.
     """
     at = time.at
     if time.is_notice:
@@ -231,7 +255,11 @@ def move_into_hours(time: SendTime, deadline: Deadline, zone: str, hours: Hours)
 def find_time_after_pause(
     snoozed_until: datetime | None, prompt_deadline: datetime, now: datetime
 ) -> datetime:
-    """Returns when a reader may be reminded: now, or after their pause, which ends a day before the deadline
-    at the latest.
+    """Returns when a reader may be reminded: now, or at the end of their pause.
+
+    A pause only delays a reminder until a day before its deadline (`FINAL_DAY_WINDOW`).
     """
-    return max(now, min(snoozed_until, prompt_deadline - FINAL_DAY_WINDOW)) if snoozed_until else now
+    if snoozed_until is None:
+        return now
+    pause_end = min(snoozed_until, prompt_deadline - FINAL_DAY_WINDOW)
+    return max(now, pause_end)

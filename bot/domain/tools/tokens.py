@@ -9,14 +9,18 @@ from enum import StrEnum
 
 from bot.domain.people.people import Member
 
-DEFAULT_TOKEN_LIFETIME, MAX_TOKEN_LIFETIME = timedelta(days=90), timedelta(days=365)
-EXPIRY_NOTICE, EXPIRED_DISPLAY_PERIOD = timedelta(days=14), timedelta(days=30)
-"""How long before and after a token expires the secretariat is reminded of it."""
+DEFAULT_TOKEN_LIFETIME = timedelta(days=90)
+MAX_TOKEN_LIFETIME = timedelta(days=365)
+EXPIRY_NOTICE = timedelta(days=14)
+"""How long before a token expires the secretariat is reminded of it."""
+EXPIRED_DISPLAY_PERIOD = timedelta(days=30)
+"""How long after a token has expired the secretariat is still reminded of it."""
 MAX_TOKEN_NAME_LENGTH = 60
 """In code points."""
 POSTING_SCOPE = "posting"
-"""The keyword for a token that has the scope `MEMBERS` and can also post."""
+"""The keyword for a token that sees `TokenScope.MEMBERS` and also has `can_post`."""
 POSTING_COMMANDS = ("update", "announce", "poll")
+"""The commands that a token with `can_post` may run."""
 POSTING_WINDOW = timedelta(hours=24)
 """How long a post counts towards `MAX_POSTS_PER_DAY`, and how long its idempotency key is kept."""
 MAX_POSTS_PER_DAY = 20

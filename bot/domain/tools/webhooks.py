@@ -1,7 +1,11 @@
 """The rules for webhooks: their events, the allowed URLs, retries and signatures.
 
-A webhook is told about entries of the record, which is the community's numbered log of events. It may only
-point at a host that the operator allows. `allowed_hosts` has these as "HOST:PORT", or as "HOST" for port 443.
+A webhook receives entries of the record, which is the community's numbered log of events. Each HTTP request
+to it is a *call*; only `WebhookTopic.CALLS` and its events mean a group's appointments. "note" in an event's
+kind means the minutes.
+
+A webhook may only point at a host that the operator allows. `allowed_hosts` has these as "HOST:PORT", or as
+"HOST" for port 443.
 """
 
 from __future__ import annotations
@@ -18,7 +22,8 @@ from ipaddress import IPv4Address, IPv6Address, IPv6Network, ip_address
 SECRET_PREFIX = "whsec_"  # noqa: S105 - only a prefix
 SECRET_BYTES = 32
 
-FIRST_RETRY_DELAY, MAX_RETRY_DELAY = timedelta(seconds=5), timedelta(hours=4)
+FIRST_RETRY_DELAY = timedelta(seconds=5)
+MAX_RETRY_DELAY = timedelta(hours=4)
 GIVE_UP_AFTER = timedelta(days=2)
 """After failing for this long, a webhook is paused until somebody resumes it."""
 
@@ -118,24 +123,26 @@ def schedule_retry(
     """
     if now - failing_since >= GIVE_UP_AFTER:
         return None
-    delay: timedelta = min(FIRST_RETRY_DELAY * 4 ** min(attempts - 1, 10), MAX_RETRY_DELAY)
+    exponent = min(attempts - 1, 10)  # a much larger one would overflow `timedelta`
+    delay: timedelta = min(FIRST_RETRY_DELAY * 4**exponent, MAX_RETRY_DELAY)
     return now + min(max(delay, retry_after), MAX_RETRY_DELAY)
 
 
 def sign_message(secret: str, message_id: str, timestamp: int, body: bytes) -> str:
     """Returns the signature of one attempt, as defined by “Standard Webhooks” 1.0."""
     signed = f"{message_id}.{timestamp}.".encode() + body
-    return (
-        "v1,"
-        + b64encode(hmac.digest(b64decode(secret.removeprefix(SECRET_PREFIX)), signed, "sha256")).decode()
-    )
+    key = b64decode(secret.removeprefix(SECRET_PREFIX))
+    signature = hmac.digest(key, signed, "sha256")
+    return "v1," + b64encode(signature).decode()
 
 
 MAX_URL_LENGTH = 500
 HTTPS_PORT = 443
-# Strict, so that every parser finds the same host in a URL. The groups are scheme, host and port.
+# Strict, so that every parser finds the same host in a URL. The groups are scheme, host and port, as in
+# "https://example.org:8443/hook" or "http://[::1]/hook".
 _URL = re.compile(r"(https?)://([a-z0-9.-]+|\[[0-9a-f:.]+\])(?::([1-9][0-9]{0,4}))?(?:/[^\s\\#]*)?")
 _NAT64 = IPv6Network("64:ff9b::/96")
+"""The IPv6 addresses whose last 32 bits are an IPv4 address, to which a gateway forwards."""
 
 
 IPAddress = IPv4Address | IPv6Address
@@ -150,12 +157,16 @@ class Destination:
 
 def parse_webhook_url(url: str) -> Destination | None:
     """Returns the host, port and scheme of a URL, or None if it is not valid."""
-    match = _URL.fullmatch(url) if len(url) <= MAX_URL_LENGTH and url.isascii() else None
+    if len(url) > MAX_URL_LENGTH or not url.isascii():
+        return None
+    match = _URL.fullmatch(url)
     if match is None:
         return None
-    is_https = match[1] == "https"
-    port = int(match[3]) if match[3] else HTTPS_PORT if is_https else 80
-    return Destination(match[2].strip("[]"), port, is_https) if port < 2**16 else None
+    scheme, host, written_port = match.groups()
+    is_https = scheme == "https"
+    default_port = HTTPS_PORT if is_https else 80
+    port = int(written_port) if written_port else default_port
+    return Destination(host.strip("[]"), port, is_https) if port < 2**16 else None
 
 
 def find_url_problem(url: str, allowed_hosts: Collection[str]) -> WebhookFailure | None:
@@ -165,11 +176,11 @@ def find_url_problem(url: str, allowed_hosts: Collection[str]) -> WebhookFailure
         return WebhookFailure.MALFORMED
     if not destination.is_https and not _is_local(destination.host):
         return WebhookFailure.INSECURE
-    host = f"[{destination.host}]" if ":" in destination.host else destination.host
-    is_listed = f"{host}:{destination.port}" in allowed_hosts or (
-        destination.port == HTTPS_PORT and host in allowed_hosts
-    )
-    return None if is_listed else WebhookFailure.UNLISTED
+    is_ipv6 = ":" in destination.host
+    host = f"[{destination.host}]" if is_ipv6 else destination.host
+    is_listed_with_port = f"{host}:{destination.port}" in allowed_hosts
+    is_listed_without_port = destination.port == HTTPS_PORT and host in allowed_hosts
+    return None if is_listed_with_port or is_listed_without_port else WebhookFailure.UNLISTED
 
 
 def can_connect(host: str, ip: str, allowed_hosts: Collection[str]) -> bool:
@@ -198,4 +209,7 @@ def _unwrap_ipv4(ip: IPAddress) -> IPAddress:
         return ip
     if ip in _NAT64:
         return IPv4Address(int(ip) & 0xFFFFFFFF)
-    return ip.ipv4_mapped or ip.sixtofour or (ip.teredo[1] if ip.teredo else ip)
+    if ip.teredo:
+        _server, client = ip.teredo
+        return client
+    return ip.ipv4_mapped or ip.sixtofour or ip

@@ -3,6 +3,10 @@
 A unit has one vote: it is an organisation, a seat or a person. Both its delegate and its alternate can cast a
 ballot, and the delegate's counts. Chat platforms can deliver a button press twice or out of order, so a
 ballot is compared with the earlier ones of the same account before it replaces them.
+
+A ballot has three times. `cast_at` is its arrival. `clicked_at` is when the button was pressed, by the
+platform's clock, and is None for typed ballots and forms. `pressed_at` is the click time, but never later
+than the arrival.
 """
 
 from __future__ import annotations
@@ -46,7 +50,10 @@ class Press:
     superseded: tuple[Ballot, ...] = ()
     """This account's earlier ballots, newest first. They are loaded only if `needs_superseded` is true."""
     is_repeated_request: bool = False
-    """Whether this request was already carried out. Typed ballots and forms need it, having no click time."""
+    """Whether this request was already carried out.
+
+    Typed ballots and forms have no click time, so only this flag reveals their duplicates.
+    """
 
 
 def needs_superseded(press: Press) -> bool:
@@ -54,7 +61,9 @@ def needs_superseded(press: Press) -> bool:
     clicked_at = press.ballot.clicked_at
     if clicked_at is None or press.current is None:
         return False
-    # If the click time is in the future, the arrival time counts, which differs for each delivery.
+    # A duplicate of a superseded ballot is normally no newer than the account's last press. But if the
+    # platform's clock is ahead, presses are ordered by arrival, and a second delivery then looks like the
+    # newest press. So does a resend from Teams, which has a new time.
     is_clock_ahead = clicked_at > press.ballot.cast_at
     is_newest = press.last_click_at is None or clicked_at > press.last_click_at
     return press.platform is Platform.TEAMS or is_clock_ahead or not is_newest
@@ -95,7 +104,8 @@ def _is_duplicate(press: Press) -> bool:
 def _is_resend(press: Press) -> bool:
     """Whether Teams seems to have sent an earlier press again.
 
-    A resend has a new id and time, so only its choice reveals it.
+    A resend has a new id and time, so only its choice reveals it: it would change the current ballot back to
+    a choice that the account made within `RESEND_WINDOW`.
     """
     if press.platform is not Platform.TEAMS or press.current is None:
         return False

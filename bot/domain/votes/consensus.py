@@ -4,7 +4,9 @@ An objection stops the call's clock, and fails the call unless it is withdrawn i
 minutes, a secretary can answer an objection with corrections. The objector is then asked whether these settle
 it, and if they stay silent, the objection lapses: it counts as withdrawn (RULES §4).
 
-`replay_call` derives all this from the steps in the vote's history. A step's `unit` identifies the voter.
+`replay_call` derives all this from the steps in the vote's history. A step's `unit` identifies the voter. The
+steps of an objection are `OBJECTED`, `ANSWERED` (by the secretary), `ASKED` (the question has reached the
+objector), and then `KEPT` or `WITHDREW`.
 """
 
 from __future__ import annotations
@@ -20,7 +22,10 @@ from bot.domain.votes.votes import Result
 OBJECTION_PERIOD = timedelta(days=7)
 """The time to withdraw an objection or draft a motion. After that, the call is not agreed."""
 MIN_TIME_LEFT = timedelta(hours=48)
-"""How long a call stays open at least, after the last objection is withdrawn or after an outage."""
+"""The minimum time that a call stays open after certain events.
+
+It applies after an outage, after an objection is kept, and after the last objection is withdrawn.
+"""
 REACTION_PERIOD = timedelta(days=5)
 """The time for an objector to react to corrections, counted from the delivery of the question."""
 OUTAGE_REASON = "Plenary was out of service at the deadline."
@@ -60,7 +65,9 @@ class AnsweredObjection:
         None after a reaction, and until the question is delivered: the silence of a person who was never
         asked does not count.
         """
-        return self.delivered_at + REACTION_PERIOD if self.delivered_at and self.reaction is None else None
+        if self.delivered_at is None or self.reaction is not None:
+            return None
+        return self.delivered_at + REACTION_PERIOD
 
     def apply_step(self, step: Step) -> AnsweredObjection:
         """Returns its state after a later step that concerns the same unit."""
@@ -71,7 +78,8 @@ class AnsweredObjection:
         if step.kind is StepKind.KEPT:  # the secretariat needs time to put the minutes to a vote
             return replace(self, reaction=Reaction.KEPT, holds_until=step.at + MIN_TIME_LEFT)
         if step.kind is StepKind.WITHDREW:
-            return replace(self, reaction=Reaction.LAPSED if is_lapse(step) else Reaction.WITHDRAWN)
+            reaction = Reaction.LAPSED if is_lapse(step) else Reaction.WITHDRAWN
+            return replace(self, reaction=reaction)
         return self
 
 
@@ -93,10 +101,12 @@ class ConsensusCall:
         """When the call ends by itself. While there are objections, their deadline replaces `closes_at`."""
         if not self.objections:
             return self.closes_at
-        deadline = max(
-            [self.objections[0].at + OBJECTION_PERIOD, *(answer.holds_until for answer in self.answers)]
-        )
-        return max(deadline, self.returned_at + MIN_TIME_LEFT) if self.returned_at else deadline
+        oldest_objection = self.objections[0]
+        deadlines = [oldest_objection.at + OBJECTION_PERIOD]
+        deadlines += [answer.holds_until for answer in self.answers]
+        if self.returned_at:
+            deadlines.append(self.returned_at + MIN_TIME_LEFT)
+        return max(deadlines)
 
     @property
     def awaiting_reaction(self) -> tuple[AnsweredObjection, ...]:
@@ -117,7 +127,10 @@ class ConsensusCall:
 
     @property
     def answers_due_at(self) -> datetime | None:
-        """When the last objection lapses, or None if there is one that will not lapse, or none that will."""
+        """When the last objection will lapse.
+
+        None unless there are objections, and all of them will lapse if nobody reacts.
+        """
         deadlines = [answer.lapses_at for answer in self.answers if answer.lapses_at]
         return max(deadlines) if deadlines and not self.blocking else None
 
@@ -160,7 +173,9 @@ def _list_answers(steps: Sequence[Step]) -> tuple[AnsweredObjection, ...]:
         if step.kind is StepKind.OBJECTED:
             objections[step.unit] = step
         elif step.kind is StepKind.ANSWERED:
-            answers.append(AnsweredObjection(objections[step.unit], step, number, step.at + OBJECTION_PERIOD))
+            # The call waits this long for the question to reach the objector.
+            holds_until = step.at + OBJECTION_PERIOD
+            answers.append(AnsweredObjection(objections[step.unit], step, number, holds_until))
         else:
             answers = [
                 answer.apply_step(step) if answer.objection.unit == step.unit else answer
@@ -175,6 +190,7 @@ def is_outage_extension(step: Step) -> bool:
 
 def replay_call(closes_at: datetime, steps: Sequence[Step]) -> ConsensusCall:
     """Returns the state of a call after these steps, which are oldest first."""
+    # The clock stops with the first objection, and runs again once none is left.
     stopped_at: datetime | None = None
     for number, step in enumerate(steps, 1):
         if not list_objections(steps[:number]):

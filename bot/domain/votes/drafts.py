@@ -1,7 +1,8 @@
 """Rules for the draft of a vote: its limits, which profile fits it, and when it will close.
 
-A `Profile` is a named set of voting rules from the community file. A `Rule` is one vote's copy of them, with
-its question and options. The mover is the member who proposes the vote.
+A `Profile` is a named set of voting rules from the community file, and its `window` is how long a vote is
+open by default. A `Rule` is one vote's copy of them, with its question and options. The mover is the member
+who proposes the vote.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from bot.domain.community import Names
 from bot.domain.profiles import BallotForm, Kind, Profile, Secrecy
 from bot.domain.votes.rule import Option, Rule
 from bot.domain.votes.votes import Vote
@@ -23,7 +25,10 @@ MAX_OPTION_LENGTH = 75
 
 
 def takes_options(rules: Profile | Rule) -> bool:
-    """Whether the mover names the options."""
+    """Whether the mover names the options.
+
+    A motion has only yes, no and abstain, and a consensus call has no ballots.
+    """
     return rules.kind is not Kind.MOTION and rules.kind.ballot_form is not BallotForm.NOTHING
 
 
@@ -45,11 +50,13 @@ def choose_profile(profiles: Iterable[Profile], *, has_options: bool, wants_secr
         for profile in ordinary
         if takes_options(profile) == has_options and (is_secret(profile) or not wants_secrecy)
     )
-    return min(
-        fitting,
-        key=lambda profile: (profile.kind is Kind.CONSENSUS, is_secret(profile) != wants_secrecy),
-        default=None,
-    )
+
+    def list_drawbacks(profile: Profile) -> tuple[bool, bool]:
+        is_consensus_call = profile.kind is Kind.CONSENSUS
+        is_needlessly_secret = is_secret(profile) != wants_secrecy
+        return is_consensus_call, is_needlessly_secret
+
+    return min(fitting, key=list_drawbacks, default=None)
 
 
 def has_chosen_deadline(vote: Vote, profile: Profile) -> bool:
@@ -64,26 +71,37 @@ def has_chosen_deadline(vote: Vote, profile: Profile) -> bool:
 
 
 def calculate_deadline(vote: Vote, profile: Profile, now: datetime) -> datetime:
-    """Returns when a draft will close if it opens now, or at its scheduled time if that is later."""
+    """Returns when a draft will close if it opens now, or at its scheduled time if that is later.
+
+    The stored deadline applies if the mover chose it or the opening is still to come. Otherwise the profile's
+    `window` counts from now.
+    """
     opens_later = vote.opens_at is not None and vote.opens_at > now
-    return vote.closes_at if opens_later or has_chosen_deadline(vote, profile) else now + profile.window
+    if opens_later or has_chosen_deadline(vote, profile):
+        return vote.closes_at
+    return now + profile.window
 
 
 def keep_translations(before: Rule, rule: Rule) -> Rule:
     """Returns the edited `rule`, in which unchanged texts have the language and translations of `before`."""
-    # Each text is a tuple of (language, text) pairs, and `[0][1]` is its original wording.
-    names_by_original = {
-        names[0][1]: names for names in (before.question, *(option.names for option in before.options))
-    }
-    options = (
-        Option(option.key, names_by_original.get(option.names[0][1], option.names)) for option in rule.options
-    )
-    return replace(
-        rule, question=names_by_original.get(rule.question[0][1], rule.question), options=tuple(options)
-    )
+    old_texts = (before.question, *(option.names for option in before.options))
+    old_text_by_original = {_read_original(names): names for names in old_texts}
+
+    def restore(names: Names) -> Names:
+        return old_text_by_original.get(_read_original(names), names)
+
+    options = tuple(Option(option.key, restore(option.names)) for option in rule.options)
+    return replace(rule, question=restore(rule.question), options=options)
+
+
+def _read_original(names: Names) -> str:
+    """Returns the original wording of a text, which is the first of its (language, text) pairs."""
+    _language, text = names[0]
+    return text
 
 
 _LINK_AT_END = re.compile(r"(.*\S)\s+(https?://\S+)", re.DOTALL)
+"""Matches a text and the URL that ends it: “Adopt the plan? https://example.org/plan”."""
 
 
 def split_link(question: str) -> tuple[str, str]:

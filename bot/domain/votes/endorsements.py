@@ -106,7 +106,8 @@ def gives_endorsement(vote: Vote) -> bool:
 
 def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> Endorsement:
     """Returns the endorsement after one more vote about it."""
-    is_endorsed, withdraws = before.is_endorsed, vote.rule.withdraws
+    is_endorsed = before.is_endorsed
+    withdraws = vote.rule.withdraws  # the vote is about ending the endorsement, not about giving it
     if is_undecided(vote):
         if is_endorsed:
             return replace(before, pending_vote=vote)
@@ -117,7 +118,8 @@ def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> En
         case Result.PASSED if not withdraws:
             last_day = vote.rule.last_day
             has_expired = last_day is not None and now >= find_end_of_day(last_day, zone)
-            return Endorsement(EndorsementState.EXPIRED if has_expired else EndorsementState.ENDORSED, vote)
+            state = EndorsementState.EXPIRED if has_expired else EndorsementState.ENDORSED
+            return Endorsement(state, vote)
         case Result.PASSED if is_endorsed:
             return Endorsement(EndorsementState.WITHDRAWN, vote)
         case Result.NOT_PASSED if not (withdraws or is_endorsed):
@@ -127,6 +129,10 @@ def _apply_vote(before: Endorsement, vote: Vote, now: datetime, zone: str) -> En
 
 
 def is_undecided(vote: Vote) -> bool:
-    """Whether the vote has opened and may still be certified as passed or not passed."""
+    """Whether the vote is still undecided.
+
+    That is the case if it is open or suspended, or has closed and may still be certified as passed or not
+    passed.
+    """
     outcomes = (Result.PASSED, Result.NOT_PASSED, Result.TIED)
     return vote.state in LIVE_STATES or (vote.state is VoteState.CLOSED and vote.result in outcomes)

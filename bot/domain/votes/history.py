@@ -54,7 +54,7 @@ class StepKind(StrEnum):
     STRUCK = "struck"
     """Candidates were struck from the ballots before the winners were announced.
 
-    `unit` has their keys, separated by commas.
+    This step concerns no voter. Its `unit` has the candidates' option keys instead, separated by commas.
     """
     RECOUNTED = "recounted"
     """Like `STRUCK`, but after the winners were announced."""
@@ -96,7 +96,10 @@ def check_reason(text: str) -> str:
 RULING_STEPS = (StepKind.UPHELD, StepKind.DISMISSED)
 """The steps that decide the open challenges."""
 VOIDING_STEPS = (StepKind.VOIDED, StepKind.UPHELD)
-"""The steps that make a vote void. The step has no member if the key of the encrypted ballots was lost."""
+"""The steps that make a vote void.
+
+Plenary voids a vote by itself if the key of the encrypted ballots was lost. That step has no member.
+"""
 
 
 def find_last_step(steps: Sequence[Step], kinds: Container[StepKind]) -> Step | None:
@@ -164,8 +167,9 @@ def awaits_chair(vote: Vote) -> bool:
 
 
 def find_chair_deadline(vote: Vote) -> datetime | None:
-    """Returns by when the chair must break the tie or enter the draw's number, or None if neither
-    is needed.
+    """Returns by when the chair must break the tie, or enter the number for the random draw.
+
+    Returns None if neither is needed.
     """
     if vote.closed_at is None or not (awaits_random_draw(vote) or awaits_chair(vote)):
         return None
@@ -180,12 +184,16 @@ def is_final(vote: Vote) -> bool:
     """Whether the result can no longer change."""
     if vote.state is VoteState.CLOSED:
         is_tie_pending = awaits_random_draw(vote) or awaits_chair(vote)
-        return not is_tie_pending and (not vote.rule.certified or vote.result in INCONCLUSIVE_RESULTS)
+        needs_certification = vote.rule.certified and vote.result not in INCONCLUSIVE_RESULTS
+        return not is_tie_pending and not needs_certification
     return vote.state in (VoteState.CERTIFIED, VoteState.VOID)
 
 
 def may_run_again(vote: Vote, *, is_rerun: bool) -> bool:
-    """Whether a vote may be run again. After a missed quorum that is possible only once."""
+    """Whether a vote may be run again. `is_rerun` says that it already repeats an earlier vote.
+
+    A vote that was made void may always run again. After an inconclusive result that is possible only once.
+    """
     if vote.opened_at is None:
         return False
     if vote.state is VoteState.VOID:
@@ -194,8 +202,9 @@ def may_run_again(vote: Vote, *, is_rerun: bool) -> bool:
 
 
 def find_challenge_deadline(vote: Vote, steps: Iterable[Step]) -> datetime | None:
-    """Returns until when the result can be challenged, or None if there is none yet or it is
-    already final.
+    """Returns until when the result can be challenged.
+
+    Returns None if there is no result yet, if a tie is pending, or if the result is already final.
     """
     if vote.state is not VoteState.CLOSED or find_chair_deadline(vote) or is_final(vote):
         return None

@@ -28,19 +28,21 @@ def ends_too_early(vote: Vote, meeting: Meeting) -> bool:
 def find_minutes_state(minutes: Minutes, results: Iterable[Result | None]) -> MinutesState:
     """Returns the state of the minutes.
 
-    `results` are those of their last consensus call and of the motions that followed it, with None for a vote
-    that is still open.
+    Minutes are agreed in a consensus call, or in a motion that follows an objection. `results` are those of
+    the last consensus call and of the motions after it, with None for a vote that is still open.
+    `minutes.calls` has the vote ids of all their consensus calls.
     """
+    # Minutes get their number when they are published.
     if minutes.number is not None:
         return MinutesState.PUBLISHED
-    last_result = Result.VOID
+    last_result = Result.VOID  # without any results, nothing is agreed
     for result in results:
         if result is None:
             return MinutesState.CIRCULATED
         last_result = result
-    # An agreement is void if the minutes were corrected after the last call.
-    is_agreed = (
-        last_result in (Result.AGREED, Result.PASSED)
-        and minutes.latest.overturned_call_id not in minutes.calls[-1:]
-    )
-    return MinutesState.AGREED if is_agreed else MinutesState.DRAFT
+    if last_result not in (Result.AGREED, Result.PASSED):
+        return MinutesState.DRAFT
+    # An agreement is void if the minutes were corrected after the last consensus call.
+    overturned_call_id = minutes.latest.overturned_call_id
+    is_overturned = bool(minutes.calls) and overturned_call_id == minutes.calls[-1]
+    return MinutesState.DRAFT if is_overturned else MinutesState.AGREED

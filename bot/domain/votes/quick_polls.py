@@ -69,7 +69,10 @@ class QuickPoll:
     withdrawn_at: datetime | None = None
     """When it was deleted. It then has no question, options or answers."""
     rewordings: int = 0
-    """How many edits have changed what its buttons mean."""
+    """How many edits have changed what its buttons mean.
+
+    Each button carries this number, so that a press on an outdated button can be recognised.
+    """
     allows_additions: bool = False
     """Whether anybody may add an option."""
     is_closed_by_secretary: bool = False
@@ -85,16 +88,15 @@ class QuickPoll:
     @property
     def choice_limit(self) -> int | None:
         """`most_choices` if there are more options than that, otherwise None."""
-        return (
-            self.most_choices
-            if self.most_choices and self.most_choices < len(self.options_by_number)
-            else None
-        )
+        if self.most_choices and self.most_choices < len(self.options_by_number):
+            return self.most_choices
+        return None
 
     @property
     def confirms_answers(self) -> bool:
-        """Whether people get a private confirmation of their answer, because the poll does not show it
-        clearly.
+        """Whether people get a private confirmation of their answer.
+
+        They need one if the poll's message does not show their answer clearly.
         """
         return self.anonymous or self.several
 
@@ -118,7 +120,10 @@ class QuickPoll:
     @property
     def times_by_number(self) -> Mapping[int, datetime]:
         """The options that are times, by their numbers. Empty unless it is a date poll."""
-        options = self.options_by_number.items() if self.dates else ()
+        if not self.dates:
+            return {}
+        options = self.options_by_number.items()
+        # A time begins with its year, unlike “none of these”.
         return {number: datetime.fromisoformat(text) for number, text in options if text[0].isdecimal()}
 
     def list_available_options(self, now: datetime) -> list[int]:
@@ -129,26 +134,26 @@ class QuickPoll:
     def list_winners(self, counts: Sequence[int], now: datetime) -> list[int]:
         """Returns the numbers of the available options that most people chose."""
         available_counts = {number: counts[number - 1] for number in self.list_available_options(now)}
-        return [
-            number
-            for number, count in available_counts.items()
-            if 0 < count == max(available_counts.values())
-        ]
+        highest = max(available_counts.values(), default=0)
+        return [number for number, count in available_counts.items() if count > 0 and count == highest]
 
     def list_passed_favourites(self, counts: Sequence[int], now: datetime) -> list[int]:
         """Returns the numbers of the dates that would have won or tied if they had not passed."""
         passed = self.times_by_number.keys() - self.list_available_options(now)
-        return [number for number in sorted(passed) if 0 < counts[number - 1] == max(counts)]
+        passed_counts = {number: counts[number - 1] for number in sorted(passed)}
+        return [number for number, count in passed_counts.items() if count > 0 and count == max(counts)]
 
 
 def choose_poll_deadline(now: datetime, dates: Iterable[datetime]) -> datetime:
-    """Returns the default deadline of a poll. It leaves time to plan for the first of its dates."""
+    """Returns the default deadline of a poll.
+
+    A date poll closes early enough to leave time for planning before the first of its `dates`.
+    """
     # The poll closes a day before a date. For a near date, it leaves a quarter of the remaining time.
     deadlines = (at - min(DATE_POLL_LEAD_TIME, (at - now) / 4) for at in dates if at > now)
-    return max(
-        min([now + DEFAULT_POLL_DURATION, *(at.replace(second=0, microsecond=0) for at in deadlines)]),
-        now + MIN_POLL_DURATION,
-    )
+    rounded_deadlines = (at.replace(second=0, microsecond=0) for at in deadlines)
+    earliest = min([now + DEFAULT_POLL_DURATION, *rounded_deadlines])
+    return max(earliest, now + MIN_POLL_DURATION)
 
 
 def has_duplicate_options(options: Sequence[str]) -> bool:
@@ -206,11 +211,11 @@ def change_answer(
         raise Refusal("This option was removed.")
     if option not in poll.list_available_options(now):
         raise Refusal("This date has passed.")
-    if (
-        poll.dates and not {*previous_answer, option} <= poll.times_by_number.keys()
-    ):  # “none of these” excludes the dates
+    combined = {*previous_answer, option}
+    # “None of these” and the dates exclude each other, so the new option replaces the previous answer.
+    if poll.dates and not combined.issubset(poll.times_by_number):
         return (option,)
-    chosen = tuple(sorted({*previous_answer, option})) if poll.several else (option,)
+    chosen = tuple(sorted(combined)) if poll.several else (option,)
     if poll.most_choices and len(chosen) > poll.most_choices:
         refusal = Refusal(
             "You can choose up to {most} of the options.",

@@ -1,6 +1,10 @@
 """Calculates quorums: how many units must take part in a vote, and how many are missing.
 
 A unit has one vote: it is an organisation, a seat or a person. A vote's roll is the list of its units.
+
+A `Quorum` requires a `share` of the eligible units, or else a fixed `number`. Its `of` says which units
+count: those with any ballot (`CAST` and `NUMBER`), those that voted yes or no (`DECIDED`), or those at the
+meeting (`PRESENT`).
 """
 
 from __future__ import annotations
@@ -49,7 +53,10 @@ class MeetingQuorum:
 
     quorum: Quorum
     non_voters: frozenset[int]
-    """The ids of the organisations that do not count."""
+    """The members who do not count, because they have no vote or cannot sign in any more.
+
+    These are organisation ids, because a club stores each person as an organisation.
+    """
 
 
 def count_needed(quorum: Quorum, eligible: int) -> int:

@@ -40,10 +40,13 @@ def format_receipt(nonce: str) -> str:
 def parse_receipt(code: str) -> str | None:
     """Returns the beginning of the nonce for a typed code, or None if the code is invalid."""
     digits = [_ALPHABET.find(character) for character in code.upper() if character.isalnum()]
-    if len(digits) != _LENGTH + 1 or -1 in digits or _calculate_checksum(digits) % _BASE:
+    has_unknown_character = -1 in digits
+    if len(digits) != _LENGTH + 1 or has_unknown_character or _calculate_checksum(digits) % _BASE != 0:
         return None
-    number = sum(map(mul, digits, _PLACE_VALUES))
-    return f"{number:0{_NONCE_PREFIX_LENGTH}x}" if number < 16**_NONCE_PREFIX_LENGTH else None
+    number = sum(map(mul, digits, _PLACE_VALUES))  # the check digit has no place value, so it is left out
+    if number >= 16**_NONCE_PREFIX_LENGTH:
+        return None
+    return f"{number:0{_NONCE_PREFIX_LENGTH}x}"
 
 
 def _calculate_checksum(digits: list[int]) -> int:

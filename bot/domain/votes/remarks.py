@@ -44,7 +44,10 @@ class RemarkOrigin:
 
 @dataclass(frozen=True, slots=True)
 class ReasonBallot:
-    """The ballot that a reason belongs to."""
+    """The ballot that a reason belongs to.
+
+    `unit` is the voter, such as an organisation, and `rank` says whether its delegate or its alternate voted.
+    """
 
     unit: str
     rank: Rank
@@ -75,11 +78,14 @@ class Remark:
     is_markdown: bool = True
     """False for the plain text that earlier releases stored."""
     is_deleted: bool = False
-    """Whether it is withdrawn only because its chat message was deleted, which its author can undo."""
+    """Whether it is withdrawn only because its chat message was deleted.
+
+    Its author can undo that withdrawal.
+    """
 
     @property
     def subject(self) -> str:
-        """The key of its vote or update."""
+        """The key of its vote or update, such as "vote:12"."""
         return Key.VOTE.of(self.vote_id) if self.vote_id else Key.UPDATE.of(expect(self.update_id))
 
     @property
@@ -94,7 +100,8 @@ class Remark:
 def takes_reasons(rule: Rule) -> bool:
     """Whether ballots may have a reason.
 
-    In a secret vote a reason would reveal the choice, and in a consensus call objections have their own.
+    In a secret vote a reason would reveal the choice. A consensus call has no ballots, and each objection has
+    a reason of its own.
     """
     return rule.secrecy is Secrecy.OPEN and rule.kind is not Kind.CONSENSUS
 
@@ -109,7 +116,8 @@ def find_right_to_hide(group_id: int | None) -> tuple[Action, Target]:
 
     Those who run a group can hide the replies in it. Only the secretariat can hide remarks on a vote.
     """
-    return (Action.RUN_GROUP if group_id else Action.ADMINISTER), Target(group_id=group_id)
+    action = Action.RUN_GROUP if group_id else Action.ADMINISTER
+    return action, Target(group_id=group_id)
 
 
 def check_remark(text: str, kind: RemarkKind) -> str:
@@ -119,11 +127,11 @@ def check_remark(text: str, kind: RemarkKind) -> str:
 
 def select_counting_reasons(remarks: Iterable[Remark], ballots: Mapping[str, Ballot]) -> list[Remark]:
     """Returns the visible reasons whose ballot counts. `ballots` has the ballot that counts for each unit."""
-    return [
-        remark
-        for remark in remarks
-        if remark.is_visible
-        and remark.given
-        and (ballot := ballots.get(remark.given.unit))
-        and ballot.rank is remark.given.rank
-    ]
+    return [remark for remark in remarks if remark.is_visible and _explains_counting_ballot(remark, ballots)]
+
+
+def _explains_counting_ballot(remark: Remark, ballots: Mapping[str, Ballot]) -> bool:
+    if remark.given is None:
+        return False
+    counting_ballot = ballots.get(remark.given.unit)
+    return counting_ballot is not None and counting_ballot.rank is remark.given.rank

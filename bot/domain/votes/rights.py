@@ -1,4 +1,9 @@
-"""The permission (`Action`) that is needed to draft or open a vote, for each body that can vote."""
+"""The permission (`Action`) that is needed to draft or open a vote, for each body that can vote.
+
+A `Body` says who votes: the organisations in a `GROUP`, the whole `PLENARY`, the holders of the `SEATS` on a
+board or committee, or the `PERSONS` in a group, each for themselves. In the names of actions, “body vote”
+means a vote of the seats.
+"""
 
 from __future__ import annotations
 

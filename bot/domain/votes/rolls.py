@@ -39,9 +39,8 @@ def build_members_roll(
 ) -> tuple[Unit, ...]:
     """Returns the units of those among these organisations that have a vote in the plenary."""
     candidates = (organisations[organisation_id] for organisation_id in organisation_ids)
-    top_ids = {
-        find_top_organisation(o.id, organisations).id for o in candidates if o.votes and not o.unlisted
-    }
+    voting_members = (o for o in candidates if o.votes and not o.unlisted)  # unlisted ones are not members
+    top_ids = {find_top_organisation(o.id, organisations).id for o in voting_members}
     return _sort_units(organisations[top_id] for top_id in top_ids)
 
 
@@ -70,6 +69,7 @@ def build_persons_roll(
 ) -> tuple[Unit, ...]:
     """Returns a unit for each representative in person, under the conditions of `build_group_roll`."""
     member_ids = {m.member_id for m in _list_representatives(memberships, now, waiting_period, inactive_ids)}
+    # `names` has the members' names by id.
     units = (Unit(build_personal_voter(member).unit, names[member]) for member in member_ids)
     # A unit's id is a letter and a number, such as "m7".
     return tuple(sorted(units, key=lambda unit: (unit.name.casefold(), int(unit.id[1:]))))

@@ -34,7 +34,11 @@ QUESTION_KEY = "question"
 
 @dataclass(frozen=True, slots=True)
 class Veil:
-    """A salted digest that is hashed instead of a person's name, so that the name can be erased later."""
+    """A salted digest that is hashed instead of a person's name, so that the name can be erased later.
+
+    Only the votes of elections have veils. The candidates' names are in the options, or in the question if it
+    is a yes-or-no vote on one candidate.
+    """
 
     over: str
     """The key of the option that contains the name, or `QUESTION_KEY`."""
@@ -71,7 +75,7 @@ class Rule:
     early_close: bool = False
     """Whether the vote can be closed early when everybody has voted."""
     recorded: bool = False
-    """Whether the secretariat can enter ballots for organisations."""
+    """Whether the secretariat can enter the ballots that organisations send in writing."""
     recusal: bool = True
     """Whether voters can recuse themselves because of a conflict of interest."""
     subject: str = ""
@@ -89,7 +93,10 @@ class Rule:
     """Which members may vote, if it is a vote of the plenary."""
     closes_when_all_voted: bool = False
     room_minutes: int = 0
-    """After how many minutes a club's meeting can end the vote, or 0 if it cannot."""
+    """How many minutes the vote must be open before a club's meeting can close it early.
+
+    It is 0 if the meeting cannot close the vote early.
+    """
     entered_in_room: bool = False
     """Whether a secretary can enter the ballots of present members while a club's meeting runs."""
 
@@ -99,15 +106,17 @@ class Rule:
         return date.fromisoformat(self.expires) if self.expires else None
 
     def canonical(self) -> str:
-        """Returns the rule as canonical JSON for the log and the hash, with digests in place of
-        veiled names.
+        """Returns the rule as canonical JSON for the log and the hash.
+
+        Each veiled text is replaced by its digest.
         """
-        fields, digests = self._json_fields(), {veil.over: veil.digest for veil in self.veils}
-        fields.pop("veils", None)
-        fields[QUESTION_KEY] = digests.get(QUESTION_KEY, fields[QUESTION_KEY])
-        for option in fields["options"]:
+        data = self._json_fields()
+        data.pop("veils", None)
+        digests = {veil.over: veil.digest for veil in self.veils}
+        data[QUESTION_KEY] = digests.get(QUESTION_KEY, data[QUESTION_KEY])
+        for option in data["options"]:
             option["names"] = digests.get(option["key"], option["names"])
-        return canonical_json(fields)
+        return canonical_json(data)
 
     def to_json(self) -> str:
         """Returns the rule as JSON with all names, as it is stored."""
@@ -165,8 +174,8 @@ class Rule:
     def searchable_text(self, *, people: bool) -> str:
         """Returns the question and the options in all languages, for the search index.
 
-        The options are left out for a motion or a consensus call, and if `people` says that they are people's
-        names.
+        The options are left out for a motion or a consensus call. They are also left out if the argument
+        `people` says that they are people's names. That argument is unrelated to the field `people`.
         """
         options = () if people or self.kind in (Kind.MOTION, Kind.CONSENSUS) else self.options
         names = (*self.question, *(name for option in options for name in option.names))
@@ -174,10 +183,13 @@ class Rule:
 
     @property
     def is_choice_of_two(self) -> bool:
-        """Whether a club ranks two options for one seat, so that the first choice determines the whole
-        ranking.
+        """Whether a club ranks two options for one seat.
+
+        The first choice then determines the whole ranking.
         """
-        return bool(self.people) and self.kind.may_need_draw and len(self.options) == 2 and self.seats == 1
+        # Instant-runoff and single transferable vote, which use rankings, are the kinds that may need a draw.
+        is_irv_or_stv = self.kind.may_need_draw
+        return bool(self.people) and is_irv_or_stv and len(self.options) == 2 and self.seats == 1
 
     def option(self, key: str) -> Option:
         """Returns the option with this key. Raises LookupError if there is none."""
@@ -226,9 +238,11 @@ def draft_rule(profile: Profile, question: Names, options: tuple[Option, ...], s
 
 
 def follow_profile(rule: Rule, profile: Profile) -> Rule:
-    """Updates a draft's rule if its profile's `roll` or `closes_when_all_voted` has changed since.
+    """Returns a draft's rule, updated to follow its profile.
 
-    The vote then also takes the profile's settings for certification and challenges.
+    The rule is updated if the profile's `roll` or `closes_when_all_voted` has changed since the drafting.
+
+    In that case the rule also takes the profile's current settings for certification and challenges.
     """
     if (rule.roll, rule.closes_when_all_voted) == (profile.roll, profile.closes_when_all_voted):
         return rule
@@ -242,7 +256,10 @@ def follow_profile(rule: Rule, profile: Profile) -> Rule:
 
 
 def takes_entered_ballots(rule: Rule, profile: Profile) -> bool:
-    """Returns the value of `Rule.entered_in_room` for a vote that opens now."""
+    """Whether a secretary can enter ballots in the room, for a vote that opens now.
+
+    It becomes `Rule.entered_in_room`.
+    """
     is_club_vote = rule.people and rule.body == Body.PLENARY and rule.kind is not Kind.CONSENSUS
     return profile.entered_in_room and is_club_vote and rule.secrecy is Secrecy.OPEN and not rule.recorded
 

@@ -46,9 +46,8 @@ def match_stamp(vote: Vote, stamped_numbers: Sequence[str]) -> StampMatch:
     """Compares the vote's stamp with the one in `stamped_numbers`, which come from a button or a form."""
     if format_stamped_number(vote) in stamped_numbers:
         return StampMatch.THIS_VOTE
-    stamp = next(
-        (word.partition(_SEPARATOR)[2] for word in stamped_numbers if parse_vote_number(word) == vote.id), ""
-    )
+    word_for_vote = next((word for word in stamped_numbers if parse_vote_number(word) == vote.id), "")
+    _, _, stamp = word_for_vote.partition(_SEPARATOR)
     if stamp == vote.stamp:
         return StampMatch.THIS_VOTE
     return StampMatch.OTHER_VOTE if stamp else StampMatch.NO_STAMP

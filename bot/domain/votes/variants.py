@@ -26,13 +26,16 @@ def choose_variant(
 
 
 def drop_variants(profiles: Sequence[Profile], kept_name: str) -> list[Profile]:
-    """Returns the profiles without those that are a variant of another, except the one called `kept_name`."""
-    variant_slugs = {
-        variant.slug
-        for base in profiles
-        for options, secret in ((True, False), (False, True), (True, True))
-        if (variant := choose_variant(base, profiles, has_options=options, wants_secrecy=secret)) is not base
-    }
+    """Returns the profiles without those that are a variant of another.
+
+    The profile called `kept_name`, which is the one already chosen in the form, always stays.
+    """
+    variant_slugs = set()
+    for base in profiles:
+        for has_options, wants_secrecy in ((True, False), (False, True), (True, True)):
+            variant = choose_variant(base, profiles, has_options=has_options, wants_secrecy=wants_secrecy)
+            if variant is not base:
+                variant_slugs.add(variant.slug)
     return [
         profile for profile in profiles if profile.slug not in variant_slugs or profile.has_name(kept_name)
     ]
@@ -44,6 +47,7 @@ def _normalise_profile(profile: Profile) -> Profile:
     That includes what follows from secrecy and options: only a non-secret ballot can be entered in the room,
     and only a yes-or-no vote has a tie-break.
     """
+    # A plurality vote (“choose one option”) is the variant with options of a motion (“yes or no”).
     kind = Kind.MOTION if profile.kind is Kind.PLURALITY else profile.kind
     return replace(
         profile, slug="", names=(), kind=kind, secrecy=Secrecy.OPEN, entered_in_room=False, tie_break=False

@@ -73,7 +73,7 @@ OUTAGE_THRESHOLD = timedelta(minutes=5)
 
 @dataclass(frozen=True, slots=True)
 class Vote:
-    """A vote as stored. `rule` has no units before the opening; after it, roll and rule never change."""
+    """A vote as stored. Its `rule` gets the roll when the vote opens, and neither changes after that."""
 
     id: int
     group_id: int
@@ -93,7 +93,7 @@ class Vote:
     meeting_id: int | None = None
     result: Result | None = None
     root: str = ""
-    """The size and root hash of the record at the opening, as "size:hash". Members are shown it."""
+    """The size and root hash of the voting record at the opening, as "size:hash". Members are shown it."""
     stamp: str = ""
     """A random code on its buttons and forms, to distinguish it from an earlier vote with the same number.
 
@@ -102,13 +102,14 @@ class Vote:
     chose_close: bool | None = None
     """Whether the mover chose the deadline. None for drafts of release 0.1.0, which did not store this."""
     item_id: int | None = None
-    """The agenda item during which it opened. None if it has an item of its own."""
+    """The agenda item during which it opened. None if the vote has an agenda item of its own."""
     has_erased_name: bool = False
-    """Whether an erasure has changed its question or options."""
+    """Whether its question or options have changed because a person's name was erased."""
 
     @property
     def ended_at(self) -> datetime:
         """The time until which ballots counted. After an outage, `closed_at` is later."""
+        # An objection can keep a consensus call open beyond `closes_at`.
         if self.closed_at is None or self.rule.kind is Kind.CONSENSUS:
             return self.closed_at or self.closes_at
         return min(self.closed_at, self.closes_at)
@@ -179,11 +180,9 @@ def may_close_early(
     vote: Vote, units_with_delegate: Collection[str], voted_units: Collection[str], now: datetime
 ) -> bool:
     """Whether a vote may close early. Every unit that has a delegate must have voted."""
-    if (
-        not vote.rule.early_close
-        or vote.opened_at is None
-        or now < vote.opened_at + MIN_TIME_BEFORE_EARLY_CLOSE
-    ):
+    if not vote.rule.early_close or vote.opened_at is None:
+        return False
+    if now < vote.opened_at + MIN_TIME_BEFORE_EARLY_CLOSE:
         return False
     return bool(units_with_delegate) and set(units_with_delegate) <= set(voted_units)
 
