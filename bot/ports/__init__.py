@@ -60,7 +60,10 @@ class CommitUnknown(Exception):
 
 
 class WouldWrite(Exception):
-    """Stops a dry run: the transaction attempted its first write after `forbid_writing`."""
+    """Stops a dry run at its first write.
+
+    A transaction raises it once its `forbid_writing` has been called.
+    """
 
 
 class Store(Protocol):
@@ -70,9 +73,11 @@ class Store(Protocol):
         """Runs `work` in a durable transaction, and returns its result after the commit.
 
         An exception rolls the transaction back. After a conflict with another transaction, `work` is rolled
-        back and run again, so it must have no other side effects. With `batched`, it may share its
-        transaction with other batched work. It must then also `claim` whatever it locks, which keeps out the
-        other work of the batch.
+        back and run again, so it must have no other side effects.
+
+        With `batched`, `work` may share its transaction with other batched work, which the database's locks
+        cannot keep out. So it must also reserve a key for whatever it locks, with `claim`. Other work of the
+        batch that claims the same key is deferred.
 
         Raises `Overloaded` if the work could not begin in time, or if the database was lost before the
         commit; nothing was saved then. Raises `CommitUnknown` if the outcome is unknown.

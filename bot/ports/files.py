@@ -1,4 +1,9 @@
-"""The interfaces for downloading an attached file from a platform and storing its content."""
+"""The interfaces for downloading an attached file from a platform and storing its content.
+
+A `StoredFile` is the file's row in the database. The file is pending until its content has been stored. A
+`Connection` identifies a Slack workspace or a Teams tenant, and a messenger is the part of an adapter that
+calls the platform.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +43,7 @@ class FileSource(Protocol):
     """A messenger whose platform has files."""
 
     def download(self, connection: Connection, source: str) -> ByteStream:
-        """Streams the file at `source`, which is the value that the adapter put into `Download.source`.
+        """Streams the file at `source`, a value that the adapter supplied when it received the chat message.
 
         Raises `FileNotKept` if the platform refuses, and `Undelivered` if a later attempt may succeed.
         """

@@ -1,4 +1,8 @@
-"""Values that the store returns about people, their workspaces and their personal data."""
+"""Values that the store returns about people, their workspaces and their personal data.
+
+An `Identity` is one account of a member. `Hints` are the unverified details that a platform gives about a
+person, such as their name and time zone.
+"""
 
 from __future__ import annotations
 
@@ -23,7 +27,7 @@ class Conversation:
     """The messenger's own details for reaching it."""
     zone: str
     follows: int | None = None
-    """The id of the group that the channel follows, if any."""
+    """The id of the group whose messages the channel gets, if any."""
     languages: tuple[str, ...] = ()
 
 
@@ -38,6 +42,7 @@ class Tenant:
     admitted_at: datetime | None
     """When it was admitted to the community; None while that is pending."""
     organisation_id: int | None = None
+    """The organisation that owns it, if that is known."""
 
 
 @dataclass(frozen=True, slots=True)

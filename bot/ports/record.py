@@ -54,7 +54,10 @@ class Witness:
 
 @dataclass(frozen=True, slots=True)
 class Quote:
-    """A text that the record contains only as a salted digest, with its salt."""
+    """A member's text, stored outside the record so that it can be erased.
+
+    The record contains only the digest of the text and the salt.
+    """
 
     text: str
     salt: str

@@ -1,6 +1,8 @@
 """The interfaces and values for rosters: the lists of who is in each channel.
 
-Plenary reads a channel's roster from its platform, stores it, and refreshes it regularly.
+Plenary reads a channel's roster from its platform, stores it, and refreshes it regularly. A messenger is the
+part of an adapter that calls the platform. A profile (`Hints`) is what the platform says about an account,
+such as its name and email address. A channel's “entrance” is its `ChannelAccess`.
 """
 
 from __future__ import annotations
@@ -15,7 +17,10 @@ from bot.ports.messenger import Address, Connection
 from bot.requests import ConversationKey, Hints
 
 ROSTER_REFRESH_INTERVAL = timedelta(hours=6)
-"""The platform's events report most changes sooner, but they can get lost, and older Slack apps get fewer."""
+"""How often a roster is read again.
+
+The platform's events report most changes sooner, but they can get lost, and older Slack apps get fewer.
+"""
 MAX_ROSTER_AGE = timedelta(days=1)
 """A roster of this age is dropped if it cannot be refreshed."""
 
@@ -90,13 +95,13 @@ class KnownChannel:
 
 @dataclass(frozen=True, slots=True)
 class ClubChannel:
-    """A channel whose people a secretary can add as members. `id` is that of its conversation."""
+    """A channel whose people a club's secretary can add as members. `id` is that of its conversation."""
 
     id: int
     key: ConversationKey
     name: str
     follows: int | None
-    """The id of the group that the channel follows, if any."""
+    """The id of the group whose messages the channel gets, if any."""
     is_loading: bool
     """Whether its roster, or the profile of somebody in it, has not been fetched yet."""
     is_unreadable: bool

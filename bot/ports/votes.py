@@ -1,7 +1,8 @@
 """Values that the store returns about votes, and the interface for encrypting secret ballots.
 
 A unit is anything that has one vote: an organisation, a seat or a person. The roll is the list of units that
-are entitled to take part in a vote. A sealed vote is one whose choices are stored encrypted.
+are entitled to take part in a vote. A ballot's rank says whether the unit's delegate or its alternate cast
+it. A sealed vote is one whose choices are stored encrypted.
 """
 
 from __future__ import annotations
@@ -35,8 +36,9 @@ class CastingFacts:
     """The unit for which the member may vote; None if none of theirs is on the roll."""
     rank: Rank | None
     identity_id: int
+    """The id of the account from which the member votes."""
     last_click: datetime | None
-    """When this account last pressed a button in this vote."""
+    """When this account last pressed a button in this vote. An older press that arrives late is ignored."""
     current: Ballot | None
     """The ballot that is already stored for this unit and rank."""
     has_voted_for_other_unit: bool
@@ -46,12 +48,12 @@ class CastingFacts:
 
 @dataclass(frozen=True, slots=True)
 class RandomDrawSeed:
-    """The numbers that determine a vote's random draw."""
+    """The numbers that determine a vote's random draw, which anybody can repeat (RFC 3797)."""
 
     committed: int
-    """The number that was committed to when the vote opened."""
+    """The random number to which Plenary committed itself when the vote opened."""
     entered: int | None = None
-    """The number that was entered later, if any."""
+    """The number that the chair entered later, if any."""
 
     @property
     def numbers(self) -> tuple[int, ...]:

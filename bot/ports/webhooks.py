@@ -37,6 +37,8 @@ class WebhookCall:
 
 
 class WebhookCallFailed(Exception):
+    """A webhook could not be reached, or answered with an error."""
+
     def __init__(self, trouble: str, wait: timedelta = timedelta(0)) -> None:
         super().__init__(trouble)
         self.trouble = trouble
