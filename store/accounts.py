@@ -1,12 +1,16 @@
 """The accounts of members on the platforms, and where and when each was last used.
 
-An account is an `Identity`: a user id in a tenant (a Slack workspace or Teams tenant), or on the web. A
-member can have several. Each request passes through `record_use`, which compares the stored account and
-conversation with the request's `Hints`, the profile that the platform has sent.
+An account is an `Identity`: a user id (the column `external`) in a tenant, which is a Slack workspace or a
+Teams tenant, or on the web. A member can have several. A tenant is “admitted” once the community has accepted
+it.
+
+Each request passes through `record_use`, which compares the stored account and conversation with the
+request's `Hints`. These are the profile that the platform has sent, and two details for sending messages:
+`reference` says how to reach the conversation, and `contact` how to open a private chat with the person.
 
 An account that messages do not reach is marked as unreachable. If its platform has closed it, the secretaries
-say whether the member has left. If the member stays, the account is “given up”, and is treated as if they did
-not have it.
+say whether the member has left, and the column `closure` tracks their answer. If the member stays, the
+account is “given up”, and is treated as if they did not have it.
 """
 
 from __future__ import annotations
@@ -165,15 +169,15 @@ class Accounts(Subject):
         return self._list(_read_account, query)
 
     def rename(self, identity: Identity, name: str) -> None:
-        """Sets the name of an account and its member, until their platform provides one."""
+        """Sets the name of an account and of its member. A name that the platform sends later replaces it."""
         People(self._sql).set(identity.member_id, name=name)
         self._sql.update(identities, identity.id, name=name)
 
     def move(self, identity_id: int, member_id: int) -> None:
         """Moves an account to another member, with the messages that were sent to it. Ballots do not move.
 
-        The messages get new keys, so that open questions can be sent again to the first member's other
-        accounts.
+        The outbox sends only one message per key. The moved messages therefore get new keys, so that
+        unanswered questions can be sent again to the previous member's other accounts.
         """
         account = self._sql.execute(select(identities).where(identities.c.id == identity_id)).one()
         sent_to_account = {
@@ -305,24 +309,29 @@ def _store_changes(sql: Sql, row: Any, conversation_key: ConversationKey, hints:
     """
     account_changes = _compare_account(sql, row, conversation_key, hints)
     conversation_changes = _compare_conversation(row, conversation_key, hints)
-    if not account_changes and not conversation_changes and row.conversation is not None:
+    member_id = row.id
+    conversation_id = row.conversation  # None if the conversation is not stored yet
+    if not account_changes and not conversation_changes and conversation_id is not None:
         return False
     if sql.snapshot:
         raise NotIntroduced
-    sql.claim("member", row.id)
-    conversation_id = row.conversation
+    # Several requests can share one transaction, in which a row lock would not keep them apart. `claim` lets
+    # only one of them change this member, and makes the others run again later.
+    sql.claim("member", member_id)
     if conversation_id is None:
         conversation_id = _add_conversation(sql, conversation_key, hints)
     elif conversation_changes:
         sql.update(conversations, conversation_id, **conversation_changes)
     is_only_time = account_changes.keys() == {"last_used_at"}
-    if conversation_key.personal:
+    if conversation_key.personal:  # this is now the account's private chat
         account_changes["conversation_id"] = conversation_id
     if account_changes:
-        stored_values = {name: getattr(row, column) for name, column in _ACCOUNT_COLUMN_LABELS.items()}
+        # The prepared statement sets all of these columns, so the unchanged ones need their stored values.
+        stored_values = {name: getattr(row, label) for name, label in _ACCOUNT_COLUMN_LABELS.items()}
+        new_values = stored_values | account_changes
         # No card or reminder depends on the time of last use, so that alone stays out of the write log.
         with sql.without_write_log() if is_only_time else nullcontext():
-            sql.run_prepared(_update_identity, identity=row.identity, **stored_values | account_changes)
+            sql.run_prepared(_update_identity, identity=row.identity, **new_values)
     return True
 
 
@@ -345,7 +354,11 @@ def _update_identity() -> Update:
 
 
 def _compare_account(sql: Sql, row: Any, conversation_key: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
-    """Returns the new values of the account's columns that have changed."""
+    """Returns the new values of the account's columns that have changed.
+
+    In `row`, `home` is the id of the account's private chat, and `conversation` that of the request's
+    conversation. `used_…` is the account's profile at its last use.
+    """
     changes: dict[str, Any] = {}
     if sql.now - row.last_used_at >= LAST_USE_PRECISION:
         changes["last_used_at"] = sql.now
@@ -385,7 +398,8 @@ def _read_earlier_hints(row: Any) -> Hints:  # noqa: ANN401 - a row
 def _compare_conversation(row: Any, conversation_key: ConversationKey, hints: Hints) -> dict[str, Any]:  # noqa: ANN401 - a row
     """Returns the new values of the conversation's columns that have changed.
 
-    A channel keeps the time zone of the first person who wrote in it.
+    `row.place_zone` is the conversation's stored time zone. A private chat follows its user's zone, but a
+    channel keeps that of the first person who wrote in it.
     """
     changes: dict[str, Any] = {}
     if row.conversation is None:
@@ -394,6 +408,7 @@ def _compare_conversation(row: Any, conversation_key: ConversationKey, hints: Hi
         changes["reference"] = hints.reference
     if conversation_key.personal and hints.zone and hints.zone != row.place_zone:
         changes["zone"] = hints.zone
+    # The conversation was marked as unreachable, but somebody has just written in it.
     if row.parked:
         changes["parked"] = ""
     return changes

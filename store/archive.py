@@ -80,7 +80,7 @@ class Archive(Subject):
     def replace_words(self, kind: PieceKind, number: int, content: str) -> None:
         """Replaces the text of an entry, if it exists.
 
-        A call that is indexed without a topic is left alone.
+        A group's call that is indexed without its topic is left alone.
         """
         words = " ".join(split_for_index(content))
         # A call without a topic is indexed under the single word “call”.
@@ -88,7 +88,10 @@ class Archive(Subject):
         self._sql.execute(update(archive).where(*_match_piece(kind, number), has_text).values(words=words))
 
     def purge_replaced_words(self) -> None:
-        """Merges the parts of SQLite's index, which until then still contains replaced and deleted words."""
+        """Removes replaced and deleted words from SQLite's index.
+
+        The index keeps such words until its parts are merged.
+        """
         if not self._sql.is_postgres:
             self._sql.execute(text("INSERT INTO archive_words(archive_words) VALUES ('optimize')"))
 
@@ -119,14 +122,17 @@ class Archive(Subject):
 
         A cursor is (time, row id), and None gives the first page. Late pages are as fast as the first.
         """
-        at = type_coerce(archive.c.at, Id)
+        at = type_coerce(archive.c.at, Id)  # the time as it is stored, in microseconds
         query = select(archive.c.kind, archive.c.number, at.label("at"), archive.c.id)
         # Appending "" keeps the database from using the index of kinds, which would sort all rows for each
         # page.
         has_kind = archive.c.kind.concat("").in_([kind.value for kind in criteria.kinds])
+        # `has_kind` replaces the usual condition on kinds, so the other conditions are built as if for all
+        # kinds.
         query = query.where(has_kind, *self._build_conditions(replace(criteria, kinds=tuple(PieceKind))))
         if cursor:
-            query = query.where(at <= cursor[0], or_(at < cursor[0], archive.c.id < cursor[1]))
+            cursor_time, cursor_id = cursor
+            query = query.where(at <= cursor_time, or_(at < cursor_time, archive.c.id < cursor_id))
         rows = self._sql.execute(query.order_by(archive.c.at.desc(), archive.c.id.desc()).limit(limit))
         return [((row.at, row.id), Piece(PieceKind(row.kind), row.number)) for row in rows]
 
@@ -147,7 +153,9 @@ class Archive(Subject):
             yield archive.c.at >= criteria.since
         if criteria.until is not None:
             yield archive.c.at < criteria.until
-        # The public edition of minutes is only found if it is explicitly allowed.
+        # `allowed_numbers` has, for each kind, the only entries that the reader may find. None allows all of
+        # them, except the minutes for the public: those are indexed in addition to the members' minutes, and
+        # must be allowed explicitly.
         if criteria.allowed_numbers is None:
             yield archive.c.kind != PieceKind.PUBLIC_MINUTES.value
         else:
@@ -160,6 +168,7 @@ class Archive(Subject):
                 ),
             )
         if criteria.terms:
+            # If the terms match a group's name, all entries of that group match too.
             yield or_(self._match_words(criteria.terms), archive.c.group_id.in_(criteria.named_group_ids))
 
     def _match_words(self, terms: Collection[Term]) -> ColumnElement[bool] | TextClause:
@@ -168,14 +177,24 @@ class Archive(Subject):
         Words have only letters and digits, so quoting is safe.
         """
         if not all(term.words for term in terms):
-            return archive.c.id.in_(())
+            return archive.c.id.in_(())  # always false
         if self._sql.is_postgres:
-            # For example ('test':*) & ('new' <-> 'module'), where :* matches a prefix and <-> the next word.
-            passages = (" <-> ".join(f"'{word}'{':*' * t.is_prefix}" for word in t.words) for t in terms)
-            return text(_POSTGRES_MATCH).bindparams(asked=" & ".join(f"({passage})" for passage in passages))
-        # For example "test" * AND "new module", where * matches a prefix.
-        expression = " AND ".join(f'"{" ".join(t.words)}"{" *" * t.is_prefix}' for t in terms)
-        return text(_SQLITE_MATCH).bindparams(asked=expression)
+            return text(_POSTGRES_MATCH).bindparams(asked=" & ".join(map(_format_postgres_term, terms)))
+        return text(_SQLITE_MATCH).bindparams(asked=" AND ".join(map(_format_sqlite_term, terms)))
+
+
+def _format_postgres_term(term: Term) -> str:
+    """Returns `('test':*)` for a prefix, or `('new' <-> 'module')` for consecutive words."""
+    wildcard = ":*" if term.is_prefix else ""
+    passage = " <-> ".join(f"'{word}'{wildcard}" for word in term.words)
+    return f"({passage})"
+
+
+def _format_sqlite_term(term: Term) -> str:
+    """Returns `"test" *` for a prefix, or `"new module"` for consecutive words."""
+    wildcard = " *" if term.is_prefix else ""
+    passage = " ".join(term.words)
+    return f'"{passage}"{wildcard}'
 
 
 def _match_piece(kind: PieceKind, number: int) -> tuple[ColumnElement[bool], ColumnElement[bool]]:

@@ -1,7 +1,7 @@
 """Attendance: which organisations were present in the sessions of a meeting.
 
-Each check-in or roll-call entry is a `Mark`. Marks are appended and never changed: a later one replaces an
-earlier one.
+Each check-in or roll-call entry is a `Mark`. Marks are appended and never changed: a later one overrides an
+earlier one. The marks of cancelled sessions, which have a `dropped_at`, are not returned.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ class Attendance(Subject):
         """Stores whether an organisation is present.
 
         `member_id` is the person who checked in, or None in a roll-call. `said_by` is the member who entered
-        the mark.
+        the mark. `has_left` says that they have left early, and `presence` is then where they were before.
         """
         mark = {"presence": presence, "member_id": member_id, "said_by": said_by, "at": self._sql.now}
         self._sql.insert_prepared(
@@ -48,7 +48,10 @@ class Attendance(Subject):
         return [read_row(Mark, row) for row in rows if before is None or row.at < before]
 
     def delete_after_first(self, meeting_id: int, count: int) -> None:
-        """Deletes all of a meeting's marks except the first `count`."""
+        """Deletes all of a meeting's marks except the first `count`.
+
+        This undoes corrections of the meeting's attendance.
+        """
         later_ids = [row.id for row in self._sql.rows(_select_marks, meeting=meeting_id)[count:]]
         self._sql.execute(delete(marks).where(marks.c.id.in_(later_ids)))
 

@@ -1,6 +1,7 @@
-"""The reading material for agenda items, votes and meetings: a text, links to papers, and files.
+"""Backgrounds: the reading material for an agenda item, a vote or a meeting.
 
-`about` says which of the three a background belongs to, and `subject_id` is that thing's id.
+A background has a text, links to papers, and files. `about` says whether it belongs to an item, a vote or a
+meeting, and `subject_id` is the id of that item, vote or meeting.
 """
 
 from __future__ import annotations
@@ -20,6 +21,8 @@ class Backgrounds(Subject):
         """Returns the background, which is empty if nobody has written one."""
         row = self._sql.row(_select_background, about=about.value, subject_id=subject_id)
         attached_files = Files(self._sql).list_attached(about.build_key(subject_id))
+        # A file that was refused or removed is only listed if it still has a link, or a reason for its
+        # removal.
         files = tuple(file for file in attached_files if file.is_listed)
         if row is None:
             return Background(files=files)

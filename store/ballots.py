@@ -1,8 +1,9 @@
 """Reads and counts the ballots of votes, and stores recusals. `store.casting` stores new ballots.
 
-A unit is an organisation or person with one vote, and the roll lists the units of a vote. A unit has at most
-one current ballot per rank (delegate or alternate). Ballots that were changed or withdrawn move to the table
-`superseded`. In a sealed vote, the choices are encrypted until the count.
+A unit is an organisation or person with one vote, and the roll lists the units of a vote. A unit that recuses
+itself takes no part in that vote. A unit has at most one current ballot per rank (delegate or alternate).
+Ballots that were changed or withdrawn move to the table `superseded`. In a sealed vote, the choices are
+encrypted until the count.
 """
 
 from __future__ import annotations
@@ -78,8 +79,8 @@ class Ballots(Subject):
     def replace_sealed_with_counts(self, vote_id: int, counts: Mapping[str, int]) -> None:
         """Erases the choices of a sealed vote's ballots, and stores only the number of units for each choice.
 
-        It remains known which units voted. `counts` is empty if the counts may not be shown, or there is no
-        count.
+        It remains known which units voted. `counts` is empty if they may not be shown, or if the vote has
+        ended without being counted.
         """
         self._sql.execute(delete(superseded).where(superseded.c.vote_id == vote_id))
         self._sql.execute(update(ballots).where(ballots.c.vote_id == vote_id).values(choice=""))
@@ -148,7 +149,8 @@ def _select_awaiting_vote() -> Select[Any]:
             votes.c.closes_at > bindparam("since"),
         )
         .where(rolls.c.unit == bindparam("unit"), *(~condition for condition in has_acted))
-        .order_by(votes.c.closes_at.desc())  # people vote in the urgent ones first
+        # Latest deadline first: people vote in the urgent votes first, so this one most likely still waits.
+        .order_by(votes.c.closes_at.desc())
         .limit(1)
     )
 

@@ -21,8 +21,9 @@ from store.statements.subject import Subject
 
 class CalendarEntries(Subject):
     def list_current(self, uids: Collection[str], member_id: int | None = None) -> Sequence[CalendarEntry]:
-        """Returns the entries that have one of these UIDs or have not ended, of one member or of
-        everybody.
+        """Returns the entries that have one of these UIDs or have not ended.
+
+        They are the entries of one member, or of everybody.
         """
         columns = calendar_entries.c
         query = select(calendar_entries).where(or_(columns.ends_at > self._sql.now, columns.uid.in_(uids)))
@@ -46,10 +47,12 @@ class CalendarEntries(Subject):
         return {*self._sql.execute(query).scalars()}
 
     def list_unsent(self, kind: str) -> set[tuple[int, str]]:
-        """Returns (member id, `Prompt.data`) for each prompt of this kind that is pending or
-        undeliverable.
+        """Returns (member id, `Prompt.data`) for each unsent prompt of this kind.
+
+        A prompt is unsent if it is pending or undeliverable.
         """
-        row = deliveries.c
+        columns = deliveries.c
+        is_unsent = columns.state.in_(("new", "parked"))
         # The column `unit` holds the prompt's data.
-        query = select(row.member_id, row.unit).where(row.kind == kind, row.state.in_(("new", "parked")))
+        query = select(columns.member_id, columns.unit).where(columns.kind == kind, is_unsent)
         return {(row.member_id, row.unit) for row in self._sql.execute(query)}

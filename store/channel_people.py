@@ -37,7 +37,9 @@ class ChannelPeople(Subject):
         """Returns the people in a channel whose profile is stored."""
         rows = self._sql.rows_by(channel_members.c.conversation_id, channel.id)
         people = []
-        for row in (row for row in rows if row.profile):
+        for row in rows:
+            if not row.profile:
+                continue
             key = IdentityKey(channel.key.platform, channel.key.tenant, row.profile["user"])
             people.append(ChannelPerson(row.hash[:CODE_LENGTH], key, Hints(**row.profile["hints"])))
         return people
@@ -65,9 +67,8 @@ class ChannelPeople(Subject):
 
     def delete_profile(self, key: IdentityKey) -> None:
         columns = channel_members.c
-        in_any_channel = columns.conversation_id.in_(
-            select(rosters.c.conversation_id)
-        )  # uses the primary key
+        # This condition lets the database use the primary key.
+        in_any_channel = columns.conversation_id.in_(select(rosters.c.conversation_id))
         statement = update(channel_members).where(
             in_any_channel, columns.hash == _hash(key), columns.profile.is_not(None)
         )

@@ -22,9 +22,8 @@ def collect_characters(sql: Sql) -> set[str]:
     characters: set[str] = set()
     for table_name in _PRINTED_TABLES:
         # The inventory of tables lists the columns that hold names, or text written by people.
-        for column in (
-            metadata.tables[table_name].c[column_name] for column_name in INVENTORY[table_name].words.split()
-        ):
+        for column_name in INVENTORY[table_name].words.split():
+            column = metadata.tables[table_name].c[column_name]
             for (value,) in sql.execute(select(column).where(column.is_not(None))):
                 characters.update(str(value))
     return characters

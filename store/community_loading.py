@@ -1,14 +1,19 @@
 """Applies a community file to the database: adds, renames and deletes its groups and seats.
 
+A seat is a position on a board, council or committee. Its `body` is the slug of that group.
+
 In every function, `file` is the new file, and `before` is the community that it replaces, or None at the
-first start. An `EntryChanges` lists by slug what happens to the groups or to the seats. An entry that the
-file omits is deleted if it was never used, and kept for the record if it has ended. If it is still in use,
-the file is refused.
+first start. An `EntryChanges` lists by slug what happens to the groups or to the seats. One that the new file
+omits is:
+
+- `dropped` if it was never used. It is deleted.
+- `recorded` if it has ended. It is kept for the record.
+- `missing` if it is still in use. The file is then refused.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 from sqlalchemy import ColumnElement, Table, delete, exists, or_, select, update
 
@@ -49,7 +54,14 @@ _MADE_BY_PEOPLE: dict[str, ColumnElement[bool]] = {
     ),
     "seats": or_(seats.c.holder_id.is_not(None), seats.c.stand_in_id.is_not(None)),
 }
-"""For tables that also have automatic rows: the condition that a row results from a person's action."""
+"""The condition that a person has made or changed a row.
+
+It is for tables in which Plenary also adds rows by itself.
+
+Only a row that meets the condition makes a group or seat count as used. For example, version 1 of a mandate
+can come from the file, an automatic agenda item has no title, and a seat is used once it has a holder or an
+alternate (`stand_in_id`).
+"""
 
 
 def plan_entry_changes(
@@ -76,6 +88,8 @@ def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -
         _drop_overridden_changes(sql, group_changes, before, file)
     _apply_entry_changes(sql, group_changes, seat_changes, before, file)
     if before:
+        # Draft votes of release 0.1.0 do not say whether their deadline was chosen by hand. Only the old file
+        # can tell, so this is the last chance to store it.
         backfill_chosen_deadlines(sql, before)
     existing_slugs = set(sql.execute(select(groups.c.slug)).scalars())
     for group in file.groups:
@@ -84,8 +98,8 @@ def load_groups_and_seats(sql: Sql, before: Community | None, file: Community) -
         _add_first_mandate(sql, group)
     for seat in file.seats:
         group_id = sql.execute(select(groups.c.id).where(groups.c.slug == seat.body)).scalar_one()
-        # An office is a seat that is not from the file. If it has the same slug, the file takes it over, and
-        # its holder stays.
+        # An office is a seat that an election has created. If the file has a seat with the same slug, the
+        # office becomes that seat, and its holder stays.
         is_office = seats.c.slug == seat.slug, seats.c.office.is_not(None)
         sql.execute(update(seats).where(*is_office).values(group_id=group_id, office=None))
         if sql.execute(select(seats.c.id).where(seats.c.slug == seat.slug)).first() is None:
@@ -96,28 +110,42 @@ def _compare_community(
     sql: Sql, before: Community | None, file: Community
 ) -> tuple[EntryChanges, EntryChanges]:
     """Compares the stored groups and the stored seats with those in the new file."""
-    names = {entry.slug: tuple(entry.list_names()) for entry in (before.groups if before else ())}
-    names |= {entry.slug: tuple(n for _, n in entry.names) for entry in (before.seats if before else ())}
-    given_names = _read_given_names(sql)
-    known_groups = [
-        KnownEntry(
-            row.slug,
-            (*names[row.slug], *dict(given_names.get(row.slug, ())).values()),
-            is_used=row.used,
-            has_ended=row.state in FINAL_GROUP_STATES,
-        )
-        for row in sql.execute(select(groups.c.slug, groups.c.state, _is_used(groups).label("used")))
-        if row.slug in names
-    ]
-    known_seats = [
-        KnownEntry(row.slug, names.get(row.slug, ()), is_used=row.used)
-        for row in sql.execute(
-            select(seats.c.slug, or_(_MADE_BY_PEOPLE["seats"], _is_used(seats)).label("used")).where(
-                or_(seats.c.office.is_(None), seats.c.slug.in_([seat.slug for seat in file.seats]))
-            )
-        )
-    ]
+    old_names = _map_names(before) if before else {}
+    known_groups = _list_known_groups(sql, old_names)
+    known_seats = _list_known_seats(sql, old_names, file)
     return compare_entries(known_groups, file.groups), compare_entries(known_seats, file.seats)
+
+
+def _map_names(community: Community) -> dict[str, tuple[str, ...]]:
+    """Returns the names of a community's groups and seats in all languages, by slug."""
+    group_names = {group.slug: tuple(group.list_names()) for group in community.groups}
+    seat_names = {seat.slug: tuple(name for _, name in seat.names) for seat in community.seats}
+    return group_names | seat_names
+
+
+def _list_known_groups(sql: Sql, old_names: Mapping[str, tuple[str, ...]]) -> list[KnownEntry]:
+    """Returns the stored groups that were in the old file, with their names from it and from a secretary."""
+    given_names = _read_given_names(sql)
+    query = select(groups.c.slug, groups.c.state, _is_used(groups).label("used"))
+    known_groups = []
+    for row in sql.execute(query):
+        if row.slug in old_names:
+            given_name_by_language = dict(given_names.get(row.slug, ()))
+            names = (*old_names[row.slug], *given_name_by_language.values())
+            has_ended = row.state in FINAL_GROUP_STATES
+            known_groups.append(KnownEntry(row.slug, names, is_used=row.used, has_ended=has_ended))
+    return known_groups
+
+
+def _list_known_seats(
+    sql: Sql, old_names: Mapping[str, tuple[str, ...]], file: Community
+) -> list[KnownEntry]:
+    """Returns the stored seats that came from a file, and other seats whose slug is in the new file."""
+    is_used = or_(_MADE_BY_PEOPLE["seats"], _is_used(seats))
+    came_from_file = seats.c.office.is_(None)
+    is_in_new_file = seats.c.slug.in_([seat.slug for seat in file.seats])
+    query = select(seats.c.slug, is_used.label("used")).where(or_(came_from_file, is_in_new_file))
+    return [KnownEntry(row.slug, old_names.get(row.slug, ()), is_used=row.used) for row in sql.execute(query)]
 
 
 def _read_secretary_changes(sql: Sql) -> dict[str, dict[str, Names]]:
@@ -134,7 +162,10 @@ def _read_given_names(sql: Sql) -> dict[str, Names]:
 
 
 def _list_renamed(sql: Sql, group_changes: EntryChanges) -> list[GroupEntry]:
-    """Returns an entry for each group that a secretary has renamed, with its slug in the new file."""
+    """Returns an entry for each group that a secretary has renamed, with its slug in the new file.
+
+    The entries are only for `_check_names_free`, so their kind is a placeholder.
+    """
     return [
         GroupEntry(group_changes.renamed.get(slug, slug), GroupKind.WORKING, names, ())
         for slug, names in _read_given_names(sql).items()
@@ -170,8 +201,9 @@ def _is_reworded(old: Names, new: Names) -> bool:
 
 
 def _check_same_member_kind(sql: Sql, before: Community | None, file: Community) -> None:
-    """Raises `CommunityFileRefused` if the file changes its `members` key although there are
-    already votes.
+    """Raises `CommunityFileRefused` if the file changes who the members are although there are already votes.
+
+    The key `members` says whether they are people or organisations.
     """
     if before and before.members is not file.members and sql.execute(select(votes.c.id).limit(1)).first():
         problem = f"This community already has votes, so its members must remain {before.members}."
@@ -181,7 +213,7 @@ def _check_same_member_kind(sql: Sql, before: Community | None, file: Community)
 def _check_nothing_missing(
     sql: Sql, group_changes: EntryChanges, seat_changes: EntryChanges, file: Community
 ) -> None:
-    """Raises FileRefused if the file lacks something in use, and lists everything that is missing."""
+    """Raises `CommunityFileRefused` if the file lacks something in use, and lists all that is missing."""
     problems = [
         (
             f"The file is missing the group “{slug}”, which people have worked in. Close the group first "
@@ -193,16 +225,18 @@ def _check_nothing_missing(
         f"The file is missing the seat “{slug}”, which someone holds or has held. Keep it in the file."
         for slug in seat_changes.missing
     ]
+    # A kind is a category of organisations. Clubs, and files without any kinds, are not checked for them.
     kinds = set() if file.is_club else {kind.slug for kind in file.kinds}
     kinds_in_use = sql.execute(select(organisations.c.kind).distinct().where(_IS_ORGANISATION)).scalars()
-    problems += [
-        (
-            f"The file is missing the category “{kind}”, which organisations still belong to. "
-            "Keep it in the file."
-        )
-        for kind in sorted({*kinds_in_use} - kinds)
-        if kinds
-    ]
+    missing_kinds = sorted({*kinds_in_use} - kinds)
+    if kinds:
+        problems += [
+            (
+                f"The file is missing the category “{kind}”, which organisations still belong to. "
+                "Keep it in the file."
+            )
+            for kind in missing_kinds
+        ]
     if problems:
         raise CommunityFileRefused(problems)
 
@@ -214,8 +248,9 @@ def _apply_entry_changes(
     before: Community | None,
     file: Community,
 ) -> None:
-    """Renames groups and seats, deletes unused ones, and stores the names of closed groups that the file
-    omits.
+    """Renames groups and seats, and deletes unused ones.
+
+    It also stores the names of closed groups that the file omits.
 
     If nobody has done anything yet, loading the file of another community also deletes the meetings and
     timers. This helps after a first start with the wrong file.
@@ -224,15 +259,15 @@ def _apply_entry_changes(
         for old, new in changes.renamed.items():
             sql.execute(update(table).where(table.c.slug == old).values(slug=new))
         if changes.dropped:
-            dropped_ids = [
-                *sql.execute(select(table.c.id).where(table.c.slug.in_(changes.dropped))).scalars()
-            ]
-            _delete_rows(sql, table, dropped_ids)
-    if before and before.slug != file.slug and _is_community_unused(sql):
+            dropped_ids = select(table.c.id).where(table.c.slug.in_(changes.dropped))
+            _delete_rows(sql, table, [*sql.execute(dropped_ids).scalars()])
+    if not before:
+        return
+    if before.slug != file.slug and _is_community_unused(sql):
         sql.execute(delete(timers))
         _delete_rows(sql, meetings, [*sql.execute(select(meetings.c.id)).scalars()])
-    for entry in before.groups if before else ():
-        if entry.slug in group_changes.recorded:
+    for entry in before.groups:
+        if entry.slug in group_changes.recorded:  # it has ended, and the new file omits it
             sql.execute(
                 update(groups).where(groups.c.slug == entry.slug).values(last_entry=entry_to_json(entry))
             )
@@ -263,18 +298,17 @@ def _is_community_unused(sql: Sql) -> bool:
 
 
 def _is_used(table: Table) -> ColumnElement[bool]:
-    """Returns the SQL condition that something refers to a row of `table`, other than what came
-    from a file.
+    """Returns the SQL condition that a row of `table` is in use: some other row refers to it.
+
+    Rows that Plenary has added by itself do not count; see `_MADE_BY_PEOPLE`.
     """
-    return or_(
-        *(
-            exists().where(
-                column == table.c.id,
-                *([_MADE_BY_PEOPLE[other.name]] if other.name in _MADE_BY_PEOPLE else []),
-            )
-            for other, column in _references_to(table)
-        )
-    )
+    uses = []
+    for other, column in _references_to(table):
+        conditions = [column == table.c.id]
+        if other.name in _MADE_BY_PEOPLE:
+            conditions.append(_MADE_BY_PEOPLE[other.name])
+        uses.append(exists().where(*conditions))
+    return or_(*uses)
 
 
 def _delete_rows(sql: Sql, table: Table, ids: Sequence[int]) -> None:
@@ -284,6 +318,7 @@ def _delete_rows(sql: Sql, table: Table, ids: Sequence[int]) -> None:
             _delete_rows(sql, other, [*sql.execute(select(other.c.id).where(column.in_(ids))).scalars()])
         else:
             sql.execute(delete(other).where(column.in_(ids)))
+    # Timers have no foreign key to their group, so the loop has not found them.
     if table is groups:
         sql.execute(delete(timers).where(timers.c.kind == TimerKind.GROUP_LIFE, timers.c.subject_id.in_(ids)))
     sql.execute(delete(table).where(table.c.id.in_(ids)))
@@ -300,17 +335,20 @@ def _references_to(table: Table) -> list[tuple[Table, ColumnElement[int]]]:
 
 
 def _list_groups_outside_file(sql: Sql) -> list[GroupEntry]:
-    """Returns the groups that are not in the file: proposed, created by a secretary, or closed."""
+    """Returns the groups that are not in the file: proposed, created by a secretary, or closed.
+
+    Only these have their names in the database, as JSON in `ENTRY_COLUMN`.
+    """
     query = select(groups.c.slug, ENTRY_COLUMN).outerjoin(proposals, proposals.c.group_id == groups.c.id)
     return [read_entry(row.slug, row.entry) for row in sql.execute(query.where(ENTRY_COLUMN.is_not(None)))]
 
 
 def _add_first_mandate(sql: Sql, group: GroupEntry) -> None:
-    """Adopts the file's mandate, unless the group has a mandate or a draft."""
+    """Adopts the mandate in the file (`group.charter`), unless the group has a mandate or a draft of one."""
     group_id = sql.execute(select(groups.c.id).where(groups.c.slug == group.slug)).scalar_one()
     existing_rows = (
         sql.execute(select(table.c.group_id).where(table.c.group_id == group_id)).first()
         for table in (mandates, mandate_drafts)
     )
     if group.charter and not any(existing_rows):
-        Mandates(sql).adopt(group_id, group.charter, "")
+        Mandates(sql).adopt(group_id, group.charter, decision="")

@@ -1,7 +1,10 @@
 """Conversations: private chats with Plenary, and channels, which can follow a group.
 
 A conversation's `external` is its id on the platform. Its `reference` is what the messenger needs to reach
-it. A roster is the stored list of a channel's members, and a slot is the row of a message in a channel.
+it, and `parked` is the reason why it cannot be reached, or "".
+
+Three other things belong to a channel: a roster is the stored list of its members, a slot is the row of one
+of Plenary's messages in it, and a remark is a member's reply in the thread of such a message.
 """
 
 from __future__ import annotations
@@ -54,42 +57,18 @@ class Conversations(Subject):
         If the new id is already stored, the two conversations are merged. Messages that the platform refused
         under the old id are sent again.
         """
-        original, duplicate = (
-            self._sql.execute(
-                select(conversations).where(
-                    conversations.c.platform == key.platform.value,
-                    conversations.c.tenant == key.tenant,
-                    conversations.c.external == external,
-                )
-            ).first()
-            for external in (key.id, new_id)
-        )
+        original = self._find_row(key, key.id)
+        duplicate = self._find_row(key, new_id)
         if original is None or key.id == new_id:
             return
-        # This comes first because it waits for a sender that is just storing a reference with the old id.
+        # A sender may just be storing a message's reference with the old id. Updating the slots first waits
+        # for that sender's lock, so the next step rewrites its reference too.
         update_slots = update(slots).where(slots.c.conversation_id == original.id)
         self._sql.execute(update_slots.values(parked="", lease_until=None))
-        # A message's reference begins with the conversation's id and a colon.
-        for table, message in ((slots, slots.c.reference), (remarks, remarks.c.message)):
-            conditions = (
-                table.c.conversation_id == original.id,
-                message.startswith(f"{key.id}:", autoescape=True),
-            )
-            new_reference = literal(new_id).concat(func.substr(message, len(key.id) + 1))
-            self._sql.execute(update(table).where(*conditions).values({message.name: new_reference}))
+        self._rewrite_message_references(original.id, key.id, new_id)
         update_original = update(conversations).where(conversations.c.id == original.id)
         if duplicate is not None:
-            # Merge the duplicate into the original. If both have a message with the same key, the original's
-            # stays.
-            original_keys = select(slots.c.key).where(slots.c.conversation_id == original.id)
-            self._sql.execute(
-                delete(slots).where(slots.c.conversation_id == duplicate.id, slots.c.key.in_(original_keys))
-            )
-            for table in (slots, remarks):
-                statement = update(table).where(table.c.conversation_id == duplicate.id)
-                self._sql.execute(statement.values(conversation_id=original.id))
-            Rosters(self._sql).delete(duplicate.id)
-            self._sql.execute(delete(conversations).where(conversations.c.id == duplicate.id))
+            self._merge_duplicate(duplicate.id, original.id)
             if duplicate.follows is not None:
                 update_original = update_original.values(
                     follows=duplicate.follows, languages=duplicate.languages
@@ -97,9 +76,44 @@ class Conversations(Subject):
         self._sql.execute(update_original.values(external=new_id, parked=""))
         Rosters(self._sql).refresh_soon(original.id)
 
+    def _find_row(self, key: ConversationKey, external: str) -> Any:  # noqa: ANN401 - a row, or None
+        """Returns the row of the conversation that has the id `external` in the tenant of `key`."""
+        query = select(conversations).where(
+            conversations.c.platform == key.platform.value,
+            conversations.c.tenant == key.tenant,
+            conversations.c.external == external,
+        )
+        return self._sql.execute(query).first()
+
+    def _rewrite_message_references(self, conversation_id: int, old_id: str, new_id: str) -> None:
+        """Changes each reference to one of a conversation's messages from "old_id:…" to "new_id:…"."""
+        for table, message in ((slots, slots.c.reference), (remarks, remarks.c.message)):
+            conditions = (
+                table.c.conversation_id == conversation_id,
+                message.startswith(f"{old_id}:", autoescape=True),
+            )
+            new_reference = literal(new_id).concat(func.substr(message, len(old_id) + 1))
+            self._sql.execute(update(table).where(*conditions).values({message.name: new_reference}))
+
+    def _merge_duplicate(self, duplicate_id: int, original_id: int) -> None:
+        """Moves a duplicate conversation's messages and remarks to the original, and deletes the duplicate.
+
+        If both have a message with the same key, the original's stays.
+        """
+        original_keys = select(slots.c.key).where(slots.c.conversation_id == original_id)
+        self._sql.execute(
+            delete(slots).where(slots.c.conversation_id == duplicate_id, slots.c.key.in_(original_keys))
+        )
+        for table in (slots, remarks):
+            statement = update(table).where(table.c.conversation_id == duplicate_id)
+            self._sql.execute(statement.values(conversation_id=original_id))
+        Rosters(self._sql).delete(duplicate_id)
+        self._sql.execute(delete(conversations).where(conversations.c.id == duplicate_id))
+
     def read_all(self) -> None:
-        """Preloads all private chats for `get_private`, in case it is going to be called thousands
-        of times.
+        """Preloads all private chats for `get_private`.
+
+        Use it if that method is going to be called thousands of times.
         """
         query = select(conversations, identities.c.id.label("identity")).join(identities, _IS_ACCOUNTS_CHAT)
         self._sql.preload(_select_private_chat, query, "identity")
@@ -120,8 +134,9 @@ class Conversations(Subject):
         """Makes a channel show a group's messages in these languages. A `group_id` of None ends this."""
         self._sql.update(conversations, conversation_id, follows=group_id, languages=list(languages))
         slot_ids = select(slots.c.id).where(slots.c.conversation_id == conversation_id)
-        # The cards do not read the languages themselves, so this write would not redraw them. Clearing their
-        # sources makes them count as outdated.
+        # The messages must be rendered again in the new languages. `drawings.sources` lists the tables that
+        # each card has read, but cards do not read the languages themselves, so the write above would not
+        # redraw them. With empty sources, any write does.
         self._sql.execute(update(drawings).where(drawings.c.slot_id.in_(slot_ids)).values(sources=""))
         if group_id is None:
             Rosters(self._sql).delete(conversation_id)

@@ -36,8 +36,9 @@ class Delegations(Subject):
         return frozenset(self._sql.execute(query).scalars())
 
     def read_all(self) -> None:
-        """Preloads all delegations for `of_organisation`, in case it is going to be called thousands of
-        times.
+        """Preloads all delegations for `of_organisation`.
+
+        Use it if that method is going to be called thousands of times.
         """
         self._sql.preload(select_delegations_of_organisation, _select_current(), "organisation_id")
 
@@ -126,6 +127,7 @@ def read_delegation(row: Any) -> Delegation:  # noqa: ANN401 - a row
     )
 
 
+# `awaited` marks a delegation that only begins once its member has an account.
 _read_successor = partial(read_row, Delegation, awaited=True)
 
 
@@ -138,7 +140,10 @@ def _select_of_member() -> Select[Any]:
 
 
 def _select_current() -> Select[Any]:
-    """Selects the current delegations, each with the end of its holder's absence."""
+    """Selects the current delegations.
+
+    `away_until`, the end of the holder's absence, is for `store.voters`, which shares this query.
+    """
     current = select(delegations, members.c.away_until).where(delegations.c.until.is_(None))
     query = current.join(members, members.c.id == delegations.c.member_id)
     return query.order_by(delegations.c.since, delegations.c.id)

@@ -19,6 +19,7 @@ from store.schema.people import members, organisations
 from store.statements.subject import Subject
 
 _IS_LISTED = organisations.c.unlisted.is_(None)
+"""The organisation is a member of the community. For any other, `unlisted` has the reason why it is not."""
 
 
 class Directory(Subject):
@@ -51,8 +52,9 @@ class Directory(Subject):
         return self._list(read_member, query.order_by(members.c.id))
 
     def list_group_memberships(self, organisation_ids: Collection[int]) -> set[tuple[int, int]]:
-        """Returns (organisation id, group id) for each group in which one of these organisations has a
-        member.
+        """Returns (organisation id, group id) for each group of these organisations.
+
+        A group counts if the organisation has a member in it.
         """
         query = select(memberships.c.organisation_id, memberships.c.group_id).distinct()
         current = query.where(

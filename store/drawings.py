@@ -1,9 +1,19 @@
 """Tracks what each sent message shows and depends on, so that outdated messages are rendered again.
 
-Each posted channel message (a slot) and each sent prompt has a row in `drawings`, called a rendering. It
-holds a digest of the card, its sources (the tables that the card has read), and `wake_at`, when the passing
-of time may change it. Every transaction logs the tables that it has written, so no command has to know which
-messages it makes outdated.
+Each posted channel message (a slot) and each sent private message (a prompt) has a row in the table
+`drawings`. The code calls that row a rendering. It has:
+
+- `digest`, the hash of the card. A different digest means that the message must be edited.
+- `words`, the card's first text, but only if the card describes one moment and its text must not change.
+- `sources`, the tables that the card has read. A source can also be a part of a table, as "table:part".
+- `subject_id`, the id of what the message is about, such as 12 for "vote:12".
+- `due_at`, which is set while the message may be outdated and has to be checked.
+- `wake_at`, when the passing of time may change the card.
+- `recent_until`, the time until which any change of a source causes a check. After that the message is old,
+  and only changes about its own subject, retractions and the clock do.
+
+Every transaction adds the tables that it has written, and the keys of what it was about, to the write log. So
+no command has to know which messages it makes outdated.
 
 `mark_outdated` gives the affected renderings a `due_at`. The redrawer then calls `claim`, `render_and_trace`
 and `save_results`, and `replace_digest` for each card that has changed.
@@ -48,7 +58,10 @@ from store.statements.sql import Source
 from store.statements.subject import Subject
 
 RECENT_PERIOD = timedelta(days=60)
-"""For this long after its deadline and its last edit, a message follows every change."""
+"""How long a message stays recent after it was last sent or edited.
+
+If its deadline is later, the period begins at the deadline.
+"""
 FALLBACK_CHECK_INTERVAL = timedelta(days=1)
 """How often a recent card is rendered if it depends on the time, but it is unknown when it changes."""
 LEASE_DURATION = timedelta(minutes=1)
@@ -59,20 +72,28 @@ MAX_CHANGED_SOURCES = 50
 This keeps the statement short.
 """
 RECHECK_WINDOW = timedelta(minutes=10)
-"""An edit is not checked again if its last check was this shortly before it; see `_upsert_rendering`."""
+"""An edited message is not checked again if it was checked within this time before the edit was rendered.
+
+`_upsert_rendering` gives the reason.
+"""
 MIN_WAKE_DELAY = timedelta(seconds=1)
 """A card that is rendered at the very instant of a deadline may only change just after it."""
 
 # Renderings are checked in the order of `due_at`, so that time serves as a priority. These offsets are added
 # to the current time, and a negative one lets a rendering overtake those that are already waiting.
-FIRST_OFFSET, EARLY_OFFSET, LATE_OFFSET = timedelta(days=-1), timedelta(minutes=-10), timedelta(minutes=5)
+FIRST_OFFSET = timedelta(days=-1)
+EARLY_OFFSET = timedelta(minutes=-10)
+LATE_OFFSET = timedelta(minutes=5)
 
 RETRACTION_WORDS = frozenset(
     {"edited", "ended", "final", "forgotten", "hidden", "left", "restored", "unlinked", "withdrawn"}
 )
 """An event with one of these words in its kind may retract something, so it affects messages of any age."""
 ANY_AGE_MARKER = "any-age"
-"""Added to a transaction's subjects in the write log if it has logged such an event."""
+"""A marker that is added to a transaction's subjects in the write log.
+
+It is added if one of the transaction's events has a word of `RETRACTION_WORDS`.
+"""
 INBOX_SOURCE = "inbox"
 """Logged like a table's name when a prompt is planned or sent.
 
@@ -143,6 +164,10 @@ class Renderings(Subject):
     def _record_sent(
         self, build: Callable[[], Insert], shown: ShownContent, rendered_at: datetime, **values: object
     ) -> None:
+        """Runs an upsert from `_upsert_rendering`.
+
+        `values` are further parameters, and may override `until`.
+        """
         now = self._sql.now
         values = {
             "until": now + RECENT_PERIOD,
@@ -153,13 +178,21 @@ class Renderings(Subject):
         self._sql.run_prepared(build, shows=shown.digest, says=shown.text_json, now=now, **values)
 
     def track_older_messages(self, except_kinds: Collection[str]) -> None:
-        """Adds renderings, with an unknown digest, for the messages that an earlier release has sent."""
-        defaults = {
-            "digest": UNKNOWN_DIGEST,
-            "words": "",
-            "sources": "",
-            "due_at": self._sql.now + LATE_OFFSET,
-        }
+        """Adds renderings, with an unknown digest, for the messages that an earlier release has sent.
+
+        All renderings with an unknown digest then become due.
+        """
+        due_at = self._sql.now + LATE_OFFSET
+        defaults = {"digest": UNKNOWN_DIGEST, "words": "", "sources": "", "due_at": due_at}
+        self._track_older_slots(defaults)
+        self._track_older_prompts(defaults, except_kinds)
+        update_unknown = update(drawings).where(
+            drawings.c.digest == UNKNOWN_DIGEST, drawings.c.due_at.is_(None)
+        )
+        self._sql.execute(update_unknown.values(due_at=due_at))
+
+    def _track_older_slots(self, defaults: dict[str, Any]) -> None:
+        """Adds a rendering with these column values for each posted channel message that has none."""
         untracked_slots = select(slots).where(
             slots.c.reference != "", ~exists().where(drawings.c.slot_id == slots.c.id)
         )
@@ -169,25 +202,25 @@ class Renderings(Subject):
         ]
         if rows:
             self._sql.execute(insert_into(drawings).values(defaults).on_conflict_do_nothing(), rows)
-        row = deliveries.c
-        recent_until = type_coerce(row.deadline, Id) + RECENT_PERIOD // MICROSECOND
+
+    def _track_older_prompts(self, defaults: dict[str, Any], except_kinds: Collection[str]) -> None:
+        """Adds a rendering with these column values for each prompt that was sent in chat and has none."""
+        columns = deliveries.c
+        # Times are stored as microseconds.
+        recent_until = type_coerce(columns.deadline, Id) + RECENT_PERIOD // MICROSECOND
         constants = (literal(value, drawings.c[name].type) for name, value in defaults.items())
-        untracked_prompts = select(row.id, row.subject_id, recent_until, *constants).where(
+        sent_prompts = select(columns.id, columns.subject_id, recent_until, *constants).where(
             IS_SENT,
-            row.reference != "",
-            row.tenant != EMAIL_TENANT,
-            row.sent_to.is_not(None),
-            row.kind.not_in(except_kinds),
+            columns.reference != "",
+            columns.tenant != EMAIL_TENANT,
+            columns.sent_to.is_not(None),
+            columns.kind.not_in(except_kinds),
         )
-        untracked_prompts = untracked_prompts.where(~exists().where(drawings.c.delivery_id == row.id))
+        untracked_prompts = sent_prompts.where(~exists().where(drawings.c.delivery_id == columns.id))
         statement = insert_into(drawings).from_select(
             ["delivery_id", "subject_id", "recent_until", *defaults], untracked_prompts
         )
         self._sql.execute(statement.on_conflict_do_nothing())
-        update_unknown = update(drawings).where(
-            drawings.c.digest == UNKNOWN_DIGEST, drawings.c.due_at.is_(None)
-        )
-        self._sql.execute(update_unknown.values(due_at=defaults["due_at"]))
 
     def get_sent_text(self, prompt: Prompt) -> str:
         """Returns the text with which a prompt was sent, as JSON, or "".
@@ -209,7 +242,7 @@ class Renderings(Subject):
         `subjects` are the keys of what the changes were about, such as "vote:12".
         """
         member_keys = {key for key in subjects if split_key(key)[0] == Key.MEMBER}
-        subject_ids = {*map(_parse_id, subjects - member_keys)} - {0}
+        subject_ids = {*map(_parse_id, subjects - member_keys)} - {0}  # 0 comes from keys without an id
         parameters = {"numbers": subject_ids, "members": {*map(_parse_id, member_keys)}}
         if len(sources) > MAX_CHANGED_SOURCES:
             sources = {name.partition(":")[0] for name in sources}
@@ -229,7 +262,7 @@ class Renderings(Subject):
     def claim(self, limit: int) -> Sequence[Rendering]:
         """Leases the most urgent renderings.
 
-        Until their results are saved, any change makes them due again.
+        It empties their sources, so until `save_results` stores new ones, any change makes them due again.
         """
         self._sql.run_prepared(_wake_renderings, **self._build_due_times())
         rows = self._sql.rows(_select_due, limit=limit)
@@ -244,6 +277,7 @@ class Renderings(Subject):
         self, claimed: Sequence[Rendering], render: Callable[[Rendering], ShownContent | None]
     ) -> list[RerenderResult]:
         """Calls `render` for each rendering. Returns what it would show now, and what that depends on."""
+        # From here on, `trace` reports how a card depends on the time, as well as the tables that it reads.
         now = self._sql.watch_clock()
         results = []
         for rendering in claimed:
@@ -284,9 +318,17 @@ def _parse_id(key: str) -> int:
 def _build_mark_outdated(sources: frozenset[str], *, any_age: bool) -> Update:
     """Builds the statement of `mark_outdated`, which gives each affected rendering a due time by priority.
 
+    `any_age` says that the changes include a retraction. The priorities are:
+
+    - first: messages about a changed subject that are in a channel, or to a member whom the changes concern.
+    - early: other messages about that subject, and other channel messages.
+    - now: other messages to such a member, or all the rest after a retraction.
+    - late: the rest.
+
     Ids are compared without their kinds, so a message about call 12 may be checked early because of vote 12.
     """
     columns = drawings.c
+    # The parameters `numbers` and `members` are the ids of the things and people that the changes are about.
     is_about_subject = is_in_parameter(columns.subject_id, "numbers")
     member_deliveries = select(deliveries.c.id).where(is_in_parameter(deliveries.c.sent_to, "members"))
     is_to_member = columns.delivery_id.in_(member_deliveries)
@@ -299,21 +341,23 @@ def _build_mark_outdated(sources: frozenset[str], *, any_age: bool) -> Update:
         (is_retraction | is_to_member, now),
         else_=late,
     )
+    # `INBOX_SOURCE` counts as a change of `deliveries`, but only for the same reader or subject.
+    inbox_tables = [deliveries.name] if INBOX_SOURCE in sources else []
     has_read_change = or_(
-        _has_read(sources - {INBOX_SOURCE}),
-        _has_read([deliveries.name] if INBOX_SOURCE in sources else []) & (is_to_member | is_about_subject),
+        _has_read(sources - {INBOX_SOURCE}), _has_read(inbox_tables) & (is_to_member | is_about_subject)
     )
     # An old message follows only changes about its own subject, and retractions.
     age_conditions = () if any_age else (is_about_subject | (columns.recent_until > now),)
-    # An unknown digest causes no edit. If the change concerns such a message closely, it gets a placeholder
-    # digest that differs from every real one, so that it is edited.
+    # If a digest is unknown, the redrawer assumes that the message is up to date. That is unsafe after a
+    # change about its subject or a retraction. It then gets `SUSPECT_DIGEST`, which differs from every real
+    # digest, so that the message is edited.
     is_suspect = (columns.digest == UNKNOWN_DIGEST) & (is_about_subject | is_retraction)
     is_sooner = or_(columns.due_at.is_(None), columns.due_at > due_at)
     # Empty sources are not known yet, so any change may affect the message.
-    statement = update(drawings).where(
-        *age_conditions, is_sooner | is_suspect, (columns.sources == "") | has_read_change
-    )
-    return statement.values(due_at=due_at, digest=case((is_suspect, SUSPECT_DIGEST), else_=columns.digest))
+    is_affected = (columns.sources == "") | has_read_change
+    statement = update(drawings).where(*age_conditions, is_sooner | is_suspect, is_affected)
+    new_digest = case((is_suspect, SUSPECT_DIGEST), else_=columns.digest)
+    return statement.values(due_at=due_at, digest=new_digest)
 
 
 def _has_read(written: Collection[str]) -> ColumnElement[bool]:
@@ -322,10 +366,14 @@ def _has_read(written: Collection[str]) -> ColumnElement[bool]:
     A source is "table" or "table:part". A change of a table affects the readers of all its parts, and a
     change of a part affects the readers of that part and of the whole table.
     """
-    patterns = set()
+    patterns = set()  # `join_names` has put a space on both sides of each stored source
     for name in written:
         table, _, part = name.partition(":")
-        patterns |= {f" {table} ", f" {name} " if part else f" {table}:"}
+        patterns.add(f" {table} ")
+        if part:
+            patterns.add(f" {name} ")
+        else:
+            patterns.add(f" {table}:")
     return or_(literal(False), *map(drawings.c.sources.contains, sorted(patterns)))
 
 
@@ -347,7 +395,10 @@ def _read_rendering(row: Any, now: datetime) -> Rendering:  # noqa: ANN401 - a r
     else:
         connection = Platform(row.platform), row.tenant
         message = SentMessage(row.number, row.sent_to, row.reference, connection, (read_prompt(row),))
-    return Rendering(row.drawing, message, row.digest, row.checked_by <= now, row.recent_until)
+    # `checked_by` is the rendering's `due_at`. Only `LATE_OFFSET`, the lowest priority, puts it in the
+    # future.
+    is_urgent = row.checked_by <= now
+    return Rendering(row.drawing, message, row.digest, is_urgent, row.recent_until)
 
 
 def _upsert_for_slot() -> Insert:
@@ -368,8 +419,9 @@ def _upsert_rendering(id_column: str, row_id: ColumnElement[int], *conditions: C
 
     It adds nothing if the message was deleted while it was being sent. The text that was stored first stays.
 
-    An edit is not checked again if its last check came just before it was rendered. Otherwise two replicas
-    that render it differently would correct each other for ever.
+    Sending normally makes the rendering due at once. It does not if the rendering was checked within
+    `RECHECK_WINDOW` before this edit was rendered, which is between the parameters `since` and `drawn`.
+    Otherwise two replicas that render the card differently would correct each other for ever.
     """
     parameter_by_column = {
         "subject_id": "subject",
@@ -431,6 +483,10 @@ def _select_due() -> Select[Any]:
 
 
 def _lease_renderings() -> Update:
+    """Takes the claimed renderings out of the queue.
+
+    `wake_at` brings them back if no result is saved in time.
+    """
     statement = update(drawings).where(is_in_parameter(drawings.c.id, "claimed"))
     return statement.values(
         due_at=null(), sources="", wake_at=bindparam("until"), checked_at=bindparam("now")

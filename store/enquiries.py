@@ -30,6 +30,10 @@ class Enquiries(Subject):
         return self._list(_read_enquiry, query.order_by(enquiries.c.id))
 
     def list_unanswered(self) -> Sequence[Enquiry]:
+        """Returns the enquiries without a reply.
+
+        It leaves out those whose text was erased together with their writer.
+        """
         query = select(enquiries).where(enquiries.c.replied_by.is_(None), enquiries.c.text != "")
         return self._list(_read_enquiry, query.order_by(enquiries.c.id))
 

@@ -72,23 +72,26 @@ class Erasures(Subject):
         return self._has(select(members.c.id).where(members.c.id == member_id, ~is_erased))
 
     def read_spellings(self, member_id: int) -> NameMatcher:
-        """Returns a matcher for all spellings of a member's names, email addresses and user ids."""
+        """Returns a matcher for all spellings of a member's names, email addresses and user ids.
+
+        The matcher also gets the names of all other members, to tell them apart from this member's.
+        """
         member = self._sql.execute(select(members).where(members.c.id == member_id)).one()
         accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
         mailbox = self._sql.execute(select(mailboxes).where(mailboxes.c.member_id == member_id)).first()
         other_names = self._sql.execute(select(members.c.name).where(members.c.id != member_id)).scalars()
         names = (member.name, *(account.name for account in accounts))
-        addresses = (
-            member.mail,
-            *(account.mail for account in accounts),
-            *((mailbox.address, mailbox.asked) if mailbox else ()),
-            *(account.external for account in accounts if not account.external.startswith(ERASED_ID_PREFIX)),
-        )
+        addresses = [member.mail, *(account.mail for account in accounts)]
+        if mailbox:
+            addresses += [mailbox.address, mailbox.asked]  # the verified address and the unconfirmed one
+        user_ids = (account.external for account in accounts)
+        addresses += [user_id for user_id in user_ids if not user_id.startswith(ERASED_ID_PREFIX)]
         return NameMatcher(filter(None, names), filter(None, addresses), other_names)
 
     def list_names(self) -> Sequence[tuple[int, str]]:
-        """Returns (member id, name) for every member who is not erased, and for the names of their
-        accounts.
+        """Returns (member id, name) for every member who is not erased.
+
+        The names of their accounts are included too.
         """
         erased_ids = select(erasures.c.member_id).where(erasures.c.done_at.is_not(None))
         member_names = select(members.c.id, members.c.name).where(members.c.id.not_in(erased_ids))
@@ -104,7 +107,8 @@ class Erasures(Subject):
     def replace_name(self, member_id: int, mentions: Sequence[Mention], label: str) -> tuple[int, ...]:
         """Replaces a member's name by `label` in these texts.
 
-        Returns the numbers of the log entries that had to be erased for it.
+        A numbered entry of the event log cannot be changed, so one that contains the name is erased instead.
+        Returns the numbers of those entries.
         """
         spellings = self.read_spellings(member_id)
         erased_entries = {
@@ -116,24 +120,22 @@ class Erasures(Subject):
         """Deletes a member's own data. Their rows stay without names, because ballots refer to them."""
         account_ids = select(identities.c.id).where(identities.c.member_id == member_id)
         for account_id in self._sql.execute(account_ids).scalars().all():
+            # These are the stored replies, whose idempotency keys begin with the account's id.
             self._sql.execute(delete(requests).where(requests.c.id.startswith(f"{account_id}:")))
+            # These are the replies to this account that Plenary keeps up to date.
             ChannelMessages(self._sql).delete_answers_to(account_id)
         self._sql.execute(delete(codes).where(match_member_in_json(codes.c.payload, member_id)))
+        # The stored totals of polls include the member's answers. This finds the polls by those answers, so
+        # it must run before they are deleted.
         delete_poll_counts(self._sql, member_id)
         Rosters(self._sql).erase_member(member_id)
-        for table in reversed(metadata.sorted_tables):
-            holding = INVENTORY[table.name]
-            if holding.is_deleted_on_erasure and list_member_columns(table):
-                self._sql.execute(
-                    delete(table).where(or_(*(column == member_id for column in list_member_columns(table))))
-                )
-            if own_columns := holding.own.split():
-                statement = update(table).where(table.c.member_id == member_id)
-                self._sql.execute(statement.values(dict.fromkeys(own_columns, "")))
+        _erase_by_inventory(self._sql, member_id)
         _clear_names(self._sql, member_id, label)
         _clear_rolls(self._sql, member_id, label)
+        # Published minutes that refer to the member are marked as changed by an erasure.
         mark_erased_member(self._sql, member_id)
-        Archive(self._sql).erase_minutes()  # any minutes may contain the name
+        # Any minutes may contain the name, so all of them are removed from the search index.
+        Archive(self._sql).erase_minutes()
         Archive(self._sql).purge_replaced_words()
         self._sql.execute(
             update(erasures).where(erasures.c.member_id == member_id).values(done_at=self._sql.now)
@@ -141,6 +143,22 @@ class Erasures(Subject):
 
 
 _read_erasure = partial(read_row, Erasure)
+
+
+def _erase_by_inventory(sql: Sql, member_id: int) -> None:
+    """Deletes a member's rows, and empties the texts that they wrote in their own name.
+
+    The inventory says which rows and texts these are.
+    """
+    for table in reversed(metadata.sorted_tables):  # a table comes before those that it refers to
+        inventory = INVENTORY[table.name]
+        if inventory.is_deleted_on_erasure and list_member_columns(table):
+            refers_to_member = or_(*(column == member_id for column in list_member_columns(table)))
+            sql.execute(delete(table).where(refers_to_member))
+        # `own` lists the columns with text that the row's member wrote in their own name.
+        if own_columns := inventory.own.split():
+            statement = update(table).where(table.c.member_id == member_id)
+            sql.execute(statement.values(dict.fromkeys(own_columns, "")))
 
 
 def _clear_names(sql: Sql, member_id: int, label: str) -> None:
@@ -178,7 +196,11 @@ def _clear_names(sql: Sql, member_id: int, label: str) -> None:
 
 
 def _clear_rolls(sql: Sql, member_id: int, label: str) -> None:
-    """Replaces the name on each vote's roll (its list of voters) where the member votes in their own name."""
+    """Replaces the name on each vote's roll (its list of voters) where the member votes in their own name.
+
+    A roll identifies a voter by a `unit`. The member can be on it as a person, or through the row in
+    `organisations` that represents their personal membership.
+    """
     rename_personal_membership(sql, member_id, label)
     own_organisation_ids = sql.execute(
         select(organisations.c.id).where(organisations.c.person_id == member_id)

@@ -1,7 +1,8 @@
 """The content of members' files, stored in chunks, and how much of the storage quota they use.
 
-An upload reserves its size, adds its chunks one at a time, and finally calls `mark_kept`. `attempt` is a
-token for one try at writing a file. Lock a file with `tx.files.lock` before changing its content.
+An upload reserves its size, adds its chunks one at a time, and finally calls `mark_kept`. That changes the
+file's state from `WAITING` to `KEPT`, which means completely stored. `attempt` is a token for one try at
+writing a file. Lock a file with `tx.files.lock` before changing its content.
 """
 
 from __future__ import annotations
@@ -77,9 +78,9 @@ class FileContents(Subject):
         return self._first(lambda row: row.content, chunk.where(_IS_IN_USE))
 
     def delete_first_chunks(self, file_id: int) -> None:
-        """Deletes up to `MAX_CHUNKS_PER_DELETE` chunks.
+        """Deletes up to `MAX_CHUNKS_PER_DELETE` of a file's chunks.
 
-        If a large file has more, `find_leftover` finds it.
+        If chunks remain, `find_leftover` later returns the file, so that the rest can be deleted.
         """
         is_of_file = file_chunks.c.file_id == file_id
         query = (
@@ -103,8 +104,9 @@ class FileContents(Subject):
                 self._sql.execute(delete(table).filter_by(file_id=file_id))
 
     def mark_kept(self, file: StoredFile) -> None:
-        """Marks a file as kept once all its chunks are stored, and stores its final name, size, type and
-        hash.
+        """Marks a file as kept once all its chunks are stored.
+
+        It also stores the file's final name, size, type and hash.
         """
         details = {"name": file.name, "size": file.size, "media_type": file.media_type, "sha256": file.sha256}
         self._sql.update(files, file.id, state=FileState.KEPT, secret=file.secret or None, **details)

@@ -36,7 +36,8 @@ class Files(Subject):
     ) -> StoredFile:
         """Adds a file that has no content yet.
 
-        `origin` is the chat message that it came with, and `external` is its id within that message.
+        `link` is its URL in Slack or in its sender's drive. `origin` is the chat message that it came with,
+        and `external` is its id within that message.
         """
         row = self._sql.insert_returning(
             files,
@@ -64,6 +65,7 @@ class Files(Subject):
         return None if row is None else read_file(row)
 
     def find_by_secret(self, secret: str) -> StoredFile | None:
+        """Returns the picture whose URL has this unguessable part. Other files have no secret."""
         return self._first(read_file, select(files).where(files.c.secret == secret))
 
     def list_by_ids(self, file_ids: Iterable[int]) -> list[StoredFile]:
@@ -79,7 +81,11 @@ class Files(Subject):
         return {row.external: read_file(row) for row in self._sql.execute(query.order_by(files.c.id))}
 
     def list_attached(self, subject: str) -> list[StoredFile]:
-        """Returns the files of a subject, oldest first, including those that are not kept."""
+        """Returns the files of a subject, oldest first, including those that are not kept.
+
+        Because of `limit_to_part`, a card that lists them is not redrawn when another subject's attachments
+        change.
+        """
         with self._sql.limit_to_part(attachments, subject):
             rows = self._sql.rows_by(attachments.c.subject, subject)
         return self.list_by_ids(row.file_id for row in rows)
@@ -127,7 +133,10 @@ class Files(Subject):
         self._delete_content(file_id)
 
     def remove(self, file_id: int, reason: str) -> None:
-        """Erases the content, the name and the link of a file. Its hash stays."""
+        """Erases the content, the name and the link of a file. Unlike in `delete`, its row and its hash stay.
+
+        `reason` is why the secretariat removes it, or "" if its author does.
+        """
         blank_values = {"name": "", "link": "", "secret": None, "problem": None}
         removal = {"state": FileState.REMOVED, "removed_at": self._sql.now, "removal_reason": reason}
         self._sql.update(files, file_id, **blank_values, **removal)

@@ -42,11 +42,13 @@ class Guests(Subject):
             select(organisations.c.name),
             select(guests.c.name).filter_by(meeting_id=guest.meeting_id),
         )
+        # The matcher gets the guest's name, no email addresses, and the other names to tell it apart from.
         spellings = NameMatcher((guest.name,), (), filter(None, self._sql.execute(other_names).scalars()))
         mentions = list(find_meeting_mentions(self._sql, spellings, guest.meeting_id))
         reply_mentions = list(find_mentions_in_column(self._sql, spellings, requests.c.answer))
         for mention in (*mentions, *reply_mentions):
             replace_mention(self._sql, mention, spellings, label)
+        # Mark the published minutes as changed by an erasure, and remove them from the search index.
         mark_erased_guest(self._sql, guest.id)
         Archive(self._sql).erase_minutes(guest.meeting_id)
         Archive(self._sql).purge_replaced_words()

@@ -1,7 +1,7 @@
 """The changes of meetings that are announced in their channels.
 
-A change is pending for a while, so that corrections end up in the same announcement. Its `heard` has the
-earlier values of the facts that have changed, as the channels last heard them.
+A change is pending for a while, so that corrections end up in the same announcement. Its `heard` maps each
+fact that has changed to its earlier value, which is the one that the channels last heard.
 """
 
 from __future__ import annotations
@@ -21,7 +21,10 @@ _read_change = partial(read_row, AnnouncedChange)
 
 class MeetingChanges(Subject):
     def add_to_pending(self, meeting_id: int, old_facts: Mapping[str, str]) -> None:
-        """Adds facts to the meeting's pending change, or starts one. Each fact keeps its earliest value."""
+        """Adds the earlier values of changed facts to the meeting's pending change, or starts one.
+
+        If a fact changes twice, the value from before the first change stays.
+        """
         if pending := self._lock_pending(meeting_id):
             self._sql.update(meeting_changes, pending.id, heard={**old_facts, **pending.heard})
         else:

@@ -1,7 +1,10 @@
 """Snapshots of how things were on the day of a meeting, so that later changes do not alter its minutes.
 
-This is `tx.days`. It stores the organisations and people when the meeting ended, the quorum rule when it
-began, and the owner of each action item that is handed over afterwards.
+This is `tx.days`. It stores three things:
+
+- The member organisations and the people when the meeting ended.
+- The quorum rule when it began.
+- The “minuted owner” of an action item, whom the minutes name although the item was handed over afterwards.
 """
 
 from __future__ import annotations
@@ -73,8 +76,9 @@ class MeetingDays(Subject):
         self._sql.execute(delete(day_owners).filter_by(action_id=action_id))
 
     def delete_snapshot(self, meeting_id: int) -> None:
-        """Deletes the snapshot of an upcoming meeting, which was taken by mistake while the clock
-        was ahead.
+        """Deletes the snapshot of an upcoming meeting.
+
+        Such a snapshot was taken by mistake while the clock was ahead.
         """
         own_actions = select(actions.c.id).filter_by(meeting_id=meeting_id)
         self._sql.execute(delete(day_owners).where(day_owners.c.action_id.in_(own_actions)))
@@ -113,6 +117,7 @@ class MeetingDays(Subject):
         )
         actions_by_id = {action.id: action for action in Actions(self._sql).of_meeting(meeting_id)}
         for row in minuted_owners.all():
+            # `member_id` is NULL if an earlier release merged that member into another.
             owner = {"member_id": row.member_id or 0, "organisation_id": row.organisation_id}
             actions_by_id[row.action_id] = replace(actions_by_id[row.action_id], **owner)
         return [*actions_by_id.values()]
@@ -120,7 +125,8 @@ class MeetingDays(Subject):
     def _has_ended(self) -> ColumnElement[bool]:
         """Returns the SQL condition that a meeting is over.
 
-        Unless it is adjourned, it may overrun its end.
+        An adjourned meeting is over at `ends_at`. Any other may still be running, so it is only over
+        `MAX_OVERRUN` later.
         """
         is_adjourned = meetings.c.adjourned_at.is_not(None) & (meetings.c.ends_at <= self._sql.now)
         return is_adjourned | (meetings.c.ends_at <= self._sql.now - MAX_OVERRUN)

@@ -53,8 +53,8 @@ class Memberships(Subject):
     def list_ids_without_vote(self, group_id: int, since: datetime | None = None) -> frozenset[int]:
         """Returns the member ids of a group's observers and guests.
 
-        With `since`, it includes those who have left the group at that time or later, and are not in it
-        again.
+        With `since`, it also includes former observers and guests who left at that time or later, unless they
+        have a role in the group again.
         """
         rows = self._sql.rows(
             _select_ids_without_vote, group_id=group_id, roles=_ROLES_WITHOUT_VOTE, since=since
@@ -100,7 +100,10 @@ class Memberships(Subject):
     def join(
         self, group_id: int, member_id: int, organisation_id: int, role: Role, *, founder: bool = False
     ) -> Membership:
-        """Adds a membership from now on. If the member already has this role, returns that membership."""
+        """Adds a membership from now on. If the member already has this role, returns that membership.
+
+        A `founder` may vote at once, without the waiting period for newcomers.
+        """
         for membership in self.of_member(member_id):
             if (membership.group_id, membership.role) == (group_id, role):
                 return membership
@@ -142,7 +145,7 @@ def _select_ids_without_vote() -> Select[Any]:
     in_same_group = exists().where(
         other.member_id == membership.member_id, other.group_id == membership.group_id
     )
-    # This role has ended since then, and the member has no current role in the group.
+    # The membership ended at `since` or later, and the member has no current role in the group.
     has_left = (membership.until >= bindparam("since")) & ~in_same_group.where(other.until.is_(None))
     query = select(membership.member_id).where(
         membership.group_id == bindparam("group_id"), is_in_parameter(membership.role, "roles")

@@ -1,9 +1,13 @@
 """Finds and replaces a person's name in all stored texts, when their data is erased.
 
 A `Mention` is the location of one text that contains the name: its table, column and row. `NameMatcher`
-recognises the variants of the name. `INVENTORY` lists the text columns of each table, in strings that are
-separated by spaces: `own` has the texts that members write in their own name, and `words` the other texts and
-names.
+recognises the variants of the name, and `label` is the text that replaces it.
+
+`INVENTORY` names the text columns of each table, separated by spaces. `own` has the columns that members
+write in their own name, and `words` those with other texts and names.
+
+The table `events` is the event log. Once an entry has a number, it is part of the record, a Merkle tree with
+which results are verified. Its text can then be erased, but not changed.
 """
 
 from __future__ import annotations
@@ -12,7 +16,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import Column, ColumnElement, Text, delete, select, tuple_, type_coerce, update
+from sqlalchemy import (
+    Column,
+    ColumnElement,
+    RowMapping,
+    Table,
+    Text,
+    delete,
+    select,
+    tuple_,
+    type_coerce,
+    update,
+)
 
 from bot.domain.keys import Key
 from bot.domain.meetings.search import PieceKind
@@ -54,7 +69,10 @@ _SEARCH_ENTRIES = {
     outputs: (PieceKind.OUTPUT, "{title}"),
     calls: (PieceKind.CALL, "call {topic}"),
 }
-"""For each table in the search index, the kind of its entries and a template for their text."""
+"""For each table in the search index (`Archive`), the kind of its entries and a template for their text.
+
+Despite its name, the table `minutes` holds a meeting's decisions and its notes on the discussion.
+"""
 
 
 def find_mentions(sql: Sql, spellings: NameMatcher) -> Iterator[Mention]:
@@ -62,8 +80,8 @@ def find_mentions(sql: Sql, spellings: NameMatcher) -> Iterator[Mention]:
     for table in metadata.sorted_tables:
         if table in SKIPPED_TABLES:
             continue
-        holding = INVENTORY[table.name]
-        for name in (*holding.own.split(), *holding.words.split()):
+        inventory = INVENTORY[table.name]
+        for name in (*inventory.own.split(), *inventory.words.split()):
             yield from find_mentions_in_column(sql, spellings, table.c[name])
 
 
@@ -97,8 +115,9 @@ def _read_texts(sql: Sql, column: Column[Any], *conditions: ColumnElement[bool])
     rows = sql.execute(query).all()
     yield from rows
     while len(rows) == BATCH_SIZE:
-        # Continue after the primary key of the last row.
-        rows = sql.execute(query.where(tuple_(*keys) > tuple(rows[-1][:-1]))).all()
+        last_row = rows[-1]
+        last_key: tuple[Any, ...] = tuple(last_row[:-1])  # every column except the text
+        rows = sql.execute(query.where(tuple_(*keys) > last_key)).all()
         yield from rows
 
 
@@ -109,43 +128,61 @@ def replace_mention(sql: Sql, mention: Mention, spellings: NameMatcher, label: s
     """
     table = metadata.tables[mention.table]
     column = table.c[mention.column]
-    is_row = [key == value for key, value in zip(table.primary_key.columns, mention.key, strict=True)]
-    text = sql.execute(select(type_coerce(column, Text)).where(*is_row)).scalar() or ""
+    key_conditions = [key == value for key, value in zip(table.primary_key.columns, mention.key, strict=True)]
+    text = sql.execute(select(type_coerce(column, Text)).where(*key_conditions)).scalar() or ""
     # A `folded` column holds a name without case and accents, for searching.
-    new_text = spellings.replace(text, fold_text(label) if column.name == "folded" else label)
+    replacement = fold_text(label) if column.name == "folded" else label
+    new_text = spellings.replace(text, replacement)
     if new_text == text:
         return []
-    if table is events and (entries := _erase_entries(sql, *is_row)):
-        return entries
-    if table is quotes:  # a changed text would not match the digest in the log
-        sql.execute(delete(quotes).where(*is_row))
+
+    # Three kinds of text cannot simply be overwritten.
+    if table is events:
+        erased_numbers = _erase_entries(sql, *key_conditions)
+        if erased_numbers:  # an entry that has no number yet is overwritten below
+            return erased_numbers
+    if table is quotes:  # the log has a digest of each quote, which a changed text would not match
+        sql.execute(delete(quotes).where(*key_conditions))
         return []
+    # A vote's rule is JSON that contains its question and options.
     if column is votes.c.rule:
-        _change_rule(sql, int(mention.key[0]), _remove_from_rule(read_rule(text), spellings, label))
+        vote_id = int(mention.key[0])
+        _change_rule(sql, vote_id, _remove_from_rule(read_rule(text), spellings, label))
         return []
-    statement = update(table).where(*is_row).values({column.name: type_coerce(new_text, Text)})
+
+    statement = update(table).where(*key_conditions).values({column.name: type_coerce(new_text, Text)})
     row = sql.execute(statement.returning(table)).mappings().one()
+    return _update_derived_data(sql, table, row)
+
+
+def _update_derived_data(sql: Sql, table: Table, row: RowMapping) -> list[int]:
+    """Updates what is derived from a changed row. Returns the numbers of the log entries that it erased."""
     if table in _SEARCH_ENTRIES:
         kind, template = _SEARCH_ENTRIES[table]
         Archive(sql).replace_words(kind, row["id"], template.format_map(row))
-    if table is note_versions:
+    if table is note_versions:  # the versions of a meeting's minutes
         mark_erased_text(sql, row["meeting_id"], row["version"])
-    return _erase_opening_entry(sql, row["vote_id"]) if table is rolls else []
+    if table is rolls:
+        return _erase_opening_entry(sql, row["vote_id"])
+    return []
 
 
 def _remove_from_rule(rule: Rule, spellings: NameMatcher, label: str) -> Rule:
     """Returns a vote's rule with `label` in place of the name.
 
-    A veil is a salted digest that the rule's verification code hashes instead of a name. A veiled name is
-    removed together with its salt, so the code stays the same.
+    A rule has a verification code, which is a hash of its content. If an option or the question contains a
+    person's name, the code hashes a salted digest of that text instead, called a veil. `without_name`
+    replaces the text and deletes the salt, but keeps the digest, so the code stays the same.
     """
     for veil in rule.veils:
+        # `veil.over` is the key of the option or question that contains the name.
         names = rule.names_under(veil.over)
         new_names = tuple((language, spellings.replace(name, label)) for language, name in names)
         if new_names != names:
             rule = rule.without_name(veil.over, new_names)
+    # Then replace the name in the rest of the rule.
     erased = read_rule(spellings.replace(rule.to_json(), label))
-    # A very short name can equal the key of an option, which the ballots still use.
+    # A very short name can equal the key of an option. Restore the keys, because the ballots refer to them.
     options = (replace(new, key=old.key) for new, old in zip(erased.options, rule.options, strict=True))
     return replace(erased, options=tuple(options), veils=rule.veils)
 
@@ -153,7 +190,8 @@ def _remove_from_rule(rule: Rule, spellings: NameMatcher, label: str) -> Rule:
 def _change_rule(sql: Sql, vote_id: int, rule: Rule) -> None:
     """Stores a vote's new rule, and updates the search index."""
     replace_rule(sql, vote_id, rule)
-    text = rule.searchable_text(people=Elections(sql).of_vote(vote_id) is not None)
+    is_election = Elections(sql).of_vote(vote_id) is not None
+    text = rule.searchable_text(people=is_election)
     Archive(sql).replace_words(PieceKind.VOTE, vote_id, text)
 
 

@@ -36,10 +36,9 @@ def merge_members(sql: Sql, duplicate_id: int, survivor_id: int) -> None:
     If both have a row that a member can have only once, the survivor's row wins.
     """
     duplicate, survivor = People(sql).member(duplicate_id), People(sql).member(survivor_id)
-    # A member without an account has their profile from an imported list.
-    survivor_is_listed = (
-        sql.execute(select(identities.c.id).where(identities.c.member_id == survivor_id)).first() is None
-    )
+    # Here, “listed” means that the survivor has no account, and so has their profile from an imported list.
+    survivor_accounts = select(identities.c.id).where(identities.c.member_id == survivor_id)
+    survivor_is_listed = sql.execute(survivor_accounts).first() is None
     _drop_conflicting_rows(sql, duplicate_id, survivor_id)
     _withdraw_second_candidacies(sql, duplicate_id, survivor_id)
     for column in list_all_member_columns():
@@ -47,6 +46,7 @@ def merge_members(sql: Sql, duplicate_id: int, survivor_id: int) -> None:
     _end_alternate_delegations(sql, survivor_id)
     _inherit_profile(sql, duplicate, survivor, survivor_is_listed=survivor_is_listed)
     sql.execute(delete(members).where(members.c.id == duplicate_id))
+    # In a community of people, each person also has a row in `organisations`: their personal membership.
     sql.execute(
         update(organisations).where(organisations.c.person_id == duplicate_id).values(person_id=survivor_id)
     )
@@ -61,7 +61,8 @@ def _drop_conflicting_rows(sql: Sql, duplicate_id: int, survivor_id: int) -> Non
             community_roles.c.member_id == duplicate_id, community_roles.c.role.in_(survivor_roles)
         )
     )
-    for table in (claims, mailboxes, feeds):  # at most one row per member
+    # A member has at most one claim to work for an organisation, one mailbox and one calendar feed.
+    for table in (claims, mailboxes, feeds):
         if sql.execute(select(table).filter_by(member_id=survivor_id)).first():
             sql.execute(delete(table).filter_by(member_id=duplicate_id))
     survivor_entries = select(calendar_entries.c.uid).where(calendar_entries.c.member_id == survivor_id)
@@ -70,6 +71,7 @@ def _drop_conflicting_rows(sql: Sql, duplicate_id: int, survivor_id: int) -> Non
         .filter_by(member_id=duplicate_id)
         .where(calendar_entries.c.uid.in_(survivor_entries))
     )
+    # Deleting an answer would make a poll's running counts wrong. Without them, the answers are counted.
     delete_poll_counts(sql, duplicate_id)
     survivor_polls = select(quick_answers.c.poll_id).where(quick_answers.c.member_id == survivor_id)
     sql.execute(
@@ -127,13 +129,17 @@ def _end_alternate_delegations(sql: Sql, survivor_id: int) -> None:
 
 
 def _inherit_profile(sql: Sql, duplicate: Member, survivor: Member, *, survivor_is_listed: bool) -> None:
-    """Copies the duplicate's profile fields and settings that the survivor lacks, or has from a weaker
-    source.
+    """Copies the duplicate's profile fields and settings that the survivor lacks.
+
+    It also copies those that the survivor has from a weaker source.
+
+    A value that was set by hand beats one from an account, and that beats one from an imported list.
     """
     values: dict[str, Any] = dict(merge_profiles(duplicate, survivor, survivor_is_listed=survivor_is_listed))
     # `own` names the fields that were set by hand, which no platform may overwrite.
     if set_by_hand := duplicate.own & values.keys():
         values["own"] = ",".join(sorted(survivor.own | set_by_hand))
+    # The folded columns hold the same values without case and accents, for searching.
     for field, folded_column in (("name", "folded"), ("mail", "folded_mail")):
         if field in values:
             values[folded_column] = fold_text(values[field])

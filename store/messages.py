@@ -38,7 +38,8 @@ class Messages(Subject):
     def map_last_email_times(self, kinds: Collection[str], subject_id: int) -> Mapping[int, datetime]:
         """Returns, by member id, when each member last got an email of these kinds about a subject.
 
-        A pending email does not count, and neither does the short one for invited people.
+        A pending email does not count. Neither does the short email that invited people get instead of the
+        full message, which is stored with `INVITATION_ONLY_REASON`.
         """
         delivery = deliveries.c
         platform, tenant = EMAIL_CONNECTION
@@ -52,14 +53,8 @@ class Messages(Subject):
         return {sent.sent_to: sent.sent_at for sent in self._sql.execute(query)}
 
     def get(self, number: int, reader_id: int) -> SentMessage | None:
-        return next(
-            iter(
-                _group_by_message(
-                    self._sql.rows(_select_message_by_number, message_number=number, reader=reader_id)
-                )
-            ),
-            None,
-        )
+        rows = self._sql.rows(_select_message_by_number, message_number=number, reader=reader_id)
+        return next(iter(_group_by_message(rows)), None)
 
     def find_by_reference(self, reference: str, reader_id: int) -> SentMessage | None:
         """Returns the message to this reader that the platform knows by `reference`, or None."""
@@ -71,14 +66,17 @@ class Messages(Subject):
     ) -> Mapping[int, Sequence[datetime]]:
         """Returns when each member got prompts of these kinds about a subject and its deadline.
 
-        The keys are member ids, and the times are oldest first. With `since`, if a meeting has moved to this
-        deadline, the prompts for its earlier dates count too, if they were sent at `since` or later.
+        The keys are member ids, and the times are oldest first.
+
+        `since` only matters if the deadline is the start of a meeting that has moved. The prompts for its
+        earlier dates then count too, if they were sent at `since` or later.
         """
-        parameters = {"subject": subject_id, "deadline": deadline, **({"since": since} if since else {})}
+        parameters = {"subject": subject_id, "deadline": deadline}
+        if since:
+            parameters["since"] = since
         query = _select_times_including_moves if since else _select_times_for_deadline
-        return _group_by_reader(
-            [row for kind in kinds for row in self._sql.rows(query, kind=kind, **parameters)]
-        )
+        rows = [row for kind in kinds for row in self._sql.rows(query, kind=kind, **parameters)]
+        return _group_by_reader(rows)
 
     def map_times_since(
         self, kinds: Collection[str], subject_id: int, since: datetime
@@ -131,7 +129,7 @@ def _select_latest_of_kinds() -> Select[Any]:
 
 
 def _select_messages(*conditions: ColumnElement[bool]) -> Select[Any]:
-    """Selects sent prompts with the number of their message, in the order in which it shows them."""
+    """Selects sent prompts with the number of their message, in the order in which the message shows them."""
     sent = (
         IS_SENT,
         deliveries.c.reference != "",
@@ -155,10 +153,10 @@ def _group_by_message(rows: Sequence[Any]) -> Sequence[SentMessage]:
     messages = []
     for number, message_rows in groupby(rows, key=lambda row: row.number):
         first, *others = message_rows
-        connection, prompts = (Platform(first.platform), first.tenant), map(read_prompt, (first, *others))
-        messages.append(
-            SentMessage(number, first.sent_to or first.member_id, first.reference, connection, tuple(prompts))
-        )
+        reader_id = first.sent_to or first.member_id
+        connection = (Platform(first.platform), first.tenant)
+        prompts = tuple(map(read_prompt, (first, *others)))
+        messages.append(SentMessage(number, reader_id, first.reference, connection, prompts))
     return messages
 
 

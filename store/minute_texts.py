@@ -1,4 +1,7 @@
-"""Stores the secretariat's rewordings and translations of the texts in the minutes."""
+"""Stores the secretariat's rewordings and translations of the texts in the minutes.
+
+A `key`, such as "report-7", identifies a text within the minutes of one meeting.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,10 @@
 
 The tables have other names: `notes` has one row for the minutes of each meeting, `note_versions` has their
 versions, and `note_calls` has their consensus calls, the votes in which members agree them.
+
+Published minutes have a number such as "2027/1", which is stored as `year` and `place`. `erased` says what an
+erasure of personal data has changed since their publication: the stored text, or only a person to whom the
+text refers by id.
 """
 
 from __future__ import annotations
@@ -31,18 +35,24 @@ class MinuteBook(Subject):
         if not rows:
             return None
         row = rows[0]
-        versions = self._sql.rows_by(note_versions.c.meeting_id, meeting_id)
+        versions = tuple(
+            MinutesVersion(version.version, version.content, version.at, version.member_id)
+            for version in self._sql.rows_by(note_versions.c.meeting_id, meeting_id)
+        )
+        vote_ids = tuple(call.vote_id for call in self._sql.rows_by(note_calls.c.meeting_id, meeting_id))
+        number = None if row.year is None else MinutesNumber(row.year, row.place)
+        # For the public, the minutes replace a person's name with “a representative of” their organisation.
+        # `says_representative` is False for minutes that an earlier release published, which show only the
+        # organisation.
+        says_representative = row.published_at is None or bool(row.says_representative)
         return Minutes(
             meeting_id,
-            tuple(
-                MinutesVersion(version.version, version.content, version.at, version.member_id)
-                for version in versions
-            ),
-            tuple(call.vote_id for call in self._sql.rows_by(note_calls.c.meeting_id, meeting_id)),
-            None if row.year is None else MinutesNumber(row.year, row.place),
+            versions,
+            vote_ids,
+            number,
             row.published_at,
             row.erased,
-            says_representative=row.published_at is None or bool(row.says_representative),
+            says_representative=says_representative,
         )
 
     def list_latest(self, limit: int = 20) -> Sequence[Minutes]:
@@ -70,7 +80,11 @@ class MinuteBook(Subject):
 
     @cached_read
     def list_facts(self, meeting_id: int) -> Sequence[MinutedFact]:
-        """Returns the meeting's facts as they were when the latest version was stored."""
+        """Returns the meeting's facts as they were when the latest version was stored.
+
+        A fact is something that the minutes state, such as a decision, an action item or the chair's name.
+        Callers compare these with the current facts to find what has been corrected since.
+        """
         return [
             read_row(MinutedFact, row) for row in self._sql.rows_by(minuted_facts.c.meeting_id, meeting_id)
         ]

@@ -29,19 +29,38 @@ def add_organisations(sql: Sql, rows: Sequence[OrganisationRow], language: str, 
 
     `language` and `zone` are the defaults for the new people.
     """
+    _insert_or_relist(sql, rows)
+    stored = sql.execute(select(organisations.c.folded, organisations.c.id))
+    ids_by_folded_name = {row.folded: row.id for row in stored}
+    _set_parents(sql, rows, ids_by_folded_name)
+    added_ids = [ids_by_folded_name[fold_text(row.name)] for row in rows]
+    people = [
+        person
+        for organisation_id, row in zip(added_ids, rows, strict=True)
+        for person in _iterate_people(organisation_id, row)
+    ]
+    if people:
+        _add_people(sql, people, language, zone)
+    return added_ids
+
+
+def _insert_or_relist(sql: Sql, rows: Sequence[OrganisationRow]) -> None:
+    """Inserts the organisations. One that is stored, but is not a member of the community, becomes one."""
     values = [
         {
-            "name": r.name,
-            "folded": fold_text(r.name),
-            "kind": r.kind,
-            "votes": r.votes,
+            "name": row.name,
+            "folded": fold_text(row.name),
+            "kind": row.kind,
+            "votes": row.votes,
             "constituency": "",
-            "class_word": r.class_word,
+            # The list's own word for the category (`kind`), such as “National NGO”.
+            "class_word": row.class_word,
         }
-        for r in rows
+        for row in rows
     ]
-    # An organisation that is stored, but is not a member of the community, becomes one.
     statement = insert_into(organisations)
+    # `unlisted` is the reason why a stored organisation is not a member. `excluded` is the row that could not
+    # be inserted. Its `parent_id` and `unlisted` are NULL, so copying them clears both.
     new_values = {
         name: statement.excluded[name] for name in ("name", "kind", "votes", "parent_id", "unlisted")
     }
@@ -49,22 +68,17 @@ def add_organisations(sql: Sql, rows: Sequence[OrganisationRow], language: str, 
     sql.execute(
         statement.on_conflict_do_update(index_elements=["folded"], set_=new_values, where=is_unlisted), values
     )
-    stored = sql.execute(select(organisations.c.folded, organisations.c.id))
-    ids = {row.folded: row.id for row in stored}
+
+
+def _set_parents(sql: Sql, rows: Sequence[OrganisationRow], ids_by_folded_name: Mapping[str, int]) -> None:
     parent_links = [
-        {"own": ids[fold_text(r.name)], "above": ids[fold_text(r.parent)]} for r in rows if r.parent
+        {"own": ids_by_folded_name[fold_text(row.name)], "above": ids_by_folded_name[fold_text(row.parent)]}
+        for row in rows
+        if row.parent
     ]
     if parent_links:
         attach = update(organisations).where(organisations.c.id == bindparam("own"))
         sql.execute(attach.values(parent_id=bindparam("above")), parent_links)
-    added_ids = [ids[fold_text(row.name)] for row in rows]
-    if people := [
-        person
-        for organisation_id, row in zip(added_ids, rows, strict=True)
-        for person in _iterate_people(organisation_id, row)
-    ]:
-        _add_people(sql, people, language, zone)
-    return added_ids
 
 
 def _iterate_people(organisation_id: int, row: OrganisationRow) -> Iterator[ListedPerson]:
@@ -96,9 +110,10 @@ def _add_people(sql: Sql, people: Sequence[ListedPerson], language: str, zone: s
         for organisation_id, _, fields in people
     ]
     sql.execute(insert(members), values)
-    lowest_id = min(organisation for organisation, *_ in people)
+    # Read the new members' ids back. The query may also find other members, which are ignored.
+    lowest_organisation_id = min(organisation for organisation, *_ in people)
     query = select(members.c.id, members.c.organisation_id, members.c.folded)
-    rows = sql.execute(query.where(members.c.organisation_id >= lowest_id))
+    rows = sql.execute(query.where(members.c.organisation_id >= lowest_organisation_id))
     ids = {(row.organisation_id, row.folded): row.id for row in rows}
     delegation_rows = [
         {

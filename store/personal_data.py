@@ -1,12 +1,12 @@
 """Collects everything that is stored about a member, so that they can download it.
 
-`INVENTORY` describes each table. `kept` is its kind of personal data, or None if it has none. `own` names the
-columns that members write in their own name, and `words` those with other texts and names.
+`INVENTORY` describes each table. `data_kind` is its kind of personal data, or None if it has none. `own`
+names the columns that members write in their own name, and `words` those with other texts and names.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from sqlalchemy import ColumnElement, Table, false, or_, select
@@ -25,59 +25,59 @@ from store.schema.votes import clicks
 from store.statements.subject import Subject
 
 HIDDEN_COLUMNS = frozenset({"hash", "token", "secret", "nonce", "leaf", "canonical", "answer"})
-"""Columns that members do not see: secrets, repetitions of other columns, and answers that name others."""
+"""Columns that members do not see: secrets, repetitions of other columns, and `answer`.
+
+That is Plenary's stored reply to a request, which may name other people.
+"""
 
 
 class PersonalData(Subject):
     def list_rows(self, member_id: int, *, with_shared: bool = True) -> Iterator[StoredRow]:
         """Yields the rows about a member, table by table.
 
-        With `with_shared=False`, it leaves out the texts that others can edit.
+        With `with_shared=False`, it leaves out the texts that others can edit. That is for people who are not
+        in the community, and so may not read what its members write.
         """
         accounts = self._sql.execute(select(identities).where(identities.c.member_id == member_id)).all()
         for table in metadata.sorted_tables:
-            category = INVENTORY[table.name].data_kind
-            if category is None:
+            data_kind = INVENTORY[table.name].data_kind
+            if data_kind is None:
                 continue
-            row_filter = _SPECIAL_FILTERS.get(table.name, _refers_to_member)
-            for row in self._sql.execute(
-                select(table).where(row_filter(table, member_id, accounts))
-            ).mappings():
+            query = select(table).where(_is_about_member(table, member_id, accounts))
+            for row in self._sql.execute(query).mappings():
                 values = _hide_others(table, dict(row), member_id)
-                yield StoredRow(table.name, category, values if with_shared else _hide_shared(table, values))
+                yield StoredRow(table.name, data_kind, values if with_shared else _hide_shared(table, values))
 
 
-RowFilter = Callable[[Table, int, Sequence[Any]], ColumnElement[bool]]
-"""Builds the SQL condition for a member's rows from (table, member id, their rows of `identities`)."""
+def _is_about_member(table: Table, member_id: int, accounts: Sequence[Any]) -> ColumnElement[bool]:
+    """SQL condition: a row of `table` is about this member. `accounts` are their rows of `identities`.
 
-
-def _refers_to_member(table: Table, member_id: int, _: Sequence[Any]) -> ColumnElement[bool]:
-    if table is members:
-        return members.c.id == member_id
-    return or_(*(column == member_id for column in list_member_columns(table)))
-
-
-def _is_event_of_member(_: Table, member_id: int, __: Sequence[Any]) -> ColumnElement[bool]:
-    is_about = events.c.subject == Key.MEMBER.of(member_id)
-    return or_(events.c.actor_id == member_id, is_about, match_member_in_json(events.c.payload, member_id))
-
-
-_SPECIAL_FILTERS: Mapping[str, RowFilter] = {
-    "conversations": lambda _, __, accounts: (
-        conversations.c.id.in_([account.conversation_id for account in accounts])
-        & (conversations.c.personal == 1)
-    ),
-    "channel_members": lambda table, _, accounts: has_account_hash(table, accounts),
-    "left_out_accounts": lambda table, _, accounts: has_account_hash(table, accounts),
-    "guests": lambda *_: false(),  # no guest is a member
-    "clicks": lambda _, __, accounts: clicks.c.identity_id.in_([account.id for account in accounts]),
-    "requests": lambda _, __, accounts: or_(
-        false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts)
-    ),
-    "codes": lambda _, member_id, __: match_member_in_json(codes.c.payload, member_id),
-    "events": _is_event_of_member,
-}
-"""The filters for tables that refer to members without a foreign key."""
+    The tables that are named here have no foreign key that would find all of these rows.
+    """
+    match table.name:
+        case "members":
+            condition = members.c.id == member_id
+        case "conversations":
+            conversation_ids = [account.conversation_id for account in accounts]
+            condition = conversations.c.id.in_(conversation_ids) & (conversations.c.personal == 1)
+        # These tables store only a hash of each account.
+        case "channel_members" | "left_out_accounts":
+            condition = has_account_hash(table, accounts)
+        case "guests":  # no guest is a member
+            condition = false()
+        case "clicks":
+            condition = clicks.c.identity_id.in_([account.id for account in accounts])
+        case "requests":  # an idempotency key begins with the id of the sender's account
+            condition = or_(false(), *(requests.c.id.startswith(f"{account.id}:") for account in accounts))
+        case "codes":
+            condition = match_member_in_json(codes.c.payload, member_id)
+        case "events":
+            is_subject = events.c.subject == Key.MEMBER.of(member_id)
+            is_in_payload = match_member_in_json(events.c.payload, member_id)
+            condition = or_(events.c.actor_id == member_id, is_subject, is_in_payload)
+        case _:
+            condition = or_(*(column == member_id for column in list_member_columns(table)))
+    return condition
 
 
 _SINGLE_AUTHOR_TABLES = frozenset(
@@ -94,15 +94,18 @@ _SINGLE_AUTHOR_TABLES = frozenset(
         "quotes",
     }
 )
-"""Tables of `PersonalDataKind.WORK` whose texts were written by the member whom the row names."""
+"""Tables whose texts only one person writes: the member whom the row names.
+
+The other tables of `PersonalDataKind.WORK`, a member's work for groups and meetings, have shared texts.
+"""
 
 
 def _hide_shared(table: Table, values: Mapping[str, Any]) -> Mapping[str, Any]:
     """Returns the values without texts that others may have changed since, such as the link of a call."""
-    holding = INVENTORY[table.name]
-    if holding.data_kind is not PersonalDataKind.WORK or table.name in _SINGLE_AUTHOR_TABLES:
+    inventory = INVENTORY[table.name]
+    if inventory.data_kind is not PersonalDataKind.WORK or table.name in _SINGLE_AUTHOR_TABLES:
         return values
-    return {name: value for name, value in values.items() if name not in holding.words.split()}
+    return {name: value for name, value in values.items() if name not in inventory.words.split()}
 
 
 def _hide_others(table: Table, row: Mapping[str, Any], member_id: int) -> Mapping[str, Any]:

@@ -1,4 +1,7 @@
-"""Stores the times that were set by hand for a meeting's phases, such as the closing of its agenda."""
+"""Stores the times that were set by hand for a meeting's phases.
+
+A phase is a deadline that depends on the meeting's date, such as the closing of its agenda.
+"""
 
 from __future__ import annotations
 
@@ -15,9 +18,9 @@ from store.statements.subject import Subject
 
 class Phases(Subject):
     def of_meeting(self, meeting_id: int) -> Mapping[Phase, datetime]:
-        """Returns the times that were set for this meeting.
+        """Returns the times that were set by hand for this meeting.
 
-        `bot.domain.meetings.meetings` calculates the rest.
+        `bot.domain.meetings.meetings` calculates the times of the other phases.
         """
         rows = self._sql.rows(_select_of_meeting, meeting=meeting_id)
         return {Phase(row.phase): row.at for row in rows}

@@ -42,7 +42,11 @@ class QuickPolls(Subject):
         group_id: int | None = None,
         via: str | None = None,
     ) -> QuickPoll:
-        """Stores a new poll, which is open from now on."""
+        """Stores a new poll, which is open from now on.
+
+        With `several`, each person may choose several options, up to `most_choices`. `dates` says that the
+        options are times. `via` is the name of the API token that posts the poll, if any.
+        """
         values = {
             "conversation_id": conversation_id,
             "member_id": asker_id,
@@ -64,7 +68,8 @@ class QuickPolls(Subject):
 
     def _store_counts(self, poll: QuickPoll, answers: Answers) -> None:
         """Inserts the running counts: first the total as `ANY_OPTION`, then one for each option."""
-        for option, people in enumerate((len(answers), *count_answers(poll, answers.values())), ANY_OPTION):
+        counts = (len(answers), *count_answers(poll, answers.values()))
+        for option, people in enumerate(counts, start=ANY_OPTION):
             self._sql.insert(quick_counts, poll_id=poll.id, option=option, people=people)
 
     def change(self, poll: QuickPoll) -> None:
@@ -84,6 +89,7 @@ class QuickPolls(Subject):
         self._store_counts(poll, self.answers(poll.id))
 
     def _purge_removed_options(self, poll: QuickPoll) -> None:
+        # A removed option keeps its number, but is missing from `options_by_number`.
         options = poll.options_by_number
         additions = delete(quick_additions).filter_by(poll_id=poll.id)
         self._sql.execute(additions.where(quick_additions.c.option.not_in([*options])))
@@ -175,10 +181,13 @@ class QuickPolls(Subject):
 
     def tally(self, poll: QuickPoll) -> Tally:
         """Returns how many people have answered, and how many chose each option."""
-        if rows := self._sql.rows(_select_counts, poll=poll.id) if poll.is_open(self._sql.now) else ():
-            # A count can be negative, because an older replica may not have counted an answer.
-            people, *counts = (max(row.people, 0) for row in rows)
-            return Tally(people, counts)
+        if poll.is_open(self._sql.now):
+            running_counts = self._sql.rows(_select_counts, poll=poll.id)
+            if running_counts:
+                # A count can be negative, because a replica with an older release may have stored an answer
+                # without counting it.
+                people, *counts = (max(row.people, 0) for row in running_counts)
+                return Tally(people, counts)
         answers = self.answers(poll.id)
         return Tally(len(answers), count_answers(poll, answers.values()))
 
@@ -195,18 +204,18 @@ class QuickPolls(Subject):
 
         Empty `choices` withdraw the answer.
         """
-        # Store one answer of this member at a time: `claim` excludes the other jobs in this batch, and `lock`
-        # excludes other transactions.
+        # Store only one answer of this member at a time. Answers that arrive together share a transaction, so
+        # `claim` keeps those apart, and `lock` keeps out other transactions.
         self._sql.claim("member", member_id)
         self._sql.lock(_lock_member, member=member_id)
-        old_choices, key = self.get_answer(poll_id, member_id), {"poll": poll_id, "member": member_id}
+        old_choices = self.get_answer(poll_id, member_id)
         if choices:
+            key = {"poll": poll_id, "member": member_id}
             self._sql.run_prepared(_upsert_answer, **key, chosen=list(choices), now=self._sql.now)
         else:
             self._sql.execute(delete(quick_answers).filter_by(poll_id=poll_id, member_id=member_id))
-        old_options, new_options = (
-            {ANY_OPTION, *options} if options else set() for options in (old_choices, choices)
-        )
+        old_options = {ANY_OPTION, *old_choices} if old_choices else set()
+        new_options = {ANY_OPTION, *choices} if choices else set()
         self._sql.run_prepared(
             _change_counts, poll=poll_id, changed=sorted(old_options ^ new_options), added=sorted(new_options)
         )

@@ -1,7 +1,11 @@
 """Reads the record and its hashes, so that results can be verified.
 
-The record consists of the events of the log that have been given a number. Their hashes are the leaves of a
-Merkle tree (RFC 6962). `store/log.py` writes the events.
+The record consists of the events of the log that have been given a number. These are its entries, and their
+hashes are the leaves of a Merkle tree (RFC 6962). `store/log.py` writes the events.
+
+An entry's `leaf` is its hash, and `canonical` is the text that was hashed, or NULL after an erasure. The
+table `tree` has a single row, with the number of leaves and the public key that verifies exports of the
+record.
 """
 
 from __future__ import annotations
@@ -106,7 +110,8 @@ class Record(Subject):
     def _hash_range(self, first: int, size: int) -> bytes:
         if size > BLOCK_SIZE:
             # RFC 6962 splits a tree at the largest power of two that is less than its size.
-            left_size = 1 << (size - 1).bit_length() - 1
+            exponent = (size - 1).bit_length() - 1
+            left_size = 1 << exponent
             return node_hash(
                 self._hash_range(first, left_size), self._hash_range(first + left_size, size - left_size)
             )

@@ -1,8 +1,8 @@
 """Stores remarks: the contributions to the discussion of a vote, and the replies to an update.
 
-A `RemarkOrigin` is the chat message in which a remark was written. A remark can be withdrawn, or hidden for a
-stated reason. `is_deleted` means that it is withdrawn only because its chat message was deleted, which its
-author can undo.
+A remark's `place`, a `RemarkOrigin`, is the chat message in which it was written. A remark can be withdrawn,
+or hidden; the column `hidden` then says why. `is_deleted` means that it is withdrawn only because its chat
+message was deleted, which its author can undo.
 """
 
 from __future__ import annotations
@@ -61,7 +61,11 @@ class Remarks(Subject):
     def set_reason(
         self, vote_id: int, ballot: ReasonBallot, member_id: int, organisation_id: int | None, text: str
     ) -> Remark:
-        """Stores the reason for a ballot. It replaces an earlier one for the same voting unit and rank."""
+        """Stores a voter's reason for their ballot. It replaces an earlier reason of the same unit and rank.
+
+        The unit is the voter, such as an organisation, and the rank says whether its delegate or its
+        alternate voted.
+        """
         values = self._build_row(RemarkKind.REASON, member_id, organisation_id, text)
         ballot_values = {"unit": ballot.unit, "rank": ballot.rank.value, "choice": ballot.choice}
         visible = {"withdrawn_at": None, "hidden": "", "edited_at": self._sql.now}

@@ -31,17 +31,23 @@ class Removals(Subject):
         )
 
     def mark_old_messages_for_edit(self, update_kinds: Collection[str], group_kinds: Collection[str]) -> None:
-        """Marks the messages for an edit that may still show a removed update or its replies.
+        """Queues a check of the sent messages that may still show a removed update or its replies.
 
-        It only affects messages that an earlier release has sent, whose digest in `drawings` is therefore
-        `UNKNOWN_DIGEST`. The arguments are the kinds of private messages that quote updates: those whose
-        subject is the update, and those whose subject is its group.
+        The table `drawings` has a digest of what each sent message shows. This only affects the messages that
+        an earlier release has sent, whose digest is `UNKNOWN_DIGEST`. It changes that to `SUSPECT_DIGEST`,
+        which marks the message for an edit.
+
+        `update_kinds` and `group_kinds` name the kinds of private messages that quote updates. Their
+        `subject_id` is the id of the update for the first, and the id of its group for the second.
         """
         removed_ids = select(updates.c.id).where(IS_REMOVED_UPDATE)
+        # Channel messages (`slots`) that show a reply. Their keys look like "remark:12".
         reply_keys = select(Key.REMARK.of("") + cast(remarks.c.id, Text)).where(
             remarks.c.update_id.in_(removed_ids)
         )
         slot_ids = select(slots.c.id).where(slots.c.key.in_(reply_keys))
+        # Private messages (`deliveries`) about the update, or about its group if they were sent before the
+        # update was removed.
         sent = deliveries.c
         was_readable = sent.sent_at.between(updates.c.posted_at, updates.c.withdrawn_at)
         group_had_removed_update = exists().where(

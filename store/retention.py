@@ -32,14 +32,15 @@ from store.statements.subject import Subject
 
 class Retention(Subject):
     def list_inactive(self, since: datetime) -> Sequence[int]:
-        """Returns the ids of the members who have not used Plenary from `since` on, and have no office or
-        seat.
+        """Returns the ids of the members who have not used Plenary from `since` on.
 
-        Members who were added after that time are left out.
+        It leaves out members who were added after that time, and those who act for others: delegates,
+        alternates, people in charge of a group, and those with a community role or a seat on a board.
         """
         was_active = exists().where(
             identities.c.member_id == members.c.id, identities.c.last_used_at >= since
         )
+        # In a community of people, everybody is the delegate for their own vote, which does not count.
         is_needed = has_office(counts_own_vote=False) | has_seat()
         inactive = select(members.c.id).where(members.c.added_at < since, ~was_active, ~is_needed)
         return self._sql.execute(inactive.order_by(members.c.id)).scalars().all()
@@ -48,16 +49,16 @@ class Retention(Subject):
         """Returns how many rows of each kind of personal data will have expired by `at`."""
         counts: Counter[PersonalDataKind] = Counter()
         for table, is_expired in _list_expiry_conditions(periods, at):
-            if category := INVENTORY[table.name].data_kind:
+            if data_kind := INVENTORY[table.name].data_kind:
                 query = select(func.count()).select_from(table).where(is_expired)
-                counts[category] += self._sql.execute(query).scalar_one()
+                counts[data_kind] += self._sql.execute(query).scalar_one()
         return counts
 
     def prune(self, periods: RetentionPeriods, limit: int) -> bool:
         """Deletes up to `limit` expired rows of each table. Returns whether there may be more.
 
-        It stops at the first table that reaches the limit. Answers to requests and the idempotency keys of
-        tokens always expire after a day.
+        It stops at the first table that reaches the limit. Whatever `periods` says, the stored replies to
+        requests and the idempotency keys of API posts expire after a day.
         """
         now = self._sql.now
         expired = [
@@ -81,7 +82,10 @@ def _list_expiry_conditions(
 
     Unsent messages and open votes never expire.
     """
-    cutoffs = {category: at - period for category, period in periods.items()}
+    cutoffs = {kind: at - period for kind, period in periods.items()}
+    # These expire as messages: private messages (`deliveries`), calendar invitations, replies that are kept
+    # up to date (the `slots` that match `IS_ANSWER`), the last question to each account, enquiries to the
+    # secretariat, fired timers, and the times of presses on a vote's buttons (`clicks`).
     message_cutoff = cutoffs[PersonalDataKind.MESSAGES]
     yield (
         deliveries,
@@ -95,6 +99,16 @@ def _list_expiry_conditions(
     yield enquiries, enquiries.c.at < message_cutoff
     yield timers, timers.c.fired_at < message_cutoff
     yield clicks, clicks.c.vote_id.in_(select(votes.c.id).where(votes.c.closed_at < message_cutoff))
-    time_columns = (remarks.c.at, update_versions.c.at, minute_versions.c.at, absences.c.until, reads.c.at)
-    for column in (*time_columns, update_drafts.c.at, report_drafts.c.at, call_absences.c.starts_at):
-        yield column.table, column < cutoffs[expect(INVENTORY[column.table.name].data_kind)]
+    # Each of these tables has the retention period of its own kind of data.
+    for time_column in (
+        remarks.c.at,
+        update_versions.c.at,
+        minute_versions.c.at,
+        absences.c.until,
+        reads.c.at,
+        update_drafts.c.at,
+        report_drafts.c.at,
+        call_absences.c.starts_at,
+    ):
+        data_kind = expect(INVENTORY[time_column.table.name].data_kind)
+        yield time_column.table, time_column < cutoffs[data_kind]

@@ -1,7 +1,9 @@
 """Stores rosters, the lists of who is in each channel, and when to read them from the platform again.
 
-A channel has a roster if it follows a group or is watched. `channel_members` holds a hash of each account in
-it, and an `ChannelAccess` is the channel's name, link and visibility.
+A channel has a roster if it follows a group (gets its messages), or if `watch` was called for it.
+`channel_members` holds a hash of each account in it, and a `ChannelAccess` is the channel's name, link and
+visibility. A channel's `parked` is "" unless messages cannot be delivered there. A connection is a Slack
+workspace or Teams tenant.
 
 To refresh a roster, a process leases it with `claim`, asks the platform, and calls `save` or `mark_failed`.
 """
@@ -93,23 +95,22 @@ class Rosters(Subject):
     def claim(self, connection: Connection) -> Sequence[RosterLease]:
         """Leases a connection's due rosters to the caller, and schedules their next regular refresh."""
         now = self._sql.now
+        until = now + LEASE_DURATION
         times = self._build_time_parameters()
+        due_channels = _select_due().where(matches_connection(conversations, connection))
         leases = []
-        for row in self._sql.execute(
-            _select_due().where(matches_connection(conversations, connection)), times
-        ).all():
-            self.watch(row.id)
+        for row in self._sql.execute(due_channels, times).all():
+            self.watch(row.id)  # the channel may have no row in `rosters` yet
+            # Check again, because another process may have taken the lease since the query.
             still_due = update(rosters).where(rosters.c.conversation_id == row.id, _is_due(**times))
             with self._sql.without_write_log():
                 is_ours = self._sql.execute_write(
-                    still_due.values(lease_until=now + LEASE_DURATION, due_at=now + ROSTER_REFRESH_INTERVAL)
+                    still_due.values(lease_until=until, due_at=now + ROSTER_REFRESH_INTERVAL)
                 )
             if is_ours:
                 key = ConversationKey(*connection, row.external, personal=False)
                 address = Address(key, row.reference, row.zone)
-                leases.append(
-                    RosterLease(row.id, address, row.read_at, row.failures or 0, now + LEASE_DURATION)
-                )
+                leases.append(RosterLease(row.id, address, row.read_at, row.failures or 0, until))
         return leases
 
     def watch(self, conversation_id: int) -> None:
@@ -125,14 +126,15 @@ class Rosters(Subject):
     def _build_time_parameters(self) -> dict[str, datetime]:
         """Returns the arguments of `_is_due`.
 
-        A refresh after "too_late" shows that the clock was set back.
+        If a refresh is scheduled for later than "too_late", the clock must have been set back.
         """
         return {"now": self._sql.now, "too_late": self._sql.now + 2 * ROSTER_REFRESH_INTERVAL}
 
     def save(self, lease: RosterLease, entrance: ChannelAccess, users: Iterable[str]) -> None:
-        """Replaces a channel's roster and ends the lease. `users` are the platform's ids of its accounts.
+        """Replaces a channel's roster and ends the lease.
 
-        It stores nothing if another process has taken over the lease.
+        It stores nothing if another process has taken over the lease. `entrance` has the channel's name, link
+        and visibility, and `users` are the platform's ids of its accounts.
         """
         statement = _end_lease(lease).values(read_at=self._sql.now, failures=0)
         # Keep this out of the write log, because most refreshes find nothing new.
@@ -159,7 +161,11 @@ class Rosters(Subject):
         Unless `keeps_list` is true, it also deletes the stored list of accounts.
         """
         failed = _end_lease(lease).values(failures=lease.failures + 1, due_at=self._sql.now + wait)
-        if self._sql.execute_write(failed if keeps_list else failed.values(read_at=None)) and not keeps_list:
+        if keeps_list:
+            self._sql.execute_write(failed)
+            return
+        had_lease = self._sql.execute_write(failed.values(read_at=None))
+        if had_lease:
             self._sql.execute(delete(channel_members).filter_by(conversation_id=lease.conversation_id))
 
     def release(self, leases: Iterable[RosterLease]) -> None:
@@ -168,8 +174,11 @@ class Rosters(Subject):
             self._sql.execute(_end_lease(lease).values(due_at=self._sql.now))
 
     def list_affected(self, key: ConversationKey) -> Sequence[int]:
-        """Returns the ids of the channels whose roster may change with the members of this channel
-        or team.
+        """Returns the ids of the channels that depend on the channel or team `key`.
+
+        Their rosters may change if people join or leave `key`.
+
+        In Teams, a channel's `parent` is the team whose members it may share.
         """
         is_same_or_child = or_(conversations.c.external == key.id, rosters.c.parent == key.id)
         on_connection = matches_connection(conversations, (key.platform, key.tenant))
@@ -224,8 +233,9 @@ def _end_lease(lease: RosterLease) -> Update:
 
 
 def _is_due(now: Any, too_late: Any) -> ColumnElement[bool]:  # noqa: ANN401 - instants, or SQL
-    """SQL condition: the roster's time has come, its lease has expired after a crash, or the clock was set
-    back.
+    """Returns the SQL condition that a roster is due.
+
+    It is due if its time has come, its lease has expired after a crash, or the clock was set back.
     """
     is_time = is_unleased(now, rosters) & (rosters.c.due_at <= now)
     return or_(is_time, rosters.c.lease_until <= now, rosters.c.due_at > too_late)
@@ -234,7 +244,7 @@ def _is_due(now: Any, too_late: Any) -> ColumnElement[bool]:  # noqa: ANN401 - i
 def _select_due() -> Select[Any]:
     is_due = or_(rosters.c.due_at.is_(None), _is_due(bindparam("now"), bindparam("too_late")))
     channels = select(conversations, rosters.c.read_at, rosters.c.failures).outerjoin(rosters)
-    # `IS NOT NULL` would read every private conversation instead of the index.
+    # `follows` is a group's id. `>= 0` uses the index; `IS NOT NULL` would read every private conversation.
     following = select(conversations.c.id).where(conversations.c.follows >= 0).correlate(None)
     watched = select(rosters.c.conversation_id).correlate(None)
     return channels.where(

@@ -1,7 +1,8 @@
 """Stores the notices and holds of routine steps, which Plenary takes by itself, such as publishing minutes.
 
 A notice records that a step was announced to the secretaries, who can then stop it. A hold records that
-people will take the step by hand. A step is identified by its kind and the id of its vote or meeting.
+people will take the step by hand. A step is identified by its kind (`routine`) and the id of its vote or
+meeting (`subject_id`).
 """
 
 from __future__ import annotations

@@ -72,7 +72,10 @@ class SignUps(Subject):
         self._sql.insert(sign_ups, **asdict(answer), is_from_mark=True)
 
     def add_late_apology(self, meeting_id: int, organisation_id: int, member_id: int) -> None:
-        """Stores an apology after the meeting. The earlier answer is kept, so that this can be undone."""
+        """Stores an apology (the answer “not coming”) after the meeting.
+
+        The earlier answer is kept, so that this can be undone.
+        """
         apology = Registration(meeting_id, organisation_id, Attendance.NO, member_id, self._sql.now)
         self._sql.insert(sign_ups, **asdict(apology))
 
@@ -91,21 +94,22 @@ class SignUps(Subject):
     def list_explicit_answers(self, meeting_id: int) -> Sequence[Registration]:
         """Returns each person's latest sign-up or apology, without the answers derived from attendance.
 
-        Unlike `answers`, it includes those for an organisation that the person does not work for today.
+        It begins with the registrations, each as the answer of the member who made it, and lets the personal
+        answers replace them. Unlike `answers`, it includes answers for an organisation that the person no
+        longer works for.
         """
         latest = {
             (registration.member_id, registration.organisation_id): registration
             for registration in self.registrations(meeting_id)
         }
-        # Derived answers come first and remove the registration. The person's own answers then follow in
-        # order.
         query = select(sign_ups).filter_by(meeting_id=meeting_id)
-        for row in self._sql.execute(
-            query.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at, sign_ups.c.id)
-        ):
+        derived_first = query.order_by(sign_ups.c.is_from_mark.desc(), sign_ups.c.at, sign_ups.c.id)
+        for row in self._sql.execute(derived_first):
             if row.is_from_mark:
+                # Marking the attendance has also written the registration, so that is not explicit either.
                 latest.pop((row.member_id, row.organisation_id), None)
             else:
+                # The person's own answers come last, oldest first, so their latest one stays.
                 latest[row.member_id, row.organisation_id] = _read_registration(row)
         return list(latest.values())
 
@@ -122,7 +126,8 @@ class SignUps(Subject):
             rows = self._sql.rows(
                 _select_answers_of_organisation, meeting=meeting_id, organisation=organisation_id
             )
-        # A member's last row wins: a personal answer beats a registration, and a later answer an earlier one.
+        # A member's last row wins: a personal answer beats a registration, and a later answer beats an
+        # earlier one.
         rows = sorted(rows, key=lambda row: (row.is_own, row.at, row.is_from_mark))
         return {row.member_id: row.attendance for row in rows}
 
@@ -147,7 +152,7 @@ def _select_answers(*conditions: ColumnElement[bool]) -> CompoundSelect[Any]:
                 table.c.attendance,
                 table.c.at,
                 literal(table is sign_ups).label("is_own"),
-                table.c.get("is_from_mark", literal(0)).label("is_from_mark"),
+                table.c.get("is_from_mark", literal(0)).label("is_from_mark"),  # only `sign_ups` has it
             )
             .join(members, members.c.id == table.c.member_id)
             .where(table.c.meeting_id == bindparam("meeting"), *conditions)

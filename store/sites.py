@@ -1,4 +1,7 @@
-"""Stores sites: the venues from which people take part in a meeting."""
+"""Stores sites: the venues from which people take part in a meeting.
+
+A session lists the ids of its sites in `session.sitting.sites`.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +33,7 @@ class Sites(Subject):
             meeting_sites, ["meeting_id", "name"], meeting_id=meeting_id, name=name, zone=zone
         ).returning(meeting_sites.c.id)
         site = Site(self._sql.execute(statement).scalar_one(), meeting_id, name, zone)
+        # A new revision makes calendars read the sessions again.
         Sessions(self._sql).revise_all(meeting_id)
         return site
 

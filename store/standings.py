@@ -1,7 +1,7 @@
 """Stores changes in the standing of organisations, and reads the acts that it is calculated from.
 
-An organisation's standing says whether it takes part enough to keep its vote in a group. An act is something
-that counts as taking part: an update, a ballot or being present in a call.
+An organisation's standing says whether it takes part enough to keep its vote in a group, and a step is one
+change of it. An act is something that counts as taking part: an update, a ballot or being present in a call.
 """
 
 from __future__ import annotations
@@ -33,12 +33,12 @@ class Standings(Subject):
         """
         organisation_ids = tuple(int(unit[1:]) for unit in units if unit.startswith("o"))
         read = partial(self._sql.rows_since, column="at", since=since, group=group_id)
-        update_rows = (
-            read(_select_updates_of_organisations, numbers=organisation_ids)
-            if units
-            else read(_select_updates)
-        )
-        ballot_rows = read(_select_ballots_of_units, units=tuple(units)) if units else read(_select_ballots)
+        if units:
+            update_rows = read(_select_updates_of_organisations, numbers=organisation_ids)
+            ballot_rows = read(_select_ballots_of_units, units=tuple(units))
+        else:
+            update_rows = read(_select_updates)
+            ballot_rows = read(_select_ballots)
         call_acts = (
             Act(organisation_unit(row.organisation_id), ActKind.CALL, row.at) for row in read(_select_calls)
         )
@@ -53,8 +53,9 @@ class Standings(Subject):
         self._sql.insert(standing_steps, group_id=group_id, **asdict(step))
 
     def steps(self, group_id: int, organisation_id: int | None = None) -> Sequence[StandingStep]:
-        """Returns the changes of standing in a group, oldest first; only those of one organisation,
-        if given.
+        """Returns the changes of standing in a group, oldest first.
+
+        If an organisation is given, it returns only the changes of that organisation.
         """
         query = select(standing_steps).where(standing_steps.c.group_id == group_id)
         if organisation_id:
@@ -65,8 +66,9 @@ class Standings(Subject):
 def _select_updates() -> Select[Any]:
     """Selects the updates that count as acts.
 
-    A report that a secretary has entered counts only if its organisation had a lead in the group at that
-    time.
+    `IS_ACTIVITY` leaves out announcements and the publications of a group's outputs. A report that a
+    secretary has entered on the group's behalf (`ENTERED`) counts only if its organisation had a lead in the
+    group at that time.
     """
     row = updates.c
     is_leading = exists().where(

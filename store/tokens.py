@@ -75,7 +75,11 @@ class Tokens(Subject):
         return self._list(partial(read_row, TokenPost), query)
 
     def add_post(self, token_id: int, post: TokenPost) -> None:
-        """Records a successful request. It replaces an expired one with the same idempotency key."""
+        """Records a successful request. It replaces an expired one with the same idempotency key.
+
+        `post.digest` is the hash of the request, and `post.subject` names what was posted, such as
+        "update:12".
+        """
         values = {"key": post.key, "digest": post.digest, "subject": post.subject, "at": post.at}
         self._sql.upsert(token_posts, ("token_id", "key"), token_id=token_id, **values)
 

@@ -1,6 +1,7 @@
 """Stores the drafts of updates, which their authors see as a preview and have not posted yet.
 
-A draft's `origin` is the chat message in which it was typed.
+A draft's `origin` is the chat message in which it was typed. Its `objective` is the number of the objective
+in the group's mandate that it is about.
 """
 
 from __future__ import annotations

@@ -1,8 +1,10 @@
 """Stores the history of a vote apart from its ballots: its steps, reruns and random draw.
 
-A step is an event such as its opening, an objection or a challenge. A rerun is a new vote that repeats it. A
-random draw ("lot") uses a number that is committed to when the vote opens, and can use a second one that is
-entered later.
+A step is an event such as the vote's opening, an objection or a challenge. A rerun is a new vote that repeats
+an earlier one.
+
+A random draw (the table `lots`) depends on one or two numbers. The first (`committed`) is fixed when the vote
+opens. A second one (`entered`) can be entered later.
 """
 
 from __future__ import annotations
@@ -22,7 +24,10 @@ class VoteHistory(Subject):
     def add_step(
         self, vote_id: int, kind: StepKind, member_id: int | None = None, unit: str = "", reason: str = ""
     ) -> None:
-        """Adds a step with the current time."""
+        """Adds a step with the current time.
+
+        `unit` is the id of a voter, such as "o12" for organisation 12.
+        """
         self._sql.insert(
             steps,
             vote_id=vote_id,

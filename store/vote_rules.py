@@ -1,8 +1,8 @@
 """Builds a `Vote` from its row, and caches its rule and stamp.
 
-Every ballot needs the vote's rule, which is large because it lists all voting units. So queries select only
-`SMALL_COLUMNS`, and `RuleCache` adds the rest. The stamp is a random code on a vote's buttons, which
-distinguishes it from an earlier vote with the same number.
+A vote's rule has its question, its options and how it is decided. Every ballot needs the rule, which is large
+because it also lists all voters. So queries select only `SMALL_COLUMNS`, and `RuleCache` adds the rest. The
+stamp is a random code on a vote's buttons, which distinguishes the vote from an earlier one with the same id.
 """
 
 from __future__ import annotations
@@ -48,8 +48,10 @@ class RuleCache:
     def build_vote(self, sql: Sql, row: Any) -> Vote:  # noqa: ANN401 - a row
         """Returns the vote for a row of `SMALL_COLUMNS`."""
         latest = self._latest
-        if latest and latest[0] == row:
-            return latest[1]
+        if latest:
+            latest_row, latest_vote = latest
+            if latest_row == row:
+                return latest_vote
         key = (row.id, row.code, row.drafted_at, row.opened_at, row.edition)
         cached = self._known.get(key)
         if cached is None:
@@ -61,14 +63,18 @@ class RuleCache:
         return vote
 
     def evict(self, vote_id: int) -> None:
-        """Removes a vote that is being opened, because an opening that was rolled back had another stamp."""
+        """Removes a vote from the cache. Call this when opening the vote.
+
+        An earlier attempt to open it may have been rolled back, and may have left another stamp in the cache.
+        """
         self._known = {key: cached for key, cached in self._known.items() if key[0] != vote_id}
         self._latest = None
 
     def _add(self, key: CacheKey, cached: tuple[Rule, str]) -> None:
+        kept_count = MAX_CACHED_RULES - 1  # leaves room for the new entry
+        newest_entries = list(self._known.items())[-kept_count:]
         # A new dictionary each time, because other threads may be reading the old one.
-        latest = list(self._known.items())[1 - MAX_CACHED_RULES :]
-        self._known = dict([*latest, (key, cached)])
+        self._known = dict([*newest_entries, (key, cached)])
 
 
 def replace_rule(sql: Sql, vote_id: int, rule: Rule) -> None:
@@ -82,9 +88,12 @@ def replace_rule(sql: Sql, vote_id: int, rule: Rule) -> None:
 
 
 def backfill_chosen_deadlines(sql: Sql, community: Community) -> None:
-    """Stores whether the deadline was chosen by hand, for drafts of release 0.1.0, which lack `chose_close`.
+    """Fills in `chose_close` for drafts of release 0.1.0.
 
-    That can only be derived from the current community file, so call this before a new file replaces it.
+    That field says whether the deadline was chosen by hand.
+
+    That can only be derived from the vote's profile, a set of voting rules in the current community file. So
+    call this before a new file replaces it.
     """
     is_unopened = votes.c.state.in_([state.value for state in UNOPENED_STATES])
     for row in sql.execute(

@@ -1,8 +1,11 @@
 """Stores webhooks, and how far each has got in delivering its events.
 
-The events are the numbered entries of the record, and are delivered one at a time, in order. The column
-`heard` is the number of the last entry that a webhook has received or does not need. A process leases the
-next one with `claim`, and then calls `mark_done` or `mark_failed`.
+The events are the numbered entries of the event log (the record), and are delivered one at a time, in order.
+A process leases a webhook's next entry with `claim`, and then calls `mark_done` or `mark_failed`.
+
+In a row, `address` is the URL and `news` has the topics. `heard` is the number of the last entry that the
+webhook has received or does not need, and `heard_at` is when a call last succeeded. `trouble` says why calls
+fail.
 """
 
 from __future__ import annotations

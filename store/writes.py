@@ -29,16 +29,21 @@ def append_to_write_log(sql: Sql) -> None:
 
 class Writes(Subject):
     def has_unplanned(self) -> bool:
-        """Whether `process` would make the planning timer due."""
+        """Whether the log has a change for which the reminders must be planned again."""
         return has_unplanned_writes(self._sql)
 
     def process(self) -> None:
-        """Empties the log. Marks affected messages for redrawing, and makes planning due if necessary."""
+        """Empties the log, and marks the affected messages for redrawing.
+
+        If a change can affect the reminders, it makes the timer `PROMPTS` due, which plans them again.
+        """
         entries = self._sql.execute(_TAKE_WRITES).all()
         tables = {name for entry in entries for name in entry.sources.split()}
         subjects = {key for entry in entries for key in entry.subjects.split()}
         if affects_reminders(tables):
             with self._sql.without_write_log():  # otherwise emptying the log would add an entry to it
-                Timers(self._sql).ensure_due_by(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, self._sql.now)
+                Timers(self._sql).ensure_due_by(
+                    key=TimerKind.PROMPTS, kind=TimerKind.PROMPTS, subject_id=0, due_at=self._sql.now
+                )
         if tables:
             Renderings(self._sql).mark_outdated(tables, subjects)

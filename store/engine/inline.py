@@ -39,7 +39,11 @@ def move_aside_if_not_rewindable(path: Path) -> None:
 
 
 class InlineStore:
-    """Implements `bot.ports.Store` for one event loop. After a power failure its file may be damaged."""
+    """Implements `bot.ports.Store` for one event loop. After a power failure its file may be damaged.
+
+    `parse` reads the community file, and `clock` converts the real time to the demo's time. Each transaction
+    gets the real time as `reading`, because SQLite has no clock of its own.
+    """
 
     def __init__(self, path: Path, parse: ReadCommunity, clock: Clock) -> None:
         with ExitStack() as cleanup:
@@ -51,6 +55,8 @@ class InlineStore:
                 migrate_file(file)
             self._connection = connect_without_sync(path)
             cleanup.callback(self._connection.close)
+            # A `TransactionFactory` creates each `tx`, and holds the caches that they share, such as the
+            # parsed community file. So a new factory means empty caches.
             self._make_transactions = partial(TransactionFactory, self._connection.dialect, parse, clock)
             self._transactions = self._make_transactions()
             self._cleanup = cleanup.pop_all()
@@ -83,7 +89,8 @@ class InlineStore:
     async def read_version(self) -> Hashable:
         """Returns a value that changes with every write and every `rewind`.
 
-        SQLite does not count a rewind as a change, so the value includes the caches, which a rewind replaces.
+        SQLite's `total_changes` does not count a rewind. So the value also includes the transaction factory,
+        which `rewind` replaces.
         """
         driver = cast("sqlite3.Connection", self._connection.connection.driver_connection)
         return self._transactions, driver.total_changes

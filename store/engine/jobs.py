@@ -35,8 +35,9 @@ class Job:
         self.loop = asyncio.get_running_loop()
         self._future: asyncio.Future[Any] = self.loop.create_future()
         self._start_lock = threading.Lock()
-        """Is taken once and never released: by the thread that begins the job, a timeout or a
-        cancellation.
+        """A lock that is taken once and never released.
+
+        It is taken by the thread that begins the job, by a timeout or by a cancellation.
         """
         self._queued_at = monotonic()
 
@@ -59,6 +60,7 @@ class Job:
         try:
             return await self._future
         except asyncio.CancelledError:
+            # Take the lock, so that no thread begins the job after this.
             self._start_lock.acquire(blocking=False)
             raise
         finally:
@@ -81,6 +83,7 @@ class Job:
 
 def run_health_query(tx: Transaction) -> None:
     """The work of a health check: one small query."""
+    # Any key will do, because the result is ignored.
     tx.requests.get_answer("")
 
 

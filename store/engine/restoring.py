@@ -48,8 +48,9 @@ def restore_into(url: str, file: Path, *, replace: bool, progress: ProgressCallb
     With `replace` a database may exist already. An old SQLite file is kept under another name. PostgreSQL's
     old tables are dropped in the transaction that writes the new ones.
 
-    Raises `BackupRefused` if the file is not a backup, or the database is in use or not empty. For
-    `StoreInUse` and `DatabaseIsNewer`, see `open_store`.
+    Raises `BackupRefused` if the file is not a backup, or the database is in use or not empty. Raises
+    `StoreInUse` if another process writes to the SQLite file, and `DatabaseIsNewer` if the backup is from a
+    newer version of Plenary.
     """
     backup = verify_backup(file)
     parsed_url = make_url(url)
@@ -78,6 +79,7 @@ def _restore_into_sqlite(
         os.close(os.open(temp_file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
         with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as source:
             copy_pages(source, temp_file, progress)
+        # This compares the summaries: the time of the backup, its schema's revision and its row counts.
         if verify_backup(temp_file) != backup:
             raise BackupRefused(f"{temp_file} differs from the backup. Try again.")
         yield temp_file
@@ -127,7 +129,7 @@ def _restore_into_postgres(url: URL, file: Path, replace: bool, progress: Progre
         hide_parameters=True,
         connect_args={"application_name": "plenary-restore"},
     )
-    # The system's temporary folder may be in memory.
+    # Put the copy next to the backup if possible, because the system's temporary folder may be in memory.
     with TemporaryDirectory(dir=file.parent if os.access(file.parent, os.W_OK) else None) as folder:
         copy = Path(folder) / "backup"
         shutil.copyfile(file, copy)
@@ -172,6 +174,7 @@ def _drop_foreign_keys(target: Connection) -> list[str]:
 
     This lets the rows be copied in any order.
     """
+    # `place` is the table, and `words` is the definition, such as "FOREIGN KEY (…) REFERENCES …".
     keys = target.execute(
         text(
             "SELECT conrelid::regclass AS place, quote_ident(conname) AS name, "

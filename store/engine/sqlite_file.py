@@ -19,6 +19,7 @@ def make_file_private(path: Path) -> None:
         os.close(os.open(path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600))
     for file in (path, *(path.with_name(f"{path.name}{suffix}") for suffix in ("-wal", "-shm"))):
         with suppress(OSError):
+            # 0o007 are the permissions of users who are neither the owner nor in the file's group.
             if stat.S_IMODE(file.stat().st_mode) & 0o007:
                 file.chmod(0o600)
 

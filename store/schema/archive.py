@@ -20,8 +20,10 @@ archive = table(
 )
 """One row for each searchable thing, such as an opened vote, a decision, an update or published minutes.
 
-- `kind` is a `PieceKind`, and `number` is the id of that vote, decision and so on.
-- `words` is its text, split into words for the index.
+- `kind` says what it is, such as "vote", and `number` is the id of that vote. For minutes it is the meeting's
+  id.
+- `group_id` is 0 if it belongs to no group.
+- `words` is its text, split into words for the index, without case and accents.
 """
 
 

@@ -38,10 +38,11 @@ files = table(
 )
 """Members' files, without their content.
 
+- `state` says whether the content is awaited, stored, not stored or removed. `problem` says why it is not
+  stored.
 - `secret` is the unguessable part of a picture's URL.
 - `link` is the file's URL in Slack or in its sender's drive.
 - `origin` is the chat message that the file came with, and `external` identifies it within that message.
-- `problem` says why its content is not stored.
 """
 
 IS_REMOVED_FILE = text("removed_at IS NOT NULL")
@@ -66,7 +67,10 @@ file_reservations = table(
     Column("size", Id, nullable=False),
     instant_column("expires_at"),
 )
-"""The bytes of the storage quota that are reserved while one `attempt` writes a file's chunks."""
+"""The bytes of the storage quota that are reserved while a file's chunks are written.
+
+`attempt` is a random code that identifies one attempt to write them.
+"""
 
 file_downloads = table(
     "file_downloads",

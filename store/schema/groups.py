@@ -37,7 +37,8 @@ community = table(
 """The community file, in a single row.
 
 - `source` is the file's text, and `hash` is the hash of that text.
-- `instead_of` is the community in `PLENARY_COMMUNITY` that an operator replaced by loading this file.
+- `instead_of` is set if an operator has loaded this file in place of the one that the environment variable
+  `PLENARY_COMMUNITY` names. It is the value of that variable.
 - `settings` has the values that were set in chat, as a JSON object, or is empty.
 """
 
@@ -55,7 +56,7 @@ groups = table(
 """Groups. Their names are in the community file, or in `proposals`.
 
 - `last_entry` has the names of a closed group that the community file no longer contains.
-- `changes` has the `names` and the `purpose` that a secretary has given the group since, if any.
+- `changes` has the `names` and the `purpose` that a secretary has given the group later, if any.
 """
 
 proposals = table(
@@ -232,7 +233,10 @@ updates = table(
 
 IS_NOT_ANNOUNCEMENT = updates.c.kind != "announcement"
 IS_ACTIVITY = IS_NOT_ANNOUNCEMENT & updates.c.output_id.is_(None)
-"""Excludes announcements and published versions, which count as nobody's update or activity."""
+"""Excludes announcements and the updates about an output's new version.
+
+Neither counts as anybody's update or activity.
+"""
 IS_REMOVED_UPDATE = text("withdrawn_at IS NOT NULL")
 partial_index("ix_updates_removed", updates.c.id, updates.c.hidden, where=IS_REMOVED_UPDATE)
 
@@ -252,9 +256,11 @@ update_drafts = table(
     Column("file_ids", Text),
     never_reuse_ids=True,
 )
-"""Updates that their author has not confirmed yet. A button is too small to carry the text.
+"""Updates that their author has not confirmed yet.
 
-`origin` is the chat message in which the text was typed. `update_id` is set once the draft is posted.
+They are stored because a button is too small to carry the text. `origin` is the chat message in which the
+text was typed. `update_id` is set once the draft is posted. `file_ids` lists the files that will be posted
+with it.
 """
 
 report_drafts = table(
@@ -345,7 +351,8 @@ call_series = table(
 )
 """The templates from which recurring calls are created. A series has the id of its first call.
 
-`planned_until` is the latest start time for which a call has been stored or skipped.
+`rhythm` says how often the call repeats, such as "2-weeks". `planned_until` is the latest start time for
+which a call has been stored or skipped.
 """
 
 call_absences = table(
@@ -380,10 +387,10 @@ news_schedules = table(
     Column("member_id", Id, ForeignKey("members.id"), nullable=False),
     instant_column("set_at"),
 )
-"""The recurring update request of each group.
+"""Each group's recurring request to its members to post an update. “News” means updates here.
 
-`begins` is the first day and the time of day in ISO 8601. It has no time zone, because each member is asked
-in their own.
+`rhythm` says how often they are asked, such as "2-weeks". `begins` is the first day and the time of day in
+ISO 8601. It has no time zone, because each member is asked in their own.
 """
 
 muted_news = table(
@@ -417,8 +424,11 @@ standing_steps = table(
 )
 """Changes of an organisation's standing in a group, which is active, at risk or inactive.
 
-A step is a warning, an automatic change after the meeting `meeting_id`, or a change by a lead or the
-secretariat (`member_id`). `until` is when such an override ends.
+An inactive organisation has no vote in the group. A row is one of these:
+
+- a warning;
+- an automatic change after the meeting `meeting_id`;
+- an override by a lead or the secretariat (`member_id`), which ends at `until`.
 """
 
 

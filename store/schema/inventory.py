@@ -1,7 +1,8 @@
 """Lists which personal data each table holds, and what an erasure does with it.
 
-Erasures, a member's download of their data and the retention periods all work from this list. A row is about
-every member whom one of its columns refers to. A test checks that every text column is listed here.
+An erasure removes a member's personal data. Erasures, a member's download of their data and the retention
+periods all work from this list. A row is about every member whom one of its columns refers to. A test checks
+that every text column is listed here.
 """
 
 from __future__ import annotations
@@ -26,7 +27,11 @@ class TableInventory:
     """
 
     data_kind: PersonalDataKind | None = None
-    """The kind of personal data, or None if the table has none."""
+    """The kind of personal data, or None if the table has none.
+
+    Three kinds are easy to confuse. `WORDS` are texts in a member's own name, such as comments. `WORDINGS`
+    are drafts of reports and earlier versions of edited texts. `WORK` is their work for groups and meetings.
+    """
     is_deleted_on_erasure: bool = False
     """Whether erasing a member deletes their rows. Otherwise the rows stay, without their name."""
     own: str = ""
@@ -202,7 +207,10 @@ INVENTORY: Mapping[str, TableInventory] = {
 
 
 def list_member_columns(table: Table) -> list[Column[Any]]:
-    """Returns the table's columns that refer to members. In ballots, that column has no foreign key."""
+    """Returns the table's columns that refer to members.
+
+    In `ballots` and `superseded` (replaced ballots), `member_id` has no foreign key, so it is added by name.
+    """
     columns = [column for column in table.columns if column.references(members.c.id)]
     return [*columns, table.c.member_id] if table in (ballots, superseded) else columns
 

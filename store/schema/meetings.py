@@ -107,8 +107,9 @@ sign_ups = table(
 )
 """Each person's own answer to “Are you coming?”. If they have several rows, the latest counts.
 
-A row with `is_from_mark` is no answer, but follows from a later mark of attendance. Merging two members also
-leaves several rows.
+A row with `is_from_mark` is not an answer that they gave. Plenary derived it when their attendance was
+entered in `marks`, and kept their own answer too. Merging two members who are the same person also leaves
+several rows.
 """
 
 guests = table(
@@ -174,9 +175,10 @@ phases = table(
     instant_column("at"),
     without_rowid=True,
 )
-"""The times that somebody has set for a meeting's deadlines, such as the closing of its agenda.
+"""The deadlines of meetings that somebody has set by hand. All others follow from the meeting's date.
 
-A phase without a row is calculated from the meeting's date.
+`phase` names the deadline: "papers" (reports are due), "freeze" (the agenda closes), "voting" (the voting
+window closes) or "record" (the minutes are drafted).
 """
 
 marks = table(
@@ -213,7 +215,8 @@ notes = table(
 """The minutes of each meeting. Their text is in `note_versions`.
 
 - `year` and `place` are the number of published minutes. `place` counts within the year.
-- `erased` says what an erasure has changed in them since they were published.
+- `erased` says what the erasure of a person has changed since they were published: "text" if their stored
+  text has changed, or "person" if they only refer to that person by id.
 - `says_representative` says whether the public edition replaces a name with “a representative of” the
   organisation.
 """
@@ -266,8 +269,11 @@ agenda_items = table(
 
 - `place` is the position on the agenda, and `minutes` is the planned duration.
 - `source` says what an automatically added item is about, such as a group or a vote. It is empty otherwise.
-- `usual` takes the place of `source` for the opening and for other business.
-- `placed_at` and `timed_at` say when a person last changed its position and its duration.
+- `usual` marks the two items that usually begin and end an agenda: the opening and other business. Their
+  `source` is empty, because the previous release could not read these values there.
+- `begun_at` is when the meeting took up the item.
+- `placed_at` is when a person last ordered the agenda, and `timed_at` is when one last set the item's
+  duration.
 - `series_id` refers to `item_series`.
 """
 
@@ -322,9 +328,10 @@ minutes = table(
 )
 """The decisions that a meeting took without a vote, and its notes on the discussion.
 
-- `number` counts the entries of one `kind` within the meeting.
-- `markdown_from` is the first version of the text that is Markdown.
-- `hands` is the show of hands, as the JSON of a `HandCount`.
+- `kind` is "decision" or "discussion". `number` counts the entries of one kind within the meeting.
+- `markdown_from` is the first version of the text that is Markdown. Earlier ones are plain text.
+- `saved_at` is when the notes were last saved. It is NULL for a decision.
+- `hands` is the show of hands with its result, as JSON.
 - `present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
   decision was recorded after the meeting.
 """
@@ -372,9 +379,13 @@ minuted_facts = table(
     Column("member_id", Id, ForeignKey("members.id")),
     optional_instant_column("due_at"),
 )
-"""The facts as they were at the latest version of unpublished minutes, so that corrections can be found.
+"""The facts as they were at the latest version of unpublished minutes.
 
-`kind` determines what `key` and `detail` mean; see `FactKind`. For an action item, `member_id` is its owner.
+Plenary compares them with the current facts to find what has been corrected since.
+
+`kind` says what the fact is, such as a decision, an action item, the chair or the attendance. It determines
+what `key` and `detail` mean; `FactKind` lists all cases. For example, an action item has its id as the `key`,
+and its owner in `member_id`. For the attendance, `detail` is the number of marks.
 """
 
 
@@ -409,7 +420,7 @@ day_organisations = table(
 )
 """The organisations that were members of the community when a meeting ended.
 
-`name` is empty for a person's own membership.
+`name` is empty if the organisation stands for one person in a club.
 """
 
 day_people = table(

@@ -39,7 +39,10 @@ timers = table(
     optional_instant_column("fired_at"),
     without_rowid=True,
 )
-"""Things that must happen at a certain time, such as the closing of a vote. `kind` is a `TimerKind`."""
+"""Things that must happen at a certain time.
+
+`kind` says what, such as "vote-close", and `subject_id` is then the id of that vote.
+"""
 
 NOT_FIRED = text("fired_at IS NULL")
 partial_index("ix_timers_waiting", timers.c.due_at, where=NOT_FIRED)
@@ -66,7 +69,8 @@ slots = table(
 
 - `want` is the version that should be shown, and `sent` is the one that was sent. A change increments `want`.
 - `parked` is the reason why the message cannot be delivered, or "".
-- `reposted` says that it will not be posted again if somebody deletes it.
+- `reposted` says that it will not be posted again if somebody deletes it. A channel message is posted again
+  at most once, and a reply never.
 """
 
 IS_STALE = text("want > sent")
@@ -104,8 +108,11 @@ deliveries = table(
 )
 """Prompts: the private messages that are planned or sent, one row per notification and reader.
 
-- `kind` is the name of the `Notification` class, and `unit` has its serialised fields. It is not a voting
-  unit.
+- `kind` is the name of the `Notification` class, and `subject_id` is the id of what it is about, such as a
+  vote.
+- `unit` has the notification's other fields, serialised. It is not a voting unit.
+- `due_at` is when to send it, `deadline` is when the reader must have acted, and `planned_at` is when the row
+  was added.
 - `reason` says, for example, why a prompt was skipped or parked.
 - `message` is the id of the first prompt of the same message, because several can go out together.
 
@@ -161,18 +168,20 @@ drawings = table(
 )
 """What each sent slot or prompt shows, and when to render it again; see `store.drawings`.
 
-- `digest` is the hash of the card.
+- `subject_id` is the id of what the message is about, such as 12 for "vote:12".
+- `digest` is the hash of the card. If a new rendering has another digest, the message is edited.
 - `words` is the card's text, if it describes one moment and so must not change.
 - `sources` has the tables that the card has read.
-- `recent_until` is the time until which the message follows every change.
-- `due_at` is set if the message may be outdated. Such rows are checked in this order.
+- `recent_until` is the time until which the message follows every change of these tables.
+- `due_at` is set if the message may be outdated. Such rows are checked in the order of `due_at`.
 - `wake_at` is when the mere passing of time may change the card.
 """
 
 UNKNOWN_DIGEST, SUSPECT_DIGEST = "", "?"
 """Placeholders for the digest of a message that an earlier version has sent.
 
-It is unknown at first, and becomes suspect after a change that concerns the message.
+While the digest is unknown, Plenary assumes that the message is up to date. It becomes suspect after a change
+that concerns the message. That value differs from every real digest, so the message is edited.
 """
 
 IS_DUE = text("due_at IS NOT NULL")
@@ -237,7 +246,10 @@ routine_notices = table(
     instant_column("announced_at"),
     without_rowid=True,
 )
-"""The routine steps, such as opening a vote, that Plenary has announced to the secretaries.
+"""The routine steps that Plenary has announced to the secretaries.
+
+A routine step is one that Plenary can take for them. `routine` says which: opening a vote, making its result
+final, or drafting or publishing minutes. `subject_id` is the id of that vote or meeting.
 
 One message can announce several steps. `message_id` is the `subject_id` of the first of them.
 """

@@ -42,12 +42,17 @@ organisations = table(
     CheckConstraint("votes IN (0, 1)", name="votes"),
     never_reuse_ids=True,
 )
-"""Organisations. In a community of people, each person's membership is also a row here.
+"""Organisations. In a club, each person's membership is also a row here.
 
-- `kind` is the slug of its class, and `votes` says whether it has a vote in the plenary.
-- `unlisted` says why it is not a member of the community. It is NULL for members.
+- `kind` is the slug of its class (membership category), and `votes` says whether it has a vote in the
+  plenary.
+- `parent_id` is the organisation that it is part of.
+- `constituency` is one that it belongs to in elections, in addition to that of its class.
+- `unlisted` says why it is not a member of the community: a newcomer has only named it, or its membership has
+  ended. It is NULL for members.
 - `former_names` has one name per line.
-- `class_word` is the imported list's own word for the class, if the secretariat had to choose a class for it.
+- `class_word` is what an imported list of members called its class, if the secretariat had to choose a class
+  for that word.
 - `person_id` is the person whose own membership this is. It has no foreign key, because `members` refers back
   to this table.
 """
@@ -78,8 +83,11 @@ members = table(
 
 - `hours_start` and `hours_end` limit when they get messages, in minutes after midnight in their own zone.
 - `weekends` says whether messages may arrive at the weekend. NULL means that they may.
+- `snoozed_until` is the time until which their reminders are paused.
 - `own` names the columns that were set in Plenary, separated by commas. No platform overwrites these.
-- `wants_fewer` says that they get no messages that need no action from them.
+- `wants_fewer` says that they only get messages that need an action from them.
+- `has_stopped_mail` says that they get no email except the links and codes that they request.
+- `wants_invitations` says whether they want calendar invitations. It is NULL if they have not chosen.
 """
 
 community_roles = table(
@@ -134,7 +142,7 @@ conversations = table(
 """Channels and private chats.
 
 - `personal` is true for a private chat with Plenary.
-- `reference` has the messenger's own details for reaching it.
+- `reference` has the details that the platform's adapter needs to send messages there.
 - `follows` is the group whose messages the channel gets.
 - `parked` says why nothing can be sent there, or is empty.
 """
@@ -211,8 +219,9 @@ identities = table(
 
 - `zone`, `locale`, `name` and `mail` are what the platform last reported.
 - `unreachable` says why nothing can be sent to the account, until it is used again.
-- `contact` has the details that the messenger needs to open a private chat.
-- `closure` is a `ClosureState`: how an account that the platform has closed was dealt with.
+- `contact` has the details that the platform's adapter needs to open a private chat.
+- `closure` is set after the platform has closed the account. It is "asked" while the secretaries have to say
+  whether its owner has left, and "given-up" if the owner stays without it.
 - `check_at` says when to ask the platform again whether the account is closed.
 """
 
@@ -304,11 +313,15 @@ calendar_entries = table(
     optional_instant_column("invite_at"),
     without_rowid=True,
 )
-"""The calendar invitation that each member was last sent for a call or a session; see `CalendarEntry`.
+"""The calendar invitation that each member was last sent for a call or a session.
 
-- `digest` covers the time, place and link that were sent.
-- `is_asked` says that they asked for it, although they are not in the group or signed up.
-- `invite_at` is when to replace a plain calendar file with an invitation.
+- `uid` identifies the event, and `group_id` is NULL for a session.
+- `sequence` increases with every invitation and cancellation.
+- `digest` is a hash of the time, place and link that were sent. It is empty if the event is not in their
+  calendar, and "file" if they only got a plain calendar file by email.
+- `invite_at` is when to replace such a file with an invitation.
+- `is_asked` says that they asked for the invitation. They then get it without being in the group or signed
+  up.
 """
 
 

@@ -33,9 +33,10 @@ tokens = table(
     UniqueConstraint("hash"),
     never_reuse_ids=True,
 )
-"""API tokens. `sees` is what a token may read, and `hash` is the hash of its secret.
+"""API tokens.
 
-`member_id` is the member who is responsible for it.
+`hash` is the hash of a token's secret, and `member_id` is the member who is responsible for it. `sees` says
+what it may read: what the public sees ("public"), or what every confirmed member sees ("members").
 """
 
 token_posts = table(
@@ -82,7 +83,10 @@ webhooks = table(
 
 
 IS_WEBHOOK_EVENT = text(f"kind IN {tuple(sorted(TOPIC_BY_EVENT))}")
-"""Matches the events that webhooks can receive. Adding a kind of event requires a new partial index."""
+"""Matches the events that webhooks can receive, whose kinds are the keys of `TOPIC_BY_EVENT`.
+
+This is also the condition of the index below. So adding a kind of event requires a new partial index.
+"""
 partial_index("ix_events_news_2", events.c.number, where=IS_WEBHOOK_EVENT)
 partial_index(  # the previous release still uses this index
     "ix_events_news",

@@ -59,9 +59,10 @@ votes = table(
 """Votes, from their draft onwards. `mover_id` is the member who proposed the vote.
 
 - `rule` has the question, the options and how the result is decided. `code` is its verification code.
-- `root` is the size and root hash of the record at the opening.
-- `stamp` is a random code on its buttons, which distinguishes it from an earlier vote with the same id.
-- `edition` counts how often a name was erased from the rule.
+- `root` is the size and root hash of the voting record's Merkle tree at the opening, as "size:hash".
+- `stamp` is a random code on its buttons. It keeps the button of a vote that no longer exists from casting a
+  ballot in a later vote with the same id.
+- `edition` counts how often a name was erased from the rule. It is unrelated to the editions of minutes.
 - `chose_close` says whether the mover chose the deadline. It is NULL for drafts of release 0.1.0.
 - `item_id` is the agenda item during which it opened.
 """
@@ -75,8 +76,8 @@ rolls = table(
 )
 """The units that may vote in each vote, with their names."""
 
-# Only the roll has a foreign key, because PostgreSQL checks each one for every ballot. Members and identities
-# that have voted are never deleted.
+# The only foreign key is the one to the roll, because PostgreSQL checks each foreign key for every ballot.
+# Members and identities (their accounts) that have voted are never deleted.
 ballots = table(
     "ballots",
     Column("vote_id", Id, primary_key=True),
@@ -124,7 +125,10 @@ clicks = table(
     instant_column("clicked_at"),
     without_rowid=True,
 )
-"""When each account last pressed a button in a vote, by the platform's clock."""
+"""When each account last pressed a button in a vote, by the platform's clock.
+
+With this, Plenary recognises a press that arrives late.
+"""
 
 recusals = table(
     "recusals",
@@ -147,7 +151,10 @@ steps = table(
     text_column("unit"),
     text_column("reason"),
 )
-"""The history of each vote. `kind` is a `StepKind`, and `member_id` is NULL for automatic steps."""
+"""The history of each vote. `kind` says what happened, such as "opened", "objected" or "certified".
+
+`member_id` is NULL for automatic steps.
+"""
 
 counted = table(
     "counted",
@@ -179,7 +186,8 @@ lots = table(
 )
 """The two numbers that determine a vote's random draw.
 
-`committed` is fixed when the vote opens, and is secret until it closes. `entered` is entered later.
+Plenary chooses `committed` when the vote opens, and keeps it secret until the vote closes. The chair enters
+`entered` later.
 """
 
 subjects = table(
@@ -191,7 +199,8 @@ subjects = table(
 )
 """What each endorsement vote is about, such as "output:3:2" for version 2 of output 3.
 
-`kept_over` is the version that was the newest when somebody chose to keep the vote on this one.
+`kept_over` is a newer version that somebody has declined. It is 3 if they chose to keep the vote on version 2
+when version 3 was the newest.
 """
 
 remarks = table(
@@ -276,7 +285,7 @@ quick_answers = table(
     Index("ix_quick_answers_choices", "poll_id", "choices", "member_id"),
     without_rowid=True,
 )
-"""The options that each member has chosen in a poll."""
+"""The options that each member has chosen in a poll. All `quick_…` tables belong to polls."""
 
 quick_additions = table(
     "quick_additions",

@@ -36,15 +36,21 @@ def is_open_chat_account() -> ColumnElement[bool]:
 
 
 def is_account_given_up() -> ColumnElement[bool]:
-    """SQL condition: the account is closed, and its owner stays in the community without it."""
+    """SQL condition: the account is closed, and its owner stays in the community without it.
+
+    The column `closure` says how a closed account was dealt with.
+    """
     return ~is_account_open() & (func.coalesce(identities.c.closure, "") == ClosureState.GIVEN_UP.value)
 
 
 def has_office(*, counts_own_vote: bool = True) -> ColumnElement[bool]:
     """SQL condition: the member is a delegate or alternate, is in charge of a group, or has a community role.
 
-    In a community of people, everybody is the delegate for their own vote. With `counts_own_vote=False`, that
-    does not count.
+    A group's lead, co-lead and focal point (contact person) are in charge of it; these are the
+    `OFFICE_ROLES`.
+
+    In a club, each person is stored as an organisation with a `person_id`, and is its delegate. With
+    `counts_own_vote=False`, that delegation does not count.
     """
     is_delegate = [delegations.c.member_id == members.c.id, delegations.c.until.is_(None)]
     if not counts_own_vote:

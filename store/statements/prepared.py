@@ -55,19 +55,24 @@ class Prepared:
             raise TypeError(f"not a statement: {compiled}")
         self.text = str(compiled)
         self.tables = list_tables(self.text)
+        # SQLite's driver takes the parameters by position, and PostgreSQL's takes them by name.
         names = list((compiled.positiontup if compiled.positional else compiled.params) or ())
+        # A value that is written in the statement, such as the 1 in `attempts + 1`, is also a parameter.
         constants = {name: value for name, value in compiled.params.items() if value is not None}
         self.names = tuple(name for name in names if name not in constants)
         """The names of the parameters that the caller must supply."""
         self._constants = constants
         self._positional_names = names if compiled.positional else None
         """The parameters' names in order, or None if the driver takes them by name."""
+
         encoders = [_find_encoder(compiled.binds[name], dialect) for name in names]
         # A parameter's key is its index or its name, depending on the driver.
         keys: Iterable[Any] = range(len(names)) if compiled.positional else names
         self._encoders = [(key, encode) for key, encode in zip(keys, encoders, strict=True) if encode]
+
         columns = list(statement.exported_columns) if isinstance(statement, ReturnsRows) else []
         row_class = cast("Any", namedtuple)("Row", [column.key for column in columns])  # noqa: PYI024 - a statement's names
+        # Makes a `Row` from a sequence of values, like `row_class._make` but without checking their number.
         self._make_row = partial(tuple.__new__, row_class)
         decoders = ((index, _find_decoder(column, dialect)) for index, column in enumerate(columns))
         self._decoders = [(index, decode) for index, decode in decoders if decode]
@@ -76,11 +81,11 @@ class Prepared:
         """Converts the values to the driver's parameters, which are a list or a dict."""
         if self._constants:
             arguments = {**self._constants, **arguments}
-        values: Any = (
-            dict(arguments)
-            if self._positional_names is None
-            else list(map(arguments.__getitem__, self._positional_names))
-        )
+        values: Any
+        if self._positional_names is None:
+            values = dict(arguments)
+        else:
+            values = list(map(arguments.__getitem__, self._positional_names))
         for key, encode in self._encoders:
             values[key] = encode(values[key])
         return values

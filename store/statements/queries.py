@@ -171,4 +171,5 @@ def read_row(kind: type[T], row: Any, /, **overrides: Any) -> T:  # noqa: ANN401
     `overrides` replace columns or add other fields. Columns without a field are ignored.
     """
     values = {**row._asdict(), **overrides}
+    # A dataclass lists the names of its fields in `__match_args__`, except the keyword-only ones.
     return kind(**{name: values[name] for name in kind.__match_args__ if name in values})  # type: ignore[attr-defined]

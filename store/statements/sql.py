@@ -99,6 +99,7 @@ class Sql:
         self.may_write = True
         """If this is False, every write raises `WouldWrite`, which ends a dry run."""
         self.takes_locks = not snapshot
+        """False in a snapshot and inside `tx.read_only()`, where queries do not lock their rows."""
         self.changes = 0
         """The number of statements that have tried to write something."""
         self.sources: set[Source] = set()
@@ -120,7 +121,11 @@ class Sql:
         return self._now
 
     def watch_clock(self) -> datetime:
-        """Starts to record each use of `now` in `sources`. Returns the time as a plain `datetime`."""
+        """Starts to record each use of `now` in `sources`. Returns the time as a plain `datetime`.
+
+        For example, if a card then evaluates `now < vote.closes_at`, the duration until that deadline becomes
+        one of its sources.
+        """
         now = self.now
         self._now = watch_time(now, lambda valid_for: self.sources.add(valid_for))  # noqa: PLW0108 - `trace` replaces the set
         self._cache.clear()
@@ -130,7 +135,7 @@ class Sql:
         """Refreshes `now` after a wait for a lock. It does nothing on SQLite.
 
         `reading` is the database's time after the wait, if the caller has it. Otherwise the next use of `now`
-        asks.
+        asks the database.
         """
         if not self._has_fixed_time:
             self._now = self._clock(reading) if reading else None
@@ -138,6 +143,7 @@ class Sql:
     def rows(self, build: StatementBuilder, **values: Any) -> list[Any]:  # noqa: ANN401 - columns of any type
         """Returns the rows of a prepared query, from the cache if possible."""
         if preloaded := self._preloaded.get(build):
+            # A preloaded query has exactly one parameter.
             (value,) = values.values()
             self.sources.update(self._statements[build].tables)
             return preloaded.get(value, [])
@@ -155,8 +161,9 @@ class Sql:
     def rows_since(self, build: StatementBuilder, column: str, since: datetime, **values: Any) -> list[Any]:  # noqa: ANN401
         """Runs a prepared query that omits the rows whose `column` is before its parameter `since`.
 
-        The comparison is repeated in Python, where `watch_clock` can see it. That is how a sent card learns
-        when a row will drop out of the result.
+        `since` may be derived from the `now` that `watch_clock` watches, which cannot see a comparison in
+        SQL. So the query gets a plain copy, and the comparison is repeated in Python. That is how a sent card
+        learns when a row will drop out of the result.
         """
         rows = self.rows(build, since=unwatch_time(since), **values)
         return [row for row in rows if getattr(row, column) >= since]
@@ -183,8 +190,8 @@ class Sql:
     def read_cached(self, key: Hashable, read: Callable[[], T]) -> T:
         """Returns the result of `read`, and caches it under `key` until this transaction writes something.
 
-        On PostgreSQL only a snapshot caches, because other transactions must see what has been committed in
-        the meantime.
+        On PostgreSQL only a snapshot caches. A transaction that may write must see what others have committed
+        in the meantime.
         """
         if self.is_postgres and not self.snapshot:
             return read()
@@ -218,10 +225,10 @@ class Sql:
 
     @contextmanager
     def limit_to_part(self, table: Table, part: str | int) -> Iterator[None]:
-        """Declares that the block reads or writes only one part of a table, which is recorded as
-        "table:part".
+        """Declares that the block reads or writes only one part of a table, recorded as "table:part".
 
-        A card that reads one part is not rendered again when another part is written.
+        A card that reads one part is not rendered again when another part is written. For example, the files
+        of one update are a part of the table `attachments`.
         """
         outer_sources = self.sources
         outer_written = self.written_tables
@@ -249,7 +256,11 @@ class Sql:
             self.rows(build, **values)
 
     def lock_rows(self, query: Select[Any], *, key_share: bool = False) -> Result[Any]:
-        """Runs a query and locks its rows. A snapshot takes no lock, so that a dry run can use it."""
+        """Runs a query and locks its rows. A snapshot takes no lock, so that a dry run can use it.
+
+        With `key_share` the lock is FOR NO KEY UPDATE, so others can still add rows that refer to the locked
+        ones.
+        """
         return self.execute(query.with_for_update(key_share=key_share) if self.takes_locks else query)
 
     def _begin_change(self) -> None:
@@ -287,6 +298,7 @@ class Sql:
         if statement.is_select:
             self.sources.update(tables)
         elif result.returns_rows or result.rowcount:
+            # A write changes only the first table that it names.
             self.written_tables.update(tables[:1])
         return result
 
@@ -320,9 +332,9 @@ class Sql:
         self.execute(update_row(table, row_id).values(values))
 
     def lease(self, table: Table, rows: Sequence[Any], duration: timedelta) -> datetime:
-        """Reserves the rows for the caller for `duration`, and counts an attempt.
+        """Reserves the rows for the caller for `duration`, and returns when that lease ends.
 
-        Returns when the lease ends.
+        It sets their column `lease_until`, and adds one to their column `attempts`.
         """
         until = self.now + duration
         if rows:

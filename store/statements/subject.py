@@ -1,6 +1,7 @@
 """The base class of the parts of a transaction, such as `tx.votes`, and their shared helpers.
 
-Each part has the queries about one subject, and is defined in the file of that name (`store/votes.py`).
+Each part has the queries about one subject, and is defined in the file of that name (`store/votes.py`). It
+runs them through `Sql`, of which each transaction has one.
 """
 
 from __future__ import annotations
@@ -24,7 +25,11 @@ RowReader = Callable[[Any], T]
 
 
 def connection_parameters(connection: Connection) -> dict[str, str]:
-    """Returns a connection's platform and tenant as parameters for `matches_connection_parameters`."""
+    """Returns the parameters `platform` and `tenant` for a prepared statement.
+
+    A `Connection` is not a database connection here, but a platform and a tenant, such as one Slack
+    workspace.
+    """
     platform, tenant = connection
     return {"platform": platform.value, "tenant": tenant}
 
@@ -52,9 +57,10 @@ class Subject:
 
 
 def cached_read(read: Callable[Concatenate[S, P], T]) -> Callable[Concatenate[S, P], T]:
-    """Caches a method's result within the transaction, until its next write; see `Sql.read_cached`.
+    """Caches a method's result within the transaction, until its next write.
 
-    Use it for data that many cards read. Callers must not modify the result.
+    On PostgreSQL only a read-only transaction caches. Use it for data that many cards read. Callers must not
+    modify the result.
     """
 
     @wraps(read)

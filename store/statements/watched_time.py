@@ -1,10 +1,12 @@
 """A `datetime` that records how it is used, to find out when the passing of time will change a card.
 
 While a sent card is rendered again, `tx.now` is such a watched time. If the card evaluates
-`tx.now < vote.closes_at`, it reports the time until that deadline, and is rendered again then.
+`tx.now < vote.closes_at`, the watched time reports the duration until that deadline. The card is rendered
+again after that duration.
 
-It cannot see a comparison in SQL, so a query for cards must pass the time through `Sql.rows_since`. The
-simulation in `tests/crowd/` reports every use that it cannot follow.
+A watched time cannot see a comparison in SQL. So a query for cards must pass the time through
+`Sql.rows_since`, which repeats the comparison in Python. The simulation in `tests/crowd/` reports every use
+that a watched time cannot follow.
 """
 
 from __future__ import annotations
@@ -33,6 +35,8 @@ def _watch_comparison(compare: Callable[[datetime, Any], bool]) -> Callable[[Any
     """Wraps a comparison so that it reports the time until the other instant, unless that has passed."""
 
     def compare_and_report(watched: _WatchedTime, other: datetime) -> bool:
+        # Call `datetime`'s own methods, because the operators of a watched time would report again. The exact
+        # type check leaves out another watched time, which moves with the clock too.
         if type(other) is datetime and datetime.__le__(watched, other):
             watched._report(datetime.__sub__(other, watched))  # noqa: SLF001 - this is its method
         return compare(watched, other)

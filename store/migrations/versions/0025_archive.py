@@ -18,7 +18,9 @@ big = sa.BigInteger().with_variant(sa.Integer, "sqlite")
 
 FTS5 = "fts5(words, content=archive, content_rowid=id, tokenize=ascii)"
 ADD = "INSERT INTO archive_words(rowid, words) VALUES (new.id, new.words);"
+"""A trigger's statement that adds a row of `archive` to SQLite's index."""
 TAKE = "INSERT INTO archive_words(archive_words, rowid, words) VALUES ('delete', old.id, old.words);"
+"""A trigger's statement that removes a row of `archive` from SQLite's index."""
 SEARCH = {
     "sqlite": (
         f"CREATE VIRTUAL TABLE archive_words USING {FTS5}",
@@ -32,7 +34,8 @@ SEARCH = {
 
 DATES = "SELECT max(at) FROM output_versions WHERE output_id = outputs.id"
 """A subquery for the time of an output's latest version."""
-# Each of these queries returns (kind, number, at, group_id, meeting_id, text).
+# Each of these queries returns (kind, number, at, group_id, meeting_id, text). The table `minutes` has the
+# decisions that meetings took without a vote, and the group id 0 means no group.
 STORED = (
     "SELECT 'decision', id, at, 0, meeting_id, text FROM minutes WHERE kind = 'decision'",
     "SELECT 'update', id, posted_at, group_id, meeting_id, text FROM updates WHERE withdrawn_at IS NULL",
@@ -63,6 +66,9 @@ def upgrade() -> None:
     database = op.get_bind()
     for statement in SEARCH[database.dialect.name]:
         database.exec_driver_sql(statement)
+    # Collect the decisions, updates and outputs, and then the votes. A vote's text is its question and
+    # options. With `people`, `searchable_text` leaves out the options, which in an election are people's
+    # names.
     rows = [tuple(row) for query in STORED for row in database.exec_driver_sql(query)]
     for number, at, group, meeting, rule, is_election in database.exec_driver_sql(VOTES):
         rows.append(

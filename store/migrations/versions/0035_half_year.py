@@ -183,8 +183,9 @@ BY_LEADS = """
 def _count_updates_as_reports() -> None:
     """Decides which existing updates count as reports.
 
-    A past meeting keeps all its updates, which get the kind "earlier". For a coming meeting, the latest
-    update by a group's lead or focal point becomes the report, if it is from the last eight weeks.
+    An update for a past meeting gets the kind "earlier", and that meeting shows it in place of a report. For
+    a coming meeting, the latest update by a group's lead or focal point (contact person) becomes the report,
+    if it is from the last eight weeks.
 
     A migration has no clock, so "now" is the time at which the previous version last did something.
     """

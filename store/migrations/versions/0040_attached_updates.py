@@ -12,9 +12,9 @@ NOTHING_TO_REPORT = """
     UPDATE updates SET state = NULL
     WHERE text = '' AND state = 'on-track' AND coalesce(request, '') = '' AND coalesce(links, '') = ''
 """
-"""Clears the state of empty reports, so that they still mean “nothing to report”.
+"""Clears the `state` (how the group is doing) of empty reports, so that they still mean “nothing to report”.
 
-From this revision on, a report with a state but no text reports that state.
+From this revision on, a report with the state "on-track" and no text says that the group is on track.
 """
 
 

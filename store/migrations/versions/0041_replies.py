@@ -1,6 +1,7 @@
 """Lets a remark be a reply to an update (`update_id`), and be written in Markdown (`is_markdown`).
 
-`vote_id` becomes nullable, and each remark must have exactly one of the two ids.
+All existing remarks are comments on a vote or reasons for a ballot. `vote_id` becomes nullable, and each
+remark must have exactly one of the two ids.
 """
 
 from __future__ import annotations

@@ -43,7 +43,8 @@ CALLS = """
 """
 """Selects the calls of each reader's groups.
 
-`is_untold` says that a message about the call is still pending.
+`is_untold` says that a message about the call is still waiting in the outbox (`deliveries`). `revision` is 0
+for a new call, and increases with each change.
 """
 SESSIONS = """
     SELECT r.id AS member_id, s.uid, s.starts_at, s.ends_at, s.revision, s.dropped_at AS cancelled_at,
@@ -65,7 +66,9 @@ SESSIONS = """
 """
 """Selects the sessions that each reader is expected at.
 
-Their own sign-up decides, then a registration that they made, and then whether they got the briefing.
+`coalesce` takes the first of these that exists: their own sign-up, a registration that they made, and a
+briefing that they got. The first two give "in", "online" or "no". The third gives "briefing", which only has
+to differ from "no". Without any of them, the reader is not expected.
 """
 
 
@@ -93,8 +96,8 @@ def upgrade() -> None:
 def _list_mailed() -> Iterator[dict[str, Any]]:
     """Yields an entry for each calendar file that a member may have received by email.
 
-    The files for sessions came only with the briefing, so an invitation is scheduled for a week before the
-    session.
+    The files for sessions came only with the meeting's briefing. So `invite_at` schedules an invitation for a
+    week before the session. `is_asked` lets a member get invitations even if they have not signed up.
     """
     connection = op.get_bind()
     # Reminders are planned at least once a day, so this says when the earlier version last ran.
@@ -106,14 +109,16 @@ def _list_mailed() -> Iterator[dict[str, Any]]:
         yield _build_entry(call, uid=uid, group_id=call.group_id, is_asked=0, invite_at=None)
     for session in filter(_is_mailed, connection.execute(sa.text(READERS + SESSIONS), since)):
         week_before = session.starts_at - 7 * DAY
+        # Schedule none that could be due already, because the upgrade must send nothing.
         invite_at = week_before if week_before > last_run + DAY else None
         yield _build_entry(session, uid=session.uid, group_id=None, is_asked=1, invite_at=invite_at)
 
 
 def _is_mailed(row: sa.Row[Any]) -> bool:
-    """Whether the reader has the event in their calendar.
+    """Whether the reader has the call or session in their calendar.
 
-    If a message about it is still pending, they have only the previous revision, if there is one.
+    If a message about it is still pending, they have only the previous revision, and a new event has none.
+    Otherwise they have the event unless it was cancelled.
     """
     return bool(row.revision > 0 if row.is_untold else row.cancelled_at is None)
 
@@ -123,6 +128,7 @@ def _build_entry(row: sa.Row[Any], **other_columns: object) -> dict[str, Any]:
         "member_id": row.member_id,
         "starts_at": row.starts_at,
         "ends_at": row.ends_at,
+        # While a message is pending, the reader's calendar is one revision behind.
         "sequence": row.revision - bool(row.is_untold),
         # This marks a plain calendar file, as opposed to an invitation.
         "digest": "file",

@@ -1,4 +1,7 @@
-"""Links action items and votes to an agenda item (`item_id`), and adds when an item's notes were saved."""
+"""Links action items and votes to an agenda item (`item_id`), and adds when an item's notes were saved.
+
+The table `minutes` has a meeting's decisions and its notes on the discussion.
+"""
 
 from __future__ import annotations
 

@@ -2,7 +2,8 @@
 
 - `session_id` is the session in which the item is discussed.
 - `placed_at` is when a person last ordered the agenda.
-- `usual` marks the opening and other business, each of which a meeting has at most once.
+- `usual` marks the two items that usually begin and end an agenda: the opening and other business. A meeting
+  has each at most once.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""Ends the role of observers and guests who later became members or leads of the same group.
+"""Ends the role of observers and guests who later became representatives or leads in the same group.
 
-Earlier versions kept both roles, and the first would prevent them from voting.
+Earlier versions kept both roles, and the role of observer or guest would prevent them from voting.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ UPDATE memberships SET until = (
 )
 WHERE role IN ('observer', 'guest') AND until IS NULL
 """
-"""Ends the role when the later one began. Without a later role, the subquery leaves `until` NULL."""
+"""Sets the old role's end (`until`) to the start of the later role. Without a later role, it stays NULL."""
 
 
 def upgrade() -> None:

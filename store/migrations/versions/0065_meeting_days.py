@@ -98,7 +98,12 @@ class Past:
             self.by_subject.setdefault(event.subject, []).append(event)
 
     def list_organisations(self, meeting_id: int, end: int) -> list[dict[str, object]]:
-        """Returns the rows for `day_organisations`, by undoing the events since `end`, newest first."""
+        """Returns the rows for `day_organisations`, by undoing the events since `end`, newest first.
+
+        An organisation is a member today if its `unlisted` is NULL. One with a `person_id` stands for one
+        person in a club. Such a membership begins with the event "enrolled", and can end with
+        "left-organisation".
+        """
         member_organisations = {
             organisation for organisation in self.organisations.values() if organisation.unlisted is None
         }
@@ -142,9 +147,11 @@ class Past:
             counted_events = [
                 event for event in events if event.kind != "action-reassigned" or event.at <= end
             ]
+            # If the latest event counts, the current owner is also the meeting's, and no row is needed.
             if not counted_events or counted_events[-1] is events[-1]:
                 continue
             payload = json.loads(counted_events[-1].payload)
+            # A member who no longer exists was merged into another.
             member_id = payload["member"] if payload["member"] in self.homes else None
             organisation_id = payload.get("organisation", self.find_home(member_id, counted_events[-1].at))
             owners.append(
@@ -153,8 +160,9 @@ class Past:
         return owners
 
     def find_home(self, member_id: int | None, at: int) -> int | None:
-        """Returns the member's organisation at a time: the first that they left since, or else their current
-        one.
+        """Returns the id of the member's organisation at the time `at`.
+
+        That is the first organisation that they have left since then, or otherwise their current one.
         """
         events = self.by_subject.get(f"member:{member_id}", [])
         departures = (event for event in events if event.kind == "left-organisation" and event.at >= at)

@@ -1,4 +1,4 @@
-"""Adds `notes.says_representative`, so that published minutes keep their wording.
+"""Adds `says_representative` to the minutes (the table `notes`), so that published ones keep their wording.
 
 It says whether their public edition replaces a name with “a representative of” the organisation. Minutes that
 were published earlier show only the organisation.

@@ -1,7 +1,8 @@
 """Adds what a secretary needs to add the people in a club's channels as members.
 
-`channel_members` gets each person's profile. `rosters` gets the channel's name, and whether profiles are
-still missing. `left_out_accounts` has the accounts that are not suggested again.
+`channel_members` gets each person's profile on the platform. `rosters`, which has one row per channel, gets
+the channel's name, and whether profiles are still missing. `left_out_accounts` has the accounts that are not
+suggested as members again.
 """
 
 from __future__ import annotations

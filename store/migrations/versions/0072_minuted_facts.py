@@ -2,6 +2,9 @@
 
 `minuted_facts` stores the facts as they were at the latest version of unpublished minutes, so that later
 corrections can be found by comparison. It is filled for the existing unpublished minutes.
+
+A meeting's minutes are in the tables `notes` and `note_versions`. The table `minutes` has its entries, which
+are single decisions and notes on the discussion. `minute_versions` has their earlier texts.
 """
 
 from __future__ import annotations
@@ -36,7 +39,10 @@ _COPIES = (
     CASE WHEN o.action_id IS NULL THEN actions.member_id ELSE o.member_id END, due_at
     FROM actions LEFT JOIN day_owners o ON o.action_id = actions.id WHERE meeting_id = :meeting""",
 )
-"""Copies a meeting's chair, place, reworded texts, number of attendance marks, and action items."""
+"""Copies a meeting's chair, place, reworded texts, number of attendance marks, and action items.
+
+If an action item was reassigned after the meeting, `day_owners` has its owner at the meeting's end.
+"""
 _ENTRIES = "SELECT id, kind, number, text, markdown_from FROM minutes WHERE meeting_id = :meeting"
 _EARLIER = "SELECT version, text FROM minute_versions WHERE minute_id = :entry"
 
@@ -67,8 +73,9 @@ def _copy_entries(
     """Copies each decision and note in the version that the minutes refer to.
 
     A reference such as "1.3 decision 2" means version 2 of decision 3 of meeting 1. If `references` is None,
-    the current versions are copied.
+    the current versions are copied. `meeting` is the meeting's id.
     """
+    # For the example, this is {("1.3", "decision"): 2}.
     versions = {(parts[0], parts[1]): int(parts[2]) for parts in map(str.split, references or ())}
     for entry in database.execute(sa.text(_ENTRIES), {"meeting": meeting}).all():
         earlier_texts = {
@@ -79,6 +86,7 @@ def _copy_entries(
             if references is None
             else versions.get((f"{meeting}.{entry.number}", entry.kind))
         )
+        # `version` is None if the minutes do not refer to the entry. The current text is in the entry itself.
         if version and (text := earlier_texts.get(version, entry.text)):
             is_markdown = entry.markdown_from is not None and version >= entry.markdown_from
             values = {"key": str(entry.id), "text": text, "detail": "" if is_markdown else "plain"}

@@ -1,4 +1,7 @@
-"""Adds `misses` to sent messages: how often in a row the platform has not found a message to edit."""
+"""Adds `misses` to sent messages: how often in a row the platform has not found a message to edit.
+
+`slots` has the channel messages, and `deliveries` has the private ones.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,9 @@
 """Adds columns for new versions of an output.
 
-`subjects.kept_over` is the version that was the newest when somebody chose to keep an endorsement vote on an
-earlier one. `updates.output_id` and `output_version` mark an update that announces a new version.
+The table `subjects` says which version an endorsement vote is about. `kept_over` is a newer version that
+somebody has declined, so that the vote stays on the earlier one.
+
+`updates.output_id` and `output_version` mark an update that announces a new version.
 """
 
 from __future__ import annotations

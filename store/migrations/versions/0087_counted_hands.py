@@ -1,4 +1,4 @@
-"""Adds the show of hands and the headcount to the decisions of a meeting.
+"""Adds the show of hands and the headcount to the decisions of a meeting, which are in the table `minutes`.
 
 `present` and `quorum` say how many voters were present and how many had to be. `is_late` says that the
 decision was recorded after the meeting.

@@ -1,6 +1,6 @@
 """Adds `day_quorums`: the quorum rule that applied when a club's meeting began.
 
-`non_voters` has the organisations that do not count. Earlier meetings get no row.
+`non_voters` has the ids of the organisations without a vote. Earlier meetings get no row.
 """
 
 from __future__ import annotations
