@@ -1,7 +1,11 @@
 """Chooses where a member gets private messages: in a chat, by email or on the web.
 
-An `Address` is the conversation to which a messenger delivers. Its `connection` is the platform and the
-workspace or tenant. Email is a special connection of the web platform, `EMAIL_CONNECTION`.
+An `Address` is the conversation to which a messenger delivers. Its `reference` has the details that the
+platform needs for that, and its `connection` is the platform and the workspace or tenant. Email is a special
+connection of the web platform, `EMAIL_CONNECTION`. The parameter `mails` says whether email may be chosen.
+
+An `Identity` is one of a member's accounts: in Slack, in Teams or on the web. `tx.mailboxes` has a member's
+verified email address, whereas `Member.mail` may be unverified.
 """
 
 from __future__ import annotations
@@ -20,7 +24,8 @@ def build_email_address(to: str, member: Member, person: IdentityKey | None = No
 
     `person` is the recipient's account, if they read their private messages by email.
     """
-    return Address(ConversationKey(Platform.WEB, EMAIL_TENANT, to, personal=True), "", member.zone, person)
+    key = ConversationKey(Platform.WEB, EMAIL_TENANT, to, personal=True)
+    return Address(key, reference="", zone=member.zone, person=person)
 
 
 def find_private_address(
@@ -55,8 +60,9 @@ def _list_addresses(tx: Transaction, member: Member, *, mails: bool) -> Iterator
     if has_only_browser and member.has_stopped_mail:
         return
     if email and has_only_browser and not any(identity.unreachable for identity in identities):
-        yield build_email_address(email, member, identities[0].key if identities else None)
-        return  # they only open the web pages after a message
+        person = identities[0].key if identities else None
+        yield build_email_address(email, member, person)
+        return  # no web address follows, because they only open the web pages after an email
     for identity in identities:
         if not identity.unreachable:
             yield build_account_address(tx, identity, member)
@@ -72,7 +78,8 @@ def build_account_address(tx: Transaction, identity: Identity, member: Member) -
 def _build_new_chat_address(tx: Transaction, identity: Identity, member: Member) -> Address:
     """Returns the address of a private chat that the messenger has to open first.
 
-    In Teams the messenger needs the account's `contact`, or shared conversations in which to search for it.
+    In Teams the messenger needs the account's `contact`, the details for opening a chat with it. If those are
+    unknown, it gets the tenant's shared conversations, and searches them for the account.
     """
     platform, tenant = identity.key.platform, identity.key.tenant
     needs_search = platform is Platform.TEAMS and not identity.contact
@@ -83,13 +90,19 @@ def _build_new_chat_address(tx: Transaction, identity: Identity, member: Member)
 
 def is_notifying(connection: Connection) -> bool:
     """Whether people notice a message on this connection without opening Plenary's web pages."""
-    return connection == EMAIL_CONNECTION or connection[0] is not Platform.WEB
+    return connection == EMAIL_CONNECTION or _is_chat(connection)
+
+
+def _is_chat(connection: Connection) -> bool:
+    platform, _ = connection
+    return platform is not Platform.WEB
 
 
 def is_reachable(tx: Transaction, member: Member) -> bool:
     """Whether the member has a private address whose connection is not broken."""
     broken = tx.senders.list_broken()
-    # While email is broken, a member who depends on it must not count as reachable on the web.
+    # Email is only considered while it is broken. A member who depends on email then gets that broken
+    # address, and so does not count as reachable on the web.
     address = find_private_address(tx, member, mails=EMAIL_CONNECTION in broken)
     return address is not None and address.connection not in broken
 
@@ -97,7 +110,7 @@ def is_reachable(tx: Transaction, member: Member) -> bool:
 def reads_in_chat(tx: Transaction, member: Member) -> bool:
     """Whether a member can answer a private message by typing. Plenary does not receive email."""
     address = find_private_address(tx, member)
-    return address is not None and address.connection[0] is not Platform.WEB
+    return address is not None and _is_chat(address.connection)
 
 
 def find_calendar_address(tx: Transaction, member: Member) -> Address | None:
@@ -109,8 +122,6 @@ def find_calendar_address(tx: Transaction, member: Member) -> Address | None:
     if address is None or address.connection == EMAIL_CONNECTION:
         return address
     email = tx.mailboxes.get(member.id).address or member.mail
-    return (
-        build_email_address(email, member)
-        if is_email_address(email) and not member.has_stopped_mail
-        else None
-    )
+    if not is_email_address(email) or member.has_stopped_mail:
+        return None
+    return build_email_address(email, member)

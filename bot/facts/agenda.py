@@ -1,10 +1,13 @@
 """Reads a meeting's agenda: its items, their times and backgrounds, and who may change them.
 
-Members type some items. Plenary adds the others in `automatic_items.py`, and each of those has a `Source`:
-the opening, open action items, a group, a vote or other business. These are the "usual" items. An item's
-background is the text, links and files to read about it.
+Members type some items, and those have no `source`. Plenary adds the others automatically, each with a
+`Source` that says what it is for: the opening, open action items, a group, a vote or other business. An item
+`is_pending` while it is only proposed. Its background is the text, links and files to read about it.
 
-An agenda closes some days before its meeting; `tx.agenda.get_freeze` returns None until then.
+A "usual" agenda (`is_usual`) has Plenary's standard layout, with an opening, other business, and an item for
+each group that is expected to report. Agendas from earlier releases, or made by hand, lack that layout.
+
+An agenda closes ("freezes") some days before its meeting; `tx.agenda.get_freeze` returns None until then.
 """
 
 from __future__ import annotations
@@ -41,17 +44,18 @@ from bot.ports import Transaction
 def list_agenda_items(tx: Transaction, meeting: Meeting) -> list[Item]:
     """Returns the items on the agenda in order, each with its session.
 
-    Dropped items are left out. So are items whose source no longer exists, unless somebody has changed them.
+    Dropped items are left out. So are items whose source no longer exists, except on a usual agenda if
+    somebody has changed them. Automatic items are shortened until they fit into the sessions.
     """
     stored = tx.agenda.of_meeting(meeting.id)
     is_usual = has_usual_items(stored)
     group_ids = list_groups_on_agenda(tx, meeting, is_usual=is_usual) if stored else set()
-    items = [
-        resolve_item_state(tx, item)
-        for item in stored
-        if item.state is not ItemState.DROPPED
-        and (_has_source(tx, item, meeting, group_ids) or (is_usual and _is_changed(tx, item)))
-    ]
+    items = []
+    for item in stored:
+        if item.state is ItemState.DROPPED:
+            continue
+        if _has_source(tx, item, meeting, group_ids) or (is_usual and _is_changed(tx, item)):
+            items.append(resolve_item_state(tx, item))
     sessions = _list_sessions(tx, meeting)
     return assign_sessions(shorten_automatic_items(items, sessions), sessions)
 
@@ -71,7 +75,8 @@ def _list_sessions(tx: Transaction, meeting: Meeting) -> Sequence[Session]:
 def resolve_item_state(tx: Transaction, item: Item) -> Item:
     """Returns the item with its effective state.
 
-    Only a typed item or a member's draft vote has to be accepted. Any other proposed item counts as accepted.
+    Only a typed item or a member's draft vote has to be accepted. Any other proposed item counts as accepted,
+    including the draft vote of an election.
     """
     if item.source is None or not item.is_pending:
         return item
@@ -114,7 +119,7 @@ def _is_changed(tx: Transaction, item: Item) -> bool:
 
 
 def has_usual_items(stored: Sequence[Item]) -> bool:
-    """Whether an agenda was created with the usual items. Agendas from earlier releases were not."""
+    """Whether an agenda has the standard layout, which is recognised by its opening item."""
     return any(item.source_kind is SourceKind.OPENING for item in stored)
 
 
@@ -125,9 +130,8 @@ def list_groups_on_agenda(tx: Transaction, meeting: Meeting, *, is_usual: bool) 
     owe their report are included. A group that has answered “Nothing to report” has no item.
     """
     groups = tx.groups.all()
-    presenting_ids = _list_presenting_group_ids(tx, meeting.id) | {
-        g.id for g in groups if g.kind is GroupKind.ADVISORY
-    }
+    advisory_ids = {group.id for group in groups if group.kind is GroupKind.ADVISORY}
+    presenting_ids = _list_presenting_group_ids(tx, meeting.id) | advisory_ids
     if not is_usual:
         return presenting_ids
     reported_ids = {r.group_id for r in tx.updates.list_reports(meeting.id) if r.withdrawn_at is None}
@@ -143,15 +147,18 @@ def _is_expected_to_report(tx: Transaction, group: Group, meeting: Meeting) -> b
     if group.kind is not GroupKind.WORKING or group.state is GroupState.PROPOSED:
         return False
     inactive_states = ENDED_STATES | {GroupState.DORMANT}
-    steps = tx.groups.list_steps(group.id) if group.state in inactive_states else ()
-    earlier_steps = [step for step in steps if step.at < meeting.starts_at]
-    return not earlier_steps or earlier_steps[-1].state not in inactive_states
+    if group.state not in inactive_states:
+        return True
+    # The group is inactive now, so its last change of state before the meeting decides.
+    earlier_states = [step.state for step in tx.groups.list_steps(group.id) if step.at < meeting.starts_at]
+    return not earlier_states or earlier_states[-1] not in inactive_states
 
 
 def _list_presenting_group_ids(tx: Transaction, meeting_id: int) -> set[int]:
     """Returns the ids of the groups that have something to report.
 
-    Meetings from earlier releases have no reports. For those, any update counts.
+    Meetings from earlier releases have no reports. The store lists their updates instead, which are not
+    `is_report`, and any of those counts.
     """
     reports = (report for report in tx.updates.list_reports(meeting_id) if report.withdrawn_at is None)
     return {report.group_id for report in reports if not (report.is_report and report.is_nothing_to_report)}
@@ -182,13 +189,16 @@ def was_on_agenda(tx: Transaction, vote: Vote) -> bool:
 
 
 def opens_with_meeting(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote opens at its `opens_at`.
+    """Whether a vote opens at its scheduled time, `opens_at`, and not at its agenda item.
 
-    If the community has `runs_itself` set, Plenary opens a draft at its agenda item instead, unless the draft
-    belongs to an election.
+    If Plenary takes routine steps automatically (`runs_itself`), it opens a draft at its agenda item instead,
+    unless the draft belongs to an election.
     """
     is_left_to_plenary = tx.community.runs_itself and vote.state is VoteState.DRAFT
-    return vote.opens_at is not None and not (is_left_to_plenary and tx.elections.of_vote(vote.id) is None)
+    if vote.opens_at is None:
+        return False
+    opens_at_item = is_left_to_plenary and tx.elections.of_vote(vote.id) is None
+    return not opens_at_item
 
 
 def is_too_early_to_open(tx: Transaction, draft: Vote, meeting: Meeting) -> bool:
@@ -227,21 +237,26 @@ def build_timetable(tx: Transaction, meeting: Meeting) -> list[tuple[Item, datet
 
 
 def find_item_time(tx: Transaction, meeting: Meeting, item_id: int | None) -> datetime:
-    """Returns when the meeting began an item, or its planned time if no item has been marked as begun.
+    """Returns when the meeting reaches an item.
 
-    Without such a time it returns the meeting's latest end, and it never returns a later time.
+    Once any item has been marked as begun, only actual starts count. Until then, the planned starts count. An
+    item without such a start gets the time at which the meeting is over at the latest, and no result is later
+    than that.
     """
     timetable = build_timetable(tx, meeting)
     actual_starts = {item.id: item.begun_at for item, _ in timetable if item.begun_at}
     planned_starts = {item.id: at for item, at in timetable if at}
     end = find_latest_end(meeting)
-    return min((actual_starts or planned_starts).get(item_id or 0, end), end)
+    starts = actual_starts or planned_starts
+    start = starts.get(item_id or 0, end)
+    return min(start, end)
 
 
 def choose_editing_right(meeting: Meeting, now: datetime) -> Action:
     """Returns the permission that is needed to change a whole agenda, even a closed one.
 
-    The chair has it while the meeting is under way.
+    While the meeting is under way this is `DECIDE`, which the chair has too. Otherwise it is the secretaries'
+    `ADMINISTER`.
     """
     return Action.DECIDE if is_under_way(meeting, now) else Action.ADMINISTER
 
@@ -264,11 +279,12 @@ def can_manage_item(tx: Transaction, actor: Actor, item: Item) -> bool:
 def can_edit_background(tx: Transaction, actor: Actor, item: Item) -> bool:
     """Whether the actor may edit an item's background.
 
-    The item's proposer may do so too. Once the item's vote has opened, nobody may.
+    For the item of a vote, its proposer and those who may open plenary votes can, until the vote opens. For
+    any other item, those who manage it can, and so can its proposer until the agenda closes.
     """
-    about, subject_id = locate_background(item)
+    background_kind, subject_id = locate_background(item)
     is_own = item.member_id is not None and item.member_id == actor.member_id
-    if about is BackgroundSubject.VOTE:
+    if background_kind is BackgroundSubject.VOTE:
         has_opened = read_vote(tx, subject_id).state not in UNOPENED_STATES
         return not has_opened and (is_own or is_allowed(actor, Action.OPEN_PLENARY_VOTE))
     return can_manage_item(tx, actor, item) or (is_own and tx.agenda.get_freeze(item.meeting_id) is None)

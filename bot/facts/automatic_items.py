@@ -1,11 +1,15 @@
 """Adds the automatic and the repeating items to a meeting's agenda, and keeps them in the usual order.
 
-Members type some items. Plenary adds the others, and each of those has a `Source`: the opening, open action
-items, a group, a vote or other business. These are the "usual" items. A series is a typed item that repeats
-at every meeting.
+Members type some items, and those have no `source`. Plenary adds the others automatically, each with a
+`Source` that says what it is for: the opening, open action items, a group, a vote or other business. A series
+is a typed item that repeats at every meeting.
 
-An agenda closes some days before its meeting; `tx.agenda.get_freeze` returns None until then. The "global
-meeting" is the plenary, the group of all members.
+A "usual" agenda (`is_usual`, `has_usual_items`) has Plenary's standard layout: an opening, other business, an
+item for each group that is expected to report, and default durations. An agenda gets that layout unless its
+meeting has begun or somebody has already made it by hand.
+
+An agenda closes ("freezes") some days before its meeting; `tx.agenda.get_freeze` returns None until then. The
+"global meeting" is the plenary, the group of all members.
 """
 
 from __future__ import annotations
@@ -43,29 +47,46 @@ def add_automatic_items(tx: Transaction, meeting_id: int) -> None:
     stored = tx.agenda.of_meeting(meeting_id)
     is_upcoming = tx.now < meeting.starts_at
     is_usual = has_usual_items(stored) or (is_upcoming and not _is_handmade(stored))
+    # Once the meeting has begun, a group that still owes its report gets no new item.
     group_ids = list_groups_on_agenda(tx, meeting, is_usual=is_usual and is_upcoming)
-    sources = [
-        Source(SourceKind.ACTIONS),
-        *(Source(SourceKind.GROUP, group_id) for group_id in sorted(group_ids)),
-    ]
-    if is_usual:
-        sources += [Source(SourceKind.OPENING), Source(SourceKind.OTHER_BUSINESS)]
     if is_usual and not has_usual_items(stored):
         _set_usual_durations(tx, stored)
     known_sources = {item.source for item in stored}
-    for source in sources:
+    for source in _list_sources(group_ids, is_usual=is_usual):
         if source not in known_sources:
-            is_group = source.kind is SourceKind.GROUP
-            kind = ItemKind.INFORMATION if is_group else ItemKind.DISCUSSION
-            minutes = DEFAULT_ITEM_MINUTES[source.kind] if is_usual else None
-            tx.agenda.add_automatic(meeting_id, source, kind, source.id or None, minutes=minutes)
-    for vote in tx.votes.of_meeting(meeting_id):
-        is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
-        if not is_draft and not was_discarded_unseen(tx, vote):
-            put_on_agenda(tx, vote)
+            _add_item(tx, meeting_id, source, is_usual=is_usual)
+    _add_vote_items(tx, meeting_id)
     if is_upcoming and meeting.dropped_at is None:
         _add_repeating_items(tx, meeting_id)
     _apply_usual_order(tx, meeting)
+
+
+def _list_sources(group_ids: set[int], *, is_usual: bool) -> list[Source]:
+    """Returns the sources that get an item, apart from votes."""
+    sources = [Source(SourceKind.ACTIONS)]
+    sources += [Source(SourceKind.GROUP, group_id) for group_id in sorted(group_ids)]
+    if is_usual:
+        sources += [Source(SourceKind.OPENING), Source(SourceKind.OTHER_BUSINESS)]
+    return sources
+
+
+def _add_item(tx: Transaction, meeting_id: int, source: Source, *, is_usual: bool) -> None:
+    kind = ItemKind.INFORMATION if source.kind is SourceKind.GROUP else ItemKind.DISCUSSION
+    minutes = DEFAULT_ITEM_MINUTES[source.kind] if is_usual else None
+    group_id = source.id or None  # among these sources, only a group's has an id
+    tx.agenda.add_automatic(meeting_id, source, kind, group_id, minutes=minutes)
+
+
+def _add_vote_items(tx: Transaction, meeting_id: int) -> None:
+    """Puts the meeting's votes on its agenda.
+
+    It skips a member's draft, and a draft that was discarded before anybody else saw it. The draft vote of an
+    election is added.
+    """
+    for vote in tx.votes.of_meeting(meeting_id):
+        is_members_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
+        if not is_members_draft and not was_discarded_unseen(tx, vote):
+            put_on_agenda(tx, vote)
 
 
 def _add_repeating_items(tx: Transaction, meeting_id: int) -> None:
@@ -106,22 +127,24 @@ def _set_usual_durations(tx: Transaction, stored: Sequence[Item]) -> None:
 
 
 def _is_handmade(stored: Sequence[Item]) -> bool:
-    """Whether somebody has typed or reordered an agenda. If it has no usual items yet, it then gets none."""
+    """Whether an agenda has an accepted typed item, or its items are no longer in the order of creation."""
     item_ids = [item.id for item in stored]
     has_typed_item = any(item.source is None and item.state is ItemState.ACCEPTED for item in stored)
-    return has_typed_item or item_ids != sorted(item_ids)
+    is_reordered = item_ids != sorted(item_ids)
+    return has_typed_item or is_reordered
 
 
 def _apply_usual_order(tx: Transaction, meeting: Meeting) -> None:
     """Sorts the agenda into the usual order, unless somebody has ordered it or the meeting has begun."""
     stored = tx.agenda.of_meeting(meeting.id)
+    # `placed_at` is when a person last moved the item.
     is_fixed = any(item.placed_at or item.begun_at for item in stored)
     if is_fixed or not has_usual_items(stored) or meeting.starts_at <= tx.now:
         return
     reports = (report for report in tx.updates.list_reports(meeting.id) if report.withdrawn_at is None)
-    order = sort_in_default_order(
-        stored, {report.group_id for report in reports if report.state in TROUBLED_STATES}
-    )
+    # A group is troubled if its report says that it needs help or has stalled.
+    troubled_group_ids = {report.group_id for report in reports if report.state in TROUBLED_STATES}
+    order = sort_in_default_order(stored, troubled_group_ids)
     if order != list(stored):
         tx.agenda.set_order([item.id for item in order])
 
@@ -130,8 +153,10 @@ def put_on_agenda(tx: Transaction, vote: Vote, *, is_accepted: bool = False) -> 
     """Puts a motion of the global meeting on that meeting's agenda. Until then only its mover sees a draft.
 
     Does nothing for other votes, for a vote about the meeting's own minutes, or for one that was opened
-    during another item.
+    during another item (`vote.item_id`).
     """
+    # Minutes are approved by a consensus call. After an objection, a motion can follow as a new vote, whose
+    # "original" is that call.
     minutes = tx.minutes.find_by_consensus_call(tx.vote_history.find_original_id(vote.id) or vote.id)
     is_about_own_minutes = minutes is not None and minutes.meeting_id == vote.meeting_id
     is_motion = vote.rule.body == Body.PLENARY and not is_about_own_minutes

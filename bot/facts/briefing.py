@@ -1,7 +1,11 @@
 """Decides what a meeting's briefing contains, and when it is sent.
 
 The briefing is what members get to read before a meeting: the agenda, the groups' reports and the votes. It
-is usually sent when the agenda closes. A secretary can also send it early or again.
+is usually sent when the agenda closes, which the code calls the freeze. A secretary can also send it early or
+again.
+
+A meeting's "preparation" starts shortly after the previous meeting has ended; no reminder about it is sent
+before then. The `source` of an agenda item is the vote or group for which Plenary added it.
 """
 
 from __future__ import annotations
@@ -95,8 +99,8 @@ def find_latest_round(tx: Transaction, meeting: Meeting) -> BriefingRound | None
     """Returns the latest round that is due, whether planned or manual, or None before the first."""
     planned_at = find_briefing_time(tx, meeting)
     rounds = [
-        BriefingRound(planned_at, planned_at - RESEND_THRESHOLD),
-        *(BriefingRound(at, at) for at in list_manual_briefing_times(tx, meeting)),
+        BriefingRound(planned_at, since=planned_at - RESEND_THRESHOLD),
+        *(BriefingRound(at, since=at) for at in list_manual_briefing_times(tx, meeting)),
     ]
     return max((round_ for round_ in rounds if round_.at <= tx.now), key=attrgetter("at"), default=None)
 
@@ -104,22 +108,31 @@ def find_latest_round(tx: Transaction, meeting: Meeting) -> BriefingRound | None
 def find_briefing_time(tx: Transaction, meeting: Meeting) -> datetime:
     """Returns when the briefing is due.
 
-    This is when the agenda closes, unless that is before the preparation of this meeting begins, or not
-    before the meeting. If the agenda has closed earlier than planned, the briefing moves forward too.
+    This is when the agenda closes, if that falls between the start of the meeting's preparation and the
+    meeting. If the agenda has closed earlier than planned, the briefing moves forward too.
     """
-    closes_at = find_phases(tx, meeting)[Phase.FREEZE]
-    earliest = find_preparation_start(tx, meeting)
-    is_usual = earliest <= closes_at < meeting.starts_at
-    planned_at = closes_at if is_usual else max(meeting.starts_at - FALLBACK_LEAD_TIME, earliest)
-    freeze = tx.agenda.get_freeze(meeting.id)
-    # An agenda that closed automatically before the preparation began does not move the briefing.
-    if freeze is None or (freeze.member_id is None and freeze.at < earliest):
+    planned_closing_at = find_phases(tx, meeting)[Phase.FREEZE]
+    preparation_start = find_preparation_start(tx, meeting)
+    if preparation_start <= planned_closing_at < meeting.starts_at:
+        planned_at = planned_closing_at
+    else:
+        planned_at = max(meeting.starts_at - FALLBACK_LEAD_TIME, preparation_start)
+    # When the agenda actually closed, and who closed it. None while it is open.
+    actual_closing = tx.agenda.get_freeze(meeting.id)
+    if actual_closing is None:
         return planned_at
-    return min(planned_at, freeze.at)
+    # An agenda that closed automatically before the preparation began does not move the briefing.
+    has_closed_automatically = actual_closing.member_id is None
+    if has_closed_automatically and actual_closing.at < preparation_start:
+        return planned_at
+    return min(planned_at, actual_closing.at)
 
 
 def list_announced_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """Returns the visible votes that were drafted before the meeting, except those not yet accepted."""
+    """Returns the visible votes that were drafted before the meeting began.
+
+    A vote is left out while its agenda item is only proposed.
+    """
     pending_sources = {item.source for item in list_agenda_items(tx, meeting) if item.is_pending}
     votes = (vote for vote in list_visible_votes(tx, meeting) if vote.drafted_at < meeting.starts_at)
     return [vote for vote in votes if Source(SourceKind.VOTE, vote.id) not in pending_sources]

@@ -1,8 +1,10 @@
 """Compares the stored meetings with the calendar rule in the community file.
 
-The rule yields dates (`Occurrence`), each with a unique key and the times of its sessions (`Sitting`). A
-meeting that was created from a date is stored under that key, which begins with `CALENDAR_KEY_PREFIX`. The
-comparison tells the caller which meetings to move, to create and to cancel; it changes nothing itself.
+The rule says when meetings recur, and yields dates (`Occurrence`). Each date has the times of its sessions
+(`Sitting`) and a unique key with its day, such as "calendar:2027-05-14". A meeting that was created from a
+date is stored under that key. A meeting that a person planned has a key without `CALENDAR_KEY_PREFIX`.
+
+The comparison tells the caller which meetings to move, to create and to cancel; it changes nothing itself.
 """
 
 from __future__ import annotations
@@ -27,8 +29,9 @@ MIN_PLANNED_MEETINGS = 2
 MAX_DATES_TO_TRY = 20
 """How many of the rule's dates are tried, because some meetings may have been cancelled or moved."""
 _LOOK_BACK = timedelta(days=1)
-"""Dates up to this long ago still count, so that changing the rule to an earlier hour keeps tonight's
-meeting.
+"""Dates up to this long ago still count.
+
+This way, changing the rule to an earlier hour keeps tonight's meeting.
 """
 _WEEKEND_MARGIN = timedelta(days=4)
 """How much earlier an invitation can be sent, to arrive on the morning before somebody's weekend."""
@@ -53,46 +56,32 @@ class CalendarPlan:
 def compare_calendar(tx: Transaction, community: Community, occurrences: ListOccurrences) -> CalendarPlan:
     """Matches the stored meetings to the next dates of the calendar rule.
 
-    A meeting that the rule planned follows the rule until it begins, or until somebody moves or cancels it.
-    It keeps its day if that is one of the next dates. The other meetings get the remaining dates, in order.
+    `occurrences` yields the rule's dates from a given time on.
+
+    A meeting that the rule planned is "movable": it follows the rule until it begins, or until somebody moves
+    or cancels it. All other meetings are "fixed". The movable ones get the dates that the fixed ones leave
+    free.
     """
     dates = list(islice(occurrences(community, tx.now - _LOOK_BACK), MAX_DATES_TO_TRY))
-    stored = tx.meetings.map_by_key()
-    moved_ids = tx.meetings.list_ids_moved_by_hand()
     begun_keys = {occurrence.key for occurrence in dates if occurrence.starts_at <= tx.now}
-    movable = {
-        key: meeting
-        for key, meeting in stored.items()
-        if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun_keys and meeting.id not in moved_ids
-        if meeting.dropped_at is None and meeting.starts_at > tx.now
-    }
-    meetings_by_date = _find_taken_dates(
-        dates, stored, {key: stored[key] for key in stored if key not in movable}
-    )
-    wanted_count = _count_meetings_to_plan(
-        community, [occurrence for occurrence in dates if occurrence.key not in begun_keys]
-    )
-    free_dates = [
-        occurrence
-        for occurrence in dates
-        if occurrence.key not in meetings_by_date and occurrence.key not in begun_keys
-    ][:wanted_count]
+    coming_dates = [occurrence for occurrence in dates if occurrence.key not in begun_keys]
+    wanted_count = _count_meetings_to_plan(community, coming_dates)
 
-    # A movable meeting whose own date is not among the free ones takes a free date that has no meeting.
-    displaced_keys = [key for key in movable if all(key != occurrence.key for occurrence in free_dates)]
-    following = []
-    for occurrence in free_dates:
-        if occurrence.key in movable or displaced_keys:
-            meetings_by_date[occurrence.key] = movable[
-                occurrence.key if occurrence.key in movable else displaced_keys.pop(0)
-            ]
-            following.append((meetings_by_date[occurrence.key], occurrence))
+    stored = tx.meetings.map_by_key()
+    movable = _select_movable(tx, stored, begun_keys)
+    fixed = {key: meeting for key, meeting in stored.items() if key not in movable}
+    fixed_by_date = _find_taken_dates(dates, stored, fixed)
+    free_dates = [occurrence for occurrence in coming_dates if occurrence.key not in fixed_by_date]
+    meetings_with_date, unassigned_keys = _assign_dates(movable, free_dates[:wanted_count])
 
-    # If the system clock was once ahead, it has planned meetings for later dates too. These are kept.
-    plan = CalendarPlan(
-        following,
-        [movable[key] for key in displaced_keys if all(key != occurrence.key for occurrence in dates)],
-    )
+    # A meeting that got no date is left over, unless its own date is still one of the rule's later dates.
+    # Such meetings were planned while the system clock was ahead, and are kept.
+    date_keys = {occurrence.key for occurrence in dates}
+    left_over = [movable[key] for key in unassigned_keys if key not in date_keys]
+    plan = CalendarPlan(meetings_with_date, left_over)
+
+    # Goes through the dates until enough meetings exist or are noted as missing.
+    meetings_by_date = fixed_by_date | {occurrence.key: meeting for meeting, occurrence in meetings_with_date}
     for occurrence in dates:
         if len(plan.upcoming_ids) + len(plan.missing) == wanted_count:
             break
@@ -102,8 +91,43 @@ def compare_calendar(tx: Transaction, community: Community, occurrences: ListOcc
         # A date that has begun is only missing if it has not ended, and there is no movable meeting.
         elif occurrence.key not in begun_keys or (not movable and occurrence.sittings[-1].ends_at > tx.now):
             plan.missing.append(occurrence)
-    plan.upcoming_ids.extend(meeting.id for meeting, _ in following if meeting.id not in plan.upcoming_ids)
+    # Every meeting that got a date is upcoming, even if the loop stopped before that date.
+    plan.upcoming_ids.extend(
+        meeting.id for meeting, _ in meetings_with_date if meeting.id not in plan.upcoming_ids
+    )
     return plan
+
+
+def _select_movable(
+    tx: Transaction, stored: Mapping[str, Meeting], begun_keys: set[str]
+) -> dict[str, Meeting]:
+    """Returns the meetings that the rule planned and may still change, by their key."""
+    moved_ids = tx.meetings.list_ids_moved_by_hand()
+    return {
+        key: meeting
+        for key, meeting in stored.items()
+        if key.startswith(CALENDAR_KEY_PREFIX) and key not in begun_keys and meeting.id not in moved_ids
+        if meeting.dropped_at is None and meeting.starts_at > tx.now
+    }
+
+
+def _assign_dates(
+    movable: Mapping[str, Meeting], free_dates: Sequence[Occurrence]
+) -> tuple[list[tuple[Meeting, Occurrence]], list[str]]:
+    """Returns the movable meetings that get a date, each with that date, and the keys of those that get none.
+
+    A meeting keeps its own date if that is free. The others get the remaining dates, in order.
+    """
+    free_keys = {occurrence.key for occurrence in free_dates}
+    unassigned_keys = [key for key in movable if key not in free_keys]
+    assigned = []
+    for occurrence in free_dates:
+        if occurrence.key in movable:
+            assigned.append((movable[occurrence.key], occurrence))
+        elif unassigned_keys:
+            key = unassigned_keys.pop(0)
+            assigned.append((movable[key], occurrence))
+    return assigned, unassigned_keys
 
 
 def _count_meetings_to_plan(community: Community, dates: Sequence[Occurrence]) -> int:
@@ -111,6 +135,7 @@ def _count_meetings_to_plan(community: Community, dates: Sequence[Occurrence]) -
 
     This includes every meeting whose formal notice is due before the next meeting has ended.
     """
+    # `prompts` are the reminder rules. In one that `is_notice`, the earliest reminder is the formal notice.
     notice_periods = [max(rule.before) for rule in community.prompts if rule.is_notice]
     if not (notice_periods and dates):
         return MIN_PLANNED_MEETINGS
@@ -121,37 +146,41 @@ def _count_meetings_to_plan(community: Community, dates: Sequence[Occurrence]) -
 def _find_taken_dates(
     dates: Sequence[Occurrence], stored: Mapping[str, Meeting], fixed: Mapping[str, Meeting]
 ) -> dict[str, Meeting]:
-    """Returns the `fixed` meetings, which the rule may not change, by the key of the date that each replaces.
+    """Returns the `fixed` meetings, which the rule may not change, by the key of the date that each takes.
 
-    A meeting replaces the date on its own day. If the rule planned it, it also replaces the date in the month
-    for which it was planned. If the rule has several dates in a month, the week or the day is used instead.
+    A date that has a stored meeting under its own key is taken only if that meeting is fixed. Any other date
+    is taken by a fixed meeting that the rule once planned for the same month, or else by one that is held on
+    the same day. If the rule has several dates in a month, the week or the day is compared instead of the
+    month.
     """
-    # The longest period in which no two of the dates fall.
-    period_format = next(
-        (
-            date_format
-            for date_format in _PERIOD_FORMATS
-            if len({f"{occurrence.day:{date_format}}" for occurrence in dates}) == len(dates)
-        ),
-        _PERIOD_FORMATS[-1],
-    )
+    period_format = _choose_period_format(dates)
     by_period: dict[str, Meeting] = {}
     by_day: dict[date, Meeting] = {}
     for key, meeting in fixed.items():
-        if day := read_planned_day(key):
-            by_period[f"{day:{period_format}}"] = meeting
-        if day or not key.startswith(CALENDAR_KEY_PREFIX):  # one that the rule has cancelled replaces no date
+        planned_day = read_planned_day(key)
+        if planned_day:
+            by_period[format(planned_day, period_format)] = meeting
+        # A meeting that the rule has cancelled has a key such as "calendar:dropped:7", and takes no date.
+        if planned_day or not key.startswith(CALENDAR_KEY_PREFIX):
             by_day[to_local(meeting.starts_at, meeting.zone).date()] = meeting
     taken = {}
     for occurrence in dates:
-        substitute = (
-            None
-            if occurrence.key in stored
-            else by_period.get(f"{occurrence.day:{period_format}}") or by_day.get(occurrence.day)
-        )
-        if holder := fixed.get(occurrence.key, substitute):
+        if occurrence.key in stored:  # the date has its own meeting, which may be movable
+            holder = fixed.get(occurrence.key)
+        else:
+            holder = by_period.get(format(occurrence.day, period_format)) or by_day.get(occurrence.day)
+        if holder:
             taken[occurrence.key] = holder
     return taken
+
+
+def _choose_period_format(dates: Sequence[Occurrence]) -> str:
+    """Returns the format of the longest period (month, week or day) that never contains two of the dates."""
+    for period_format in _PERIOD_FORMATS:
+        periods = {format(occurrence.day, period_format) for occurrence in dates}
+        if len(periods) == len(dates):
+            return period_format
+    return _PERIOD_FORMATS[-1]
 
 
 def find_new_sittings(tx: Transaction, meeting: Meeting, occurrence: Occurrence) -> Sequence[Sitting]:
@@ -161,6 +190,7 @@ def find_new_sittings(tx: Transaction, meeting: Meeting, occurrence: Occurrence)
     """
     current = [session.sitting.times for session in tx.sessions.of_meeting(meeting.id)]
     is_same = current == [sitting.times for sitting in occurrence.sittings]
+    # The logged change has an actor only if a person made it.
     if is_same or tx.log.has_actor("sessions-changed", Key.MEETING.of(meeting.id)):
         return ()
     return occurrence.sittings

@@ -35,4 +35,5 @@ def find_outdated_facts(announced: Facts, current: Facts) -> Facts:
 
 def find_differences(before: Facts, after: Facts) -> Facts:
     """Returns the earlier values of all facts that have changed. A fact that is new has the value ""."""
-    return find_outdated_facts({**dict.fromkeys(after, ""), **before}, after)
+    empty_facts = dict.fromkeys(after, "")
+    return find_outdated_facts({**empty_facts, **before}, after)

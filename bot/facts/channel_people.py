@@ -1,7 +1,11 @@
 """Finds the people in a club's chat channels whom a secretary can add as members.
 
 Plenary looks up who is in each channel, and a secretary either adds each person or leaves them out. A person
-is "decided" once they are a member, were one, or have been left out.
+is "decided" once they are a member, were one, or have been left out. Their `hints` are their profile on the
+platform, with their name and email address.
+
+In a club, each person's membership is stored as an organisation of its own, so a current member has an
+`organisation_id`.
 """
 
 from __future__ import annotations
@@ -76,16 +80,17 @@ def _has_email_of_member(tx: Transaction, person: ChannelPerson) -> bool:
 def _is_or_was_member(tx: Transaction, member: Member) -> bool:
     if member.organisation_id is not None or tx.erasures.get(member.id):
         return True
-    # In a club, each person's membership is stored as an organisation of its own.
+    # After a membership has ended, its organisation stays stored, as `unlisted`.
     own_membership = tx.organisations.find_personal(member.id)
     return own_membership is not None and own_membership.unlisted is UnlistedReason.ENDED
 
 
 def save_profiles(tx: Transaction, conversation_id: int, profiles: Mapping[IdentityKey, Hints]) -> None:
     """Records that these accounts were looked up, but stores only the profiles of people who can be added."""
-    addable = {
-        key: None if hints.may_be_guest or is_decided(tx, key) else hints for key, hints in profiles.items()
-    }
+    addable: dict[IdentityKey, Hints | None] = {}
+    for key, profile in profiles.items():
+        can_be_added = not profile.may_be_guest and not is_decided(tx, key)
+        addable[key] = profile if can_be_added else None
     tx.channel_people.save_profiles(conversation_id, addable)
 
 

@@ -1,7 +1,8 @@
 """Shows messages in the channels that follow a group, and finds out whom those channels reach.
 
-A channel message is queued only as a key, such as "update:12", and is rendered when it is sent. `tx.rosters`
-knows who is in each channel, according to its platform.
+A channel message is queued in `tx.slots` only as a key, such as "update:12", and is rendered when it is sent.
+`tx.rosters` knows who is in each channel, according to its platform. A connection is a Slack workspace or a
+Teams tenant.
 """
 
 from __future__ import annotations
@@ -31,7 +32,10 @@ def warn_if_private(tx: Transaction, conversation_id: int, group_id: int) -> Non
 
 
 def list_members_outside_channels(tx: Transaction, group_id: int, member_ids: Collection[int]) -> set[int]:
-    """Returns those of these members who are not known to be in any working channel of the group."""
+    """Returns those of these members who are not known to be in any of the group's channels.
+
+    Channels whose connection is broken do not count.
+    """
     return {*member_ids} - tx.rosters.list_members_in(_list_working_channels(tx, group_id), member_ids)
 
 
@@ -43,8 +47,9 @@ def find_channel_link(tx: Transaction, group_id: int, member_id: int) -> str:
     own_connections = [
         (account.key.platform, account.key.tenant) for account in tx.accounts.of_member(member_id)
     ]
+    last_used = own_connections[0] if own_connections else None
     linked_channels = (channel for channel in _list_working_channels(tx, group_id) if channel.entrance.link)
-    for channel in sorted(linked_channels, key=lambda channel: channel.connection not in own_connections[:1]):
+    for channel in sorted(linked_channels, key=lambda channel: channel.connection != last_used):
         can_enter = channel.entrance.is_open and channel.connection in own_connections
         if can_enter or tx.rosters.list_members_in([channel], [member_id]):
             return channel.entrance.link
@@ -52,6 +57,6 @@ def find_channel_link(tx: Transaction, group_id: int, member_id: int) -> str:
 
 
 def _list_working_channels(tx: Transaction, group_id: int) -> list[KnownChannel]:
-    """Returns the group's channels whose people are known and whose connection is not broken."""
+    """Returns the group's channels that work: their people are known, and their connection is not broken."""
     known = tx.rosters.list_channels(group_id)
     return [channel for channel in known if channel.connection not in tx.senders.list_broken()]

@@ -43,7 +43,7 @@ def plan_secret_warnings(tx: Transaction, secrets: Iterable[ClientSecret]) -> No
     timers = {secret.key: max(secret.warning_at, tx.now) for secret in secrets}
     tx.timers.delete_all_except(TimerKind.SECRET_EXPIRES, timers)
     for key, due_at in timers.items():
-        tx.timers.set(key, TimerKind.SECRET_EXPIRES, 0, due_at)
+        tx.timers.set(key, TimerKind.SECRET_EXPIRES, subject_id=0, due_at=due_at)
 
 
 def list_expiring_secrets(tx: Transaction) -> list[ClientSecret]:

@@ -18,7 +18,7 @@ def list_closed_accounts(tx: Transaction, member_id: int) -> list[Identity]:
 
 
 def list_retained_accounts(tx: Transaction, member_id: int) -> list[Identity]:
-    """Returns a member's accounts, except closed ones that an invitation or another account has replaced."""
+    """Returns a member's accounts, except the closed ones that are given up."""
     return [account for account in tx.accounts.of_member(member_id) if not account.is_given_up]
 
 
@@ -44,13 +44,17 @@ def can_still_sign_in(tx: Transaction, member_id: int) -> bool:
 
 
 def list_locked_out_units(tx: Transaction) -> set[str]:
-    """Returns the ids of the units (voters) that a club's new votes leave out.
+    """Returns the ids of the voting units that a club's new votes leave out.
 
-    These are the members who may have left and cannot sign in. In a coalition the result is empty, because an
-    organisation keeps its vote.
+    A unit is one voter, with an id such as "o5" for an organisation or "m7" for a person. Members are locked
+    out if they may have left and cannot sign in. In a coalition the result is empty, because an organisation
+    keeps its vote.
     """
+    if not tx.community.is_club:
+        return set()
     units: set[str] = set()
-    for member in list_possible_leavers(tx) if tx.community.is_club else ():
+    for member in list_possible_leavers(tx):
         if member.organisation_id is not None and not can_still_sign_in(tx, member.id):
+            # A club's member votes as an organisation of their own or as a person, depending on the vote.
             units |= {organisation_unit(member.organisation_id), build_personal_voter(member.id).unit}
     return units

@@ -2,7 +2,11 @@
 
 With each version of the minutes, Plenary stores a snapshot of the facts behind it (`MinutedFact`): the chair,
 the attendance, the decisions and so on. A correction is a difference between that snapshot and the current
-facts. The wording is not compared, so an upgrade of Plenary does not count as a correction.
+facts. The wording that Plenary generates is not compared, so an upgrade does not count as a correction.
+
+An `Entry` is a recorded decision or a note on the discussion. A `TEXT` fact is a reworded title or report, or
+a translation; its text is None once it is withdrawn. A late apology is one that was entered after the
+meeting. A `Mark` is one record of attendance, from a check-in or a roll-call.
 """
 
 from __future__ import annotations
@@ -33,31 +37,45 @@ class Difference:
 
 
 def list_current_facts(tx: Transaction, meeting_id: int) -> Iterator[MinutedFact]:
-    """Yields the facts that the minutes would state now."""
+    """Yields the facts that the minutes would state now.
+
+    A fact's `key` tells it from others of its kind. Its `detail` is any further value that has to be
+    compared.
+    """
     meeting = read_meeting(tx, meeting_id)
     yield MinutedFact(FactKind.CHAIR, text=meeting.chair or "")
     yield MinutedFact(FactKind.PLACE, text=meeting.place or "")
-    yield MinutedFact(FactKind.ATTENDANCE, detail=str(len(tx.attendance.of_meeting(meeting_id))))
+    # Attendance is stored as marks. These are only ever added, so their number is enough.
+    mark_count = len(tx.attendance.of_meeting(meeting_id))
+    yield MinutedFact(FactKind.ATTENDANCE, detail=str(mark_count))
     for apology_id, apology in tx.sign_ups.list_late_apologies(meeting).items():
         yield MinutedFact(
-            FactKind.APOLOGY, str(apology_id), None, str(apology.organisation_id), apology.member_id
+            FactKind.APOLOGY,
+            str(apology_id),
+            detail=str(apology.organisation_id),
+            member_id=apology.member_id,
         )
     for guest in tx.guests.of_meeting(meeting_id):
         if guest.has_come:
             yield MinutedFact(FactKind.GUEST, str(guest.id), detail=expect(guest.presence).value)
     for entry in tx.decisions.of_meeting(meeting_id):
         if entry.text:
-            yield MinutedFact(FactKind.ENTRY, str(entry.id), entry.text, _format_detail(entry))
+            yield MinutedFact(FactKind.ENTRY, str(entry.id), entry.text, detail=_format_detail(entry))
     for text in tx.minute_texts.of_meeting(meeting_id):
-        yield MinutedFact(FactKind.TEXT, f"{text.key} {text.language}", text.text, text.source)
+        yield MinutedFact(FactKind.TEXT, f"{text.key} {text.language}", text.text, detail=text.source)
+    # `tx.days` gives each action item the owner that the minutes name, even if it was handed over since.
     for action in tx.days.list_actions(meeting_id):
         owner_id = action.member_id or None
-        yield MinutedFact(FactKind.ACTION, str(action.id), action.text, "", owner_id, action.due_at)
+        yield MinutedFact(
+            FactKind.ACTION, str(action.id), action.text, member_id=owner_id, due_at=action.due_at
+        )
 
 
 def _format_detail(entry: Entry) -> str:
-    """Returns the `detail` of a decision or note: its count of hands, or else `PLAIN_TEXT_DETAIL` if it is
-    not Markdown.
+    """Returns the `detail` of a decision or note.
+
+    This is its count of hands if it has one. Otherwise it is "" for Markdown, and `PLAIN_TEXT_DETAIL` for
+    plain text.
     """
     if entry.count:
         return entry.count.to_json()
@@ -87,22 +105,23 @@ def _has_effect(tx: Transaction, minutes: Minutes, difference: Difference) -> bo
     fact = difference.fact
     if fact.kind is FactKind.ATTENDANCE:
         marks = tx.attendance.of_meeting(minutes.meeting_id)
-        # Marks are only ever added, so the snapshot stores just their number.
-        return _summarise_attendance(marks[: int(expect(difference.before).detail)]) != _summarise_attendance(
-            marks
-        )
+        earlier_mark_count = int(expect(difference.before).detail)
+        return _summarise_attendance(marks[:earlier_mark_count]) != _summarise_attendance(marks)
     if fact.kind is FactKind.APOLOGY:
         return _has_changed_apology(tx, minutes, difference)
-    if fact.kind is FactKind.TEXT and difference.before is None and fact.text is None:
-        return minutes.latest.has_overlay  # it may undo a correction that an earlier release stored
+    is_written_and_withdrawn = fact.kind is FactKind.TEXT and difference.before is None and fact.text is None
+    if is_written_and_withdrawn:
+        # Earlier releases stored corrections in the version itself, as an "overlay". If the latest version
+        # has an overlay, the withdrawal may undo one of those corrections, and so it counts.
+        return minutes.latest.has_overlay
     return True
 
 
 def _has_changed_apology(tx: Transaction, minutes: Minutes, difference: Difference) -> bool:
     """Whether an added or removed apology is a correction.
 
-    It is not if its member was erased, or if an earlier release stored it before the latest version of the
-    minutes.
+    A removed apology counts unless its member was erased. An added one counts unless it is older than the
+    latest version of the minutes, which happens if an earlier release stored it.
     """
     fact = difference.fact
     if difference.after is None:

@@ -1,7 +1,8 @@
 """Lists what meetings and groups have decided, and finds when a meeting's outcome is known.
 
-A meeting decides by votes, or without ballots. In that case the decision is recorded as an `Entry`, as are
-the notes on the discussion.
+A meeting decides by votes, or without ballots. A decision without ballots is recorded as an `Entry`, as are
+the notes on the discussion. A vote is "live" from its opening until it has a result, and "counted" after
+that. `VOID` means cancelled.
 """
 
 from __future__ import annotations
@@ -37,11 +38,11 @@ def list_unused_motions(tx: Transaction, item: Item) -> list[Vote]:
     A decision by show of hands can replace these. It cannot replace an endorsement or an election, so those
     are left out.
     """
-    source_vote = (
-        tx.votes.get(item.source.id) if item.source and item.source.kind is SourceKind.VOTE else None
-    )
+    own_vote = None
+    if item.source and item.source.kind is SourceKind.VOTE:
+        own_vote = tx.votes.get(item.source.id)
     opened_during_item = (vote for vote in tx.votes.of_meeting(item.meeting_id) if vote.item_id == item.id)
-    votes = {vote.id: vote for vote in (source_vote, *opened_during_item) if vote}
+    votes = {vote.id: vote for vote in (own_vote, *opened_during_item) if vote}
     return [
         vote
         for vote in votes.values()
@@ -61,10 +62,11 @@ def list_unopposed_winners(tx: Transaction, meeting: Meeting) -> list[Candidate]
         if not tx.elections.list_votes(election.id)
     )
     return [
-        winner
+        candidate
         for election in uncontested
-        for winner in tx.elections.list_candidates(election.id)
-        if winner.seat
+        for candidate in tx.elections.list_candidates(election.id)
+        # A candidate only has a `seat` if they have won or were offered one.
+        if candidate.seat
     ]
 
 
@@ -84,18 +86,22 @@ def list_discussion_notes(tx: Transaction, meeting: Meeting) -> list[Entry]:
 
 
 def find_outcome_time(tx: Transaction, meeting: Meeting) -> datetime:
-    """Returns when the meeting is over and its last motion has a result.
+    """Returns when the meeting is over, allowing for an overrun, and its last motion has a result.
 
-    For a meeting without motions, the time of its first recorded decision, if any, counts instead.
+    For a meeting without motions, the time of its first recorded decision takes the place of that result.
     """
-    result_times = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
-    outcome_times = result_times or [entry.at for entry in list_decisions(tx, meeting)[:1]]
+    outcome_times = [_find_result_time(vote) for vote in list_motions(tx, meeting)]
+    if not outcome_times:
+        decisions = list_decisions(tx, meeting)
+        if decisions:
+            outcome_times.append(decisions[0].at)
     return max([meeting.ends_at + MAX_OVERRUN, *outcome_times])
 
 
 def _find_result_time(vote: Vote) -> datetime:
-    """Returns when a vote's result is or will be known, including any time that the chair has to
-    break a tie.
+    """Returns when a vote's result is or will be known.
+
+    This includes any time that the chair has for breaking a tie.
     """
     if vote.state not in COUNTED_STATES:
         return vote.closes_at

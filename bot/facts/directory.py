@@ -54,18 +54,19 @@ def search_directory(tx: Transaction, query: str, *, by_email: bool, skip: int =
         return ((entry, []) for entry in _walk_entries(tx, skip))
     if holders := _find_holders(tx, " ".join(terms)):
         return iter(holders[skip:])
-    candidates = _walk_entries(tx, 0, [fold_text(word) for word in terms[:MAX_QUERY_WORDS]])
+    filter_words = [fold_text(word) for word in terms[:MAX_QUERY_WORDS]]
+    candidates = _walk_entries(tx, skip=0, words=filter_words)
     hits = (_match_entry(entry, terms, by_email=by_email) for entry in candidates)
     return islice(filter(None, hits), skip, None)
 
 
 def _find_holders(tx: Transaction, name: str) -> list[Hit]:
     """Returns the holders of the office or seat with exactly this folded name."""
-    slugs = {
-        entry.slug
-        for entry in tx.seats.list_entries()
-        if name in map(fold_text, (entry.office, *dict(entry.names).values()))
-    }
+    slugs = set()
+    for seat_entry in tx.seats.list_entries():
+        names_by_language = dict(seat_entry.names)
+        if name in map(fold_text, (seat_entry.office, *names_by_language.values())):
+            slugs.add(seat_entry.slug)
     holders = (
         tx.people.member(seat.holder_id) for seat in tx.seats.all() if seat.holder_id and seat.slug in slugs
     )
@@ -108,5 +109,9 @@ def _match_entry(entry: Entry, terms: Sequence[str], *, by_email: bool) -> Hit |
     names = (entry.organisation.name, *entry.organisation.former_names)
     if has_words(*names):
         return entry, []
-    people = [m for m in entry.people if has_words(m.name, m.mail if by_email else "", *names)]
+    people = []
+    for member in entry.people:
+        email = member.mail if by_email else ""
+        if has_words(member.name, email, *names):
+            people.append(member)
     return (entry, people) if people else None

@@ -4,8 +4,12 @@ There are three ways. A vote whose rule says so closes automatically when all ha
 which is a short vote during a meeting, can be closed once all have voted. And the chair can give a minute's
 notice.
 
-A unit is one voter: an organisation, a seat or a person. An "entered" ballot is one that a secretary has
-entered for a member in the room.
+A unit is one voter: an organisation, a seat or a person. Its delegate votes for it, or else the alternate. A
+recused unit has stood aside because of a conflict of interest. An "entered" ballot is one that a secretary
+has entered for a member in the room.
+
+`Rule.room_minutes` is how long a vote must be open before the chair can give notice; 0 means that the chair
+cannot. It does not apply to a show of hands.
 """
 
 from __future__ import annotations
@@ -38,8 +42,8 @@ def is_show_of_hands_complete(tx: Transaction, vote: Vote) -> bool:
 def can_give_closing_notice(tx: Transaction, vote: Vote) -> bool:
     """Whether the meeting can end an open vote in one minute, which is sooner than planned.
 
-    A show of hands must have been open for its shortest allowed time by then. For any other vote, the rule
-    must allow it, and the meeting must have its quorum.
+    By then, a show of hands must have been open for the shortest time that its type of vote (profile) allows.
+    For any other vote, `room_minutes` must have passed, and the meeting must have its quorum.
     """
     closes_at = tx.now + CLOSING_NOTICE_PERIOD
     if vote.state is not VoteState.OPEN or closes_at >= vote.closes_at:
@@ -50,11 +54,15 @@ def can_give_closing_notice(tx: Transaction, vote: Vote) -> bool:
     meeting = find_ending_meeting(tx, vote)
     if meeting is None or tx.now < find_earliest_notice_time(vote):
         return False
-    return not count_present(tx, meeting).missing
+    missing_for_quorum = count_present(tx, meeting).missing
+    return not missing_for_quorum
 
 
 def find_ending_meeting(tx: Transaction, vote: Vote) -> Meeting | None:
-    """Returns the vote's meeting if it is under way and the vote's rule allows it to end the vote."""
+    """Returns the meeting that may end this vote early, or None.
+
+    This is the vote's own meeting, if it is under way and the vote has `room_minutes`.
+    """
     return find_running_meeting(tx, vote) if vote.rule.room_minutes else None
 
 
@@ -95,14 +103,17 @@ def _list_awaited_units(tx: Transaction, vote: Vote) -> Iterator[str]:
 
 
 def list_delegated_units(tx: Transaction, vote: Vote) -> tuple[set[str], set[str]]:
-    """Returns the ids of the unrecused units that have a delegate, and of the units whose delegate
-    has voted.
+    """Returns the ids of the units that have a delegate, and of those whose delegate has voted.
+
+    The first set leaves out recused units.
     """
     recused = tx.ballots.list_recused_units(vote.id)
-    units = {
+    units_with_delegate = {
         unit.id
         for unit in tx.rolls.of_vote(vote.id)
         if unit.id not in recused
         and any(rank is Rank.DELEGATE for _, rank in tx.voters.of_unit(vote, unit.id))
     }
-    return units, {ballot.unit for ballot in tx.ballots.list_current(vote.id) if ballot.rank is Rank.DELEGATE}
+    ballots = tx.ballots.list_current(vote.id)
+    delegate_voted_units = {ballot.unit for ballot in ballots if ballot.rank is Rank.DELEGATE}
+    return units_with_delegate, delegate_voted_units

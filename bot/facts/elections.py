@@ -1,9 +1,15 @@
 """Queries about elections: their votes and winners, the cap on seats, and who fills a vacant seat.
 
 An election fills seats, which are identified by slugs. It takes nominations and then holds one or more votes,
-under the rules that its profile in the community file sets. The cap is the maximum number of seats for one
-voting unit, which is a topmost organisation with all those below it. A seat that becomes vacant soon after an
-election is offered to the runners-up.
+under the rules of its profile, a type of vote from the community file. An unopposed candidate is confirmed in
+a yes/no vote (`Kind.MOTION`). A rerun is a new vote that repeats an earlier one.
+
+The cap is the maximum number of seats for one voting unit, which is a topmost organisation with all those
+below it; 0 means no cap. A seat that becomes vacant soon after an election is offered to the runners-up.
+
+A `Candidate` has a `key`, which is their option in the votes, once they are on the ballot. Their `seat` is
+the one that they have won or were offered, if any. `tx.seats.find_entry` returns a seat's definition, with
+its names and constituency.
 """
 
 from __future__ import annotations
@@ -45,9 +51,11 @@ def find_voting_group(tx: Transaction, election: Election) -> Group:
 
 
 def find_opening_meeting(tx: Transaction, election: Election) -> Meeting | None:
-    """Returns the meeting with which the vote opens and the terms begin, if the election's rules say so.
+    """Returns the meeting with which the vote opens and the terms begin, or None if they wait for no meeting.
 
-    If everybody votes, an election only has a meeting because its rules said so when it was called.
+    They wait if the profile says `from_meeting`. If everybody votes, having a meeting is enough: such an
+    election only has one because its rules said so when it was called. The election of a club's officer
+    (`office`) never waits.
     """
     profile = tx.community.find_profile(election.profile)
     if election.meeting_id is None or election.office or profile is None:
@@ -82,8 +90,10 @@ def map_top_organisations(tx: Transaction) -> dict[int, int]:
 def list_current_votes(tx: Transaction, election: Election) -> list[Vote]:
     """Returns the latest votes of an election: a single one, or one to confirm each unopposed candidate."""
     rounds = tx.elections.list_votes(election.id)
-    latest = [round_ for round_ in rounds if round_.candidate_id is not None] or rounds[-1:]
-    return [vote for round_ in latest if (vote := _find_latest_rerun(tx, round_.vote_id))]
+    confirmations = [round_ for round_ in rounds if round_.candidate_id is not None]
+    current_rounds = confirmations or rounds[-1:]
+    votes = (_find_latest_rerun(tx, round_.vote_id) for round_ in current_rounds)
+    return [vote for vote in votes if vote]
 
 
 def _find_latest_rerun(tx: Transaction, vote_id: int) -> Vote | None:
@@ -106,6 +116,7 @@ def has_ranked_candidates(vote: Vote) -> bool:
 
 def awaits_terms(tx: Transaction, election: Election) -> bool:
     """Whether an election is settled, and its winners have not taken their seats yet."""
+    # This timer begins the winners' terms.
     return tx.timers.get_due_time(Key.ELECTION.of(election.id, "terms")) is not None
 
 
@@ -143,25 +154,27 @@ def list_ranked_candidates(tx: Transaction, election: Election, vote: Vote) -> l
 
 def list_winners(tx: Transaction, vote: Vote) -> list[candidates.Candidate]:
     """Returns the candidates who have won a vote, whether or not they get a seat. Empty outside elections."""
-    if vote.result is Result.PASSED:
+    if vote.result is Result.PASSED:  # a yes/no vote, which may confirm an unopposed candidate
         confirmed = tx.elections.find_candidate_to_confirm(vote.id)
         return [confirmed] if confirmed else []
     election = tx.elections.of_vote(vote.id) if vote.result in (Result.DECIDED, Result.TIED) else None
     if election is None:
         return []
-    # The meeting is left out, because its attendance is slow to read.
+    # The count is made without the vote's meeting, because the meeting's attendance is slow to read.
     figures = find_shown_figures(tx, replace(vote, meeting_id=None))
-    if isinstance(figures, Contest):
+    if isinstance(figures, Contest):  # a count between candidates that may be shown
         return [c for c in tx.elections.list_candidates(election.id) if c.key in figures.count.winners]
-    return (
-        list_ranked_candidates(tx, election, vote)[: vote.rule.seats] if vote.result is Result.DECIDED else []
-    )
+    # Without figures that may be shown, the stored ranking has the winners.
+    if vote.result is Result.DECIDED:
+        return list_ranked_candidates(tx, election, vote)[: vote.rule.seats]
+    return []
 
 
 def has_secret_ranking(tx: Transaction, election: Election) -> bool:
     """Whether a vote has chosen its winners, but had too few secret ballots to rank the other candidates."""
     return any(
         vote.result is Result.DECIDED
+        # Only the outcome may be shown, without any numbers.
         and find_disclosure(tx, vote) is Disclosure.OUTCOME
         and len(list_ranked_candidates(tx, election, vote)) < len(vote.rule.options)
         for vote in list_current_votes(tx, election)
@@ -171,26 +184,21 @@ def has_secret_ranking(tx: Transaction, election: Election) -> bool:
 def build_cap(tx: Transaction, election: Election, candidates: Iterable[candidates.Candidate]) -> SeatCap:
     """Returns the cap for the remaining seats.
 
-    Seats that are not up for election or are already won count.
+    Seats that are not up for election, or are already won, count towards it.
     """
-    units, all_candidates = map_top_organisations(tx), tuple(candidates)
-    winner_organisation_ids = [c.organisation_id for c in all_candidates if c.seat]
-    return SeatCap(
-        election.rules.cap,
-        {c.key: units[c.organisation_id] for c in all_candidates if c.key},
-        Counter(
-            units[o]
-            for o in (
-                *_list_seated_organisations(tx, election.group_id, election.seats),
-                *winner_organisation_ids,
-            )
-        ),
-    )
+    units = map_top_organisations(tx)
+    all_candidates = tuple(candidates)
+    unit_by_candidate = {c.key: units[c.organisation_id] for c in all_candidates if c.key}
+    seated_ids = _list_seated_organisations(tx, election.group_id, excluded_seats=election.seats)
+    winning_ids = [c.organisation_id for c in all_candidates if c.seat]
+    seats_held = Counter(units[organisation_id] for organisation_id in (*seated_ids, *winning_ids))
+    return SeatCap(election.rules.cap, unit_by_candidate, seats_held)
 
 
 def _list_seated_organisations(tx: Transaction, group_id: int, excluded_seats: Collection[str]) -> list[int]:
-    """Returns the id of the holder's organisation for each elected seat of a group, except the
-    given seats.
+    """Returns the id of the holder's organisation for each elected seat of a group.
+
+    The given seats are left out.
     """
     return [
         term.organisation_id
@@ -235,13 +243,14 @@ def find_next_runner_up(tx: Transaction, seat: Seat) -> candidates.Candidate | N
         return None
     units = map_top_organisations(tx)
     holders = {other.holder_id for other in tx.seats.all() if other.group_id == seat.group_id}
-    seats_held = Counter(units[o] for o in _list_seated_organisations(tx, seat.group_id, (seat.slug,)))
+    seated_ids = _list_seated_organisations(tx, seat.group_id, excluded_seats=(seat.slug,))
+    seats_held = Counter(units[organisation_id] for organisation_id in seated_ids)
     for candidate in list_runners_up(tx.elections.list_candidates(election.id)):
         organisation = tx.organisations.get(candidate.organisation_id)
         is_at_cap = election.rules.cap and seats_held[units[organisation.id]] >= election.rules.cap
-        if not (
-            has_withdrawn(tx, candidate) or candidate.member_id in holders or is_at_cap
-        ) and is_in_constituency(organisation, entry.constituency):
+        if has_withdrawn(tx, candidate) or candidate.member_id in holders or is_at_cap:
+            continue
+        if is_in_constituency(organisation, entry.constituency):
             return candidate
     return None
 

@@ -1,8 +1,10 @@
 """Finds out which versions of outputs and mandates are endorsed.
 
 An output is a document that a group publishes, and a mandate sets the group's objectives. Both have versions.
-A final vote of the plenary can endorse one version, which is the vote's `Subject`, such as "output:3:2". An
-endorsement is not stored, but derived from the votes about its subject.
+A final vote of the plenary can endorse one version, which is the vote's `EndorsementSubject`: "output:3:2" is
+version 2 of output 3. The subject's `unversioned` form stands for all versions of that output or mandate.
+
+An endorsement is not stored, but derived from the votes about its subject.
 """
 
 from __future__ import annotations
@@ -81,10 +83,10 @@ def find_subject_file(tx: Transaction, subject: EndorsementSubject) -> StoredFil
 
 def is_endorsed_file(tx: Transaction, file: StoredFile) -> bool:
     """Whether this is the stored file of a version that is endorsed now."""
+    # The file is attached to a version under the same key as a vote's subject, such as "output:3:2".
     keys = [key for key in tx.files.list_subjects(file.id) if split_key(key)[0] == Key.OUTPUT]
-    return file.is_kept and any(
-        find_endorsement(tx, EndorsementSubject.parse(key)).is_endorsed for key in keys
-    )
+    subjects = map(EndorsementSubject.parse, keys)
+    return file.is_kept and any(find_endorsement(tx, subject).is_endorsed for subject in subjects)
 
 
 def find_mandates_in_force(tx: Transaction, groups: Iterable[Group]) -> dict[int, EndorsementSubject]:

@@ -1,8 +1,10 @@
 """Decides whose ballots a club's secretary can enter during a meeting, and how many (RULES §4).
 
-A secretary can enter the ballot of a member who is present. Such a ballot `is_recorded`, and the member can
-replace it with their own. In a club, each member is stored as an organisation, and is one voting unit with an
-id such as "o12".
+If a vote's rule says `entered_in_room`, a secretary can enter the ballot of a member who is present. The
+member can replace it with their own. The store calls an entered ballot "recorded".
+
+In a club, each member is stored as an organisation, and is one voting unit with an id such as "o12". A mark
+is one record of attendance, from a member's own check-in or a secretary's roll-call.
 """
 
 from __future__ import annotations
@@ -30,13 +32,20 @@ class EntryLimit:
     present: frozenset[str]
     """The voters who are present now."""
     headcount: int
-    """How many of those present count for the limit."""
+    """How many of those present count for the limit.
+
+    They count if they were present when the vote opened, have checked in themselves, or have voted
+    themselves.
+    """
     voted: frozenset[str]
     """The voters who have cast their own ballot."""
     entered: frozenset[str]
     """The voters whose ballot a secretary has entered."""
     secretaries: frozenset[str]
-    """This secretary and everybody else who has entered a ballot. They count even before they have voted."""
+    """The units of this secretary and of everybody else who has entered a ballot.
+
+    Their own ballots count as controlled by the secretaries, even before they are cast.
+    """
 
     @property
     def candidates(self) -> frozenset[str]:
@@ -44,8 +53,9 @@ class EntryLimit:
         return self.present - self.voted - self.secretaries
 
     def allows(self, unit_id: str) -> bool:
-        """Whether, with this unit's ballot, the secretaries still control fewer than half of the
-        headcount.
+        """Whether the secretaries still control fewer than half of the headcount.
+
+        The calculation includes this unit's ballot.
         """
         controlled = self.entered | self.secretaries | {unit_id}
         return 2 * len(controlled) < self.headcount
@@ -110,6 +120,7 @@ def _list_confirmed_present(tx: Transaction, vote: Vote, meeting: Meeting) -> fr
     session_id = find_current_session_id(tx, meeting, marks)
     opened_at = expect(vote.opened_at)
     session_marks = (mark for mark in marks if mark.session_id == session_id)
+    # `said_by` is who entered the mark, so it is the same as `member_id` if they checked in themselves.
     trusted_marks = [mark for mark in session_marks if mark.at <= opened_at or mark.member_id == mark.said_by]
     return _to_units(list_present(trusted_marks) - list_departed(trusted_marks))
 

@@ -1,9 +1,12 @@
 """Queries about groups: who belongs to them, who leads them, and the state of their mandates.
 
 A `Membership` is one role of one member in a group. Leads and co-leads are `LEAD_ROLES`, and together with
-the focal point they are `OFFICE_ROLES`. A representative is an ordinary member, who represents their
-organisation. A group's mandate sets its objectives and its end date. The plenary, or "global meeting", is the
-group of all members, which nobody has to join.
+the focal point they are the officers, `OFFICE_ROLES`. A representative is an ordinary member, who represents
+their organisation. A seat, as on a board, has a holder and may have an alternate (`stand_in_id`). The
+plenary, or "global meeting", is the group of all members, which nobody has to join.
+
+A group's mandate has versions. The content of each is its `charter`, with the objectives and the end date. A
+mandate is "loaded" when it is imported from the community file.
 """
 
 from __future__ import annotations
@@ -114,10 +117,10 @@ def list_polled_ids(tx: Transaction, group: Group) -> set[int]:
 
 
 def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership, ...]:
-    """Returns the last representative's ended membership for each organisation that has none now.
+    """Returns one ended membership for each organisation that has recently lost its last representative here.
 
     Such an organisation stays in the group for some weeks. Organisations that are not members of the
-    community are left out.
+    community (`unlisted`) are left out.
     """
     if not has_organisations(tx):
         return ()
@@ -129,14 +132,15 @@ def list_last_representatives(tx: Transaction, group: Group) -> tuple[Membership
 
 
 def list_ended_memberships(tx: Transaction, member: Member, at: datetime) -> list[Membership]:
-    """Returns a member's memberships that ended exactly at `at`, when they left their organisation."""
+    """Returns the memberships that a member lost by leaving their organisation at the time `at`."""
     ended = (m for group in tx.groups.all() for m in tx.memberships.list_ended(group.id, at))
     return [m for m in ended if m.member_id == member.id and m.until == at]
 
 
 def list_groups_of_organisations(tx: Transaction, organisation_ids: Container[int]) -> list[Group]:
-    """Returns the groups that one of these organisations is in, even if it has no representative
-    there now.
+    """Returns the groups that one of these organisations is in.
+
+    A group counts even if the organisation has no representative there now.
     """
     return [
         group
@@ -177,7 +181,10 @@ def list_representative_ids(tx: Transaction, group_id: int, organisation_id: int
 
 
 def list_group_voters(tx: Transaction, group_id: int, organisation_id: int) -> list[Member]:
-    """Returns the people who vote for an organisation in a group, the delegate first."""
+    """Returns the people who vote for an organisation in a group, the delegate first.
+
+    Related organisations share the voters of the topmost one. The group's observers and guests cannot vote.
+    """
     top = find_top_organisation(organisation_id, tx.organisations.of_unit(organisation_id))
     voters = find_voters(
         organisation_unit(top.id),
@@ -218,12 +225,12 @@ def read_mandate_lifecycle(tx: Transaction, group: Group) -> GroupLife:
     """
     mandate = tx.mandates.get_current(group.id)
     zone = tx.community.zone
-    over_at = (
-        find_mandate_end(mandate.charter, zone)
-        if mandate and not was_expired_on_load(mandate, zone)
-        else None
-    )
-    return GroupLife(group, tx.groups.list_steps(group.id), over_at, None, None, mandate)
+    mandate_ends_at = None
+    # Nobody could renew a mandate that had ended before it was loaded, so its end has no consequences.
+    if mandate and not was_expired_on_load(mandate, zone):
+        mandate_ends_at = find_mandate_end(mandate.charter, zone)
+    steps = tx.groups.list_steps(group.id)
+    return GroupLife(group, steps, mandate_ends_at, acted_at=None, last_lead_left_at=None, mandate=mandate)
 
 
 def list_outdated_groups(tx: Transaction) -> list[Group]:

@@ -1,11 +1,15 @@
 """Finds out who is present at a meeting, and which votes are held in the room.
 
 Attendance is stored as marks. A `Mark` says that an organisation is in the room, online, absent or has left.
-It comes from a person's check-in or a secretary's roll-call, and a later mark replaces an earlier one. In a
-club, each person is an organisation of their own.
+It comes from a person's check-in, or from a secretary's roll-call, which has no `member_id`. A later mark
+replaces an earlier one. In a club, each person is an organisation of their own.
 
 Casting an open (not secret) ballot during a session also shows presence, so this module turns such ballots
-into marks. A profile is a type of vote from the community file, and its `window` is the usual duration.
+into "voter marks". A session counts as running while it `is_open_for_check_in`: from shortly before its start
+until its end.
+
+A ballot's `unit` is the id of its voter, such as "o5" for organisation 5. A profile is a type of vote from
+the community file, and its `window` is the usual duration.
 """
 
 from __future__ import annotations
@@ -67,26 +71,27 @@ def find_voting_meeting(tx: Transaction, profile: Profile) -> Meeting | None:
 
 
 def list_marks_with_voters(tx: Transaction, meeting: Meeting) -> list[Mark]:
-    """Returns the stored marks, plus marks for those who cast an open ballot during a session.
+    """Returns the stored marks, plus voter marks for the voters who did not check in to that session.
 
-    A voter counts as present, whatever was marked.
+    This shows who attended at all: a voter counts as present, whatever was marked.
     """
     stored_marks = tx.attendance.of_meeting(meeting.id)
     checked_in = {(mark.session_id, mark.member_id) for mark in stored_marks}
     voter_marks = [*build_voter_marks(tx, meeting)]
-    unmarked = (
+    unmarked_voter_marks = (
         voter_mark
         for voter_mark in voter_marks
         if (voter_mark.session_id, voter_mark.member_id) not in checked_in
     )
-    marks = sorted((*stored_marks, *unmarked), key=lambda mark: mark.at)
+    marks = sorted((*stored_marks, *unmarked_voter_marks), key=lambda mark: mark.at)
     presences = find_presences_by_session(marks)
-    # Where a mark says that a voter's organisation was absent, their ballot comes last to override it.
-    return marks + [
-        ballot_mark
-        for ballot_mark in voter_marks
-        if presences[ballot_mark.session_id, ballot_mark.organisation_id] is Presence.ABSENT
+    # The last mark wins. So if a voter's organisation is still absent, the voter mark is added at the end.
+    overriding_marks = [
+        voter_mark
+        for voter_mark in voter_marks
+        if presences[voter_mark.session_id, voter_mark.organisation_id] is Presence.ABSENT
     ]
+    return marks + overriding_marks
 
 
 def list_present_now(tx: Transaction, meeting: Meeting) -> frozenset[int]:
@@ -120,8 +125,9 @@ def list_leavers_before_vote(tx: Transaction, meeting: Meeting, vote: Vote) -> f
     """
     closed_at = min(vote.closed_at or tx.now, vote.closes_at)
     opened_at = vote.opened_at or tx.now
-    stored_marks = tx.attendance.of_meeting(meeting.id, closed_at)
-    stored_marks = [mark for mark in stored_marks if not mark.has_left or mark.at <= opened_at]
+    marks_until_close = tx.attendance.of_meeting(meeting.id, closed_at)
+    # Leaving after the vote has opened does not count.
+    stored_marks = [mark for mark in marks_until_close if not mark.has_left or mark.at <= opened_at]
     if not any(mark.has_left for mark in stored_marks):
         return frozenset()
     marks = [mark for mark in _add_voter_marks(tx, meeting, stored_marks) if mark.at <= closed_at]
@@ -130,22 +136,21 @@ def list_leavers_before_vote(tx: Transaction, meeting: Meeting, vote: Vote) -> f
 
 
 def _add_voter_marks(tx: Transaction, meeting: Meeting, stored_marks: Sequence[Mark]) -> list[Mark]:
-    """Returns the stored marks and the marks from ballots, in order of time.
+    """Returns the stored marks and the voter marks, in order of time, to find out who is still there.
 
-    A ballot does not bring back somebody who has left, because people vote on their way home.
+    Unlike in `list_marks_with_voters`, a ballot does not bring back somebody who has left, because people
+    vote on their way home.
     """
     departures = {
         (mark.session_id, mark.organisation_id, mark.member_id) for mark in stored_marks if mark.has_left
     }
-    voter_marks = (
-        voter_mark
-        for voter_mark in build_voter_marks(tx, meeting)
-        # The member id None is a roll-call that marked the whole organisation as having left.
-        if departures.isdisjoint(
-            (voter_mark.session_id, voter_mark.organisation_id, member_id)
-            for member_id in (voter_mark.member_id, None)
-        )
-    )
+
+    def has_departed(voter: Mark) -> bool:
+        person_key = (voter.session_id, voter.organisation_id, voter.member_id)
+        roll_call_key = (voter.session_id, voter.organisation_id, None)  # from a roll-call
+        return person_key in departures or roll_call_key in departures
+
+    voter_marks = (mark for mark in build_voter_marks(tx, meeting) if not has_departed(mark))
     return sorted((*stored_marks, *voter_marks), key=lambda mark: mark.at)
 
 
@@ -167,7 +172,8 @@ def build_voter_marks(tx: Transaction, meeting: Meeting) -> Iterator[Mark]:
     for session, ballot in list_ballots_during_sessions(tx, meeting):
         organisation_id = read_unit_id(ballot.unit)
         presence = expected.get(organisation_id, Presence.ONLINE)
-        yield Mark(session.id, organisation_id, presence, ballot.member_id, ballot.member_id, ballot.cast_at)
+        voter_id = ballot.member_id
+        yield Mark(session.id, organisation_id, presence, voter_id, said_by=voter_id, at=ballot.cast_at)
 
 
 def list_ballots_during_sessions(tx: Transaction, meeting: Meeting) -> Iterator[tuple[Session, Ballot]]:
@@ -178,15 +184,12 @@ def list_ballots_during_sessions(tx: Transaction, meeting: Meeting) -> Iterator[
     """
     sessions = tx.sessions.of_meeting(meeting.id)
     open_ballot_votes = (vote for vote in list_votes_held(tx, meeting) if vote.rule.secrecy is Secrecy.OPEN)
-    for ballot in (
-        ballot for vote in open_ballot_votes for ballot in tx.ballots.list_including_superseded(vote.id)
-    ):
-        session = next(
-            (session for session in sessions if session.is_open_for_check_in(ballot.cast_at)), None
-        )
-        # A unit id that begins with "o" is an organisation's, and not a seat's or a person's.
-        if session and ballot.unit.startswith("o") and not ballot.is_recorded:
-            yield session, ballot
+    for vote in open_ballot_votes:
+        for ballot in tx.ballots.list_including_superseded(vote.id):
+            session = next((one for one in sessions if one.is_open_for_check_in(ballot.cast_at)), None)
+            is_for_organisation = ballot.unit.startswith("o")  # and not for a seat or a person
+            if session and is_for_organisation and not ballot.is_recorded:
+                yield session, ballot
 
 
 def list_meeting_voters(tx: Transaction, meeting: Meeting) -> frozenset[int]:
@@ -209,7 +212,8 @@ def find_minuted_presences(tx: Transaction, meeting: Meeting) -> Mapping[int, Pr
 
     None means that it signed up but was not marked. If nobody at all was marked, the sign-ups count.
     """
-    registrations, voter_ids = tx.sign_ups.registrations(meeting.id), list_meeting_voters(tx, meeting)
+    registrations = tx.sign_ups.registrations(meeting.id)
+    voter_ids = list_meeting_voters(tx, meeting)
     return find_recorded_presences(registrations, tx.attendance.of_meeting(meeting.id), voter_ids)
 
 

@@ -3,6 +3,9 @@
 A club's meeting can end a vote or election that opened at its own agenda item (RULES §4). The vote's
 `Rule.room_minutes` is the number of minutes that it must stay open first. 0 means that the meeting cannot end
 it.
+
+A profile is a type of vote from the community file. A show of hands is a vote of a "room profile", which is
+so short that it is held in the room anyway.
 """
 
 from __future__ import annotations
@@ -46,7 +49,8 @@ def choose_room_minutes(tx: Transaction, vote: Vote) -> int:
     item_id = item.id if item else None
     if election and election.item_id:
         item_id = election.item_id
-    return minutes if item_id and find_item_time(tx, meeting, item_id) <= tx.now else 0
+    has_reached_item = item_id and find_item_time(tx, meeting, item_id) <= tx.now
+    return minutes if has_reached_item else 0
 
 
 def is_before_item(tx: Transaction, vote: Vote) -> bool:
@@ -80,11 +84,19 @@ def _predict_for_vote(tx: Transaction, vote: Vote) -> int:
 def _calculate_room_minutes(tx: Transaction, profile_slug: str) -> int:
     """Returns `Rule.room_minutes` for a type of vote, or 0 if its votes always keep their deadline."""
     profile = tx.community.find_profile(profile_slug)
-    if profile is None or not profile.people or profile.body is not Body.PLENARY or is_room_profile(profile):
+    if profile is None:
         return 0
+    # `people` means that the community's members are people, as in a club.
+    is_for_whole_club = profile.people and profile.body is Body.PLENARY
+    if not is_for_whole_club or is_room_profile(profile):  # a show of hands has its own rules
+        return 0
+    # Consensus calls and endorsements keep their deadline. So do votes in which the secretariat can enter
+    # ballots on behalf of others (`recorded`).
     if profile.kind is Kind.CONSENSUS or profile.endorses or profile.recorded:
         return 0
-    shortest = (
-        max(MIN_ITEM_VOTE_DURATION, profile.shortest) if profile.binds_meeting else MIN_ITEM_VOTE_DURATION
-    )
-    return ceil(shortest / timedelta(minutes=1)) if shortest <= MAX_SHOW_OF_HANDS_WINDOW else 0
+    shortest = MIN_ITEM_VOTE_DURATION
+    if profile.binds_meeting:  # its minimum duration, `shortest`, applies during a meeting too
+        shortest = max(MIN_ITEM_VOTE_DURATION, profile.shortest)
+    if shortest > MAX_SHOW_OF_HANDS_WINDOW:
+        return 0
+    return ceil(shortest / timedelta(minutes=1))

@@ -1,7 +1,8 @@
 """Counts the quorum that a club's meeting had, by the rule and the members of that day.
 
-`tx.days` stores both as they were when the meeting ended, so that later changes do not affect the count. In a
-club, each member is stored as an organisation. A `Mark` is one record of attendance.
+`tx.days` has snapshots of each meeting's day, so that later changes do not affect the count: the quorum rule
+when the meeting began, and the members when it ended. In a club, each member is stored as an organisation. A
+`Mark` is one record of attendance; casting a non-secret ballot during a session also counts as one.
 """
 
 from __future__ import annotations
@@ -47,9 +48,11 @@ def read_current_quorum_rule(tx: Transaction) -> MeetingQuorum | None:
 
     Returns None in a coalition, where each vote has its own quorum, and in a club where only seats vote.
     """
+    # The plenary's default type of vote sets the quorum.
     usual_profile = next(iter(tx.community.plenary_profiles), None)
     if usual_profile is None or not tx.community.is_club:
         return None
+    # Members whose chat account was closed, and who cannot sign in any more, do not count.
     locked_out = list_locked_out_units(tx)
     members = tx.organisations.by_id().values()
     non_voters = (
@@ -72,12 +75,12 @@ def count_quorum(tx: Transaction, meeting: Meeting) -> QuorumCount | None:
     marks = list_marks_with_voters(tx, meeting)
     # The roll is everybody who could vote on that day.
     roll = {*tx.days.list_organisations(meeting.id), *list_present(marks)} - rule.non_voters
-    marks = [mark for mark in marks if mark.organisation_id in roll]
+    roll_marks = [mark for mark in marks if mark.organisation_id in roll]
     sessions = [
-        _count_session(tx, meeting, session, marks) if session.id in marked_session_ids else None
+        _count_session(tx, meeting, session, roll_marks) if session.id in marked_session_ids else None
         for session in tx.sessions.of_meeting(meeting.id)
     ]
-    return QuorumCount(count_needed(rule.quorum, len(roll)), len(roll), sessions)
+    return QuorumCount(needed=count_needed(rule.quorum, len(roll)), eligible=len(roll), sessions=sessions)
 
 
 def _count_session(
@@ -89,9 +92,12 @@ def _count_session(
     arrived: set[int] = set()
     departed: set[int] = set()
     peak = 0
-    for mark in (mark for mark in session_marks if mark.organisation_id in present):
+    for mark in session_marks:
+        if mark.organisation_id not in present:
+            continue
         arrived.add(mark.organisation_id)
+        # Somebody who came back is not among the leavers, and counts as present throughout.
         if mark.has_left and mark.organisation_id in leavers:
             departed.add(mark.organisation_id)
         peak = max(peak, len(arrived - departed))
-    return SessionCount(len(present), peak, len(present - leavers))
+    return SessionCount(present=len(present), peak=peak, remaining=len(present - leavers))

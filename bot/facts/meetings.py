@@ -1,8 +1,12 @@
 """Queries about meetings: which come next, their deadlines, sessions and votes, and who attends.
 
-Each person answers “Are you coming?” for themselves, and their organisation has a `Registration`. A `Phase`
-is a deadline that depends on the meeting's date, such as `PAPERS` for the groups' reports. A `Deadline` is
-what reminders count back from, and `about` is the name of a kind of reminder.
+Each person answers “Are you coming?” for themselves. Their organisation has an answer too, its
+`Registration`, whose `member_id` is the person who gave it. A meeting with a `dropped_at` is cancelled.
+
+A `Phase` is a due date that depends on the meeting's date, such as `PAPERS` for the groups' reports. The
+community sets the usual ones, and a meeting can have its own in `tx.phases`. A `Deadline` is what reminders
+count back from. `about` is the name of a kind of reminder, and `community.prompts` are the rules for sending
+them.
 """
 
 from __future__ import annotations
@@ -43,16 +47,15 @@ def find_coming_meeting(tx: Transaction) -> Meeting | None:
 def find_preparation_start(tx: Transaction, meeting: Meeting) -> datetime:
     """Returns when reminders about a meeting can begin.
 
-    This is the end of the previous meeting, plus a break if there is enough time between the two.
+    This is the end of the previous meeting, plus a break if the two are more than a few days
+    (`REMINDER_MERGE_WINDOW`) apart.
     """
     ends = [m.ends_at for m in tx.meetings.all() if m.ends_at < meeting.starts_at and m.dropped_at is None]
     if not ends:
         return BEGINNING_OF_TIME
-    return (
-        max(ends) + BREAK_AFTER_MEETING
-        if meeting.starts_at - max(ends) > REMINDER_MERGE_WINDOW
-        else max(ends)
-    )
+    previous_end = max(ends)
+    has_time_for_break = meeting.starts_at - previous_end > REMINDER_MERGE_WINDOW
+    return previous_end + BREAK_AFTER_MEETING if has_time_for_break else previous_end
 
 
 def find_report_deadline(tx: Transaction, meeting: Meeting) -> datetime:
@@ -63,13 +66,14 @@ def find_report_deadline(tx: Transaction, meeting: Meeting) -> datetime:
 def build_deadline(tx: Transaction, meeting: Meeting, about: str = "") -> Deadline:
     """Returns the deadline for one kind of reminder about a meeting.
 
-    For most kinds it is the meeting's start.
+    For most kinds it is the meeting's start. Reports are due earlier, but are accepted until then. Reminders
+    are held back until the meeting's preparation starts.
     """
     due_at = find_report_deadline(tx, meeting) if about in _REPORT_REMINDERS else meeting.starts_at
     return Deadline(
         meeting.id,
-        BEGINNING_OF_TIME,
-        meeting.starts_at,
+        runs_from=BEGINNING_OF_TIME,
+        at=meeting.starts_at,
         due_before=meeting.starts_at - due_at,
         held_until=find_preparation_start(tx, meeting),
     )
@@ -92,8 +96,9 @@ def find_meeting_at(tx: Transaction, starts_at: datetime) -> Meeting | None:
 
 
 def have_reminders_begun(tx: Transaction, meeting: Meeting, about: str) -> bool:
-    """Whether reminders of one kind, such as "registration", have begun for a meeting that is still
-    to come.
+    """Whether reminders of one kind have begun for a meeting that is still to come.
+
+    An example of a kind is "registration".
     """
     deadline = build_deadline(tx, meeting, about)
     rules = (rule for rule in tx.community.prompts if rule.about == about)
@@ -112,18 +117,21 @@ def is_for_next_meeting(tx: Transaction, deadline: Deadline) -> bool:
 
 
 def find_phases(tx: Transaction, meeting: Meeting) -> Mapping[Phase, datetime]:
-    """Returns the time of each phase.
+    """Returns the due time of each phase.
 
-    If there is no time for the usual deadline for papers and no other is set, they are due at the start.
+    The groups' reports (`PAPERS`) are due at the meeting's start if it `has_no_time_for_papers`.
     """
     phases = schedule_phases(tx.community.phases, meeting, tx.phases.of_meeting(meeting.id))
     return {**phases, Phase.PAPERS: meeting.starts_at} if has_no_time_for_papers(tx, meeting) else phases
 
 
 def has_no_time_for_papers(tx: Transaction, meeting: Meeting) -> bool:
-    """Whether the previous meeting is too close for the usual deadline for papers, and no other is set."""
-    usual = schedule_phases(tx.community.phases, meeting, {})[Phase.PAPERS]
-    is_too_close = usual - REMINDER_MERGE_WINDOW < find_preparation_start(tx, meeting)
+    """Whether the usual deadline for reports comes too soon after the previous meeting, and no other is set.
+
+    It is too soon unless the meeting's preparation starts at least `REMINDER_MERGE_WINDOW` before it.
+    """
+    usual_phases = schedule_phases(tx.community.phases, meeting, {})  # without the meeting's own deadlines
+    is_too_close = usual_phases[Phase.PAPERS] - REMINDER_MERGE_WINDOW < find_preparation_start(tx, meeting)
     return is_too_close and Phase.PAPERS not in tx.phases.of_meeting(meeting.id)
 
 
@@ -147,8 +155,9 @@ def find_session_number(tx: Transaction, session: Session) -> int:
 
 
 def find_rooms(tx: Transaction, meeting: Meeting) -> tuple[ParticipantZone, ...]:
-    """Returns the time zones from which people take part, each with its venues and number of
-    organisations.
+    """Returns the time zones from which people take part.
+
+    Each zone has its venues and its number of organisations.
     """
     organisations_per_zone: Counter[str] = Counter()
     for organisation_id in list_coming(tx.sign_ups.registrations(meeting.id)):
@@ -188,10 +197,15 @@ def is_signed_up(tx: Transaction, meeting: Meeting, organisation_id: int) -> boo
 
 
 def is_unattended(tx: Transaction, registration: Registration) -> bool:
-    """Whether an organisation is still signed up although the people who wanted to come have declined."""
+    """Whether an organisation is still signed up although nobody is coming for it.
+
+    The person who signed it up must have declined since, and so must everybody else who has answered.
+    """
     answers = tx.sign_ups.answers(registration.meeting_id, registration.organisation_id)
     is_coming = registration.attendance is not Attendance.NO
-    return is_coming and registration.member_id in answers and set(answers.values()) == {Attendance.NO}
+    has_registrant_answered = registration.member_id in answers
+    have_all_declined = set(answers.values()) == {Attendance.NO}
+    return is_coming and has_registrant_answered and have_all_declined
 
 
 def list_unattended(tx: Transaction, meeting: Meeting) -> set[int]:
@@ -229,8 +243,9 @@ def read_meeting(tx: Transaction, meeting_id: int) -> Meeting:
 
 
 def list_delegates(tx: Transaction, organisation_id: int, *ranks: Rank) -> list[int]:
-    """Returns the ids of an organisation's people who have these ranks (delegate, alternate) in the
-    plenary.
+    """Returns the ids of an organisation's people who have these ranks (delegate, alternate) in the plenary.
+
+    A delegation for the plenary has no `group_id`.
     """
     delegations = tx.delegations.of_organisation(organisation_id)
     return [

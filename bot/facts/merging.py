@@ -1,4 +1,7 @@
-"""Checks whether two member profiles of the same person can be merged."""
+"""Checks whether two member profiles of the same person can be merged.
+
+A unit is one voter in a vote: an organisation, a seat or a person.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +19,7 @@ def find_personal_vote(tx: Transaction, member: Member) -> Vote | None:
     """Returns an open vote in which this member is eligible to vote as a person, if there is one."""
     live_votes = tx.votes.list_in_state(states=LIVE_STATES, limit=_VOTE_LIMIT)
     own_units = {build_personal_voter(member.id).unit}
+    # In a club, each person is also stored as an organisation of their own.
     if tx.community.is_club and member.organisation_id is not None:
         own_units.add(organisation_unit(member.organisation_id))
     return next((vote for vote in live_votes if not own_units.isdisjoint(vote.rule.units)), None)
@@ -36,7 +40,10 @@ def find_merging_obstacle(tx: Transaction, one: Member, other: Member) -> Refusa
                 "that person has left."
             ),
         )
-    if find_personal_vote(tx, one) and (vote := find_personal_vote(tx, other)):
+    # The merge has to wait only if both profiles can vote in an open vote.
+    if not find_personal_vote(tx, one):
+        return None
+    if vote := find_personal_vote(tx, other):
         return Refusal(
             "These two profiles cannot be merged yet, because each has its own ballot in vote {number}.",
             number=vote.id,

@@ -1,11 +1,13 @@
 """Finds the state of a meeting's minutes, what blocks their publication, and whether they are outdated.
 
-Minutes are drafted, sent for review, agreed and published; only published ones have a `number`. The review is
-a consensus call, a vote that is agreed unless somebody objects. After an objection, a motion can decide
-instead.
+Minutes are drafted, sent for review (`CIRCULATED`), agreed and published; only published ones have a
+`number`. The review is a consensus call, a vote that is agreed unless somebody objects. `Minutes.calls` has
+the ids of these votes. After an objection, a motion can decide instead. The vote history stores that motion
+as a "rerun" of the call, and the call as its "original".
 
-Each `Version` stores the results that it reports. If a result or another fact changes afterwards, the members
-have to get a new version.
+Each `MinutesVersion` stores the results and other facts that it reports. If one of them changes afterwards,
+the members have to get a new version. An `Entry` is a decision without ballots, or a note on the discussion.
+To certify a result means to make it final.
 """
 
 from __future__ import annotations
@@ -67,13 +69,14 @@ def find_publication_obstacle(tx: Transaction, minutes: Minutes, *, by_hand: boo
     if awaited := list_awaited_votes(tx, meeting):
         return Obstacle(PublicationBlocker.RESULT, max(awaited, key=lambda vote: vote.closes_at))
     state = read_minutes_state(tx, minutes)
-    is_outdated = has_changed_record if by_hand else needs_new_version
-    if state is not MinutesState.DRAFT and is_outdated(tx, minutes):
-        return Obstacle(PublicationBlocker.NEW_VERSION)
+    if state is not MinutesState.DRAFT:
+        is_outdated = has_changed_record(tx, minutes) if by_hand else needs_new_version(tx, minutes)
+        if is_outdated:
+            return Obstacle(PublicationBlocker.NEW_VERSION)
     if state is not MinutesState.AGREED:
         return Obstacle(PublicationBlocker.AGREEMENT)
     pending = _list_pending_votes(tx, meeting)
-    # Names a vote that publishing cannot make final, if there is one.
+    # Votes that publishing cannot make final sort first, so that the obstacle names one of those.
     pending.sort(key=lambda vote: _can_become_final_with_minutes(tx, vote))
     return Obstacle(PublicationBlocker.FINALITY, pending[0]) if pending else None
 
@@ -82,13 +85,16 @@ def find_most_relevant_meeting(tx: Transaction) -> Meeting | None:
     """Returns the meeting that people most likely mean.
 
     This is the last meeting while it has open votes or unpublished minutes, and otherwise the next one. Some
-    communities never publish minutes, so from half-way between the two it is always the next one.
+    communities never publish minutes, so from half-way between the two it is always the next one. The same
+    applies once its check-in has opened.
     """
     last = tx.meetings.current_or_last()
     coming = tx.meetings.current_or_next()
     if last is None or coming is None:
         return coming or last
-    if coming.starts_at - tx.now <= max(tx.now - last.ends_at, CHECK_IN_WINDOW):
+    time_left = coming.starts_at - tx.now
+    is_past_half_way = time_left <= tx.now - last.ends_at
+    if is_past_half_way or time_left <= CHECK_IN_WINDOW:
         return coming
     minutes = tx.minutes.get(last.id)
     is_published = minutes is not None and minutes.number is not None
@@ -99,7 +105,8 @@ def find_most_relevant_meeting(tx: Transaction) -> Meeting | None:
 def list_votes_to_make_final(tx: Transaction, minutes: Minutes) -> list[Vote]:
     """Returns the votes whose results a secretary makes final by publishing the minutes.
 
-    The list is empty if anything else blocks the publication.
+    The list is empty if anything else blocks the publication, including a result that cannot be made final
+    this way.
     """
     obstacle = find_publication_obstacle(tx, minutes, by_hand=True)
     if obstacle is None or obstacle.wait is not PublicationBlocker.FINALITY:
@@ -126,8 +133,9 @@ def can_publish(tx: Transaction, minutes: Minutes) -> bool:
 
 
 def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
-    """Returns the minutes that a vote is about: as their consensus call, or as a vote that follows
-    from it.
+    """Returns the minutes that a vote is about.
+
+    The vote is either their consensus call, or a vote that follows from that call.
     """
     first_id = vote.id
     while previous_id := tx.vote_history.find_original_id(first_id):
@@ -137,6 +145,7 @@ def find_minutes_of(tx: Transaction, vote: Vote) -> Minutes | None:
 
 def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
     """Returns the votes of a meeting that have no result yet. Its minutes wait for them."""
+    # A closed vote still has no result while the chair has to break a tie (`find_chair_deadline`).
     undecided_states = (*LIVE_STATES, VoteState.SCHEDULED)
     votes = (
         v for v in tx.votes.of_meeting(meeting.id) if v.state in undecided_states or find_chair_deadline(v)
@@ -145,8 +154,9 @@ def list_awaited_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
 
 
 def list_minuted_votes(tx: Transaction, meeting: Meeting) -> list[Vote]:
-    """Returns the votes that a meeting's minutes report: those that have opened, except any about the
-    minutes.
+    """Returns the votes that a meeting's minutes report.
+
+    These are the votes that have opened, except any about the minutes.
     """
     return [vote for vote in list_votes_held(tx, meeting) if not _is_about_own_minutes(tx, vote)]
 
@@ -169,13 +179,13 @@ def list_results(tx: Transaction, meeting: Meeting) -> list[str]:
 
     A version of the minutes stores these lines for comparison.
     """
-    votes = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
+    vote_lines = [f"vote {vote.id}: {vote.result or ''}" for vote in list_minuted_votes(tx, meeting)]
     candidates = (
         c
         for election in list_minuted_elections(tx, meeting)
         for c in tx.elections.list_candidates(election.id)
     )
-    return sorted(votes + [f"{_SEAT_PREFIX}{c.seat}: {c.key}" for c in candidates if c.seat])
+    return sorted(vote_lines + [f"{_SEAT_PREFIX}{c.seat}: {c.key}" for c in candidates if c.seat])
 
 
 def list_entry_versions(tx: Transaction, meeting: Meeting) -> list[str]:
@@ -212,16 +222,17 @@ def has_changed_result(tx: Transaction, minutes: Minutes) -> bool:
 
     Versions from early releases store no results. For those, any vote that ended later counts as a change.
     """
-    meeting, version = read_meeting(tx, minutes.meeting_id), minutes.latest
+    meeting = read_meeting(tx, minutes.meeting_id)
+    version = minutes.latest
     results = version.results
     if results is None:
         return any(vote.result and vote.ended_at > version.at for vote in list_minuted_votes(tx, meeting))
     stored_results = set(results)
     current_results = set(list_results(tx, meeting))
+    outdated_results = stored_results - current_results
+    new_results = current_results - stored_results
     # Seats are filled when a result becomes final, so a newly filled seat is not a change.
-    return bool(stored_results - current_results) or any(
-        not result.startswith(_SEAT_PREFIX) for result in current_results - stored_results
-    )
+    return bool(outdated_results) or any(not result.startswith(_SEAT_PREFIX) for result in new_results)
 
 
 def list_votes_final_since(tx: Transaction, meeting: Meeting, version: MinutesVersion) -> list[Vote]:
@@ -244,24 +255,25 @@ def find_deciding_vote(tx: Transaction, minutes: Minutes) -> Vote | None:
 
     During that time the minutes cannot change.
     """
-    motions = list_minutes_calls(tx, minutes)[1:]
+    motions = list_minutes_calls(tx, minutes)[1:]  # the first is the consensus call itself
     return next((vote for vote in motions if vote.opened_at and not is_final(vote)), None)
 
 
 def can_be_corrected(tx: Transaction, minutes: Minutes) -> bool:
+    """Whether the minutes' state allows a new draft, and no motion about them is being decided."""
     state = read_minutes_state(tx, minutes)
     return can_take_step(MinutesStep.DRAFT, state) and not find_deciding_vote(tx, minutes)
 
 
 def list_minutes_calls(tx: Transaction, minutes: Minutes) -> list[Vote]:
-    """Returns the last consensus call about the minutes, then any motion made from it and its reruns."""
-    calls: list[Vote] = []
+    """Returns the votes of the minutes' latest review: its consensus call, then any motion and its reruns."""
+    review_votes: list[Vote] = []
     vote_id = minutes.calls[-1] if minutes.calls else None
     while vote_id is not None:
         vote = expect(tx.votes.get(vote_id))
-        calls.append(vote)
+        review_votes.append(vote)
         vote_id = tx.vote_history.find_rerun_id(vote_id)
-    return calls
+    return review_votes
 
 
 def _find_final_result(vote: Vote) -> Result | None:
@@ -270,8 +282,9 @@ def _find_final_result(vote: Vote) -> Result | None:
 
 
 def are_minutes_unsent(tx: Transaction, meeting_id: int) -> bool:
-    """Whether a meeting's minutes have not been sent for review, so that they can still change
-    unannounced.
+    """Whether a meeting's minutes have not been sent for review.
+
+    Until they are sent, they can still change unannounced.
     """
     minutes = tx.minutes.get(meeting_id)
     return minutes is None or read_minutes_state(tx, minutes) is MinutesState.DRAFT
@@ -285,4 +298,4 @@ def schedule_minutes_indexing(tx: Transaction) -> None:
     """
     kind = TimerKind.MINUTES_INDEX
     for meeting_id in tx.minutes.list_unindexed_meeting_ids():
-        tx.timers.ensure_due_by(join_key(kind, meeting_id), kind, 0, tx.now)
+        tx.timers.ensure_due_by(join_key(kind, meeting_id), kind, subject_id=0, due_at=tx.now)

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.domain.groups.groups import Group, GroupState, Role
-from bot.domain.groups.mandates import find_mandate_end
+from bot.domain.groups.mandates import Mandate, find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.people.organisations import Organisation
@@ -50,14 +50,17 @@ class MeetingGaps:
 
 
 def find_meeting_gaps(tx: Transaction, meeting: Meeting) -> MeetingGaps:
-    groups, organisations = list_reporting_groups(tx), tx.organisations.by_id()
+    groups = list_reporting_groups(tx)
+    organisations = tx.organisations.by_id()
     units = {find_top_organisation(o.id, organisations) for o in organisations.values() if o.votes}
-    mandates, represented = tx.mandates.map_current(), tx.delegations.list_represented()
+    mandates = tx.mandates.map_current()
+    ids_with_delegate = tx.delegations.list_represented()
     return MeetingGaps(
         registrations=list_unregistered(tx, meeting),
         organisations=len(organisations),
         updates=[g for g in list_groups_without_report(tx, meeting) if g.state is not GroupState.DORMANT],
-        delegates=[unit for unit in units if unit.id not in represented and not unit.is_person],
+        # A person who is a member in their own name (`is_person`) needs no delegate.
+        delegates=[unit for unit in units if unit.id not in ids_with_delegate and not unit.is_person],
         units=len(units),
         roles={group: vacant for group in groups if (vacant := list_vacant_roles(tx, group))},
         items=[item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED],
@@ -66,12 +69,14 @@ def find_meeting_gaps(tx: Transaction, meeting: Meeting) -> MeetingGaps:
             for vote in tx.votes.of_meeting(meeting.id)
             if vote.state is VoteState.DRAFT and was_on_agenda(tx, vote)
         ],
-        mandates=[
-            group
-            for group in groups
-            if group.id in mandates
-            and mandates[group.id].since
-            < find_mandate_end(mandates[group.id].charter, tx.community.zone)
-            <= meeting.starts_at
-        ],
+        mandates=[g for g in groups if g.id in mandates and _ends_before(tx, mandates[g.id], meeting)],
     )
+
+
+def _ends_before(tx: Transaction, mandate: Mandate, meeting: Meeting) -> bool:
+    """Whether a mandate ends by the start of the meeting.
+
+    A mandate that had already ended when it was stored (`since`) does not count.
+    """
+    ends_at = find_mandate_end(mandate.charter, tx.community.zone)
+    return mandate.since < ends_at <= meeting.starts_at

@@ -49,7 +49,7 @@ def describe_category(tx: Transaction, organisation: Organisation | Organisation
 
 def list_categories(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     """Returns the slug and the description of each of the community's categories."""
-    rows = (OrganisationRow("", kind.slug, kind.votes) for kind in tx.community.kinds)
+    rows = (OrganisationRow(name="", kind=kind.slug, votes=kind.votes) for kind in tx.community.kinds)
     return [(row.kind, describe_category(tx, row, l10n)) for row in rows]
 
 
@@ -75,8 +75,10 @@ def list_people_of(tx: Transaction, organisation: Organisation) -> list[Member]:
 
 def find_unit_vacancy(tx: Transaction, organisation: Organisation) -> Vacancy | None:
     """Returns the delegate vacancy of an organisation's voting unit, or None if it has a delegate."""
-    unit, *others = list_related_organisations(tx, organisation)
-    return find_vacancy(unit, [d for o in (unit, *others) for d in tx.delegations.of_organisation(o.id)])
+    related = list_related_organisations(tx, organisation)
+    top = related[0]
+    delegations = [delegation for one in related for delegation in tx.delegations.of_organisation(one.id)]
+    return find_vacancy(top, delegations)
 
 
 def select_new_rows(tx: Transaction, rows: Iterable[OrganisationRow]) -> list[OrganisationRow]:

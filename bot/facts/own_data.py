@@ -19,6 +19,7 @@ def collect_own_data(tx: Transaction, member: Member) -> Mapping[PersonalDataKin
     Empty kinds are left out.
     """
     by_kind: dict[PersonalDataKind, list[StoredRow]] = {kind: [] for kind in PersonalDataKind}
+    # `with_shared` includes the texts that others can edit. Only people in the community may read those.
     for row in tx.personal_data.list_rows(member.id, with_shared=member.is_in_community):
         by_kind[row.kind].append(_remove_sealed_choice(tx, row))
     return {kind: rows for kind, rows in by_kind.items() if rows}

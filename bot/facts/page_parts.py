@@ -19,7 +19,9 @@ def render_or_default(render: Callable[[], T], fallback: D) -> T | D:
     """Returns the result of `render`, or logs its exception and returns `fallback`."""
     try:
         return render()
-    except (CommitUnknown, NotIntroduced, Overloaded):  # the whole request is tried again
+    # These are not faults of one part, so the whole request is tried again: a commit's outcome is unknown,
+    # the sender's account must be stored first, or the database is too busy.
+    except (CommitUnknown, NotIntroduced, Overloaded):
         raise
     except Exception:
         log.exception("a part of a page failed")

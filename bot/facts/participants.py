@@ -1,8 +1,15 @@
 """Builds a meeting's list of participants from its sign-ups, attendance and guests (RULES §3).
 
-A sign-up says whether somebody intends to come (`Attendance`). A mark, from a check-in or a roll-call, says
-whether they were in the room, online or absent (`Presence`). Either can be about a person or about a whole
-organisation. In a club, each person is stored as an organisation of their own.
+A sign-up, or answer, says whether somebody intends to come (`Attendance`). A mark says whether they were in
+the room, online or absent (`Presence`). It comes from a person's check-in, or from a roll-call of a whole
+organisation. A non-secret ballot during a session also counts as a mark.
+
+The list has a row for each person. An organisation gets a row of its own only if it has signed up or was
+marked, and none of its people's rows shows that. In a club, each person is stored as an organisation of their
+own (`is_person`, `person_id`).
+
+`tx.days` is the snapshot of the people and organisations on the meeting's day; until the meeting ends, it has
+today's. A person's "home" is the organisation that they had on that day.
 """
 
 from __future__ import annotations
@@ -52,12 +59,13 @@ class Participant:
 
 
 def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
-    """Returns everybody who has answered or is marked, sorted by organisation and name, and then
-    the guests.
+    """Returns everybody who has answered or is marked, and then the guests.
+
+    The people before the guests are sorted by organisation and name.
     """
-    presences = find_presences(list_marks_with_voters(tx, meeting))
-    people = list(_list_people(tx, meeting, presences))
-    rows = [*people, *_list_unnamed_organisations(tx, meeting, presences, people)]
+    organisation_presences = find_presences(list_marks_with_voters(tx, meeting))
+    people = list(_list_people(tx, meeting, organisation_presences))
+    rows = [*people, *_list_unnamed_organisations(tx, meeting, organisation_presences, people)]
     rows.sort(key=lambda row: (fold_text(row.organisation), fold_text(row.name)))
     guests = [
         Participant(guest.name, presence=guest.presence, guest_id=guest.id)
@@ -68,74 +76,114 @@ def list_participants(tx: Transaction, meeting: Meeting) -> list[Participant]:
 
 
 def _list_people(
-    tx: Transaction, meeting: Meeting, presences: Mapping[int, Presence]
+    tx: Transaction, meeting: Meeting, organisation_presences: Mapping[int, Presence]
 ) -> Iterator[Participant]:
-    """Yields the members, each with the organisation that they had on the meeting's day.
+    """Yields a row for each member who has answered, was marked or has voted.
 
-    `presences` has the presence of each organisation, by its id.
+    `organisation_presences` is by organisation id.
     """
     organisations = tx.organisations.by_id()
-    organisation_ids = {
+    snapshot_homes = {
         member_id: home_id for member_id, home_id, _ in tx.days.list_people(meeting.id) if home_id is not None
     }
-    sign_ups = tx.sign_ups.list_explicit_answers(meeting.id)
     answers = {
         sign_up.member_id: sign_up.attendance
-        for sign_up in sign_ups
-        if organisation_ids.get(sign_up.member_id) == sign_up.organisation_id
+        for sign_up in tx.sign_ups.list_explicit_answers(meeting.id)
+        # A person who has changed organisations may have answered for several. Only the answer that they gave
+        # for their home counts.
+        if snapshot_homes.get(sign_up.member_id) == sign_up.organisation_id
     }
-    person_presences: dict[int, Presence] = {}
-    # Everybody who is named in a mark is listed. They count as absent unless a later step finds them.
-    for mark in tx.attendance.of_meeting(meeting.id):
-        if mark.member_id is not None:
-            person_presences[mark.member_id] = Presence.ABSENT
-            organisation_ids.setdefault(mark.member_id, mark.organisation_id)
-    for organisation_id, presence in presences.items():
-        if person_id := organisations[organisation_id].person_id:
-            person_presences[person_id] = presence
-            organisation_ids[person_id] = organisation_id
-    parties = read_parties(tx, meeting) if presences else {}
-    for organisation_id, party_presences in find_person_presences(parties).items():
-        for member_id, person_presence in party_presences.items():
-            person_presences[member_id] = person_presence
-            organisation_ids.setdefault(member_id, organisation_id)
+    person_presences, all_homes = _locate_people(
+        tx, meeting, organisation_presences, organisations, snapshot_homes
+    )
     departed = list_people_departed(tx, meeting)
     for member in tx.people.list_by_ids({*answers, *person_presences}):
-        home_id = organisation_ids[member.id]
-        is_home_absent = presences.get(home_id) is Presence.ABSENT
+        home_id = all_homes[member.id]
+        # Somebody who has only answered is absent if their whole organisation is, and otherwise unknown.
+        fallback = Presence.ABSENT if organisation_presences.get(home_id) is Presence.ABSENT else None
         yield Participant(
-            member.name,
-            _name_organisation(tx, meeting, organisations[home_id]),
-            answers.get(member.id),
-            person_presences.get(member.id, Presence.ABSENT if is_home_absent else None),
-            member.id,
-            home_id,
+            name=member.name,
+            organisation=_name_organisation(tx, meeting, organisations[home_id]),
+            answer=answers.get(member.id),
+            presence=person_presences.get(member.id, fallback),
+            member_id=member.id,
+            organisation_id=home_id,
             has_left=member.id in departed,
         )
 
 
+def _locate_people(
+    tx: Transaction,
+    meeting: Meeting,
+    organisation_presences: Mapping[int, Presence],
+    organisations: Mapping[int, Organisation],
+    snapshot_homes: Mapping[int, int],
+) -> tuple[dict[int, Presence], dict[int, int]]:
+    """Returns two maps by member id: each person's presence, and the id of their home.
+
+    Each of the three steps overrides the presence that an earlier one has found. Somebody who is not in
+    `snapshot_homes` gets the organisation for which they were marked or have voted.
+    """
+    person_presences: dict[int, Presence] = {}
+    all_homes = dict(snapshot_homes)
+    # 1. Everybody who is named in a mark gets a row. The mark may have been replaced since, so they start as
+    # absent, and stay so unless a later step finds them present.
+    for mark in tx.attendance.of_meeting(meeting.id):
+        if mark.member_id is not None:
+            person_presences[mark.member_id] = Presence.ABSENT
+            all_homes.setdefault(mark.member_id, mark.organisation_id)
+    # 2. A person who is an organisation of their own has that organisation as home, and shares its presence.
+    for organisation_id, presence in organisation_presences.items():
+        if person_id := organisations[organisation_id].person_id:
+            person_presences[person_id] = presence
+            all_homes[person_id] = organisation_id
+    # 3. Those whose check-in still stands, or who voted, get their own presence. `read_parties` collects the
+    # marks, ballots and sign-ups of each organisation, from which `find_person_presences` infers it.
+    evidence = read_parties(tx, meeting) if organisation_presences else {}
+    for organisation_id, attendees in find_person_presences(evidence).items():
+        for member_id, presence in attendees.items():
+            person_presences[member_id] = presence
+            all_homes.setdefault(member_id, organisation_id)
+    return person_presences, all_homes
+
+
 def _list_unnamed_organisations(
-    tx: Transaction, meeting: Meeting, presences: Mapping[int, Presence], people: list[Participant]
+    tx: Transaction,
+    meeting: Meeting,
+    organisation_presences: Mapping[int, Presence],
+    people: list[Participant],
 ) -> Iterator[Participant]:
-    """Yields the organisations whose sign-up or mark is not explained by one of their listed `people`."""
+    """Yields a row for each organisation whose mark or sign-up does not show in the rows of its `people`.
+
+    For example, a roll-call has marked it as in the room, but none of its people has checked in there.
+    """
     organisations = tx.organisations.by_id()
     registrations = tx.sign_ups.registrations(meeting.id)
     answers = {
         one.organisation_id: one.attendance for one in registrations if one.attendance is not Attendance.NO
     }
-    expected_ids = {one.organisation_id for one in people if one.answer not in (None, Attendance.NO)}
-    named_presences = {(one.organisation_id, one.presence) for one in people}
+    ids_with_person_signed_up = {
+        one.organisation_id for one in people if one.answer not in (None, Attendance.NO)
+    }
+    shown_by_people = {(one.organisation_id, one.presence) for one in people}
     leaver_ids = list_early_leavers(tx, meeting)
-    for organisation in (organisations[one] for one in sorted({*answers, *presences})):
-        presence = presences.get(organisation.id)
-        is_named = (
-            (organisation.id, presence) in named_presences if presence else organisation.id in expected_ids
-        )
-        if not is_named and not organisation.is_person:
-            name = _name_organisation(tx, meeting, organisation)
-            answer = answers.get(organisation.id)
+    for organisation_id in sorted({*answers, *organisation_presences}):
+        organisation = organisations[organisation_id]
+        presence = organisation_presences.get(organisation.id)
+        # A marked organisation needs no row if one of its people has the same presence. One that has only
+        # signed up needs no row if one of its people has signed up too.
+        if presence:
+            is_shown = (organisation.id, presence) in shown_by_people
+        else:
+            is_shown = organisation.id in ids_with_person_signed_up
+        if not is_shown and not organisation.is_person:
             yield Participant(
-                "", name, answer, presence, None, organisation.id, has_left=organisation.id in leaver_ids
+                name="",
+                organisation=_name_organisation(tx, meeting, organisation),
+                answer=answers.get(organisation.id),
+                presence=presence,
+                organisation_id=organisation.id,
+                has_left=organisation.id in leaver_ids,
             )
 
 

@@ -1,8 +1,12 @@
 """Queries about people: their organisation, voting rights and accounts, and how to write their names.
 
 A newcomer makes a `Claim` to work for an organisation, and has no `organisation_id` until it is confirmed. A
-`Delegation` appoints somebody as an organisation's delegate or alternate. A tenant is a Slack workspace or a
-Teams tenant. In a club, each person is stored as an organisation of their own (`is_person`).
+`Delegation` appoints somebody as an organisation's delegate or alternate. A seat has a holder and may have an
+alternate (`stand_in_id`). An organisation that `votes` can vote in the plenary; others may have a vote in
+groups only (`has_group_vote`). In a club, each person is stored as an organisation of their own
+(`is_person`).
+
+An `Identity` is an account. A tenant is a Slack workspace or a Teams tenant.
 """
 
 from __future__ import annotations
@@ -34,14 +38,11 @@ def list_confirmers(tx: Transaction, organisation_id: int) -> list[Member]:
     delegates = [
         tx.people.member(delegation.member_id) for delegation in delegations if delegation.is_plenary_delegate
     ]
-    if any(
-        person.find_absence_end(tx.now) is None and tx.accounts.of_member(person.id) for person in delegates
-    ):
+    not_away = (person for person in delegates if person.find_absence_end(tx.now) is None)
+    if any(tx.accounts.of_member(person.id) for person in not_away):
         return delegates
-    return [
-        *delegates,
-        *(person for person in tx.people.list_with_role("secretary") if person not in delegates),
-    ]
+    secretaries = [person for person in tx.people.list_with_role("secretary") if person not in delegates]
+    return delegates + secretaries
 
 
 def find_represented_organisation(tx: Transaction, member: Member) -> Organisation | None:
@@ -53,7 +54,8 @@ def find_represented_organisation(tx: Transaction, member: Member) -> Organisati
 def describe_affiliation(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
     """Returns a sentence that tells a confirmed member for whom they work or vote, and where."""
     represented = find_represented_organisation(tx, member)
-    name = Strong((represented or tx.organisations.get(expect(member.organisation_id))).name)
+    organisation = represented or tx.organisations.get(expect(member.organisation_id))
+    name = Strong(organisation.name)
     if represented is None:
         return l10n.say("You work for {organisation}.", organisation=name)
     if represented.votes:
@@ -62,8 +64,9 @@ def describe_affiliation(tx: Transaction, member: Member, l10n: Localizer) -> Sp
 
 
 def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> bool:
-    """Whether a member's organisation can vote in the plenary, or in a group where the member
-    represents it.
+    """Whether a member's organisation can vote.
+
+    It may do so in the plenary, or in a group where the member represents it.
     """
     is_in_group = any(m.role is Role.REPRESENTATIVE for m in tx.memberships.of_member(member.id))
     return organisation.votes or (is_in_group and tx.community.has_group_vote(organisation))
@@ -71,13 +74,16 @@ def has_a_vote(tx: Transaction, member: Member, organisation: Organisation) -> b
 
 def load_voting_positions(tx: Transaction, member_id: int) -> tuple[VotingPosition, ...]:
     """Returns each position in which a member votes as delegate or seat holder, with their alternate."""
-    # A club's offices are stored as seats too, but are left out.
+    # Only seats from the community file count. This leaves out a club's offices, which are stored as seats
+    # too.
     seats = [seat for seat in tx.seats.of_member(member_id) if tx.community.find_seat(seat.slug)]
     return list_voting_positions(member_id, _list_related_delegations(tx, member_id), seats)
 
 
 def list_fellow_delegates(tx: Transaction, member_id: int) -> list[Member]:
-    """Returns the other delegates, holders and alternates of the organisations and seats that a member votes
+    """Returns a member's fellow delegates.
+
+    These are the other delegates, holders and alternates of the organisations and seats that the member votes
     for.
     """
     others = {d.member_id for d in _list_related_delegations(tx, member_id)}
@@ -157,7 +163,7 @@ def name_organisation(tx: Transaction, organisation_id: int | None) -> str:
 def name_in_document(member: Member, l10n: Localizer) -> str:
     """Returns a person's name for a text that is passed on.
 
-    Somebody without a name has their email address in its place, which such a text must not reveal.
+    If somebody has not given a name, `Member.name` is their email address, which such a text must not reveal.
     """
     if member.has_name:
         return member.name

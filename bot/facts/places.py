@@ -1,7 +1,8 @@
 """Finds out who attended a meeting for each organisation, and whether in the room or online.
 
 A `Party` has the evidence about one organisation's people: its attendance marks (check-ins and roll-calls),
-the open ballots that they cast during sessions, and their sign-ups.
+the open (not secret) ballots that they cast during sessions, and their sign-ups. From these it infers each
+person's "place", which is a `Presence`: in the room, online or absent.
 """
 
 from __future__ import annotations
@@ -23,32 +24,41 @@ def read_parties(tx: Transaction, meeting: Meeting) -> dict[int, Party]:
     ballots = _group_by_organisation(build_voter_marks(tx, meeting))
     answers = list_attendees(tx, meeting)
     people: defaultdict[int, set[int]] = defaultdict(set)
+    # `tx.days` is the snapshot of who belonged to which organisation on the meeting's day.
     for member_id, organisation_id, _ in tx.days.list_people(meeting.id):
         if organisation_id is not None:
             people[organisation_id].add(member_id)
     parties = {}
-    for party_id in sorted({*people, *marks, *ballots}):
-        member_ids = people[party_id] | {mark.member_id for mark in marks[party_id] if mark.member_id}
-        expected = {
+    for party_organisation_id in sorted({*people, *marks, *ballots}):
+        member_ids = people[party_organisation_id] | {
+            mark.member_id for mark in marks[party_organisation_id] if mark.member_id
+        }
+        signed_up_presences = {
             person_id: PRESENCE_BY_ANSWER[answers[person_id]]
             for person_id in member_ids
             if person_id in answers
         }
-        parties[party_id] = Party(
-            marks[party_id], ballots[party_id], expected, min(member_ids) if len(member_ids) == 1 else None
+        # A roll-call names no person. If the organisation has only one, it says where that person was.
+        only_person = min(member_ids) if len(member_ids) == 1 else None
+        parties[party_organisation_id] = Party(
+            marks[party_organisation_id], ballots[party_organisation_id], signed_up_presences, only_person
         )
     return parties
 
 
 def find_person_presences(parties: Mapping[int, Party]) -> dict[int, dict[int, Presence]]:
     """Returns where each person took part, by organisation id and then by member id."""
-    checked_in = dict(pair for party in parties.values() for pair in party.find_checked_in().items())
+    # Each party needs the check-ins of all parties, because its voter may be a proxy from another one.
+    checked_in: dict[int, Presence] = {}
+    for party in parties.values():
+        checked_in |= party.find_checked_in()
     return {organisation_id: party.find_places(checked_in) for organisation_id, party in parties.items()}
 
 
 def list_people_departed(tx: Transaction, meeting: Meeting) -> set[int]:
-    """Returns the ids of the members who left early, alone or with their organisation, and did not
-    come back.
+    """Returns the ids of the members who left early and did not come back.
+
+    They may have left alone or with their organisation.
     """
     if not any(mark.has_left for mark in tx.attendance.of_meeting(meeting.id)):
         return set()
@@ -56,7 +66,7 @@ def list_people_departed(tx: Transaction, meeting: Meeting) -> set[int]:
     departed = {person for party in parties.values() for person in party.list_departed()}
     presences = find_person_presences(parties)
     for organisation_id in list_early_leavers(tx, meeting):
-        departed.update(presences[organisation_id])
+        departed.update(presences[organisation_id].keys())
     return departed
 
 

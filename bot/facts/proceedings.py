@@ -1,4 +1,8 @@
-"""Reads how far a meeting has come, and the notes, decisions, votes and action items of each item."""
+"""Reads how far a meeting has come, and the notes, decisions, votes and action items of each item.
+
+An `Entry` is a note on the discussion or a decision without ballots. A record's `item_id` is the agenda item
+during which it was made. A vote can instead have an item of its own, whose `source` is that vote.
+"""
 
 from __future__ import annotations
 
@@ -37,11 +41,15 @@ class Proceedings:
 
 
 def read_progress(tx: Transaction, meeting: Meeting) -> Progress:
-    """Returns the current, coming and finished items. An item counts as finished once a night has passed."""
+    """Returns the current, coming and finished items.
+
+    The item that began last is the current one, unless the meeting has had an overnight break since. It then
+    counts as finished.
+    """
     progress = find_progress(list_agenda_items(tx, meeting))
     item = progress.current
     if item and has_night_passed(expect(item.begun_at), tx.now, tx.sessions.of_meeting(meeting.id)):
-        return Progress(None, progress.upcoming, progress.done_ids | {item.id})
+        return Progress(current=None, upcoming=progress.upcoming, done_ids=progress.done_ids | {item.id})
     return progress
 
 

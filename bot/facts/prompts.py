@@ -13,7 +13,7 @@ NEWS_LIFETIME = timedelta(days=7)
 
 def replan_prompts(tx: Transaction) -> None:
     """Makes the reminder planner run soon. Most writes cause that anyway; see `store/reminder_sources.py`."""
-    tx.timers.ensure_due_by(TimerKind.PROMPTS, TimerKind.PROMPTS, 0, tx.now)
+    tx.timers.ensure_due_by(key=TimerKind.PROMPTS, kind=TimerKind.PROMPTS, subject_id=0, due_at=tx.now)
 
 
 def list_secretary_ids(tx: Transaction) -> list[int]:

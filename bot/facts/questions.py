@@ -1,10 +1,11 @@
 """Records what Plenary's last private message asked, so that a typed reply can answer it.
 
 `find_question` extracts a `Question` from a card or form. It is stored for the reader's account, and the
-parser uses it to understand a button's label, a “yes”, or a free text.
+parser uses it to understand a button's label, a “yes”, or a free text. A card can declare in `asks` which
+command receives free text (a `TextAnswer`), and which button a typed “no” presses.
 
 A proposal is a request to confirm something, usually the reader's own last message. A typed “yes” presses its
-main button, and a “no” drops it.
+main button, and a “no” drops it. A button that erases something has `Style.DANGER`.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ PROPOSAL_LIFETIME = timedelta(hours=1)
 NEVER_MIND_BUTTON = Button("", "never mind")
 """What a “no” presses if the proposal has no button for it."""
 _BALLOT_COMMANDS = frozenset({"vote", "fill", "change"})
+"""The commands that cast a ballot, open its form, or change it. Their first argument is the vote."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,9 +42,10 @@ class Question:
     text: TextAnswer | None = None
     """The command and field that receive a free text."""
     vote: str = ""
-    """The id and stamp (check code) of the message's vote, or "".
+    """The message's vote as its buttons carry it, or "".
 
-    Choices may be secret, and are not stored.
+    This is the vote's number with its stamp, a random code that tells it from an earlier vote with that
+    number. The buttons with the choices are not stored, because a choice may be secret.
     """
 
     @property
@@ -59,7 +62,7 @@ class Question:
     def accepts_typed_yes(self) -> bool:
         """Whether a typed “yes” may press the proposal's button.
 
-        One that erases something needs a real press.
+        A button that erases something is not among `buttons`, and so needs a real press.
         """
         return self.no is not None and self.proposed in self.buttons
 
@@ -83,13 +86,17 @@ class Question:
 
         The fifth element is unused, and keeps the list readable for the previous release.
         """
-        button_lists = (self.buttons, filter(None, [self.proposed]), filter(None, [self.no]))
-        buttons = (
-            [(button.label, button.command, button.args) for button in button_list]
-            for button_list in button_lists
-        )
-        text = self.text and (self.text.command, self.text.field, self.text.args)
-        return json.dumps([*buttons, text, None, self.vote], ensure_ascii=False, separators=(",", ":"))
+        buttons = _dump_buttons(*self.buttons)
+        proposed = _dump_buttons(self.proposed)
+        no = _dump_buttons(self.no)
+        text = (self.text.command, self.text.field, self.text.args) if self.text else None
+        elements = [buttons, proposed, no, text, None, self.vote]
+        return json.dumps(elements, ensure_ascii=False, separators=(",", ":"))
+
+
+def _dump_buttons(*buttons: Button | None) -> list[Any]:
+    """Returns one row for each button. None gets no row."""
+    return [(button.label, button.command, button.args) for button in buttons if button]
 
 
 def load_question(stored: str) -> Question:
@@ -98,12 +105,23 @@ def load_question(stored: str) -> Question:
         return Question()
     buttons, proposed, no, text, _, vote = json.loads(stored)
     return Question(
-        _load_buttons(buttons),
-        next(iter(_load_buttons(proposed)), None),
-        next(iter(_load_buttons(no)), None),
-        TextAnswer(text[0], text[1], tuple(map(tuple, text[2]))) if text else None,
-        vote,
+        buttons=_load_buttons(buttons),
+        proposed=_load_optional_button(proposed),
+        no=_load_optional_button(no),
+        text=_load_text_answer(text),
+        vote=vote,
     )
+
+
+def _load_text_answer(row: list[Any] | None) -> TextAnswer | None:
+    if not row:
+        return None
+    command, field, args = row
+    return TextAnswer(command, field, tuple(map(tuple, args)))
+
+
+def _load_optional_button(rows: list[Any]) -> Button | None:
+    return next(iter(_load_buttons(rows)), None)
 
 
 def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:
@@ -113,39 +131,54 @@ def _load_buttons(rows: list[Any]) -> tuple[Button, ...]:
 def find_question(reply: Reply) -> Question:
     """Returns what a reply or message asks.
 
-    It is a proposal if the reply `is_question`, or if its card has a button for “no”.
+    It is a proposal if the reply asks for confirmation (`is_question`), or if its card has a button for “no”.
     """
     card = reply.view
     if isinstance(card, Form):
         return _find_in_form(card, is_proposal=reply.is_question)
-    # A `vote` button without a choice only shows the vote, so it is not a ballot button.
-    ballot_buttons = [
-        b for b in card.buttons if b.command in _BALLOT_COMMANDS and (b.command != "vote" or b.args[1:])
-    ]
-    votes = {button.args[0] for button in ballot_buttons if button.args}
+    ballot_buttons = [button for button in card.buttons if _is_ballot_button(button)]
     other_buttons = [button for button in card.buttons if button not in ballot_buttons and not button.url]
-    highlighted = [button for button in other_buttons if button.style in (Style.PRIMARY, Style.DANGER)]
+    question = Question(
+        buttons=tuple(_strip_style(button) for button in other_buttons if button.style is not Style.DANGER),
+        text=card.asks.text if card.asks else None,
+        vote=_find_only_vote(card, ballot_buttons),
+    )
     no = card.asks.no if card.asks else None
     is_proposal = reply.is_question or no is not None
-    return Question(
-        tuple(_strip_style(button) for button in other_buttons if button.style is not Style.DANGER),
-        _strip_style(highlighted[0]) if highlighted and is_proposal else None,
-        _strip_style(no or NEVER_MIND_BUTTON) if is_proposal else None,
-        card.asks.text if card.asks else None,
-        # The vote is recorded only if the card has a single one, and no divider between several parts.
-        votes.pop() if len(votes) == 1 and not any(isinstance(part, Divider) for part in card.body) else "",
-    )
+    if not is_proposal:
+        return question
+    highlighted = [button for button in other_buttons if button.style in (Style.PRIMARY, Style.DANGER)]
+    proposed = _strip_style(highlighted[0]) if highlighted else None
+    return replace(question, proposed=proposed, no=_strip_style(no or NEVER_MIND_BUTTON))
+
+
+def _is_ballot_button(button: Button) -> bool:
+    # A `vote` button without a choice, its second argument, only shows the vote.
+    only_shows_vote = button.command == "vote" and len(button.args) < 2
+    return button.command in _BALLOT_COMMANDS and not only_shows_vote
+
+
+def _find_only_vote(card: Card, ballot_buttons: list[Button]) -> str:
+    """Returns the vote of these buttons.
+
+    Returns "" if they are for several votes, or if dividers split the card into several parts.
+    """
+    votes = {button.args[0] for button in ballot_buttons if button.args}
+    if len(votes) != 1:
+        return ""
+    has_several_parts = any(isinstance(part, Divider) for part in card.body)
+    return "" if has_several_parts else votes.pop()
 
 
 def _find_in_form(form: Form, *, is_proposal: bool) -> Question:
     """Returns what a form asks. Only the form for an update can be answered by typing its text."""
-    if is_proposal:  # it has a text or a choice to review, so a typed “yes” does not submit it
+    if is_proposal:  # a form has inputs to review, so a typed “yes” does not submit it
         return Question(no=NEVER_MIND_BUTTON)
     if form.command != "update" or not form.inputs:
         return Question()
     group_fields = (field for field in form.inputs if isinstance(field, Choice) and field.name == "group")
     group_args = tuple((field.name, field.value) for field in group_fields if field.value)
-    return Question(text=TextAnswer("preview-update", "text", group_args))
+    return Question(text=TextAnswer("preview-update", field="text", args=group_args))
 
 
 def _strip_style(button: Button) -> Button:

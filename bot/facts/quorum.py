@@ -1,8 +1,11 @@
 """Counts the voters who are present at a running meeting, and how many its quorum needs.
 
 The meeting's screen and the votes in a club's room both use `count_present`. The roll is the set of eligible
-voting units; related organisations count as one unit. A mark is one record of attendance, from a check-in or
-a roll-call.
+voting units; related organisations count as one unit, and in a club each person is stored as an organisation.
+Club members who are locked out, because their account was closed, are not on the roll.
+
+A mark is one record of attendance, from a check-in or a roll-call. The "usual profile" is the plenary's
+default type of vote, which sets the quorum. A show of hands is a short vote in the room.
 """
 
 from __future__ import annotations
@@ -39,9 +42,8 @@ def count_present(tx: Transaction, meeting: Meeting) -> Gathering:
         present_count = _count_on_roll(tx, list_present_now(tx, meeting), roll)
     else:
         present_count = _estimate_present(tx, meeting, roll)
-    return Gathering(
-        present_count, len(roll), count_needed(usual_profile.quorum, len(roll)) if usual_profile else 0
-    )
+    needed = count_needed(usual_profile.quorum, len(roll)) if usual_profile else 0
+    return Gathering(present_count, eligible=len(roll), needed=needed)
 
 
 def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
@@ -52,10 +54,10 @@ def take_headcount(tx: Transaction, meeting: Meeting) -> Headcount | None:
     """
     if not tx.attendance.of_meeting(meeting.id):
         return None
-    is_late = tx.now >= find_latest_end(meeting)
-    gathering = _count_attendees(tx, meeting) if is_late else count_present(tx, meeting)
+    is_after_meeting = tx.now >= find_latest_end(meeting)
+    gathering = _count_attendees(tx, meeting) if is_after_meeting else count_present(tx, meeting)
     quorum = gathering.needed if tx.community.is_club else 0
-    return Headcount(gathering.present, quorum, is_late) if gathering.present else None
+    return Headcount(gathering.present, quorum, is_after_meeting) if gathering.present else None
 
 
 def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
@@ -63,18 +65,23 @@ def _count_attendees(tx: Transaction, meeting: Meeting) -> Gathering:
 
     A club counts its fullest session, by the rule and the members of that day, as its minutes do.
     """
+    # `count_quorum` has a result only in a club.
     if quorum_count := count_quorum(tx, meeting):
         max_present = max((session.present for session in quorum_count.sessions if session), default=0)
         return Gathering(max_present, quorum_count.eligible, quorum_count.needed)
     attendees = list_present(list_marks_with_voters(tx, meeting))
-    return replace(count_present(tx, meeting), present=_count_on_roll(tx, attendees, _list_roll(tx, meeting)))
+    gathering = count_present(tx, meeting)
+    attendee_count = _count_on_roll(tx, attendees, _list_roll(tx, meeting))
+    return replace(gathering, present=attendee_count)
 
 
 def _list_roll(tx: Transaction, meeting: Meeting) -> set[str]:
     """Returns the ids of the units that count for the meeting's quorum."""
     usual_profile = next(iter(tx.community.plenary_profiles), None)
     roll_kind = usual_profile.roll if usual_profile else Roll.SIGNED_UP
-    units = list_plenary_units(tx, Roll.EVERYBODY if tx.community.is_club else roll_kind, meeting.id)
+    if tx.community.is_club:
+        roll_kind = Roll.EVERYBODY
+    units = list_plenary_units(tx, roll_kind, meeting.id)
     return {unit.id for unit in units} - list_locked_out_units(tx)
 
 
@@ -89,7 +96,8 @@ def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
     marks = list_marks_with_voters(tx, meeting)
     present = list_present(mark for mark in marks if not running_ids or mark.session_id in running_ids)
     leaver_ids = list_early_leavers(tx, meeting)
-    # A secret vote does not reveal who has voted, but its turnout is a lower bound for those present.
+    # A secret vote does not reveal who has voted. But its turnout, less the eligible units that have left, is
+    # a lower bound for those present.
     turnouts = (
         tx.ballots.count_turnout(vote.id).cast - _count_on_roll(tx, leaver_ids, set(vote.rule.units))
         for vote in list_votes_held(tx, meeting)
@@ -101,10 +109,6 @@ def _estimate_present(tx: Transaction, meeting: Meeting, roll: set[str]) -> int:
 def _count_on_roll(tx: Transaction, organisation_ids: frozenset[int], roll: set[str]) -> int:
     """Counts the distinct voting units of these organisations that are on the roll."""
     organisations = tx.organisations.by_id()
-    return len(
-        {
-            as_unit(find_top_organisation(organisation_id, organisations)).id
-            for organisation_id in organisation_ids
-        }
-        & roll
-    )
+    tops = (find_top_organisation(organisation_id, organisations) for organisation_id in organisation_ids)
+    unit_ids = {as_unit(top).id for top in tops}
+    return len(unit_ids & roll)

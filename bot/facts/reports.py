@@ -23,7 +23,7 @@ from bot.domain.people.people import Member
 from bot.domain.policy import Action, Actor, Target, is_allowed
 from bot.domain.votes.votes import COUNTED_STATES, Result, Vote
 from bot.facts.groups import list_postable_groups, list_reporting_groups
-from bot.facts.meetings import list_coming_meetings
+from bot.facts.meetings import find_coming_meeting
 from bot.ports import Transaction
 
 MAX_VOTES_SEARCHED = 100
@@ -32,7 +32,9 @@ DECISIVE_RESULTS = (Result.PASSED, Result.DECIDED, Result.AGREED)
 
 
 def list_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
-    """Returns the reports for a meeting: groups in trouble first, “Nothing to report” last, otherwise by
+    """Returns the reports for a meeting.
+
+    Groups in trouble come first, and “Nothing to report” comes last. Otherwise the reports are sorted by
     group.
 
     A meeting from a release without reports has all its updates instead, so a group can have several.
@@ -64,7 +66,10 @@ def list_attachable_updates(tx: Transaction, group: Group, meeting: Meeting) -> 
 
 
 def list_attached_updates(tx: Transaction, report: Update) -> list[Update]:
-    """Returns the updates that are attached to a report now, newest first."""
+    """Returns the updates that are attached to a report now, newest first.
+
+    These are all updates of its period, except those that its author has `left_out`.
+    """
     meeting = find_reported_meeting(tx, report)
     if meeting is None or report.is_nothing_to_report:
         return []
@@ -98,15 +103,17 @@ class GroupActivity:
 
 def collect_group_activity(tx: Transaction, group: Group, meeting: Meeting) -> GroupActivity:
     """Returns a group's activity for its report. It no longer changes once the meeting has begun."""
-    since, until = find_period_start(tx, group, meeting), min(tx.now, meeting.starts_at)
-    represented_before, represented_now = (_list_represented(tx, group, at) for at in (since, until))
+    since = find_period_start(tx, group, meeting)
+    until = min(tx.now, meeting.starts_at)
+    represented_before = _list_represented(tx, group, since)
+    represented_at_end = _list_represented(tx, group, until)
     outputs = reversed(tx.outputs.list_latest(group.id))
     return GroupActivity(
         since=since,
         outputs=[output for output in outputs if any(since <= v.at <= until for v in output.versions)],
         decisions=[vote for vote in _list_decisions(tx, group, since) if vote.ended_at <= until],
-        joined=len(represented_now - represented_before),
-        taking_part=len(represented_now),
+        joined=len(represented_at_end - represented_before),
+        taking_part=len(represented_at_end),
         calls=tx.calls.count_attended(group.id, since, until),
         late=_list_overdue_deliverables(tx, group, until),
     )
@@ -114,9 +121,11 @@ def collect_group_activity(tx: Transaction, group: Group, meeting: Meeting) -> G
 
 def _list_represented(tx: Transaction, group: Group, at: datetime) -> set[int]:
     """Returns the ids of the organisations that had a representative in the group at that time."""
+    current = tx.memberships.of_group(group.id)
+    ended_since = tx.memberships.list_ended(group.id, since=at)  # includes those that ended exactly then
     return {
         membership.organisation_id
-        for membership in (*tx.memberships.of_group(group.id), *tx.memberships.list_ended(group.id, at))
+        for membership in (*current, *ended_since)
         if membership.role is Role.REPRESENTATIVE and membership.since <= at and membership.until != at
     }
 
@@ -132,6 +141,7 @@ def _list_overdue_deliverables(tx: Transaction, group: Group, at: datetime) -> S
     mandate = find_version_at(tx.mandates.list_versions(group.id), at)
     if mandate is None:
         return ()
+    # What was delivered later does not count yet.
     delivered = {number: done_at for number, done_at in mandate.delivered.items() if done_at <= at}
     return classify_deliverables(replace(mandate, delivered=delivered), at, tx.community.zone).overdue
 
@@ -157,6 +167,7 @@ def list_silent_representatives(tx: Transaction, group: Group, since: datetime) 
 def has_not_posted_since(tx: Transaction, group: Group, member: Member, since: datetime) -> bool:
     """Whether a member can post in a group, and has not done so since that time."""
     can_post = group in list_postable_groups(tx, member)
+    # One microsecond earlier, to include an update that was posted exactly at `since`.
     posted = tx.updates.of_organisation(member.organisation_id or 0, since - datetime.resolution)
     return can_post and not any(
         (update.group_id, update.member_id) == (group.id, member.id) for update in posted
@@ -214,7 +225,8 @@ def _lacked_update(tx: Transaction, group: Group, member: Member, meeting: Meeti
 
 def accepts_reports(tx: Transaction, meeting_id: int | None) -> bool:
     """Whether reports can be written for this meeting, because it is the next one that has not begun."""
-    return any(meeting.id == meeting_id for meeting in list_coming_meetings(tx)[:1])
+    meeting = find_coming_meeting(tx)
+    return meeting is not None and meeting.id == meeting_id
 
 
 def can_be_edited(tx: Transaction, author: Actor, update: Update) -> bool:
@@ -225,7 +237,9 @@ def can_be_edited(tx: Transaction, author: Actor, update: Update) -> bool:
     """
     if update.is_announcement:
         return is_allowed(author, Action.RUN_GROUP, Target(group_id=update.group_id))
-    return not update.is_report or (
+    if not update.is_report:
+        return True
+    return (
         is_allowed(author, Action.REPORT, Target(group_id=update.group_id))
         and accepts_reports(tx, update.meeting_id)
         and tx.groups.get(update.group_id) in list_reporting_groups(tx)

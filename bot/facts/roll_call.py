@@ -1,8 +1,10 @@
 """Lists everybody whom a secretary can mark as present: the participants, and all other members.
 
 The list has one entry for each organisation, and one for each of its people. In a club, each person is stored
-as an organisation, and has only that entry. A `Mark` is one record of attendance; an open ballot during a
-session also counts as one. A `Party` has the marks of one organisation.
+as an organisation, and has only that entry.
+
+A `Mark` is one record of attendance, and an open (not secret) ballot during a session also counts as one. A
+`Party` has the marks of one organisation, with those from its people's ballots in `ballots`.
 """
 
 from __future__ import annotations
@@ -66,33 +68,45 @@ def list_roll_call_entries(tx: Transaction, meeting: Meeting, session: Session |
     sessions = [session] if session else tx.sessions.of_meeting(meeting.id)
     session_ids = {one.id for one in sessions}
     ballots = [one for party in parties.values() for one in party.ballots if one.session_id in session_ids]
-    if session:
-        marked, voters = find_session_presences(tx, meeting, session)
-        presences = {**marked, **voters}
-    else:
-        presences = dict(find_presences(list_marks_with_voters(tx, meeting)))
-    expected = find_expected(tx.sign_ups.registrations(meeting.id))
-    answers = {
+    organisation_presences = _find_organisation_presences(tx, meeting, session)
+    organisation_answers = find_expected(tx.sign_ups.registrations(meeting.id))
+    person_answers = {
         one.member_id: PRESENCE_BY_ANSWER[one.answer]
         for one in list_participants(tx, meeting)
         if one.member_id and one.answer
     }
     leaver_ids = list_early_leavers(tx, meeting, session)
-    voter_ids = {ballot.organisation_id for ballot in ballots}
-    organisations = {
-        one.id: Entry(
-            one,
-            None,
-            one.name,
-            answers.get(one.person_id) if one.person_id else expected.get(one.id),
-            presences.get(one.id),
-            one.id in leaver_ids,
-            one.id in voter_ids,
+    voting_organisation_ids = {ballot.organisation_id for ballot in ballots}
+    organisation_entries: dict[int, Entry] = {}
+    for organisation in tx.organisations.all_listed():
+        if organisation.person_id:  # a person who is a member in their own name
+            answer = person_answers.get(organisation.person_id)
+        else:
+            answer = organisation_answers.get(organisation.id)
+        organisation_entries[organisation.id] = Entry(
+            organisation,
+            person_id=None,
+            name=organisation.name,
+            answer=answer,
+            presence=organisation_presences.get(organisation.id),
+            has_left=organisation.id in leaver_ids,
+            has_voted=organisation.id in voting_organisation_ids,
         )
-        for one in tx.organisations.all_listed()
-    }
     attendees = _find_attendees(parties, sessions)
-    return [*organisations.values(), *_list_people(tx, meeting, organisations, answers, attendees, ballots)]
+    return [
+        *organisation_entries.values(),
+        *_list_people(tx, meeting, organisation_entries, person_answers, attendees, ballots),
+    ]
+
+
+def _find_organisation_presences(
+    tx: Transaction, meeting: Meeting, session: Session | None
+) -> Mapping[int, Presence]:
+    """Returns the presence of each organisation that is marked or has voted, by its id."""
+    if session:
+        marked, voters = find_session_presences(tx, meeting, session)
+        return {**marked, **voters}
+    return find_presences(list_marks_with_voters(tx, meeting))
 
 
 def _find_attendees(parties: Mapping[int, Party], sessions: Sequence[Session]) -> dict[int, Mark]:
@@ -107,13 +121,17 @@ def _find_attendees(parties: Mapping[int, Party], sessions: Sequence[Session]) -
 def _list_people(
     tx: Transaction,
     meeting: Meeting,
-    organisations: Mapping[int, Entry],
-    answers: Mapping[int, Presence],
+    organisation_entries: Mapping[int, Entry],
+    person_answers: Mapping[int, Presence],
     attendees: Mapping[int, Mark],
     ballots: Sequence[Mark],
 ) -> Iterator[Entry]:
-    """Yields each person, with the organisation that they had on the meeting's day."""
-    organisation_ids = {
+    """Yields an entry for each person, under their "home".
+
+    A person's home is the organisation that they had on the meeting's day. `tx.days` has the snapshot of that
+    day. `organisation_entries` is by organisation id, and the other maps are by member id.
+    """
+    home_id_by_member = {
         member_id: home for member_id, home, _ in tx.days.list_people(meeting.id) if home is not None
     }
     voter_ids = {ballot.member_id for ballot in ballots}
@@ -121,7 +139,7 @@ def _list_people(
         mark.member_id for mark in tx.attendance.of_meeting(meeting.id) if mark.presence is Presence.ABSENT
     }
     for member in tx.people.list_all_confirmed():
-        home = organisations.get(organisation_ids.get(member.id, 0))
+        home = organisation_entries.get(home_id_by_member.get(member.id, 0))
         if home is None or home.organisation.is_person:
             continue
         mark = attendees.get(member.id)
@@ -129,10 +147,10 @@ def _list_people(
         default_presence = Presence.ABSENT if is_absent else None
         yield Entry(
             home.organisation,
-            member.id,
-            member.name,
-            answers.get(member.id),
-            mark.presence if mark else default_presence,
-            mark is not None and (mark.has_left or home.has_left),
-            member.id in voter_ids,
+            person_id=member.id,
+            name=member.name,
+            answer=person_answers.get(member.id),
+            presence=mark.presence if mark else default_presence,
+            has_left=mark is not None and (mark.has_left or home.has_left),
+            has_voted=member.id in voter_ids,
         )

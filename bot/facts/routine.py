@@ -1,11 +1,11 @@
 """Decides whether Plenary takes a routine step automatically or a person must, and when.
 
 If the community file says `runs_itself: yes`, Plenary takes four steps (`Routine`): it opens a draft vote at
-its agenda item (`OPEN`), makes a result final (`FINAL`), drafts the minutes (`DRAFT`) and publishes them
-(`PUBLISH`). The `subject_id` is a vote's id for the first two, and a meeting's for the others.
+its agenda item (`OPEN`), certifies a result, which makes it final (`FINAL`), drafts the minutes (`DRAFT`) and
+publishes them (`PUBLISH`). The `subject_id` is a vote's id for the first two, and a meeting's for the others.
 
-Before `FINAL` and `PUBLISH` the secretaries get a `RoutineNotice`, so that they can stop the step. A step
-that is left to people has a "hold".
+Before `FINAL` and `PUBLISH` the secretaries get a `RoutineNotice`, so that they can stop the step. A "hold"
+records that a step is left to people, because somebody has stopped it or because it has failed.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from collections.abc import Iterable, Iterator
 from bot.domain.meetings.agenda import Item, ItemState, Source, SourceKind
 from bot.domain.meetings.meeting_progress import find_progress, is_under_way
 from bot.domain.meetings.meetings import Meeting
+from bot.domain.meetings.minutes import Minutes
 from bot.domain.meetings.routine import Routine, RoutineNotice, RoutineStep
 from bot.domain.meetings.sessions import CHECK_IN_WINDOW
 from bot.domain.votes.history import StepKind, find_challenge_deadline, is_final
@@ -48,10 +49,20 @@ def is_step_automatic(tx: Transaction, routine: Routine, subject_id: int) -> boo
     minutes = tx.minutes.get(subject_id)
     if routine is Routine.DRAFT:
         return minutes is None and _is_recent(tx, meeting)
-    # The step is `PUBLISH`. It is left to a person if outages hit both deadlines of the last review.
-    if minutes and any(has_missed_both_deadlines(tx, read_vote(tx, call)) for call in minutes.calls[-1:]):
-        return False
-    return minutes is None or minutes.number is None
+    return minutes is None or _will_publish(tx, minutes)  # the step is `PUBLISH`
+
+
+def _will_publish(tx: Transaction, minutes: Minutes) -> bool:
+    """Whether the minutes are unpublished, and Plenary may publish them.
+
+    Members review minutes in consensus calls (`minutes.calls`). If Plenary was down at the last call's
+    deadline, and again at its extended deadline, a person has to publish them.
+    """
+    if minutes.calls:
+        last_review = read_vote(tx, minutes.calls[-1])
+        if has_missed_both_deadlines(tx, last_review):
+            return False
+    return minutes.number is None  # only published minutes have a number
 
 
 def waits_for_certifier(tx: Transaction, vote: Vote) -> bool:
@@ -64,13 +75,14 @@ def _is_unchallenged(tx: Transaction, vote: Vote) -> bool:
 
     A result that was ever challenged is left to the secretariat, however the challenge was decided.
     """
-    if not vote.rule.certified or is_final(vote):
+    needs_certification = vote.rule.certified and not is_final(vote)
+    if not needs_certification:
         return False
     return all(step.kind is not StepKind.CHALLENGED for step in tx.vote_history.steps(vote.id))
 
 
 def _is_recent(tx: Transaction, meeting: Meeting) -> bool:
-    """Whether the deadline for the meeting's minutes has not passed.
+    """Whether the deadline for the meeting's minutes, `phases.record` after its end, has not passed.
 
     When a community turns `runs_itself` on, meetings that are long over must not get votes or minutes.
     """
@@ -100,8 +112,8 @@ def opens_with_item(tx: Transaction, item: Item) -> bool:
 def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Whether it is too late to open a vote automatically, because its meeting is over.
 
-    If nobody ended the meeting or began an item, it is too late only once the vote's usual duration has
-    passed too.
+    If nobody ended (adjourned) the meeting or began an item, it is too late only once the vote's usual
+    duration (`profile.window`) has passed too.
     """
     if is_under_way(meeting, tx.now):
         return False
@@ -112,9 +124,10 @@ def has_missed_item(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
 
 
 def _was_refused(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
-    """Whether Plenary has tried and failed to open a vote.
+    """Whether Plenary has tried and failed to open a vote, which leaves a hold.
 
-    If the meeting was postponed since, it tries again.
+    A hold from before the meeting's check-in means that the meeting was postponed since. Plenary then tries
+    again.
     """
     held_at = tx.routine.find_hold_time(Routine.OPEN, vote.id)
     return held_at is not None and held_at >= meeting.starts_at - CHECK_IN_WINDOW
@@ -136,12 +149,17 @@ def list_routine_steps(tx: Transaction) -> list[RoutineStep]:
 
 
 def _list_possible_steps(tx: Transaction) -> Iterator[RoutineStep]:
-    for meeting in (*tx.meetings.list_ended(tx.now - tx.community.phases.record), *tx.meetings.upcoming()):
+    """Yields the steps whose time is known, whether Plenary or a person takes them."""
+    time_for_minutes = tx.community.phases.record
+    recent_meetings = tx.meetings.list_ended(since=tx.now - time_for_minutes)
+    for meeting in (*recent_meetings, *tx.meetings.upcoming()):
         yield from _list_openings(tx, meeting)
         yield RoutineStep(Routine.DRAFT, meeting.id, meeting.ends_at)
     for vote in tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_RESULTS_SEARCHED, latest=True):
-        if not is_final(vote) and (until := find_challenge_deadline(vote, tx.vote_history.steps(vote.id))):
-            yield RoutineStep(Routine.FINAL, vote.id, until)
+        if is_final(vote):
+            continue
+        if challenge_deadline := find_challenge_deadline(vote, tx.vote_history.steps(vote.id)):
+            yield RoutineStep(Routine.FINAL, vote.id, challenge_deadline)
     for minutes in tx.minutes.list_latest():
         if minutes.number is None and can_publish(tx, minutes):
             yield RoutineStep(Routine.PUBLISH, minutes.meeting_id, tx.now)
@@ -149,19 +167,23 @@ def _list_possible_steps(tx: Transaction) -> Iterator[RoutineStep]:
 
 def _list_openings(tx: Transaction, meeting: Meeting) -> Iterator[RoutineStep]:
     for vote in tx.votes.of_meeting(meeting.id):
-        if vote.state is VoteState.DRAFT and (item := find_vote_item(list_agenda_items(tx, meeting), vote)):
+        if vote.state is not VoteState.DRAFT:
+            continue
+        if item := find_vote_item(list_agenda_items(tx, meeting), vote):
             yield RoutineStep(Routine.OPEN, vote.id, find_item_time(tx, meeting, item.id))
 
 
 def find_notice(tx: Transaction, routine: Routine, subject_id: int) -> RoutineNotice | None:
     """Returns the notice that announced a step, if any.
 
-    A notice from before a restored backup does not count, because the answer to it may be lost.
+    After a backup has been restored, a notice from before that backup does not count, because a secretary's
+    answer to it may be lost.
     """
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) == (routine, subject_id):
             backed_up_at = tx.epochs.get_current().backed_up_at
-            return None if backed_up_at and notice.announced_at < backed_up_at else notice
+            is_before_backup = backed_up_at and notice.announced_at < backed_up_at
+            return None if is_before_backup else notice
     return None
 
 
@@ -173,4 +195,4 @@ def is_announced(tx: Transaction, routine: Routine, subject_id: int) -> bool:
 def replan_routine_steps(tx: Transaction) -> None:
     """Plans the routine steps again. Call it after a change that may add or remove one."""
     if tx.community.runs_itself:
-        tx.timers.ensure_due_by(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, tx.now)
+        tx.timers.ensure_due_by(key=TimerKind.ROUTINE, kind=TimerKind.ROUTINE, subject_id=0, due_at=tx.now)

@@ -2,6 +2,9 @@
 
 A tenant's administrator can give an account any address, so the address alone proves nothing. Either the
 newcomer proves it with a code that Plenary sends by email, or a secretary decides.
+
+A member `is_in_community` once they are confirmed, or hold an office or a seat. Their `community_roles` are
+the offices of secretary and chair. An account's "owner" is the organisation that owns its tenant.
 """
 
 from __future__ import annotations
@@ -59,12 +62,13 @@ def _is_in_doubt(tx: Transaction, pair: SecondAccount) -> bool:
         return False
     if newcomer.is_in_community:  # a club admits everybody from its tenant immediately
         may_be_same_person = tx.community.is_club or known.organisation_id in (None, newcomer.organisation_id)
-        return may_be_same_person and has_account and known.id < newcomer.id
+        is_known_first = known.id < newcomer.id  # of two members, the later one counts as the newcomer
+        return may_be_same_person and has_account and is_known_first
+    # The address alone settles it (`SAME`) if `known` is on the member list without an account, and the
+    # tenant does not belong to another organisation.
     tenant_owner_id = find_account_owner(tx, pair.account)
-    return (
-        compare_members(newcomer, known, has_account=has_account, workspace_owner_id=tenant_owner_id)
-        is not Likeness.SAME
-    )
+    likeness = compare_members(newcomer, known, has_account=has_account, workspace_owner_id=tenant_owner_id)
+    return likeness is not Likeness.SAME
 
 
 def is_kept_apart(tx: Transaction, pair: SecondAccount) -> bool:
@@ -72,7 +76,11 @@ def is_kept_apart(tx: Transaction, pair: SecondAccount) -> bool:
 
 
 def find_provable_account(tx: Transaction, member: Member) -> SecondAccount | None:
-    """Returns the member's second account, if a code by email is enough to merge it with the first."""
+    """Returns the member's second account, if a code by email is enough to merge it with the first.
+
+    The code must go to the known member's verified address. It is never enough for a secretary or the chair,
+    or for an account in another organisation's tenant.
+    """
     pairs = list_second_accounts(tx, member)
     if len(pairs) != 1:
         return None
@@ -80,7 +88,7 @@ def find_provable_account(tx: Transaction, member: Member) -> SecondAccount | No
     known = pair.known
     accounts = tx.accounts.of_member(member.id)
     tenant_owner_ids = {find_account_owner(tx, account) for account in accounts}
-    is_in_foreign_tenant = not tenant_owner_ids <= {None, known.organisation_id}
+    is_in_foreign_tenant = any(owner_id not in (None, known.organisation_id) for owner_id in tenant_owner_ids)
     is_address_verified = fold_text(tx.mailboxes.get(known.id).address) == fold_text(member.mail)
     if (
         known.community_roles
@@ -98,16 +106,17 @@ def can_get_code(tx: Transaction, member: Member, *, mails: bool) -> bool:
     The limit counts all such emails to the address, no matter who asked for them.
     """
     pair = find_provable_account(tx, member) if mails else None
-    return (
-        pair is not None
-        and len(tx.deliveries.list_about((CODE_EMAIL_KIND,), pair.known.id)) < MAX_ACCOUNT_CODES
-    )
+    if pair is None:
+        return False
+    code_emails = tx.deliveries.list_about((CODE_EMAIL_KIND,), pair.known.id)
+    return len(code_emails) < MAX_ACCOUNT_CODES
 
 
 def list_undecided_accounts(tx: Transaction, member: Member, *, mails: bool) -> list[SecondAccount]:
     """Returns the second accounts about which a secretary has to decide.
 
-    This always applies to a confirmed newcomer, because they may have a second vote.
+    No decision is needed for an unconfirmed newcomer who can get a code. It is always needed for a confirmed
+    one, because they may have a second vote.
     """
     if not member.is_in_community and can_get_code(tx, member, mails=mails):
         return []

@@ -1,8 +1,9 @@
 """Collects what each organisation has done in a group, and derives its standing from that.
 
-The standing is active, at risk or inactive; an inactive organisation cannot vote in the group. It stays
-active through acts: an update, a ballot, a call, or attendance at a meeting. An `Engagement` has one
-organisation's recent acts in one group, and its earlier changes of standing.
+The standing is active, at risk or inactive; an inactive organisation cannot vote in the group. An
+organisation stays active through acts: an update, a ballot, a call, or attendance at a meeting. It must act
+once in the time that `community.standing.within` sets. An `Engagement` has one organisation's recent acts in
+one group, and its earlier changes of standing (`steps`). An override is a standing that a person has set.
 
 Acts are stored by unit, which is the id of a voter: "o5" for an organisation, "m7" for a person.
 """
@@ -71,20 +72,19 @@ def find_group_engagements(tx: Transaction, group_id: int) -> dict[int, Engageme
     organisations = tx.organisations.by_id()
     representatives = (m for m in tx.memberships.of_group(group_id) if m.role is Role.REPRESENTATIVE)
     since = tx.now - LOOK_BACK_FACTOR * tx.community.standing.within
-    acts = (*tx.standings.list_acts(group_id, since), *_list_attendances(tx, since, tx.attendance.of_meeting))
+    attendances = _list_attendances(tx, since, read_marks=tx.attendance.of_meeting)
+    acts = (*tx.standings.list_acts(group_id, since), *attendances)
     acts_by_unit = _group_by(acts, lambda act: act.unit)
     steps = _group_by(tx.standings.steps(group_id), lambda step: step.organisation_id)
     absences = tx.absences.of_group(group_id)
-    return {
-        organisation_id: _build_engagement(
-            memberships,
-            _list_units(memberships, organisations),
-            acts_by_unit,
-            steps[organisation_id],
-            absences,
+    engagements = {}
+    for organisation_id, memberships in _group_by(representatives, lambda m: m.organisation_id).items():
+        units = _list_units(memberships, organisations)
+        own_steps = steps[organisation_id]
+        engagements[organisation_id] = _build_engagement(
+            memberships, units, acts_by_unit, own_steps, absences
         )
-        for organisation_id, memberships in _group_by(representatives, lambda m: m.organisation_id).items()
-    }
+    return engagements
 
 
 def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Engagement | None:
@@ -97,9 +97,8 @@ def find_engagement(tx: Transaction, group_id: int, organisation_id: int) -> Eng
     attendances = _list_attendances(
         tx, since, lambda meeting_id: tx.attendance.of_organisation(meeting_id, organisation_id)
     )
-    acts_by_unit = _group_by(
-        (*tx.standings.list_acts(group_id, since, units), *attendances), lambda act: act.unit
-    )
+    acts = (*tx.standings.list_acts(group_id, since, units), *attendances)
+    acts_by_unit = _group_by(acts, lambda act: act.unit)
     steps = tx.standings.steps(group_id, organisation_id)
     return _build_engagement(memberships, units, acts_by_unit, steps, tx.absences.of_group(group_id))
 
@@ -156,13 +155,20 @@ def _build_engagement(
     organisation_id = memberships[0].organisation_id
     own_unit = organisation_unit(organisation_id)
     # Ballots count from all of these units, but other acts only from the organisation itself.
-    acts = (a for u in units for a in acts_by_unit.get(u, ()) if a.kind is ActKind.BALLOT or u == own_unit)
+    acts = (
+        act
+        for unit in units
+        for act in acts_by_unit.get(unit, ())
+        if act.kind is ActKind.BALLOT or unit == own_unit
+    )
+    # The periods during which all its representatives were away.
+    pauses = find_common_absences(absences, {m.member_id for m in memberships}) if absences else ()
     return Engagement(
         organisation_id,
-        min(m.since for m in memberships),
-        tuple(sorted(acts, key=lambda act: act.at)),
-        tuple(steps),
-        find_common_absences(absences, {m.member_id for m in memberships}) if absences else (),
+        since=min(m.since for m in memberships),
+        acts=tuple(sorted(acts, key=lambda act: act.at)),
+        steps=tuple(steps),
+        pauses=pauses,
     )
 
 
@@ -172,6 +178,7 @@ def find_standing(tx: Transaction, engagement: Engagement) -> Standing:
 
 def list_inactive_organisations(tx: Transaction, group_id: int) -> dict[int, Engagement]:
     """Returns the engagements of the organisations that are inactive in a group, and so cannot vote there."""
+    # Becoming inactive is stored as a step, so without such a step the acts need not be read.
     if not any(step.standing is Standing.INACTIVE for step in tx.standings.steps(group_id)):
         return {}
     engagements = find_group_engagements(tx, group_id)
@@ -183,17 +190,19 @@ def list_inactive_organisations(tx: Transaction, group_id: int) -> dict[int, Eng
 
 
 def list_excluded_as_inactive(tx: Transaction, vote: Vote) -> dict[int, Engagement]:
-    """Returns the engagements of the organisations that cannot take part in a group's vote as they are
-    inactive.
+    """Returns the engagements of the organisations that cannot take part in a vote because they are inactive.
+
+    This only affects votes of a group's organisations (`GROUP`) or of its representatives (`PERSONS`).
     """
-    return (
-        list_inactive_organisations(tx, vote.group_id) if vote.rule.body in (Body.GROUP, Body.PERSONS) else {}
-    )
+    if vote.rule.body not in (Body.GROUP, Body.PERSONS):
+        return {}
+    return list_inactive_organisations(tx, vote.group_id)
 
 
 def list_periods(tx: Transaction) -> tuple[Period, ...]:
-    """Returns the periods up to each recent meeting and up to the next one, or up to now if none is
-    planned.
+    """Returns the periods up to each recent meeting and up to the next one.
+
+    If no meeting is planned, the last period ends now.
     """
     coming = tx.meetings.current_or_next()
     ended = tx.meetings.list_ended(tx.now - LOOK_BACK_FACTOR * tx.community.standing.within)

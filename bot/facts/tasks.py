@@ -42,8 +42,10 @@ class Task:
 
     def highlight(self) -> Task:
         """Returns the same task with its first button in the primary style."""
-        filled = (replace(button, style=Style.PRIMARY) for button in self.buttons[:1])
-        return replace(self, buttons=(*filled, *self.buttons[1:]))
+        buttons = list(self.buttons)
+        if buttons:
+            buttons[0] = replace(buttons[0], style=Style.PRIMARY)
+        return replace(self, buttons=tuple(buttons))
 
 
 def join_names(names: Sequence[str], l10n: Localizer, limit: int = MAX_LISTED_NAMES) -> Spans:

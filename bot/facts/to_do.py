@@ -62,27 +62,28 @@ def find_open_duties(tx: Transaction, member: Member) -> OpenDuties:
         meeting and member.organisation_id is not None and have_reminders_begun(tx, meeting, "registration")
     )
     are_reports_due = meeting and have_reminders_begun(tx, meeting, "update")
-    led_group_ids = (
-        {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES}
-        if are_reports_due
-        else ()
-    )
+    led_group_ids: set[int] = set()
+    if are_reports_due:
+        led_group_ids = {m.group_id for m in tx.memberships.of_member(member.id) if m.role in LEAD_ROLES}
     delegations = (d for d in tx.delegations.of_member(member.id) if d.is_plenary_delegate)
+    must_sign_up = meeting and is_sign_up_due and not find_own_answer(tx, meeting, member)
+    groups_without_report = [
+        group
+        for group in list_reporting_groups(tx)
+        if meeting and group.id in led_group_ids and not tx.updates.find_report(group.id, meeting.id)
+    ]
     return OpenDuties(
-        meeting if meeting and is_sign_up_due and not find_own_answer(tx, meeting, member) else None,
-        [
-            g
-            for g in list_reporting_groups(tx)
-            if meeting and g.id in led_group_ids and not tx.updates.find_report(g.id, meeting.id)
-        ],
-        list_own_actions(tx, member),
-        [claim for d in delegations for claim in tx.claims.list_open(d.organisation_id)],
+        registration=meeting if must_sign_up else None,
+        updates=groups_without_report,
+        actions=list_own_actions(tx, member),
+        claims=[claim for d in delegations for claim in tx.claims.list_open(d.organisation_id)],
     )
 
 
 def has_owner(tx: Transaction, action: ActionPoint) -> bool:
-    """Whether an action item's assignee still works for the organisation that they had when it was
-    assigned.
+    """Whether an action item's assignee still works for the same organisation.
+
+    That is the organisation that they had when the item was assigned.
     """
     return action.organisation_id in (None, tx.people.member(action.member_id).organisation_id)
 

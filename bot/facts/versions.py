@@ -1,7 +1,8 @@
 """Detects that a vote would endorse an outdated version of an output or a mandate.
 
-An endorsement vote is about one version of a group's output (document) or mandate, its `Subject`. If a newer
-version appears before the vote opens, somebody has to choose whether the vote switches to it.
+An endorsement vote is about one version of a group's output (document) or mandate, its `EndorsementSubject`.
+The subject's `key` is the output's id, or the group's slug for a mandate. If a newer version appears before
+the vote opens, somebody has to choose whether the vote switches to it.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ def find_latest_version(tx: Transaction, subject: EndorsementSubject) -> Endorse
 
 def find_newer_version(tx: Transaction, vote: Vote) -> EndorsementSubject | None:
     """Returns the latest version if the vote would endorse an earlier one, and otherwise None."""
-    if not vote.rule.subject or vote.rule.withdraws:
+    if not vote.rule.subject or vote.rule.withdraws:  # `withdraws` means that it ends an endorsement
         return None
     subject = EndorsementSubject.parse(vote.rule.subject)
     latest = find_latest_version(tx, subject)
@@ -42,9 +43,10 @@ def find_newer_version(tx: Transaction, vote: Vote) -> EndorsementSubject | None
 
 
 def is_expected_to_open(tx: Transaction, vote: Vote) -> bool:
-    """Whether a vote is still expected to open.
+    """Whether a vote has not opened yet, and is still expected to.
 
-    A draft is not if its item is dropped or its meeting is over.
+    A meeting's draft is no longer expected to open once its agenda item is dropped, or the meeting is over or
+    cancelled.
     """
     if vote.state is not VoteState.DRAFT or vote.meeting_id is None:
         return vote.state in UNOPENED_STATES
@@ -56,12 +58,15 @@ def is_expected_to_open(tx: Transaction, vote: Vote) -> bool:
 def needs_version_choice(tx: Transaction, vote: Vote) -> bool:
     """Whether an unopened vote is about an outdated version, and nobody has chosen to keep that version."""
     newer = find_newer_version(tx, vote)
-    return (
-        newer is not None
-        and is_expected_to_open(tx, vote)
-        and tx.votes.get_declined_version(vote.id) < newer.version
-    )
+    if newer is None or not is_expected_to_open(tx, vote):
+        return False
+    # The declined version is the last one to which somebody chose not to switch, or 0.
+    return tx.votes.get_declined_version(vote.id) < newer.version
 
 
 def is_on_closed_agenda(tx: Transaction, vote: Vote) -> bool:
+    """Whether the vote's item is on an agenda that has closed (its "freeze").
+
+    Only a secretary can then switch the vote to another version.
+    """
     return was_on_agenda(tx, vote) and tx.agenda.get_freeze(expect(vote.meeting_id)) is not None

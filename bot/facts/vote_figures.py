@@ -78,39 +78,44 @@ def find_shown_figures(tx: Transaction, vote: Vote) -> Figures | None:
 def find_circumstances(tx: Transaction, vote: Vote) -> Circumstances:
     """Returns what a count depends on besides the rule and the choices."""
     recused = tx.ballots.list_recused_units(vote.id)
-    lot = tx.vote_history.find_draw_numbers(vote.id)
-    present = _count_present(tx, vote, recused)
-    return Circumstances(len(recused), present, lot.numbers if lot else (), find_withdrawals(tx, vote))
+    # The random numbers that break a tie, once they have been drawn.
+    draw = tx.vote_history.find_draw_numbers(vote.id)
+    return Circumstances(
+        recused=len(recused),
+        present=_count_present(tx, vote, recused),
+        draw_numbers=draw.numbers if draw else (),
+        withdrawals=find_withdrawals(tx, vote),
+    )
 
 
 def find_withdrawals(tx: Transaction, vote: Vote) -> Withdrawals:
     """Returns the candidates who were struck from the vote's ballots."""
-    return read_withdrawals(() if vote.rule.kind is Kind.MOTION else tx.vote_history.steps(vote.id))
+    steps = () if vote.rule.kind is Kind.MOTION else tx.vote_history.steps(vote.id)
+    return read_withdrawals(steps)
 
 
 def _count_present(tx: Transaction, vote: Vote, recused: Collection[str]) -> int:
     """Counts the units on the roll that were at the meeting before the close, except the recused ones.
 
-    If the rule depends on presence, a unit that votes during a session is present too. A unit that had left
-    before the vote opened is not.
+    If the quorum or the majority is a share of those present, a unit that votes during a session is present
+    too. A unit that had left before the vote opened is never present.
     """
     if vote.meeting_id is None:
         return 0
-    present = list_present(
-        tx.attendance.of_meeting(vote.meeting_id, min(vote.closed_at or tx.now, vote.closes_at))
-    )
-    if vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT:
+    until = min(vote.closed_at or tx.now, vote.closes_at)
+    present = list_present(tx.attendance.of_meeting(vote.meeting_id, until))
+    depends_on_presence = vote.rule.quorum.of is QuorumOf.PRESENT or vote.rule.threshold.base is Base.PRESENT
+    if depends_on_presence:
         if vote.closed_at is None:
             present |= list_meeting_voters(tx, read_meeting(tx, vote.meeting_id))
-        # A closed vote keeps the number that was logged when it closed.
-        closings = tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT) if vote.closed_at else ()
-        for event in closings:
-            if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
-                return int(event.payload["present"])
+        else:
+            # A closed vote keeps the number that was logged when it closed.
+            for event in tx.log.list_since(vote.closed_at, VOTE_CLOSED_EVENT):
+                if event.subject == Key.VOTE.of(vote.id) and "present" in event.payload:
+                    return int(event.payload["present"])
     present -= list_leavers_before_vote(tx, read_meeting(tx, vote.meeting_id), vote)
-    return len(
-        _find_units(present, tx.organisations.by_id()).intersection(vote.rule.units).difference(recused)
-    )
+    present_units = _find_units(present, tx.organisations.by_id())
+    return len(present_units.intersection(vote.rule.units).difference(recused))
 
 
 def _find_units(organisation_ids: Iterable[int], by_id: Mapping[int, Organisation]) -> frozenset[str]:

@@ -1,4 +1,9 @@
-"""Lists the files that a vote is about: that of the version to endorse, and its background papers."""
+"""Lists the files that a vote is about: that of the version to endorse, and its background papers.
+
+An endorsement vote is about one version of a group's document, its `rule.subject`. Background papers are
+files that are attached to the vote for reading. A file `is_kept` while its content is stored. Its hash,
+`sha256`, shows that it was stored once, and remains when the file is removed.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +16,7 @@ from bot.ports import Transaction
 
 
 def find_voted_file(tx: Transaction, vote: Vote) -> StoredFile | None:
-    """Returns the file of the version that the vote would endorse, if it has a hash.
-
-    The hash remains when the file is removed.
-    """
+    """Returns the file of the version that the vote would endorse, if it is or was stored."""
     file = find_subject_file(tx, EndorsementSubject.parse(vote.rule.subject)) if vote.rule.subject else None
     return file if file and file.sha256 else None
 
@@ -31,4 +33,5 @@ def _was_removed_after_opening(file: StoredFile, vote: Vote) -> bool:
 
 def list_vote_files(tx: Transaction, vote: Vote) -> list[StoredFile]:
     voted_file = find_voted_file(tx, vote)
-    return [*([voted_file] if voted_file else ()), *list_background_files(tx, vote)]
+    background_files = list_background_files(tx, vote)
+    return [voted_file, *background_files] if voted_file else background_files

@@ -1,8 +1,12 @@
 """Queries about votes: which are open, and who can still vote or object.
 
-A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's roll is its list
-of units, which is fixed when it opens. People vote for a unit with a rank: the delegate's ballot counts, and
-the alternate's only if the delegate casts none. A unit can recuse itself because of a conflict of interest.
+A unit is one voter: an organisation with all those below it, a seat, or a person. A vote's `rule.body` says
+who votes: the whole plenary, the organisations in a `GROUP`, the holders of seats, or a group's
+representatives as `PERSONS`. Its roll is its list of units, which is fixed when it opens. A `Step` is one
+event in its history.
+
+People vote for a unit with a rank: the delegate's ballot counts, and the alternate's only if the delegate
+casts none. A unit can recuse itself because of a conflict of interest.
 
 A consensus call is a vote without ballots, which is agreed unless a unit objects.
 """
@@ -42,8 +46,9 @@ from bot.ports import Transaction
 from bot.views import Person, Span, Strong
 
 GROUP_NOTICE_KIND = "group-vote"
-"""The name of the notification that tells a group's members about a vote in which they are not
-asked to vote.
+"""The name of the notification that tells a group's members about a vote.
+
+It is for a vote in which they are not asked to vote.
 """
 
 
@@ -69,10 +74,8 @@ def find_open_vote(tx: Transaction, vote_id: int) -> Vote | None:
 
 def is_ready_to_certify(tx: Transaction, vote: Vote) -> bool:
     """Whether a result can be made final now."""
-    return (
-        determine_certification_state(vote, tx.vote_history.steps(vote.id), tx.now)
-        is CertificationState.READY
-    )
+    state = determine_certification_state(vote, tx.vote_history.steps(vote.id), tx.now)
+    return state is CertificationState.READY
 
 
 def list_open_votes(tx: Transaction) -> Sequence[Vote]:
@@ -111,14 +114,19 @@ def find_predecessor(tx: Transaction, vote: Vote, ballot: Ballot) -> Member | No
     Their ballot counts until their successor replaces it.
     """
     voters = tx.voters.of_unit(vote, ballot.unit)
-    if ballot.is_recorded or any((m, rank) == (ballot.member_id, ballot.rank) for m, rank in voters):
+    is_still_voter = any(member_id == ballot.member_id and rank == ballot.rank for member_id, rank in voters)
+    if ballot.is_recorded or is_still_voter:  # a recorded ballot was entered by a secretary
         return None
     return tx.people.member(ballot.member_id)
 
 
 def count_voting_members(tx: Transaction) -> int:
-    """Returns how many units could vote if all members were asked now."""
-    return len({unit.id for unit in list_plenary_units(tx, Roll.EVERYBODY, None)} - list_locked_out_units(tx))
+    """Returns how many units could vote if all members were asked now.
+
+    Club members who are locked out, because their account was closed, do not count.
+    """
+    unit_ids = {unit.id for unit in list_plenary_units(tx, Roll.EVERYBODY, meeting_id=None)}
+    return len(unit_ids - list_locked_out_units(tx))
 
 
 def list_units_without_ballot(tx: Transaction, vote: Vote) -> list[Unit]:
@@ -134,7 +142,10 @@ def is_unit_recused(tx: Transaction, vote: Vote, unit: Unit) -> bool:
 def find_casting_unit(tx: Transaction, vote: Vote, member_id: int) -> tuple[Unit, Rank] | None:
     """Returns the unit and rank with which a member can vote, or None if they have none or it is recused."""
     unit_and_rank = tx.voters.find_unit_of(vote, member_id)
-    return None if unit_and_rank is None or is_unit_recused(tx, vote, unit_and_rank[0]) else unit_and_rank
+    if unit_and_rank is None:
+        return None
+    unit, _ = unit_and_rank
+    return None if is_unit_recused(tx, vote, unit) else unit_and_rank
 
 
 def find_silent_unit(tx: Transaction, vote: Vote, unit_id: str) -> Unit | None:
@@ -145,9 +156,9 @@ def find_silent_unit(tx: Transaction, vote: Vote, unit_id: str) -> Unit | None:
 
 
 def list_voters(tx: Transaction, vote: Vote, unit_id: str) -> Iterator[tuple[Member, datetime]]:
-    """Yields the voters of a unit, each with the time from which they are asked to vote.
+    """Yields the voters of a unit, the delegate first, each with the time from which they are asked to vote.
 
-    The alternate is asked on the last day, or from the beginning if the delegate cannot act.
+    The alternate is asked on the last day, or from the beginning if no message can reach the delegate.
     """
     opened_at = vote.opened_at or tx.now
     earlier_voters: list[Member] = []
@@ -155,8 +166,9 @@ def list_voters(tx: Transaction, vote: Vote, unit_id: str) -> Iterator[tuple[Mem
         member = tx.people.member(member_id)
         # The first voter is always asked, and the others only if they are not away.
         if not earlier_voters or not member.find_absence_end(tx.now):
-            is_covered = any(is_reachable(tx, voter) for voter in earlier_voters)
-            yield member, vote.closes_at - FINAL_DAY_WINDOW if is_covered else opened_at
+            is_earlier_voter_reachable = any(is_reachable(tx, voter) for voter in earlier_voters)
+            asked_from = vote.closes_at - FINAL_DAY_WINDOW if is_earlier_voter_reachable else opened_at
+            yield member, asked_from
         earlier_voters.append(member)
 
 
@@ -180,7 +192,12 @@ def find_opener_id(tx: Transaction, vote: Vote) -> int:
 def has_missed_both_deadlines(tx: Transaction, vote: Vote) -> bool:
     """Whether a consensus call was extended after an outage, and Plenary was down at the new deadline too."""
     call = read_consensus_call(tx, vote)
-    return bool(call.returned_at and vote.closed_at and vote.closed_at - call.ends_at > OUTAGE_THRESHOLD)
+    # `returned_at` is when Plenary came back from an outage in which it missed the first deadline.
+    if not call.returned_at or not vote.closed_at:
+        return False
+    # A call that closed long after its new deadline shows that Plenary was down then too.
+    closing_delay = vote.closed_at - call.ends_at
+    return closing_delay > OUTAGE_THRESHOLD
 
 
 def list_extensions(tx: Transaction, vote: Vote) -> list[Step]:
@@ -199,9 +216,11 @@ def read_consensus_call(tx: Transaction, vote: Vote) -> ConsensusCall:
 
 def find_represented_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
     """Returns the unit for which a member may object, as its voter or as its representative in the group."""
-    unit_and_rank = tx.voters.find_unit_of(vote, member.id)
-    if unit_and_rank or vote.rule.body != Body.GROUP:
-        return unit_and_rank[0] if unit_and_rank else None
+    if unit_and_rank := tx.voters.find_unit_of(vote, member.id):
+        own_unit, _ = unit_and_rank
+        return own_unit
+    if vote.rule.body != Body.GROUP:
+        return None
     organisations = tx.organisations.by_id()
     represented = {
         organisation_unit(find_top_organisation(m.organisation_id, organisations).id)
@@ -247,10 +266,11 @@ def find_who_may_withdraw(tx: Transaction, vote: Vote, objection: Step) -> Targe
     """
     member_id = expect(objection.member_id)
     unit = find_represented_unit(tx, vote, tx.people.member(member_id))
-    return Target(
-        member_id=member_id if unit and unit.id == objection.unit else None,
-        voters=frozenset(m for m, rank in tx.voters.of_unit(vote, objection.unit) if rank is Rank.DELEGATE),
-    )
+    still_acts_for_unit = unit is not None and unit.id == objection.unit
+    objector_id = member_id if still_acts_for_unit else None
+    voters = tx.voters.of_unit(vote, objection.unit)
+    delegate_ids = frozenset(voter_id for voter_id, rank in voters if rank is Rank.DELEGATE)
+    return Target(member_id=objector_id, voters=delegate_ids)
 
 
 def list_objectors(tx: Transaction, vote: Vote, objection: Step) -> set[int]:
@@ -260,8 +280,9 @@ def list_objectors(tx: Transaction, vote: Vote, objection: Step) -> set[int]:
 
 
 def list_possible_movers(tx: Transaction, vote: Vote) -> list[int]:
-    """Returns the ids of the members who can put a consensus call to a vote: its opener and the group's
-    leads.
+    """Returns the ids of the members who can put a consensus call to a vote.
+
+    These are the call's opener and the group's leads.
     """
     leads = (m.member_id for m in tx.memberships.of_group(vote.group_id) if m.role in LEAD_ROLES)
     return [find_opener_id(tx, vote), *leads]
@@ -287,8 +308,9 @@ def name_unit(tx: Transaction, vote: Vote, unit_id: str) -> Span:
     A person's name carries their member id, so that texts for visitors can leave it out.
     """
     name = expect(tx.rolls.get_unit(vote.id, unit_id)).name
-    if not vote.rule.people:
+    if not vote.rule.people:  # the community's members are organisations
         return Strong(name)
+    # This is the id of a member, or of the organisation as which a club stores that member.
     number = read_unit_id(unit_id)
     member_id = number if vote.rule.body == Body.PERSONS else tx.organisations.get(number).person_id
     return Person(name, member_id=member_id)
