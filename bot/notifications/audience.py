@@ -3,11 +3,14 @@
 A command or reminder only lists the people whom a message concerns. `choose_audience` then leaves out those
 who should not get it: for example because they are away, want fewer messages, or see the same in a channel.
 Planning, sending and all previews use it.
+
+A `kind` is a subclass of `Notification`, and `kind.audience` has its settings for who is left out. A
+message's subject is the thing that it is about, such as a vote.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from enum import Enum
@@ -35,7 +38,10 @@ class Recipient:
 
     member: Member
     notification: Notification | None = None
-    """Their own reminder, if it has more fields than the id of the deadline's subject."""
+    """The reminder for this member, if it needs fields besides the id of its subject.
+
+    With None, the planner builds the reminder from that id alone.
+    """
     since: datetime = BEGINNING_OF_TIME
     """They only get the reminders that are due from this time on."""
     despite_channel: bool = False
@@ -43,8 +49,11 @@ class Recipient:
 
     @property
     def stored_data(self) -> str:
-        """The fields of their reminder as the outbox stores them; "" if `notification` is None."""
-        return self.notification.dump()[1] if self.notification else ""
+        """The fields of `notification` other than the subject's id, as one string; "" if it is None."""
+        if not self.notification:
+            return ""
+        _subject_id, data = self.notification.dump()
+        return data
 
 
 class Reachability(Enum):
@@ -82,21 +91,17 @@ def choose_audience(
 ) -> list[tuple[Recipient, Reachability]]:
     """Returns those of the `candidates` who should get a message, each with their reachability.
 
-    With a `subject_id`, people who see the same in a channel are left out. `at` is the time for which
-    absences are checked, by default now.
+    `subject_id` is the id of the vote, meeting or other thing that the message is about. If it is given, and
+    a group's channels show the same about that subject, the people in these channels are left out. `at` is
+    the time for which absences are checked, by default now.
     """
     readers = [recipient for recipient in candidates if _is_meant_for(kind, recipient.member, at or tx.now)]
     if subject_id is not None:
         readers = _drop_channel_readers(tx, kind.list_channel_groups(tx, subject_id), readers)
-    reachabilities = (
-        dict(
-            _list_reachabilities(
-                tx, kind, [recipient.member for recipient in readers], can_send_email=can_send_email
-            )
-        )
-        if readers
-        else {}
-    )
+    if not readers:
+        return []
+    members = [recipient.member for recipient in readers]
+    reachabilities = dict(_list_reachabilities(tx, kind, members, can_send_email=can_send_email))
     return [
         (recipient, reachabilities[recipient.member.id])
         for recipient in readers
@@ -108,15 +113,8 @@ def find_reachability(
     tx: Transaction, kind: type[Notification], member: Member, *, can_send_email: bool
 ) -> Reachability | None:
     """Returns how a queued message can reach its reader now; None if they should no longer get it."""
-    return next(
-        (
-            reachability
-            for _, reachability in choose_audience(
-                tx, kind, [Recipient(member)], can_send_email=can_send_email
-            )
-        ),
-        None,
-    )
+    audience = choose_audience(tx, kind, [Recipient(member)], can_send_email=can_send_email)
+    return next((reachability for _, reachability in audience), None)
 
 
 def list_reached_ids(
@@ -142,7 +140,8 @@ def find_return_from_absence(kind: type[Notification], member: Member, at: datet
 
 
 def _is_meant_for(kind: type[Notification], member: Member, at: datetime) -> bool:
-    # Only the kinds that anybody may read (`Action.HELP`) go to people outside the community.
+    # `right` is the permission that a reader needs. Anybody has `Action.HELP`, so only a kind that needs no
+    # more than that goes to people outside the community.
     if not (member.is_in_community or kind.audience.right is Action.HELP):
         return False
     if kind.audience.is_optional and member.wants_fewer:
@@ -167,48 +166,76 @@ def _list_reachabilities(
 ) -> Iterator[tuple[int, Reachability]]:
     """Yields (member id, reachability).
 
-    If the kind has `skips_web_only`, members with neither chat nor email are left out.
+    If the kind has `skips_web_only`, members with neither chat nor email are left out, because the web pages
+    show them the same.
     """
-    if kind.has_secret:  # a code goes to the email address that it verifies, not to an account
+    # An email with a secret, such as a sign-in link or the code that verifies an address, goes straight to an
+    # email address. So the member's accounts do not matter.
+    if kind.has_secret:
         for member in members:
+            # An urgent message is one that the reader has just asked for. They get it even if they have
+            # stopped all other emails.
             is_wanted = kind.timing is Timing.URGENT or not member.has_stopped_mail
             yield member.id, Reachability.DIRECT if can_send_email and is_wanted else Reachability.BLOCKED
         return
-    # By member id: whether one of their accounts accepts messages. Members without an account are missing.
-    has_working_account = tx.accounts.map_reachability({member.id for member in members})
-    needs_mail = can_send_email and (
-        kind.audience.skips_web_only or any(member.id not in has_working_account for member in members)
-    )
-    email_readers = {*tx.mailboxes.list_email_readers()} if needs_mail else set()
-    invited_ids = _list_invited(tx) if needs_mail and kind.overrides("render_for_invited") else set()
-    chat_readers = (
-        tx.accounts.list_members_in_chat(has_working_account) if kind.audience.skips_web_only else set()
-    )
+
+    skips_web_only = kind.audience.skips_web_only
+    # By member id, whether one of their accounts accepts messages. A member without an account has no entry.
+    accepts_messages_by_id = tx.accounts.map_reachability({member.id for member in members})
+    # These three sets are only loaded if they can make a difference.
+    email_reader_ids: set[int] = set()
+    invited_ids: set[int] = set()
+    chat_reader_ids: Collection[int] = set()
+    if can_send_email and (
+        skips_web_only or any(member.id not in accepts_messages_by_id for member in members)
+    ):
+        email_reader_ids = {*tx.mailboxes.list_email_readers()}
+        # Only a kind that has this method goes to people who were invited and have never signed in.
+        if kind.overrides("render_for_invited"):
+            invited_ids = _list_invited(tx)
+    if skips_web_only:
+        chat_reader_ids = tx.accounts.list_members_in_chat(accepts_messages_by_id)
+
     for member in members:
-        if kind.audience.skips_web_only and member.id not in email_readers and member.id not in chat_readers:
+        if skips_web_only and member.id not in email_reader_ids and member.id not in chat_reader_ids:
             continue
-        if member.has_stopped_mail and not reads_in_chat(tx, member):
-            yield (
-                member.id,
-                Reachability.BLOCKED if member.id in has_working_account else Reachability.NO_ACCOUNT,
-            )
-        elif member.id in has_working_account:
-            yield member.id, Reachability.DIRECT if has_working_account[member.id] else Reachability.BLOCKED
-        elif member.id in email_readers:
-            yield member.id, Reachability.DIRECT
-        else:
-            yield (
-                member.id,
-                Reachability.INVITATION
-                if member.mail and member.id in invited_ids
-                else Reachability.NO_ACCOUNT,
-            )
+        yield (
+            member.id,
+            _decide_reachability(tx, member, accepts_messages_by_id, email_reader_ids, invited_ids),
+        )
+
+
+def _decide_reachability(
+    tx: Transaction,
+    member: Member,
+    accepts_messages_by_id: Mapping[int, bool],
+    email_reader_ids: Collection[int],
+    invited_ids: Collection[int],
+) -> Reachability:
+    """Returns how a message can reach one member.
+
+    `accepts_messages_by_id` says whether one of a member's accounts accepts messages. Members without an
+    account are missing from it. `email_reader_ids` has the members with a verified address and no open chat
+    account.
+    """
+    has_account = member.id in accepts_messages_by_id
+    if member.has_stopped_mail and not reads_in_chat(tx, member):
+        return Reachability.BLOCKED if has_account else Reachability.NO_ACCOUNT
+    if has_account:
+        return Reachability.DIRECT if accepts_messages_by_id[member.id] else Reachability.BLOCKED
+    if member.id in email_reader_ids:
+        return Reachability.DIRECT
+    if member.mail and member.id in invited_ids:
+        return Reachability.INVITATION
+    return Reachability.NO_ACCOUNT
 
 
 def _list_invited(tx: Transaction) -> set[int]:
     """Returns the ids of the members whose latest invitation is sent or pending."""
     latest = tx.deliveries.map_latest_by_member(INVITATION_KIND)
-    return {member for member, (_, state) in latest.items() if state in (PromptState.NEW, PromptState.SENT)}
+    return {
+        member_id for member_id, (_, state) in latest.items() if state in (PromptState.NEW, PromptState.SENT)
+    }
 
 
 def list_recipients(

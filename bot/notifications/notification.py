@@ -90,8 +90,10 @@ class RenderContext:
 class Notification:
     """A kind of private message. Each subclass is a frozen dataclass.
 
-    Its first field is the id of its subject, such as a vote. The others are stored in one column.
-    If they are not `int`, `str` or `int | None`, the subclass overrides `dump` and `load`.
+    Its first field is the id of its subject, such as a vote. The other fields are stored together in one
+    column. If they are not `int`, `str` or `int | None`, the subclass overrides `dump` and `load`.
+
+    `render` returns a card, and the cards of several notifications can be sent as one message.
     """
 
     __dataclass_fields__: ClassVar[dict[str, Field[Any]]]
@@ -99,18 +101,23 @@ class Notification:
     name: ClassVar[str]
     """The kind's name in the database, which must never change."""
     topic: ClassVar[str] = gettext_noop("Notification")
-    """The title that a sent message shows once it has no card left."""
+    """The title that a sent message shows once both `render` and `render_expired` return None."""
     reason: ClassVar[str] = ""
     """Why the reader gets it, for an email's footer and the *Why?* button. Mark it with `gettext_noop`."""
     timing: ClassVar[Timing] = Timing.AT_ONCE
+    """When it is sent: at once, or for example in the reader's working hours."""
     audience: ClassVar[Audience] = Audience()
+    """Who is left out, such as people who are away, and the permission that a reader needs."""
     redraw: ClassVar[Redraw] = Redraw.ALWAYS
+    """Which later changes of the data cause a sent message to be edited."""
     position: ClassVar[Position] = Position.MIDDLE
+    """Where its card goes in a message with several cards."""
     to_do: ClassVar[ToDo] = ToDo.NOT_LISTED
+    """Whether it is on its reader's to-do list for as long as `render` returns a card."""
     has_secret: ClassVar[bool] = False
-    """Whether it is an email with a secret code.
+    """Whether it is an email with a secret, such as a sign-in link or the code that verifies an address.
 
-    `bot.people.code_mails` builds those, in place of `render`.
+    `bot.people.code_mails` builds those emails, so `render` is not used for them.
     """
 
     def __init_subclass__(cls) -> None:
@@ -131,8 +138,8 @@ class Notification:
     def render_expired(self, ctx: RenderContext) -> Card | None:
         """Returns the card that a sent message shows once `render` returns None.
 
-        If this returns None too, the message shows only its topic. A reminder keeps its text: see
-        `mark_outdated`.
+        If this returns None too, the message shows only its `topic`. A reminder usually returns its earlier
+        text with a line that says what has happened since, which `mark_outdated` adds.
         """
         return None
 
@@ -141,8 +148,9 @@ class Notification:
         return ctx.l10n.words(self.topic)
 
     def explain(self, ctx: RenderContext) -> Text | None:
-        """Returns the sentence that says why the reader gets the message; None if the kind has no
-        `reason`.
+        """Returns the sentence that says why the reader gets the message.
+
+        It returns None if the kind has no `reason`.
         """
         return ctx.l10n.text(self.reason) if self.reason else None
 
@@ -173,9 +181,9 @@ class Notification:
         return None
 
     def list_calendar_events(self, ctx: RenderContext) -> Sequence[Event]:
-        """Returns the events that it is about.
+        """Returns the calendar events that the message is about.
 
-        If a calendar invitation is due for one, the email includes it.
+        If the reader's calendar needs an invitation for one of them, the email includes that invitation.
         """
         return ()
 
@@ -202,8 +210,9 @@ class Notification:
         return ()
 
     def note_delivery(self, tx: Transaction) -> None:
-        """Called when a chat or the email server has accepted the message, but not if only a page
-        shows it.
+        """Called when a chat or the email server has accepted the message.
+
+        It is not called if only a page shows the message.
         """
 
     # Queuing and storage.
@@ -215,12 +224,13 @@ class Notification:
         """
         subject_id, _ = self.dump()
         audience = choose_audience(tx, type(self), list_recipients(tx, {*to}), subject_id)
+        # `is_planned` is false for people who have no account, and whom no email can reach either.
         reader_ids = (recipient.member.id for recipient, reachability in audience if reachability.is_planned)
         prompts = [
-            self.to_prompt(join_key(key, reader_id), reader_id, tx.now, deadline or tx.now)
+            self.to_prompt(join_key(key, reader_id), reader_id, due_at=tx.now, deadline=deadline or tx.now)
             for reader_id in reader_ids
         ]
-        if tx.deliveries.plan(prompts):
+        if tx.deliveries.plan(prompts):  # true if any of them is new
             # Other messages about the subject may show who was notified, so they may need a redraw.
             tx.drawings.note_notification(subject_id)
 
@@ -237,19 +247,24 @@ class Notification:
 
         A kind with another format overrides this and `load`. Stored formats must never change.
         """
-        subject_id, *others = [getattr(self, field.name) for field in fields(self)] or [0]
+        values = [getattr(self, field.name) for field in fields(self)]
+        if not values:
+            return 0, ""
+        subject_id, *others = values
         return subject_id, ":".join("" if value is None else str(value) for value in others)
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
         """The opposite of `dump`. A field that may be stored empty must be `str` or `int | None`."""
         declared = fields(cls)
+        if not declared:
+            return cls()
         others = declared[1:]
         # The last field may contain colons. Missing fields are read as "".
         texts = data.split(":", len(others) - 1) + [""] * len(others)
         values = [_PARSERS[field.type](text) for field, text in zip(others, texts, strict=False)]
-        # The slice drops the subject's id for a kind without fields.
-        return cls(*[subject_id, *values][: len(declared)])
+        arguments = [subject_id, *values]
+        return cls(*arguments)
 
     # Properties of the kind, for the outbox and the planner.
 
@@ -270,7 +285,10 @@ class Notification:
 
 
 class MessageEdit(Notification):
-    """Edits an earlier private message, because it is out of date."""
+    """A row of the outbox that edits an earlier private message, because that message is out of date.
+
+    It has no card of its own. `Action.HELP` means that its reader needs no permission.
+    """
 
     name = "rewritten"
     audience = Audience(right=Action.HELP)

@@ -21,7 +21,11 @@ class Timing(Enum):
     ALONE_IN_WORKING_HOURS = auto()
     """In working hours, as a message of its own."""
     VOTE_REQUEST = auto()
-    """In working hours, before other messages. If it is skipped, it can be planned again."""
+    """In working hours, before other messages.
+
+    If it has nothing to ask when it is due, its row is deleted from the outbox, so that it can be planned
+    again.
+    """
     AFTER_CORRECTIONS = auto()
     """In working hours, after waiting some minutes for further changes; see `ChangeNotice`."""
     UNLESS_WEEK_IS_FULL = auto()
@@ -50,7 +54,10 @@ class Audience:
     """Narrows down the people whom a message concerns. `choose_audience` applies it."""
 
     right: Action = Action.SEE
-    """The permission that the reader needs whenever the message is rendered. `Action.HELP` means anybody."""
+    """The permission that the reader needs whenever the message is rendered.
+
+    Anybody has `Action.HELP`, including people outside the community.
+    """
     if_away: IfAway = IfAway.SEND
     is_optional: bool = False
     """Whether people who have asked for fewer messages are left out."""

@@ -17,4 +17,5 @@ def mark_outdated(card: Card, outcome: Spans, *remaining_buttons: Button | None)
     if outcome:
         parts.append(Text(outcome, card.language, Style.MUTED))
     buttons = Actions(tuple(button for button in remaining_buttons if button))
+    # `asks` says what a typed answer to the card means. An outdated card expects none.
     return replace(card, body=(*parts, buttons), asks=None)

@@ -38,7 +38,7 @@ class Reach:
     """When the private message arrives, by the id of each member who gets one."""
     unreached: Sequence[Member]
     has_newcomers: bool
-    """Whether some of the `unreached` lack only an account or an invitation."""
+    """Whether some of the `unreached` have no account yet, and have not stopped Plenary's emails."""
     always_names_channels: bool = False
     """Whether the preview names the channels even if `channel_reader_ids` is empty."""
 
@@ -61,48 +61,49 @@ def find_reach(
 ) -> Reach:
     """Works out who would get a message of this kind if it were sent now, and when.
 
-    `group_id` is the group whose channels show it, if any. The sender gets no message. The members in `awake`
-    get theirs at any hour.
+    `group_id` is the group whose channels show it, if any. The sender gets no message. A message only waits
+    for its reader's working hours if it then still arrives before `deadline`. `awake` has the ids of the
+    members who get theirs at any hour, for example because they are in a meeting.
     """
-    outside_channels = (
-        {*member_ids} if group_id is None else list_members_outside_channels(tx, group_id, member_ids)
-    )
-    # Some kinds send no private message to the people who see the same in a channel.
-    recipient_ids = (outside_channels if kind.overrides("list_channel_groups") else {*member_ids}) - {
-        sender_id
-    }
-    audience = choose_audience(tx, kind, list_recipients(tx, recipient_ids), can_send_email=can_send_email)
+    if group_id is None:
+        outside_channel_ids = {*member_ids}
+    else:
+        outside_channel_ids = list_members_outside_channels(tx, group_id, member_ids)
+    # A kind that overrides `list_channel_groups` sends no private message to the people who see the same in a
+    # channel.
+    candidate_ids = outside_channel_ids if kind.overrides("list_channel_groups") else {*member_ids}
+    recipients = list_recipients(tx, candidate_ids - {sender_id})
+    audience = choose_audience(tx, kind, recipients, can_send_email=can_send_email)
 
     def find_arrival(member: Member) -> datetime:
         if not kind.timing.waits_for_working_hours:
             return tx.now
+        # A member can pause (snooze) reminders, but no other messages.
         paused_until = member.snoozed_until if issubclass(kind, Reminder) else None
         wanted_at = find_time_after_pause(paused_until, deadline, tx.now)
-        return (
-            wanted_at
-            if member.id in awake
-            else choose_send_time(wanted_at, deadline, member.zone, member.hours)
-        )
+        if member.id in awake:
+            return wanted_at
+        return choose_send_time(wanted_at, deadline, member.zone, member.hours)
 
     arrivals = {
         recipient.member.id: find_arrival(recipient.member)
         for recipient, reachability in audience
         if reachability.is_reachable
     }
-    missed = [
+    unreached = [
         (recipient.member, reachability)
         for recipient, reachability in audience
-        if not reachability.is_reachable and recipient.member.id in outside_channels
+        if not reachability.is_reachable and recipient.member.id in outside_channel_ids
     ]
     return Reach(
         at=tx.now,
         channel_names=[] if group_id is None else list_channel_names(tx, group_id, sender_id),
-        channel_reader_ids={*member_ids} - outside_channels - arrivals.keys(),
+        channel_reader_ids={*member_ids} - outside_channel_ids - arrivals.keys(),
         arrival_times=arrivals,
-        unreached=[member for member, _ in missed],
+        unreached=[member for member, _ in unreached],
         has_newcomers=any(
             reachability is Reachability.NO_ACCOUNT and not member.has_stopped_mail
-            for member, reachability in missed
+            for member, reachability in unreached
         ),
     )
 
@@ -112,8 +113,11 @@ def list_channel_names(tx: Transaction, group_id: int, reader_id: int | None) ->
     readers = () if reader_id is None else (reader_id,)
     names = []
     for channel in tx.rosters.list_channels(group_id):
-        is_hidden = channel.entrance.is_private and not tx.rosters.list_members_in([channel], readers)
-        names.append("" if is_hidden else channel.entrance.name or "")
+        details = channel.entrance  # its name, link and privacy
+        if details.is_private and not tx.rosters.list_members_in([channel], readers):
+            names.append("")
+        else:
+            names.append(details.name or "")
     return names
 
 

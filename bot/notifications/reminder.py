@@ -58,9 +58,10 @@ class Reminder(Notification):
     has_start: ClassVar[bool] = False
     """Whether its subject has a start, as a vote does. A rule can then send it at the start or half-way."""
     opening_kind: ClassVar[type[Notification] | None] = None
-    """The kind that is sent in its place at the subject's start, with the same fields.
+    """The kind that is sent instead of this one at the subject's start.
 
-    Readers get it even if they have paused their reminders.
+    For example, `VoteOpened` is sent instead of `VoteReminder`. The opening kind has the same fields. Readers
+    get it even if they have paused their reminders.
     """
 
     @classmethod
@@ -106,8 +107,10 @@ class Reminder(Notification):
 
     @classmethod
     def list_names(cls) -> tuple[str, ...]:
+        """Returns the names under which its messages are stored in the outbox."""
         return (cls.name, cls.opening_kind.name) if cls.opening_kind else (cls.name,)
 
     @classmethod
     def is_question(cls) -> bool:
+        """Whether the message expects an answer, and so is on its reader's to-do list."""
         return super().is_question() and not cls.asks_nothing
