@@ -13,10 +13,11 @@ class BoundedDict(dict[K, T]):
 
     def __init__(self, max_size: int) -> None:
         super().__init__()
-        self._most = max_size
+        self._max_size = max_size
 
     def __setitem__(self, key: K, value: T) -> None:
-        self.pop(key, None)
+        self.pop(key, None)  # so that it moves to the end
         super().__setitem__(key, value)
-        if len(self) > self._most:
-            del self[next(iter(self))]
+        if len(self) > self._max_size:
+            oldest_key = next(iter(self))
+            del self[oldest_key]

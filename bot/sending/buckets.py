@@ -34,4 +34,5 @@ class TokenBucket:
 
     def take(self, now: float) -> None:
         """Takes a token. If there is none, the count goes negative, so later calls wait longer."""
-        self.tokens, self.updated_at = self.count_tokens(now) - 1, now
+        self.tokens = self.count_tokens(now) - 1
+        self.updated_at = now

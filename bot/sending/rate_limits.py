@@ -70,8 +70,9 @@ class CallBudgets:
     def take_over(self, connection: Connection, idle_seconds: float, now: float) -> None:
         """Resets a connection's buckets after another replica has used it until `idle_seconds` ago.
 
-        That replica may have emptied them, so they refill from that time on. The first message in a
-        conversation is let through anyway: it does no harm, and a reader may be waiting.
+        That replica may have emptied the buckets. So they are deleted here, and `_get_or_create_bucket`
+        creates them again as if they had been empty at that time. The first message in a conversation is let
+        through anyway: it does no harm, and a reader may be waiting.
         """
         self._empty_at[connection] = now - idle_seconds
         for key in [key for key in self._buckets if key[:2] == connection]:
@@ -81,9 +82,11 @@ class CallBudgets:
         self, connection: Connection, now: float, call: MessengerCall = "post"
     ) -> tuple[int, float]:
         """Returns how many calls of this kind the tenant allows now, and the seconds until it allows one."""
-        bucket = self._get_or_create_bucket((*connection, call), _find_rates(connection, call)[0])
+        tenant_rate, _ = _find_rates(connection, call)
+        bucket = self._get_or_create_bucket((*connection, call), tenant_rate)
         wait = max(self._find_pause(connection, call, now), bucket.find_wait(now))
-        return (0 if wait else int(bucket.count_tokens(now))), wait
+        allowed_count = 0 if wait else int(bucket.count_tokens(now))
+        return allowed_count, wait
 
     def take(
         self, address: Address, now: float, call: MessengerCall = "post", *, is_awaited: bool = False
@@ -96,16 +99,17 @@ class CallBudgets:
         connection = address.connection
         conversation_id = address.conversation.id or (address.person.user if address.person else "")
         tenant_rate, conversation_rate = _find_rates(connection, call)
-        buckets = [self._get_or_create_bucket((*connection, call), tenant_rate)]
-        wait = max(self._find_pause(connection, call, now), buckets[0].find_wait(now))
+        tenant_bucket = self._get_or_create_bucket((*connection, call), tenant_rate)
+        buckets = [tenant_bucket]
+        wait = max(self._find_pause(connection, call, now), tenant_bucket.find_wait(now))
         if conversation_rate:
-            buckets.append(
-                self._get_or_create_bucket((*connection, "", conversation_id), conversation_rate, tokens=1)
-            )
+            # After `take_over`, this one token lets the first message in a conversation through.
+            conversation_key = (*connection, "", conversation_id)
+            conversation_bucket = self._get_or_create_bucket(conversation_key, conversation_rate, tokens=1)
+            buckets.append(conversation_bucket)
             if not is_awaited:
-                wait = max(
-                    wait, buckets[1].find_wait(now, 1 + (TOKENS_RESERVED_FOR_POSTS if call == "edit" else 0))
-                )
+                reserved = TOKENS_RESERVED_FOR_POSTS if call == "edit" else 0
+                wait = max(wait, conversation_bucket.find_wait(now, needed=1 + reserved))
         if not wait:
             for bucket in buckets:
                 bucket.take(now)
@@ -114,36 +118,45 @@ class CallBudgets:
     def pause(
         self, connection: Connection, seconds: float, now: float, call: MessengerCall | None = None
     ) -> None:
-        """Blocks one kind of call, or all calls if `call` is None, because the platform has asked for a
-        pause.
+        """Blocks one kind of call, because the platform has asked for a pause.
+
+        If `call` is None, it blocks all calls.
         """
-        key = (*connection, *((call,) if call else ()))
+        key = (*connection, call) if call else connection
         self._paused[key] = max(self._paused.get(key, 0.0), now + seconds)
 
     def _find_pause(self, connection: Connection, call: MessengerCall, now: float) -> float:
         """Returns the seconds until the platform accepts this kind of call again; 0 if it is not paused."""
-        return max(*(self._paused.get(key, 0.0) - now for key in (connection, (*connection, call))), 0.0)
+        all_paused_until = self._paused.get(connection, 0.0)
+        call_paused_until = self._paused.get((*connection, call), 0.0)
+        return max(all_paused_until - now, call_paused_until - now, 0.0)
 
     def _get_or_create_bucket(self, key: tuple[str, ...], rate: Rate, tokens: int = 0) -> TokenBucket:
-        """A new bucket is full, except after `take_over`: then it had `tokens` when the other replica
-        stopped.
+        """Returns the bucket with this key.
+
+        A new bucket is full, because it has been refilling for ever. After `take_over`, it instead starts
+        with `tokens` at the time when the other replica stopped.
         """
-        since = self._empty_at.get(key[:2], float("-inf"))
-        bucket = self._buckets[key] = self._buckets.get(key) or TokenBucket(rate, tokens, since)
+        connection = key[:2]
+        refilling_since = self._empty_at.get(connection, float("-inf"))
+        bucket = self._buckets.get(key) or TokenBucket(rate, tokens, refilling_since)
+        self._buckets[key] = bucket  # this also marks an existing bucket as recently used
         return bucket
 
 
 def find_roster_rate(connection: Connection) -> Rate:
-    return ROSTER_RATES.get(connection[0], _DEFAULT_RATE)
+    platform, _ = connection
+    return ROSTER_RATES.get(platform, _DEFAULT_RATE)
 
 
 def _find_rates(connection: Connection, call: MessengerCall) -> tuple[Rate, Rate | None]:
     """Returns the tenant's rate and the rate of one conversation, which is None if this call has none."""
-    platform, key = connection
-    if key == EMAIL_TENANT:
+    platform, tenant = connection
+    if tenant == EMAIL_TENANT:
         return EMAIL_RATES
     if call == "post":
         return TENANT_POST_RATES.get(platform, _DEFAULT_RATE), CONVERSATION_RATES.get(platform, _DEFAULT_RATE)
-    return TENANT_EDIT_RATES.get(
-        platform, _DEFAULT_RATE
-    ), None if platform is Platform.SLACK else CONVERSATION_RATES.get(platform)
+    edit_rate = TENANT_EDIT_RATES.get(platform, _DEFAULT_RATE)
+    if platform is Platform.SLACK:  # it limits edits only for the whole workspace
+        return edit_rate, None
+    return edit_rate, CONVERSATION_RATES.get(platform)

@@ -1,8 +1,12 @@
 """Fetches rosters in the background: the lists of who is in each channel that follows a group.
 
 No reply or message waits for these calls. A roster is leased while it is read, so only one replica stores it.
+A connection is a Slack workspace or a Teams tenant.
+
 In a club (a community whose members are people, not organisations), this module also looks up the profiles of
-the people in a channel who are not members yet, so that a secretary can add them.
+the people in a channel who are not members yet, so that a secretary can add them. A profile (`Hints`) is what
+the platform says about an account, such as its name and email address. An `IdentityKey` identifies an
+account.
 """
 
 from __future__ import annotations
@@ -69,8 +73,9 @@ class RosterKeeper:
     async def round(self) -> None:
         """Starts to read the rosters that are due, and returns without waiting for a platform."""
         self._tasks = {connection: task for connection, task in self._tasks.items() if not task.done()}
-        store = self.store.store
-        for connection in await store.read(lambda tx: tx.rosters.list_due_connections()) - self._tasks.keys():
+        store = self.store.store  # the plain store, without retries
+        due_connections = await store.read(lambda tx: tx.rosters.list_due_connections())
+        for connection in due_connections - self._tasks.keys():
             leases = await store.run(partial(_claim, connection=connection))
             self._tasks[connection] = asyncio.create_task(self._renew_in_background(leases))
 
@@ -98,18 +103,19 @@ class RosterKeeper:
         lookups: list[tuple[RosterLease, list[IdentityKey]]] = []
         for index, lease in enumerate(leases):
             try:
-                entrance, users = await self._read_roster(lease.address)
+                details, users = await self._read_roster(lease.address)
             except RATE_LIMIT_ERRORS as limit:  # it applies to the other channels too
                 await self._give_up(leases[index:], limit)
                 return
             except ports.Undelivered as failure:
                 await self._give_up([lease], failure)
             else:
-                if unknown_accounts := await self.store.run(
-                    partial(_save_roster, lease=lease, entrance=entrance, users=users)
-                ):
+                save = partial(_save_roster, lease=lease, details=details, users=users)
+                unknown_accounts = await self.store.run(save)
+                if unknown_accounts:
                     lookups.append((lease, unknown_accounts))
-        for lease, unknown_accounts in lookups:  # last, because reminders may wait for the rosters
+        # The lookups come last, because reminders that skip the people in a channel may wait for the rosters.
+        for lease, unknown_accounts in lookups:
             await self._look_up_profiles(lease, unknown_accounts)
 
     async def _look_up_profiles(self, lease: RosterLease, unknown_accounts: Sequence[IdentityKey]) -> None:
@@ -125,12 +131,14 @@ class RosterKeeper:
 
     async def _read_profile(self, connection: Connection, user: str) -> Hints:
         reader = self.messengers.get(connection)
+        # Not every messenger can read profiles. `NO_PROFILE` is an empty one.
         if isinstance(reader, ProfileReader):
             with suppress(ports.Gone, ports.ContentRejected):  # the platform does not show us this account
                 return await self._call_with_retries(connection, partial(reader.read_profile, user))
         return NO_PROFILE
 
     async def _give_up(self, leases: Sequence[RosterLease], failure: ports.Undelivered) -> None:
+        """Records the failure for each of these rosters, so that they are read again later."""
         log.warning("a channel's members could not be read", extra={"reason": str(failure)[:200]})
         for lease in leases:
             await self.store.run(partial(_note_failure, lease=lease, failure=failure))
@@ -143,18 +151,18 @@ class RosterKeeper:
         reader = self.messengers.get(address.connection)
         if not isinstance(reader, RosterReader):
             raise ports.Gone("no connection for this tenant")
-        entrance = await self._call_with_retries(address.connection, partial(reader.find_entrance, address))
+        details = await self._call_with_retries(address.connection, partial(reader.find_entrance, address))
         users: dict[str, Hints | None] = {}
-        cursors: set[str] = set()
+        seen_cursors: set[str] = set()
         cursor = ""
-        while cursor not in cursors:
-            cursors.add(cursor)
+        while cursor not in seen_cursors:
+            seen_cursors.add(cursor)
             page = await self._call_with_retries(
                 address.connection, partial(reader.list_members, address, cursor)
             )
             users |= {user: page.profiles.get(user) for user in page.users}
             if not page.cursor:
-                return entrance, users
+                return details, users
             cursor = page.cursor
         raise ports.Uncertain("the pages of a roster repeat")
 
@@ -171,7 +179,8 @@ class RosterKeeper:
     async def _call_once(self, connection: Connection, call: Callable[[], Awaitable[T]]) -> T:
         """Calls the platform within the rate for rosters. Raises `Uncertain` after a timeout."""
         bucket = self._buckets.setdefault(connection, TokenBucket(find_roster_rate(connection)))
-        await asyncio.sleep(min(bucket.find_wait(self.monotonic()), 1 / bucket.rate.per_second))
+        seconds_per_call = 1 / bucket.rate.per_second
+        await asyncio.sleep(min(bucket.find_wait(self.monotonic()), seconds_per_call))
         bucket.take(self.monotonic())
         with suppress(TimeoutError):
             async with asyncio.timeout(CALL_TIMEOUT.total_seconds()):
@@ -184,36 +193,41 @@ def _claim(tx: ports.Transaction, connection: Connection) -> Sequence[RosterLeas
 
 
 def _is_outdated(tx: ports.Transaction, lease: RosterLease) -> bool:
+    """Whether the roster had never been read, or was too old, when it was leased."""
     return lease.read_at is None or lease.read_at < tx.now - MAX_ROSTER_AGE
 
 
 def _save_roster(
-    tx: ports.Transaction, lease: RosterLease, entrance: ChannelAccess, users: Users
+    tx: ports.Transaction, lease: RosterLease, details: ChannelAccess, users: Users
 ) -> list[IdentityKey]:
     """Stores a roster, and returns the accounts whose profiles must be looked up."""
     was_private = tx.rosters.is_private(lease.conversation_id)
-    tx.rosters.save(lease, entrance, users)
+    tx.rosters.save(lease, details, users)
     channel = tx.conversations.get_by_id(lease.conversation_id)
+    # `follows` is the id of the channel's group. If the channel turns out to be private, it gets a warning
+    # that all members can read what it posts to that group.
     if channel and channel.follows is not None and not was_private:
-        warn_if_private(tx, channel.id, channel.follows)
+        warn_if_private(tx, channel.id, group_id=channel.follows)
     if _is_outdated(tx, lease):
-        replan_prompts(tx)  # reminders may have waited for this list, even if it has not changed
-    return _plan_lookups(tx, lease, users) if can_add_members_from(tx, lease.address.conversation) else []
+        replan_prompts(tx)  # reminders may have waited for this roster, even if it has not changed
+    # Profiles are only needed in a club, and only for the channels of an admitted workspace.
+    if not can_add_members_from(tx, lease.address.conversation):
+        return []
+    return _plan_lookups(tx, lease, users)
 
 
 def _plan_lookups(tx: ports.Transaction, lease: RosterLease, users: Users) -> list[IdentityKey]:
     """Stores the profiles that need no lookup, and returns the other accounts, the new ones first.
 
     An account is due if it was never looked up, or long ago. It needs no lookup if the roster includes its
-    profile, or if it is already settled whether the person is a member.
+    profile, or if it `is_decided`: its owner is a member, was one, or was left out when people were added.
     """
     channel_id = lease.conversation_id
     keys = [IdentityKey(*lease.address.connection, user) for user in users]
     lookup_times = tx.channel_people.map_lookup_times(channel_id, keys)
     new_accounts = [key for key in keys if key not in lookup_times]
-    due_accounts = new_accounts + [
-        key for key, at in lookup_times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE
-    ]
+    stale_accounts = [key for key, at in lookup_times.items() if abs(tx.now - at) >= MAX_ROSTER_AGE]
+    due_accounts = new_accounts + stale_accounts
     known_profiles = {
         key: users[key.user] or NO_PROFILE for key in due_accounts if users[key.user] or is_decided(tx, key)
     }
@@ -247,11 +261,12 @@ def _save_lookups(
 def _note_failure(tx: ports.Transaction, lease: RosterLease, failure: ports.Undelivered) -> None:
     """Schedules a retry with exponential backoff.
 
-    A recent roster is kept during a short outage. After a refusal it is dropped, because the channel then
-    reaches nobody.
+    A recent roster is kept during an outage, which is a rate limit or a call without a clear answer. If the
+    platform has refused the call, the roster is dropped, because the channel then reaches nobody.
     """
     wait = min(FIRST_RETRY_DELAY * 2 ** min(lease.failures, 10), ROSTER_REFRESH_INTERVAL)
     if isinstance(failure, RATE_LIMIT_ERRORS):
         wait = max(wait, timedelta(seconds=failure.seconds))
-    keeps_list = isinstance(failure, (*RATE_LIMIT_ERRORS, ports.Uncertain)) and not _is_outdated(tx, lease)
+    is_outage = isinstance(failure, (*RATE_LIMIT_ERRORS, ports.Uncertain))
+    keeps_list = is_outage and not _is_outdated(tx, lease)
     tx.rosters.mark_failed(lease, wait, keeps_list=keeps_list)

@@ -41,7 +41,8 @@ CALL_TIMEOUT = timedelta(seconds=30)
 """Enough for three responses of 10 seconds each, and well within the lease."""
 FIRST_RETRY_DELAY = timedelta(seconds=5)
 MAX_RETRY_DELAY = timedelta(minutes=10)
-MIN_CONNECTION_PAUSE, MAX_CONNECTION_PAUSE = timedelta(minutes=1), timedelta(minutes=15)
+MIN_CONNECTION_PAUSE = timedelta(minutes=1)
+MAX_CONNECTION_PAUSE = timedelta(minutes=15)
 CONNECTION_RECHECK_INTERVAL = timedelta(seconds=5)
 """The time between two checks of whether a broken connection works again."""
 MAX_THROTTLED_DURATION = timedelta(hours=1)
@@ -113,14 +114,24 @@ class Sender:
         return self.budgets.take(outgoing.address, self.monotonic(), call, is_awaited=outgoing.is_awaited)
 
     async def _send(self, messenger: ports.Messenger, outgoing: OutgoingMessage, claimed_at: float) -> None:
-        """Delivers the message, and handles each possible outcome."""
+        """Delivers the message, and handles each possible outcome.
+
+        The messenger's exception says how much is affected:
+
+        - `Throttled`: the connection has hit a rate limit. `Deferred`: only this conversation must wait.
+        - `ConnectionBroken`: nothing gets through until somebody repairs the connection.
+        - `Forbidden`: a rule of the platform blocks this reader, or perhaps everybody.
+        - `Gone`: the conversation cannot be reached any more. `Missing`: the message to edit or reply to is
+          not found. `ContentRejected`: the platform refuses this content.
+        - `Uncertain`: the message may or may not have been sent, for example after a timeout.
+        """
         try:
             reference = await self._deliver(
                 messenger, outgoing, claimed_at + CALL_START_WINDOW.total_seconds()
             )
         except TooLateToSend:
             log.warning("too late to send; left alone")
-            await self._postpone(outgoing, 0)
+            await self._postpone(outgoing, seconds=0)
         except ports.Throttled as throttled:
             await self._handle_throttled(outgoing, throttled)
         except ports.Deferred as deferred:
@@ -162,8 +173,9 @@ class Sender:
             if outgoing.is_live:
                 await self._call_in_time(start_by, lambda: messenger.edit(address, message_id, card))
             return message_id
+        may_be_posted = message_id is None
         return await self._call_in_time(
-            start_by, lambda: messenger.post(address, card, mark, repeat=message_id is None)
+            start_by, lambda: messenger.post(address, card, mark, repeat=may_be_posted)
         )
 
     async def _call_in_time(self, start_by: float, call: Callable[[], Awaitable[T]]) -> T:
@@ -178,7 +190,7 @@ class Sender:
 
     async def _postpone(self, outgoing: OutgoingMessage, seconds: float) -> None:
         wait = timedelta(seconds=seconds)
-        await self.store.run(lambda tx: outgoing.on_retry(tx, tx.now + wait, False))
+        await self.store.run(lambda tx: _schedule_retry(tx, outgoing, tx.now + wait, may_be_sent=False))
 
     async def _handle_refusal(self, outgoing: OutgoingMessage, refused: ports.Undelivered) -> None:
         """Logs and stores a refusal.
@@ -195,11 +207,13 @@ class Sender:
         The message is retried after a minute. If it is forbidden again while other messages have got through,
         only this reader is blocked. If none has got through, the connection counts as broken.
         """
-        now, pause = self.monotonic(), MIN_CONNECTION_PAUSE.total_seconds()
+        now = self.monotonic()
+        pause = MIN_CONNECTION_PAUSE.total_seconds()
         since = self._forbidden_since.setdefault(_find_reader_key(outgoing), now)
+        have_others_got_through = self._last_success_at.get(outgoing.address.connection, since) > since
         if now - since < pause:
             await self._postpone(outgoing, pause)
-        elif self._last_success_at.get(outgoing.address.connection, since) > since:
+        elif have_others_got_through:
             self._forbidden_since.pop(_find_reader_key(outgoing), None)
             await self._handle_refusal(outgoing, forbidden)
         else:
@@ -211,18 +225,17 @@ class Sender:
         log.warning("a connection is cut", extra={"connection": ":".join(connection), "reason": reason[:200]})
 
         def note(tx: ports.Transaction) -> timedelta:
-            pause = min(
-                max(tx.now - mark_connection_broken(tx, connection, reason), MIN_CONNECTION_PAUSE),
-                MAX_CONNECTION_PAUSE,
-            )
+            broken_since = mark_connection_broken(tx, connection, reason)
+            pause = min(max(tx.now - broken_since, MIN_CONNECTION_PAUSE), MAX_CONNECTION_PAUSE)
             tx.senders.pause(connection, tx.now + pause, reason)
-            outgoing.on_retry(tx, tx.now + pause, False)
+            _schedule_retry(tx, outgoing, tx.now + pause, may_be_sent=False)
             return pause
 
-        pause = await self.store.run(note)
-        self.budgets.pause(
-            connection, min(pause, CONNECTION_RECHECK_INTERVAL).total_seconds(), self.monotonic()
-        )
+        stored_pause = await self.store.run(note)
+        # The database has the whole pause. This process's own rate limiter is only paused until the next
+        # check of whether the connection works again.
+        pause_in_memory = min(stored_pause, CONNECTION_RECHECK_INTERVAL)
+        self.budgets.pause(connection, pause_in_memory.total_seconds(), self.monotonic())
 
     async def _handle_throttled(self, outgoing: OutgoingMessage, throttled: ports.Throttled) -> None:
         """Pauses one kind of call (posts or edits), or the whole connection if the platform names none."""
@@ -234,30 +247,40 @@ class Sender:
 
         def note(tx: ports.Transaction) -> None:
             until = tx.now + timedelta(seconds=throttled.seconds)
-            if tx.now - tx.senders.pause(connection, until, throttled.reason) >= MAX_THROTTLED_DURATION:
+            failing_since = tx.senders.pause(connection, until, throttled.reason)
+            if tx.now - failing_since >= MAX_THROTTLED_DURATION:
                 mark_connection_broken(tx, connection, throttled.reason)
-            outgoing.on_retry(tx, until, False)
+            _schedule_retry(tx, outgoing, until, may_be_sent=False)
 
         await self.store.run(note)
 
     async def _handle_failure(self, outgoing: OutgoingMessage, reason: str) -> None:
-        """Schedules a retry with exponential backoff, and with jitter so that messages do not all retry at
-        once.
+        """Schedules a retry with exponential backoff.
+
+        It adds jitter, so that messages do not all retry at once.
         """
         wait = min(FIRST_RETRY_DELAY * 2 ** min(outgoing.attempts - 1, 10), MAX_RETRY_DELAY)
         wait *= random.uniform(0.75, 1.25)  # noqa: S311 - no secret depends on it
 
         def note(tx: ports.Transaction) -> None:
             tx.senders.mark_failed(outgoing.address.connection, reason)
-            outgoing.on_retry(tx, tx.now + wait, True)
+            _schedule_retry(tx, outgoing, tx.now + wait, may_be_sent=True)
 
         await self.store.run(note)
 
 
 def mark_connection_broken(tx: ports.Transaction, connection: Connection, reason: str) -> datetime:
     """Records that nothing gets through, and returns since when. A timer then notifies the secretariat."""
-    tx.timers.ensure_due_by(TimerKind.CONNECTION_CUT, TimerKind.CONNECTION_CUT, 0, tx.now)
+    tx.timers.ensure_due_by(
+        key=TimerKind.CONNECTION_CUT, kind=TimerKind.CONNECTION_CUT, subject_id=0, due_at=tx.now
+    )
     return tx.senders.mark_broken(connection, reason)
+
+
+def _schedule_retry(
+    tx: ports.Transaction, outgoing: OutgoingMessage, at: datetime, *, may_be_sent: bool
+) -> None:
+    outgoing.on_retry(tx, at, may_be_sent)
 
 
 def _find_reader_key(outgoing: OutgoingMessage) -> ConversationKey | IdentityKey:

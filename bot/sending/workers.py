@@ -33,7 +33,7 @@ class MessageSource(Protocol):
         """Called before the first claim."""
 
     async def release(self) -> None:
-        """Called when the sender stops."""
+        """Called after all workers have stopped."""
 
     def find_wait(self, connection: Connection) -> float:
         """Returns the seconds until the connection's rate limit allows a message."""
@@ -43,7 +43,7 @@ class Worker:
     """Sends the messages of one connection, several at once."""
 
     def __init__(self, source: MessageSource, connection: Connection) -> None:
-        self._claims = source
+        self._source = source
         self._connection = connection
         self._woken = asyncio.Event()
         self._stopping = False
@@ -54,9 +54,8 @@ class Worker:
 
     async def round(self) -> None:
         """Claims one batch of due messages, and waits until they are sent."""
-        await asyncio.gather(
-            *(job() for job in await self._claims.claim(self._connection, MAX_CONCURRENT_SENDS))
-        )
+        jobs = await self._source.claim(self._connection, MAX_CONCURRENT_SENDS)
+        await asyncio.gather(*(job() for job in jobs))
 
     async def run(self) -> None:
         """Sends until `stop` is called.
@@ -79,7 +78,7 @@ class Worker:
         room = MAX_CONCURRENT_SENDS - len(self._under_way)
         try:
             # Posts and edits are counted separately, so a claim can return more than `room` jobs.
-            jobs = await self._claims.claim(self._connection, room) if room > 0 else ()
+            jobs = await self._source.claim(self._connection, room) if room > 0 else ()
         except Exception as error:  # noqa: BLE001 - the worker looks again in a moment
             log_failure(log, "claiming failed", error, connection=":".join(self._connection))
             return False
@@ -89,7 +88,8 @@ class Worker:
     async def _wait_for_work(self) -> None:
         """Waits for a finished task, a wake-up or a short timeout."""
         woken = asyncio.create_task(self._woken.wait())
-        pause = min(self._claims.find_wait(self._connection) or POLL_INTERVAL_SECONDS, POLL_INTERVAL_SECONDS)
+        rate_limit_wait = self._source.find_wait(self._connection)
+        pause = min(rate_limit_wait, POLL_INTERVAL_SECONDS) if rate_limit_wait else POLL_INTERVAL_SECONDS
         await asyncio.wait({woken, *self._under_way}, timeout=pause, return_when=asyncio.FIRST_COMPLETED)
         woken.cancel()
         self._woken.clear()
@@ -102,16 +102,19 @@ class Worker:
 
 
 class Workers:
-    """The workers of all connections, so that no tenant waits for another. Connections may be added."""
+    """The workers of all connections.
+
+    The caller may add to `connections` later; `wake` then starts a worker.
+    """
 
     def __init__(self, source: MessageSource, connections: Collection[Connection]) -> None:
-        self._claims = source
+        self._source = source
         self._connections = connections
         self._workers: dict[Connection, Worker] = {}
-        self._running: list[asyncio.Task[None]] | None = None
+        self._running: list[asyncio.Task[None]] | None = None  # None before `start` and after `stop`
 
     async def start(self) -> None:
-        await self._claims.begin()
+        await self._source.begin()
         self._running = []
         self.wake()
 
@@ -121,24 +124,24 @@ class Workers:
             return
         for connection in self._connections:
             if connection not in self._workers:
-                self._workers[connection] = worker = Worker(self._claims, connection)
+                worker = Worker(self._source, connection)
+                self._workers[connection] = worker
                 self._running.append(asyncio.create_task(worker.run()))
         for worker in self._workers.values():
             worker.wake()
 
     async def round(self) -> None:
         """Sends one batch of due messages on each connection, and waits until they are sent."""
-        for error in await asyncio.gather(
-            *(Worker(self._claims, connection).round() for connection in self._connections),
-            return_exceptions=True,
-        ):
+        rounds = (Worker(self._source, connection).round() for connection in self._connections)
+        for error in await asyncio.gather(*rounds, return_exceptions=True):
             if error:
                 log_failure(log, "delivering failed", error)
 
     async def stop(self) -> None:
         """Stops all workers, and waits for the messages in flight, so that their outcome is known."""
-        running, self._running = self._running, None
+        running = self._running
+        self._running = None
         for worker in self._workers.values():
             worker.stop()
         await asyncio.gather(*(running or ()))
-        await self._claims.release()
+        await self._source.release()
