@@ -1,8 +1,10 @@
 """Attaches the files of a request to their subject, and carries their ids through forms and buttons.
 
 A subject is the key of what a file is attached to, such as "update:12". The files of a chat message are
-stored as rows without content before its command runs, and from then on only their ids are passed along. A
-file is “offered” if it comes with the request in either way.
+stored as rows without content before its command runs, and from then on only their ids are passed along.
+
+A file is “offered” by the sender if it is in the request's chat message, or if the request's button or form
+carries its id. It is “waiting” until it has been downloaded, and “kept” once its content is stored.
 """
 
 from __future__ import annotations
@@ -22,7 +24,7 @@ from bot.views import Form
 MAX_CARRIED_FILE_IDS = 4 * MAX_ATTACHED_FILES
 """How many file ids a button or form can carry, including those of files that are not stored."""
 BACKGROUND_DOWNLOAD_DELAY = timedelta(seconds=30)
-"""The background job leaves a new download to its request for this long."""
+"""How long the background job ignores a new download, so that the request can carry it out itself."""
 
 
 def list_offered_files(ctx: Context) -> list[StoredFile]:
@@ -52,7 +54,10 @@ def attach_offered_files(ctx: Context, subject: str, max_files: int = MAX_ATTACH
 def attach_files(
     tx: Transaction, subject: str, file_ids: Iterable[int], max_files: int = MAX_ATTACHED_FILES
 ) -> None:
-    """Attaches files to a subject, and queues their download. Those above the limit stay links."""
+    """Attaches files to a subject, and queues their download.
+
+    Files above the limit are not stored. They are only shown as links to the chat platform.
+    """
     for file_id in file_ids:
         file = tx.files.lock(file_id)
         if file is None or subject in tx.files.list_subjects(file_id):
@@ -81,7 +86,10 @@ def build_file_id_args(file_ids: Iterable[int]) -> dict[str, str]:
 
 
 def carry_files(ctx: Context, reply: Reply) -> Reply:
-    """Returns the reply with the ids of the request's files. If it is a form, that will submit them too."""
+    """Returns the reply with the ids of the request's files added, so that the sender gets a note about them.
+
+    If the reply is the form of a command that takes files, the ids also become a hidden field of that form.
+    """
     offered_ids = list_offered_ids(ctx) if ctx.command.takes_files else ()
     file_ids = tuple(dict.fromkeys((*reply.file_ids, *offered_ids)))
     if not file_ids:
@@ -92,8 +100,10 @@ def carry_files(ctx: Context, reply: Reply) -> Reply:
         return reply
     file_args = build_file_id_args(file_ids)
     form = replace(form, args=tuple((dict(form.args) | file_args).items()))
-    # After a chat message, the form is offered through a button, which must carry the files as well.
+    is_chat_message = bool(ctx.request.written)
+    if not is_chat_message:
+        return replace(reply, view=form)
+    # A typed message cannot open a form, so the sender gets a button that does. `opens` has that button's
+    # command and arguments, which must carry the files too.
     button_args = Args.from_names({**ctx.raw_values, **file_args, OPEN_FORM_FIELD: "yes"}).to_button()
-    return replace(
-        reply, view=form, opens=(ctx.command.name, *button_args) if ctx.request.written else reply.opens
-    )
+    return replace(reply, view=form, opens=(ctx.command.name, *button_args))

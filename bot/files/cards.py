@@ -63,7 +63,8 @@ def format_file_size(size: int, l10n: Localizer) -> str:
     if kilobytes < 1000:
         return l10n.words("{number} KB", number=max(kilobytes, 1))
     megabytes = f"{size / MEGABYTE:.1f}".removesuffix(".0")
-    return l10n.words("{number} MB", number=megabytes.replace(".", l10n.name("number", ".")))
+    decimal_separator = l10n.name("number", ".")
+    return l10n.words("{number} MB", number=megabytes.replace(".", decimal_separator))
 
 
 def format_file_name(file: StoredFile, l10n: Localizer) -> str:
@@ -168,7 +169,7 @@ def describe_attachment_subject(tx: Transaction, subject: str, l10n: Localizer) 
     match kind:
         case Key.OUTPUT:
             title = expect(tx.outputs.get(int(number))).title
-            version = subject.rpartition(":")[2]
+            _, _, version = subject.rpartition(":")  # "output:3:2" is version 2 of a group's document
             return l10n.words("Attached to “{title}”, version {version}.", title=title, version=version)
         case Key.UPDATE:
             group = tx.groups.get(expect(tx.updates.get(int(number))).group_id)

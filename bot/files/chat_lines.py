@@ -1,4 +1,8 @@
-"""Adapts the lines that show files to a chat: one picture per message, and Slack's own link if it works."""
+"""Adapts the lines that show files to a chat: one picture per message, and Slack's own link if it works.
+
+A file's line is a `Text` that begins with a paperclip and a link to Plenary's website. If it also has a
+`picture`, readers see the picture instead of the line. `file.link` is the file's URL on the chat platform.
+"""
 
 from __future__ import annotations
 
@@ -24,8 +28,10 @@ def find_file_link(element: Element) -> Link | None:
 def keep_first_picture(body: tuple[Element, ...]) -> tuple[Element, ...]:
     """Returns the body with every picture but the first reduced to its line of text."""
     pictures = [(index, part) for index, part in enumerate(body) if isinstance(part, Text) and part.picture]
-    lines = {index: replace(part, picture=None) for index, part in pictures[1:]}
-    return tuple(lines.get(index, part) for index, part in enumerate(body)) if lines else body
+    replacements = {index: replace(part, picture=None) for index, part in pictures[1:]}
+    if not replacements:
+        return body
+    return tuple(replacements.get(index, part) for index, part in enumerate(body))
 
 
 def add_slack_links(tx: Transaction, card: Card, conversation_id: int, l10n: Localizer, url: str) -> Card:
@@ -36,7 +42,7 @@ def add_slack_links(tx: Transaction, card: Card, conversation_id: int, l10n: Loc
         file = _find_file(tx, part, url)
         if not (isinstance(part, Text) and file and file.link and file.conversation_id == conversation_id):
             yield part
-        elif part.picture:  # a picture hides its line
+        elif part.picture:  # the picture replaces its line, so the link needs a paragraph of its own
             yield from (part, l10n.paragraph(Link(label, file.link)))
         else:
             yield replace(part, spans=(*part.spans, " · ", Link(label, file.link)))

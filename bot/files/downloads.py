@@ -81,9 +81,10 @@ class FileDownloader:
     async def _run(self, file_id: int) -> None:
         try:
             async with self._slots:
-                if due := await self._store.run(
+                due = await self._store.run(
                     lambda tx: tx.file_downloads.lease(file_id, tx.now + LEASE_DURATION)
-                ):
+                )
+                if due:
                     await self._attempt(due)
         except Exception as error:  # noqa: BLE001 - it is tried again when its lease has expired
             log_failure(log, "download failed", error, file=str(file_id))
@@ -100,6 +101,11 @@ class FileDownloader:
             await self._retry_later(due)
 
     async def _download(self, due: DueDownload) -> None:
+        """Streams the file into the storage. Raises `FileNotKept` if trying again would not help.
+
+        A messenger is the client for a chat platform, and a `FileSource` is one that can download files. It
+        raises `Undelivered` if a later attempt may succeed.
+        """
         messenger = self._find_messenger(due.connection)
         if due.attempts > MAX_ATTEMPTS or not isinstance(messenger, FileSource):
             raise FileNotKept(FileProblem.DOWNLOAD_FAILED)

@@ -16,13 +16,12 @@ def expire_files(tx: Transaction) -> bool:
     Their rows, with the names, stay as long as the previews that may still post them.
     """
     states_without_content = (FileState.NOT_KEPT, FileState.REMOVED)
-    for file in tx.files.list_unposted(
-        tx.now - tx.community.keep[PersonalDataKind.MESSAGES], states_without_content
-    ):
+    preview_lifetime = tx.community.keep[PersonalDataKind.MESSAGES]
+    for file in tx.files.list_unposted(tx.now - preview_lifetime, states_without_content):
         tx.files.delete(file.id)
     expired = tx.files.list_unposted(tx.now - UNPOSTED_FILE_LIFETIME, (FileState.WAITING, FileState.KEPT))
     for file in expired[:MAX_FILES_PER_TRANSACTION]:
         tx.files.lock(file.id)
         if not tx.files.list_subjects(file.id):  # somebody may have just posted it
-            tx.files.refuse(file.id, FileProblem.EXPIRED)
+            tx.files.refuse(file.id, FileProblem.EXPIRED)  # deletes the content, and keeps the row
     return len(expired) > MAX_FILES_PER_TRANSACTION
