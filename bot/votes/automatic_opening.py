@@ -1,7 +1,8 @@
 """Opens a vote automatically: at its scheduled time, or when its meeting reaches its agenda item.
 
 The second way needs `runs_itself` in the community file, with which Plenary takes the routine steps of a
-meeting. If a vote cannot be opened, the members who may open it get a message.
+meeting. `Routine.OPEN` is the step that opens a vote. If a vote cannot be opened, the members who may open it
+(its “openers”) get a message. `seals` creates the encryption key of a secret vote.
 """
 
 from __future__ import annotations
@@ -24,7 +25,9 @@ from bot.votes.opening import open_vote
 
 
 def schedule_for_agenda_item(tx: Transaction, vote: Vote) -> bool:
-    """Puts a draft on the agenda as an accepted item, if the community runs itself.
+    """Puts a draft on the agenda as an accepted item.
+
+    It does so only if `runs_itself` is on and the draft is not for an election.
 
     Returns whether Plenary will open the vote when the meeting reaches that item.
     """
@@ -41,13 +44,14 @@ def schedule_for_agenda_item(tx: Transaction, vote: Vote) -> bool:
 def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:
     """Opens a draft whose agenda item is due.
 
-    If it has missed its item or the rules refuse, it is left to the members who can open it.
+    If the meeting is already over, or if `open_vote` refuses, the members who may open the vote are asked
+    instead.
     """
     if has_missed_item(tx, vote, read_meeting(tx, expect(vote.meeting_id))):
         _leave_to_openers(tx, vote)
         return
     try:
-        open_vote(tx, vote, seals, None)
+        open_vote(tx, vote, seals, actor_id=None)
     except Refusal:
         _leave_to_openers(tx, vote)
         return
@@ -55,12 +59,12 @@ def open_as_planned(tx: Transaction, vote: Vote, seals: Seals) -> None:
 
 
 def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
-    """Opens a vote that is still scheduled. If the rules refuse that, it becomes a draft again."""
+    """Opens a vote that is still scheduled. If `open_vote` refuses, the vote becomes a draft again."""
     vote = tx.votes.get(vote_id)
     if vote is None or vote.state is not VoteState.SCHEDULED:
         return
     try:
-        open_vote(tx, vote, seals, None)
+        open_vote(tx, vote, seals, actor_id=None)
     except Refusal:
         if not tx.votes.unschedule(vote.id):
             return
@@ -71,4 +75,5 @@ def open_scheduled(tx: Transaction, vote_id: int, seals: Seals) -> None:
 def _leave_to_openers(tx: Transaction, vote: Vote) -> None:
     """Stops Plenary from opening the vote automatically, and asks the members who can open it."""
     tx.routine.hold(Routine.OPEN, vote.id)
-    notifying.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), tx.now.isoformat())
+    occasion = tx.now.isoformat()  # a part of the message's key, so each failure gets its own message
+    notifying.ask_officers(tx, vote, VoteNotOpened, list_openers(tx, vote), occasion)

@@ -1,7 +1,14 @@
 """Checks whether a club's secretary may enter a ballot for a member who is present at a meeting.
 
 So that secretaries cannot decide a vote alone, the entered ballots and their own must be fewer than half of
-the members present. `EntryLimit` calculates that. A `Unit` is a voter, here a member of the club.
+the members present. A `Unit` is a voter, here a member of the club. `EntryLimit` calculates the limit from
+these fields:
+
+- `present`: the voters who are marked as present now.
+- `headcount`: how many of them count for the limit. A member counts if they were present when the vote
+  opened, or have checked in or voted themselves.
+- `secretaries`: the sender, and everybody else who has entered a ballot in this vote.
+- `candidates`: the present voters who have not voted themselves, except `secretaries`.
 """
 
 from __future__ import annotations
@@ -19,6 +26,7 @@ def build_entry_forbidden_refusal(vote: Vote) -> Refusal:
     refusal = Refusal(
         "The secretariat cannot record ballots for other people in vote {number}.", number=vote.id
     )
+    # `rule.people` is true in a club, whose members are people.
     if vote.rule.people and vote.rule.secrecy is not Secrecy.OPEN:
         refusal.remedy = phrase(
             "This vote is secret. If someone cannot vote online, ask everyone to vote on paper. "

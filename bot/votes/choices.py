@@ -31,37 +31,44 @@ MAX_QUOTED_CHOICE_LENGTH = 80
 
 def read_choice(ctx: Context, vote: Vote, text: str) -> str:
     """Returns the choice that the text names. Refuses a text that is unclear or names no option."""
-    # Nothing was typed, so the text comes from a button or a form.
-    if not ctx.request.args.line:
+    is_typed = bool(ctx.request.args.line)
+    if not is_typed:
         return _read_exactly(ctx, vote, text)
     if text.rstrip(' "”»').endswith("?"):
         _refuse_question(ctx, vote, text)
-    # Read typed text twice: as exact option names, and as a sentence.
-    refusal, exact_choice = None, ""
+    return _read_typed_choice(ctx, vote, text)
+
+
+def _read_typed_choice(ctx: Context, vote: Vote, text: str) -> str:
+    """Reads typed text twice: as exact names of options, and as a sentence.
+
+    - If only one reading finds a choice, that choice is returned. A text with ">" or "=" is an exception: it
+      must be exact, unless the ballot takes only one option.
+    - If the readings find different choices, the sender has to choose if the ballot takes only one option.
+      Otherwise the exact reading wins.
+    - If the exact reading refuses the text and the sentence has no choice, that refusal is raised.
+    """
+    takes_one_option = vote.rule.kind.ballot_form is BallotForm.ONE
     try:
         exact_choice = _read_exactly(ctx, vote, text)
-    except Refusal as error:
-        takes_several_options = vote.rule.kind.ballot_form is not BallotForm.ONE
-        if takes_several_options and {">", "="} & {*text}:  # a ranking must be exact
+    except Refusal:
+        if not takes_one_option and (">" in text or "=" in text):  # a ranking must be exact
             raise
-        refusal = error
+        if sentence_choice := _read_as_sentence(ctx, vote, text):
+            return sentence_choice
+        raise
+    sentence_choice = _read_as_sentence(ctx, vote, text)
+    if takes_one_option and exact_choice and sentence_choice and exact_choice != sentence_choice:
+        raise _build_ambiguity_refusal(ctx, vote, text, (sentence_choice, exact_choice))
+    return exact_choice or sentence_choice
+
+
+def _read_as_sentence(ctx: Context, vote: Vote, text: str) -> str:
+    """Returns the choice that a sentence expresses, or "" if it has none. Refuses an ambiguous sentence."""
     reading = build_ballot_reader(ctx, vote.rule).read(_drop_own_organisation(ctx, text))
-    readings_disagree = (
-        vote.rule.kind.ballot_form is BallotForm.ONE
-        and exact_choice
-        and reading.choice
-        and exact_choice != reading.choice
-    )
-    if reading.is_ambiguous or readings_disagree:
-        raise _build_ambiguity_refusal(
-            ctx,
-            vote,
-            text,
-            reading.mentioned_keys if reading.is_ambiguous else (reading.choice, exact_choice),
-        )
-    if refusal and not reading.choice:
-        raise refusal
-    return exact_choice or reading.choice
+    if reading.is_ambiguous:
+        raise _build_ambiguity_refusal(ctx, vote, text, reading.mentioned_keys)
+    return reading.choice
 
 
 def _refuse_question(ctx: Context, vote: Vote, text: str) -> None:
@@ -115,9 +122,9 @@ def _read_exactly(ctx: Context, vote: Vote, text: str) -> str:
             return key
         excerpt = ctx.l10n.excerpt(word, MAX_QUOTED_CHOICE_LENGTH)
         refusal = Refusal("“{choice}” is not one of the options.", choice=excerpt)
-        raise _offer_options(
-            ctx, vote, refusal, guess_choice(ctx, vote.rule, text) if ctx.request.args.line else ""
-        )
+        is_typed = bool(ctx.request.args.line)
+        likely_choice = guess_choice(ctx, vote.rule, text) if is_typed else ""
+        raise _offer_options(ctx, vote, refusal, likely_choice)
 
     return choices.parse_choice(vote.rule.kind.ballot_form, text, require_key)
 
@@ -125,14 +132,16 @@ def _read_exactly(ctx: Context, vote: Vote, text: str) -> str:
 def build_ballot_reader(ctx: Context, rule: Rule) -> BallotReader:
     """Returns a reader for typed ballots in a vote with this rule."""
     names = {option.key: [name for _, name in option.names] for option in rule.options}
-    keys_with_synonyms = (ABSTAIN, *(names if rule.kind is Kind.MOTION else ()))
+    # Any vote accepts synonyms of “abstain”. A motion, which is a yes-or-no vote, also accepts those of yes
+    # and no.
+    keys_with_synonyms = (ABSTAIN, *names) if rule.kind is Kind.MOTION else (ABSTAIN,)
     question = [text for _, text in rule.question]
     return _build_reader(ctx, rule.kind.ballot_form, names, keys_with_synonyms, question)
 
 
 def build_motion_reader(ctx: Context) -> BallotReader:
     """Returns a reader for typed answers to any yes-or-no question."""
-    return _build_reader(ctx, BallotForm.ONE, {}, MOTION_CHOICES, ())
+    return _build_reader(ctx, BallotForm.ONE, names={}, keys_with_synonyms=MOTION_CHOICES, question=())
 
 
 def _build_reader(
@@ -154,7 +163,10 @@ def _build_reader(
 
 
 def _refuse_invalid_rank(ctx: Context, vote: Vote, word: str) -> None:
-    """Refuses an option that the ranking form has marked with a prefix, because its rank is not a number."""
+    """Refuses an option for which the sender has entered a rank that is not a number.
+
+    When a ranking form is submitted, such an option arrives with `INVALID_RANK_PREFIX` in front of it.
+    """
     key = _find_option(ctx, vote.rule, word[1:]) if word.startswith(INVALID_RANK_PREFIX) else None
     if key is not None:
         raise Refusal(
@@ -180,5 +192,6 @@ def _find_option(ctx: Context, rule: Rule, word: str) -> str | None:
         return ABSTAIN
     if key := match_option(word, rule.options):
         return key
-    keys_with_synonyms = (*(o.key for o in rule.options if rule.kind is Kind.MOTION), ABSTAIN)
+    motion_keys = [option.key for option in rule.options] if rule.kind is Kind.MOTION else []
+    keys_with_synonyms = (*motion_keys, ABSTAIN)
     return next((key for key in keys_with_synonyms if ctx.is_word_for("choice", key, word)), None)

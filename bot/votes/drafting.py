@@ -1,13 +1,20 @@
 """Creates the draft of a vote, and shows its preview.
 
 The mover is the member who proposes the vote. A `Profile` is a named set of voting rules from the community
-file, and a `Rule` is one vote's copy of them, with its question and options. A draft of the plenary can be
-added to its meeting's agenda, with the command `hand in`.
+file, and a `Rule` is one vote's copy of them, with its question and options. A vote stays open for
+`profile.window` by default, and for `profile.shortest` at least.
+
+A unit is an organisation, seat or person that has one vote, and a rerun is a vote that repeats an earlier
+one. An endorsement is a vote that approves one version of a group's output or mandate. `Action.ADMINISTER` is
+the secretariat's permission.
+
+A draft for a vote of the whole community (the plenary) can be added to its meeting's agenda, with the command
+`hand in`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -66,6 +73,7 @@ class DraftPlan:
 def plan_draft(ctx: Context, group: Group, profile: Profile, rule: Rule) -> DraftPlan:
     """Works out a draft's meeting, times and endorsement from the request, without storing anything."""
     meeting = find_voting_meeting(ctx.tx, profile) if profile.body is Body.PLENARY else None
+    # With `from_meeting`, a vote cannot open before its meeting begins.
     opens_at = meeting.starts_at if meeting and profile.from_meeting else None
     chosen_deadline = _read_deadline(ctx, group, profile, rule, opens_at, meeting)
     closes_at = chosen_deadline or (opens_at or ctx.now) + profile.window
@@ -87,9 +95,8 @@ def create_draft(
     """
     plan = plan_draft(ctx, group, profile, rule)
     for draft in ctx.tx.votes.drafts_of(mover_id or ctx.member.id):
-        if (draft.group_id, draft.rule) == (group.id, plan.rule) and abs(
-            plan.closes_at - draft.closes_at
-        ) < DUPLICATE_WINDOW:
+        has_same_content = draft.group_id == group.id and draft.rule == plan.rule
+        if has_same_content and abs(plan.closes_at - draft.closes_at) < DUPLICATE_WINDOW:
             return draft
     vote = ctx.tx.votes.add_draft(
         group.id,
@@ -102,6 +109,7 @@ def create_draft(
     )
     ctx.tx.vote_history.add_step(vote.id, StepKind.DRAFTED, ctx.member.id)
     if plan.meeting_id is not None:
+        # Updates the agenda items that Plenary adds by itself, such as those for the groups.
         add_automatic_items(ctx.tx, plan.meeting_id)
     ctx.log("motion-drafted", Key.VOTE.of(vote.id), group=group.slug, profile=profile.slug)
     return vote
@@ -116,33 +124,36 @@ def _read_deadline(
     opens_at: datetime | None,
     meeting: Meeting | None,
 ) -> datetime | None:
-    """Returns the deadline that the mover typed, or else the end of the meeting's voting phase.
+    """Returns the deadline that the mover typed, or else the time at which voting ends for the meeting.
 
-    None means that the profile decides. Refuses a typed deadline that is too soon.
+    None means that the profile's default duration applies. Refuses a typed deadline that is too soon.
     """
     text = ctx.text("closes")
     if not text:
-        voting_ends_at = (
-            ctx.tx.phases.of_meeting(meeting.id).get(Phase.VOTING) if meeting and opens_at else None
-        )
-        if voting_ends_at and opens_at and is_open_long_enough(profile, opens_at, voting_ends_at):
-            return voting_ends_at
+        return _find_end_of_voting_phase(ctx.tx, profile, opens_at, meeting)
+    zone = ctx.member.zone
+    closes_at = parse_instant(text, ctx.now, zone)
+    starts_at = opens_at or ctx.now
+    if closes_at - starts_at >= profile.shortest:
+        return closes_at
+    # If the clocks go forward in between, “2 days” are only 47 hours. Such a deadline is moved, not refused.
+    wall_clock_duration = to_local(closes_at, zone) - to_local(starts_at, zone)
+    if wall_clock_duration >= profile.shortest:
+        return starts_at + profile.shortest
+    raise build_too_soon_refusal(ctx, group, profile, rule, starts_at, closes_at)
+
+
+def _find_end_of_voting_phase(
+    tx: Transaction, profile: Profile, opens_at: datetime | None, meeting: Meeting | None
+) -> datetime | None:
+    """Returns the time at which voting ends for the meeting, if one is set.
+
+    None unless the vote waits for that meeting, and would be open for long enough until then.
+    """
+    if meeting is None or opens_at is None:
         return None
-    closes_at = parse_instant(text, ctx.now, ctx.member.zone)
-    opening = opens_at or ctx.now
-    if (
-        closes_at - opening
-        < profile.shortest
-        <= _to_sender_time(closes_at, ctx) - _to_sender_time(opening, ctx)
-    ):
-        return opening + profile.shortest  # the clocks go forward in between, so “2 days” are 47 hours
-    if closes_at - opening < profile.shortest:
-        raise build_too_soon_refusal(ctx, group, profile, rule, opening, closes_at)
-    return closes_at
-
-
-def _to_sender_time(at: datetime, ctx: Context) -> datetime:
-    return to_local(at, ctx.member.zone)
+    ends_at = tx.phases.of_meeting(meeting.id).get(Phase.VOTING)
+    return ends_at if ends_at and is_open_long_enough(profile, opens_at, ends_at) else None
 
 
 def preview_draft(
@@ -154,57 +165,84 @@ def preview_draft(
     prefers_alternative: bool = False,
     notices: Sequence[Text] = (),
 ) -> Reply:
-    """Returns the preview of a draft. It counts as a proposal, so a typed “yes” opens the vote.
+    """Returns the preview of a draft. A typed “yes” presses its highlighted button, usually *Open voting*.
 
     `alternatives` are buttons for other ways to ask the question, such as a poll. They come first if
     `prefers_alternative` is true. `notices` appear directly below the title.
     """
-    units = build_roll(ctx.tx, vote, profile)
-    units_without_voter = list_units_without_voter(ctx.tx, vote, units)
+    tx = ctx.tx
+    l10n = ctx.l10n
     number = str(vote.id)
-    opening = offer_opening(ctx, vote)
-    buttons = [opening] if isinstance(opening, Button) else []
-    buttons = [*alternatives, *buttons] if prefers_alternative else [*buttons, *alternatives]
-    buttons = [*_add_agenda_button(ctx, vote, buttons), *_offer_newer_version(ctx, vote)]
-    # The text of a rerun cannot be edited.
-    if ctx.tx.vote_history.find_original_id(vote.id) is None:
-        buttons.append(ctx.button("Edit", "redraft", number, form=True))
+    units = build_roll(tx, vote, profile)
+    units_without_voter = list_units_without_voter(tx, vote, units)
+    # The offer is the button *Open voting*, a text that says why there is no such button, or None.
+    opening_offer = offer_opening(ctx, vote)
+    open_button = opening_offer if isinstance(opening_offer, Button) else None
+    buttons = _list_main_buttons(
+        ctx, vote, open_button, alternatives, prefers_alternative=prefers_alternative
+    )
     missing_people_note, add_people_button = _offer_missing_people(ctx, vote)
     if add_people_button:
         buttons = _put_first(add_people_button, buttons)
-    is_short = add_people_button is not None and ctx.is_brief
-    if not is_short:
+
+    # A preview in a chat is only a summary, unless *Details* has asked for “everything”. The summary is cut
+    # down further if it also has the button that adds people.
+    is_summary = ctx.is_brief
+    is_minimal = is_summary and add_people_button is not None
+    if not is_minimal:
         buttons.append(ctx.button("Save draft", "drafts"))
         buttons.append(ctx.button("Add background", "background", "vote", number, form=True))
-    opening_or_note = opening or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
-    opening_notes = () if isinstance(opening_or_note, Button) else (opening_or_note,)
-    notes = (render_draft_reach(ctx, vote, units, is_short=is_short), *_render_file_notes(ctx, vote))
-    discard = ctx.button("Discard", "discard", number, style=Style.MUTED)
-    render_args = (ctx.tx, vote, units, units_without_voter, ctx.l10n, ctx.url)
-    if not ctx.is_brief:
-        title = format_draft_title(ctx.tx, vote, ctx.l10n)
-        card = ctx.l10n.card(
-            title,
-            *notices,
-            *drafts.render_draft(*render_args),
-            *notes,
-            missing_people_note,
-            *opening_notes,
-            *buttons,
-            discard,
+    opening_note = _render_opening_note(ctx, vote, opening_offer)
+    # The reach is who would get a message about the vote, and who cannot be reached.
+    reach_note = render_draft_reach(ctx, vote, units, is_short=is_minimal)
+    notes = (reach_note, *_render_file_notes(ctx, vote), missing_people_note, opening_note)
+    description: Iterable[Element]
+    if is_summary:
+        buttons.append(ctx.button("Details", "drafts", number, "everything", style=Style.MUTED))
+        title = name_question(vote.rule, l10n)
+        description = drafts.render_draft_summary(
+            tx, vote, units, units_without_voter, l10n, ctx.url, is_short=is_minimal
         )
     else:
-        details = ctx.button("Details", "drafts", number, "everything", style=Style.MUTED)
-        title = name_question(vote.rule, ctx.l10n)
-        plan = drafts.render_draft_summary(*render_args, is_short=is_short)
-        card = ctx.l10n.card(
-            title, *notices, *plan, *notes, missing_people_note, *opening_notes, *buttons, details, discard
-        )
+        title = format_draft_title(tx, vote, l10n)
+        description = drafts.render_draft(tx, vote, units, units_without_voter, l10n, ctx.url)
+    buttons.append(ctx.button("Discard", "discard", number, style=Style.MUTED))
+
+    card = l10n.card(title, *notices, *description, *notes, *buttons)
+    # `asks` lets a typed “yes” or “no” answer the card. With `is_step`, a button's result replaces the card.
     return Reply(replace(card, asks=Asks(no=NEVER_MIND_BUTTON), is_step=True))
 
 
+def _list_main_buttons(
+    ctx: Context,
+    vote: Vote,
+    open_button: Button | None,
+    alternatives: Sequence[Button],
+    *,
+    prefers_alternative: bool,
+) -> list[Button]:
+    """Returns the draft's main buttons.
+
+    They open the vote or ask in another way, put the draft on the agenda, or change the draft.
+    """
+    open_buttons = [open_button] if open_button else []
+    asking_buttons = [*alternatives, *open_buttons] if prefers_alternative else [*open_buttons, *alternatives]
+    buttons = [*_add_agenda_button(ctx, vote, asking_buttons), *_offer_newer_version(ctx, vote)]
+    is_rerun = ctx.tx.vote_history.find_original_id(vote.id) is not None
+    if not is_rerun:  # the text of a rerun is fixed
+        buttons.append(ctx.button("Edit", "redraft", str(vote.id), form=True))
+    return buttons
+
+
+def _render_opening_note(ctx: Context, vote: Vote, opening_offer: Button | Text | None) -> Text | None:
+    """Says why the draft cannot be opened now, or who will open it. None if the sender has the button."""
+    if isinstance(opening_offer, Button):
+        return None
+    return opening_offer or drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
+
+
 def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
-    is_public = ctx.has_public_board
+    is_public = ctx.has_public_board  # visitors can download the files of endorsed versions
     notes: list[Element] = [*render_public_file_warning(ctx.tx, vote, ctx.l10n)] if is_public else []
     if ctx.stores_files:
         notes += render_missing_file_warning(ctx.tx, ctx.actor, vote, ctx.l10n, has_public_board=is_public)
@@ -212,6 +250,10 @@ def _render_file_notes(ctx: Context, vote: Vote) -> list[Element]:
 
 
 def _add_agenda_button(ctx: Context, vote: Vote, buttons: list[Button]) -> list[Button]:
+    """Adds *Add vote to agenda* if the sender may do that.
+
+    It comes first if they are preparing the meeting.
+    """
     if not may_add_to_agenda(ctx, vote):
         return buttons
     hand_in = ctx.button("Add vote to agenda", "hand in", str(vote.id))
@@ -260,13 +302,17 @@ def offer_opening(ctx: Context, vote: Vote) -> Button | Text | None:
         return None
     if obstacle := find_opening_obstacle(ctx.tx, vote):
         return ctx.l10n.explain(obstacle)
+    # No button is needed if Plenary will open the vote by itself during its meeting.
     if vote.opens_at and vote.opens_at > ctx.now and is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
         return drafts.render_who_opens(ctx.tx, vote, ctx.l10n)
     return ctx.button("Open voting", "open", str(vote.id), style=Style.PRIMARY)
 
 
 def may_add_to_agenda(ctx: Context, vote: Vote) -> bool:
-    """Whether the sender can add a draft to the agenda now. The secretariat can even if it is closed."""
+    """Whether the sender can add a draft to the agenda now.
+
+    The secretariat can even add to a closed agenda.
+    """
     if ctx.tx.elections.of_vote(vote.id):
         return False
     is_for_agenda = vote.meeting_id is not None and vote.rule.body == Body.PLENARY
@@ -313,7 +359,8 @@ def can_edit_draft(tx: Transaction, actor: Actor, vote: Vote) -> bool:
 
 def list_drafts(tx: Transaction, mover: Actor) -> list[Vote]:
     """Returns the mover's drafts that they may still change, except those of elections."""
-    drafts = (
-        vote for vote in tx.votes.drafts_of(expect(mover.member_id)) if may_change_draft(tx, mover, vote)
-    )
-    return [vote for vote in drafts if tx.elections.of_vote(vote.id) is None]
+    return [
+        vote
+        for vote in tx.votes.drafts_of(expect(mover.member_id))
+        if may_change_draft(tx, mover, vote) and tx.elections.of_vote(vote.id) is None
+    ]

@@ -2,6 +2,10 @@
 
 A vote's roll is the list of its units: the organisations, seats or people that have one vote each. It is
 fixed when the vote opens. An organisation votes through its delegate or its alternate.
+
+A rule's `body` says who votes: the whole community (`PLENARY`), a group's organisations (`GROUP`), their
+representatives as individuals (`PERSONS`), or the holders of a board's seats (`SEATS`). For the plenary,
+`rule.roll` says whether that means all members, those present, or those who signed up for the meeting.
 """
 
 from __future__ import annotations
@@ -27,13 +31,20 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
     facts = ctx.tx.casting.read_facts(vote_id, ctx.member.id, ctx.identity.id)
     if facts is None:
         return None
+    # Refuses a button or form of an earlier vote that had the same number before a backup was restored.
     refuse_outdated_stamp(ctx, facts.vote)
+    # Only a sender who may see votes is told that this one is a consensus call.
     if ctx.is_allowed(Action.SEE):
         refuse_consensus_call(facts.vote)
+    # The policy allows `CAST` only to the members in `voters`. The sender is one of them if they may vote for
+    # a unit on the roll.
+    voters = frozenset({ctx.member.id}) if facts.unit else frozenset()
     try:
-        ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if facts.unit else frozenset()))
+        ctx.authorise(Action.CAST, Target(voters=voters))
     except NotAllowed as refusal:
-        raise (build_not_voter_refusal(ctx, facts.vote) if ctx.actor.admitted else refusal) from None
+        if not ctx.actor.admitted:  # an outsider gets no details of the vote
+            raise refusal from None
+        raise build_not_voter_refusal(ctx, facts.vote) from None
     return facts
 
 
@@ -52,7 +63,8 @@ def ask_for_organisation(ctx: Context) -> Reply:
 
     It refuses instead if their choice still has to be confirmed, or if the community is a club of people.
     """
-    # Mark the permission as checked, although `authorise` is not called.
+    # The runner fails if a handler has checked no permission. This function casts no ballot, so it only marks
+    # the permission as checked.
     ctx.checked_actions.add(Action.CAST)
     if find_claim(ctx.tx, ctx.member):
         raise Refusal(
@@ -76,7 +88,7 @@ def ask_for_organisation(ctx: Context) -> Reply:
 
 def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
     """Returns the most specific explanation of why the sender cannot vote in this vote."""
-    if ctx.member.has_only_seat:
+    if ctx.member.has_only_seat:  # they hold a seat, but belong to no organisation
         return _build_roll_refusal(vote)
     if ctx.member.organisation_id is None:
         return build_unconfirmed_refusal(ctx.tx, ctx.member.id)
@@ -87,28 +99,33 @@ def build_not_voter_refusal(ctx: Context, vote: Vote) -> Refusal:
             remedy="If you voted while you were still a member, that vote still counts.",
         )
     organisation = ctx.own_organisation()
-    if vote.rule.personal:
+    if vote.rule.personal:  # people vote for themselves
         return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote)
+    # An organisation that is a part of another votes through its topmost parent.
     unit = find_voting_unit(ctx.tx, organisation.id)
     if unit.id in vote.rule.units:
-        voter_names = [ctx.tx.people.member(m).name for m, _ in ctx.tx.voters.of_unit(vote, unit.id)]
-        if voter_names:
-            return NotAllowed(
-                "Your vote was not counted. Only {people} can vote on behalf of {organisation}.",
-                people=", ".join(voter_names),
-                organisation=unit.name,
-                remedy=(
-                    "Share your view with your organisation’s voters, or ask to be "
-                    "appointed as the alternate."
-                ),
-            )
-        return NotAllowed(
-            "Your vote was not counted because {organisation} has not yet appointed anyone "
-            "to vote on its behalf.",
-            organisation=unit.name,
-            remedy=phrase("The secretariat has until {at} to appoint a delegate.", at=vote.closes_at),
-        )
+        return _build_not_delegate_refusal(ctx.tx, vote, unit)
     return find_category_refusal(ctx.tx, vote, organisation) or _build_roll_refusal(vote, unit)
+
+
+def _build_not_delegate_refusal(tx: Transaction, vote: Vote, unit: Unit) -> Refusal:
+    """Returns the refusal for a sender whose organisation is on the roll, but who does not vote for it."""
+    voter_names = [tx.people.member(voter_id).name for voter_id, _ in tx.voters.of_unit(vote, unit.id)]
+    if voter_names:
+        return NotAllowed(
+            "Your vote was not counted. Only {people} can vote on behalf of {organisation}.",
+            people=", ".join(voter_names),
+            organisation=unit.name,
+            remedy=(
+                "Share your view with your organisation’s voters, or ask to be appointed as the alternate."
+            ),
+        )
+    return NotAllowed(
+        "Your vote was not counted because {organisation} has not yet appointed anyone "
+        "to vote on its behalf.",
+        organisation=unit.name,
+        remedy=phrase("The secretariat has until {at} to appoint a delegate.", at=vote.closes_at),
+    )
 
 
 def find_category_refusal(tx: Transaction, vote: Vote, organisation: Organisation) -> Refusal | None:
@@ -118,6 +135,7 @@ def find_category_refusal(tx: Transaction, vote: Vote, organisation: Organisatio
         return NotAllowed(
             "{organisation} has no voting rights.", organisation=organisation.name, remedy=remedy
         )
+    # `organisation.votes` is whether it has a vote in the plenary.
     if vote.rule.body == Body.PLENARY and not organisation.votes:
         return NotAllowed(
             "{organisation} can only take part in group votes.", organisation=organisation.name, remedy=remedy

@@ -1,8 +1,11 @@
 """Reads which output or mandate a motion endorses, and refuses an endorsement vote that is pointless.
 
-An endorsement is the whole community's approval of one version of a group's output or mandate. That version
-is the vote's subject, written like "output:3:2" or "mandate:training:1". Members name it after the word “on”
-when they draft a motion.
+An endorsement is the whole community's approval of one version of a group's output (a document that it has
+published) or mandate. That version is the vote's subject, written like "output:3:2" or "mandate:training:1",
+with the version's number last. `subject.unversioned` is the same without that number.
+
+Members name the subject after the word “on” when they draft a motion (a yes-or-no vote). The versions that
+they can name are called candidates here.
 """
 
 from __future__ import annotations
@@ -49,7 +52,9 @@ ALL = 10_000
 
 
 def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0) -> None:
-    """Refuses an endorsement vote that would change nothing, duplicates another, or lacks its file so far.
+    """Refuses an endorsement vote if it would change nothing or duplicates another.
+
+    It also refuses the vote if its file is still downloading.
 
     `ignored_vote_id` is the vote that is being checked, which is not its own duplicate.
     """
@@ -61,9 +66,12 @@ def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0
             remedy="Create a new draft vote and choose the output or mandate to be endorsed.",
         )
     subject = EndorsementSubject.parse(rule.subject)
-    if refusal := find_redundant_vote_refusal(
+    refusal = find_redundant_vote_refusal(
         tx, subject, withdraws=rule.withdraws, ignored_vote_id=ignored_vote_id
-    ) or find_pending_file_refusal(tx, subject):
+    )
+    if refusal:
+        raise refusal
+    if refusal := find_pending_file_refusal(tx, subject):
         raise refusal
 
 
@@ -135,12 +143,12 @@ def _list_candidates(tx: Transaction, l10n: Localizer) -> list[EndorsableVersion
     """Returns the latest version of each output and mandate, then the earlier ones that are endorsed."""
     outputs = tx.outputs.list_latest()
     names_of_latest: dict[EndorsementSubject, Iterable[str]] = {
-        EndorsementSubject.of_output(o): (str(o.id), o.title) for o in outputs
+        EndorsementSubject.of_output(output): (str(output.id), output.title) for output in outputs
     }
     groups = {group.id: group for group in tx.groups.all()}
-    names_of_latest |= {
-        s: groups[g].entry.list_names() for g, s in find_mandates_in_force(tx, groups.values()).items()
-    }
+    for group_id, mandate in find_mandates_in_force(tx, groups.values()).items():
+        names_of_latest[mandate] = groups[group_id].entry.list_names()
+    # An earlier version has the same names as the latest one.
     names_by_document = {subject.unversioned: spellings for subject, spellings in names_of_latest.items()}
     endorsed_versions = list_endorsed_versions(tx)
     return [
@@ -209,17 +217,24 @@ def add_endorsement(ctx: Context, profile: Profile, rule: Rule, closes_at: datet
 
 
 def _translate_standard_question(ctx: Context, question: Names, subject: EndorsementSubject) -> Names:
-    """Adds translations to a question that Plenary has worded. Other questions stay as they are."""
+    """Adds translations to a question that Plenary has worded. Other questions stay as they are.
+
+    `question` has (language, text) pairs, of which the first is the original.
+    """
+    # Every language lists the same wordings in the same order.
     wordings = {
         language: list_generated_questions(ctx.tx, subject, ctx.localizers(language))
         for language in ctx.tx.community.languages
     }
-    language, original = question[0]
-    standard_wordings = [fold_text(wording) for wording in wordings.pop(language, ())]
+    original_language, original = question[0]
+    standard_wordings = [fold_text(wording) for wording in wordings.get(original_language, ())]
     if fold_text(original) not in standard_wordings:
         return question
     position = standard_wordings.index(fold_text(original))
-    return (question[0], *((other_language, texts[position]) for other_language, texts in wordings.items()))
+    translations = [
+        (language, texts[position]) for language, texts in wordings.items() if language != original_language
+    ]
+    return ((original_language, original), *translations)
 
 
 def _refuse_endorsement_params(ctx: Context) -> None:
@@ -249,9 +264,10 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> EndorsementSubject:
     """
     text = ctx.text("on")
     candidates = _list_candidates(ctx.tx, ctx.l10n)
-    preferred = [
-        candidate for candidate in candidates if (candidate.endorsed if withdraws else candidate.latest)
-    ]
+    if withdraws:
+        preferred = [candidate for candidate in candidates if candidate.endorsed]
+    else:
+        preferred = [candidate for candidate in candidates if candidate.latest]
     if not text:
         refusal = Refusal(
             "These rules are for endorsing an output or a mandate. "
@@ -280,21 +296,23 @@ def _read_subject(ctx: Context, *, withdraws: bool) -> EndorsementSubject:
 def _find_outdated_subject(
     ctx: Context, text: str, candidates: Sequence[EndorsableVersion]
 ) -> EndorsementSubject | None:
-    """Handles a text such as "output:3:1" that names an outdated version, which is not a candidate.
+    """Handles a text such as "output:3:1" that names a replaced version, which is no longer a candidate.
 
-    Returns that version if the draft in the request is already about it. Otherwise the text comes from an old
-    button, and is refused. Returns None for any other text.
+    If the request is about an existing draft that already has this version, the version is returned.
+    Otherwise the text comes from an old button, and is refused. Returns None if the text names no such
+    version.
     """
-    name, _, number = text.rpartition(":")
-    latest = next((c.subject for c in candidates if c.latest and c.subject.unversioned == name), None)
-    if latest is None or not 0 < read_number(number) < latest.version:
+    unversioned_subject, _, version_text = text.rpartition(":")
+    latest = next(
+        (c.subject for c in candidates if c.latest and c.subject.unversioned == unversioned_subject), None
+    )
+    if latest is None or not 0 < read_number(version_text) < latest.version:
         return None
-    subject = replace(latest, version=read_number(number))
+    subject = replace(latest, version=read_number(version_text))
     if any(candidate.subject == subject for candidate in candidates):
         return None
-    if any(
-        str(vote.id) == ctx.pinned_values.get("vote") for vote in ctx.tx.votes.about_subject(str(subject))
-    ):
+    draft_number = ctx.pinned_values.get("vote")  # `require_vote` sets it if the request is about a draft
+    if any(str(vote.id) == draft_number for vote in ctx.tx.votes.about_subject(str(subject))):
         return subject
     refusal = Refusal(
         "Version {newer} has replaced version {version}.", newer=latest.version, version=subject.version
@@ -306,7 +324,7 @@ def _find_outdated_subject(
 
 def _find_similar(folded_text: str, candidates: Sequence[EndorsableVersion]) -> list[EndorsableVersion]:
     all_spellings = {name for candidate in candidates for name in candidate.spellings}
-    close_spellings = set(get_close_matches(folded_text, all_spellings, 5, 0.6))
+    close_spellings = set(get_close_matches(folded_text, all_spellings, n=5, cutoff=0.6))
     return [
         candidate
         for candidate in candidates
@@ -384,5 +402,7 @@ def build_endorsement_buttons(
 def has_draft_on_agenda(tx: Transaction, subject: EndorsementSubject) -> bool:
     """Whether a draft about this version is on the agenda of a meeting that has not ended."""
     drafts = [vote for vote in tx.votes.about_subject(str(subject)) if vote.state is VoteState.DRAFT]
-    agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming()) if drafts else ()
+    if not drafts:
+        return False
+    agendas = (list_agenda_items(tx, meeting) for meeting in tx.meetings.upcoming())
     return any(find_vote_item(items, draft) for items in agendas for draft in drafts)

@@ -32,7 +32,12 @@ from bot.votes.reminders import VoteReminder
 
 
 class GroupVoteOpened(ExpiringVoteNotice, Reminder):
-    """Tells a group's members about its open vote, if they are not asked to vote themselves."""
+    """Tells a group's members about its open vote, if they are not asked to vote themselves.
+
+    It is a `Reminder` because a rule in the community file says when it is sent. `has_start` lets that rule
+    send it when the vote opens, and `asks_nothing` keeps it off the reader's to-do list. `is_optional` leaves
+    out people who have asked for fewer messages.
+    """
 
     name = facts.GROUP_NOTICE_KIND
     audience = Audience(if_away=IfAway.SKIP, is_optional=True)
@@ -44,8 +49,9 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         """Yields a deadline for each open vote of a group.
 
-        It is later than the vote's own, so that a short vote does not wake people who have nothing to do in
-        it.
+        Outside a reader's working hours, a message is sent only if it would otherwise miss its deadline. This
+        deadline is therefore later than the vote's own, so that a short vote does not wake people who have
+        nothing to do in it.
         """
         for vote in facts.list_open_votes(tx):
             if vote.opened_at and vote.group_id != tx.groups.plenary.id:
@@ -55,21 +61,24 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         vote = facts.read_vote(tx, ctx.deadline.subject_id)
-        people = list_group_member_ids(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
-        people -= list_notified_ids(tx, vote.id)
-        if not people:
+        member_ids = list_group_member_ids(tx, vote.group_id) - {facts.find_opener_id(tx, vote)}
+        member_ids -= list_notified_ids(tx, vote.id)
+        if not member_ids:
             return []
         if vote.rule.kind is Kind.CONSENSUS:
             informed_ids = facts.list_asked_member_ids(tx, vote)
         else:
+            # These members have voted, or are already asked to vote. `since` is the time from which a member
+            # is asked, which for an alternate is usually the last day.
             informed_ids = {
                 recipient.member.id for recipient in VoteReminder.recipients(ctx) if recipient.since <= tx.now
             }
             informed_ids |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
-        return list_recipients(tx, people - informed_ids)
+        return list_recipients(tx, member_ids - informed_ids)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        """Returns the vote's group. The people in its channels see the vote there, and get no notice."""
         return (facts.read_vote(tx, subject_id).group_id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -88,11 +97,13 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
             )
         else:
             unit_and_rank = tx.voters.find_unit_of(vote, ctx.reader.id)
-            if unit_and_rank and facts.is_asked_to_vote(tx, vote, unit_and_rank[0], ctx.reader):
-                return render_own_view(tx, vote, unit_and_rank[0], ctx.reader, l10n, ctx.url)
-            spans = _describe_who_votes(
-                tx, vote, unit_and_rank[0] if unit_and_rank else _find_unit(tx, vote, ctx.reader), l10n
-            )
+            if unit_and_rank is None:
+                spans = _describe_who_votes(tx, vote, _find_unit(tx, vote, ctx.reader), l10n)
+            else:  # the reader is a voter, or a voter's alternate
+                unit, _ = unit_and_rank
+                if facts.is_asked_to_vote(tx, vote, unit, ctx.reader):
+                    return render_own_view(tx, vote, unit, ctx.reader, l10n, ctx.url)
+                spans = _describe_who_votes(tx, vote, unit, l10n)
         return l10n.card(
             _format_title(tx, vote, l10n),
             l10n.paragraph(*spans),
@@ -101,12 +112,14 @@ class GroupVoteOpened(ExpiringVoteNotice, Reminder):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
+        """Returns what the sent message shows once the vote is no longer open."""
         card = super().render_expired(ctx)
         if card is None:
             return None
         return replace(card, title=_format_title(ctx.tx, facts.read_vote(ctx.tx, self.vote_id), ctx.l10n))
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
+        """Returns the email for a person who was invited and has never signed in."""
         return render_invited_vote(ctx, self.vote_id)
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -129,7 +142,10 @@ def _format_title(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
 
 
 def _find_unit(tx: Transaction, vote: Vote, member: Member) -> Unit | None:
-    """Returns the unit of the member's organisation, or None if it is not on the roll of this group vote."""
+    """Returns the unit of the member's organisation, or None if it is not on the roll.
+
+    It is also None unless the voters are the group's organisations, as opposed to people or seats.
+    """
     if vote.rule.body != Body.GROUP or vote.rule.personal or member.organisation_id is None:
         return None
     return tx.rolls.get_unit(vote.id, facts.find_voting_unit(tx, member.organisation_id).id)

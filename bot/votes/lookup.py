@@ -1,6 +1,8 @@
 """Finds the vote that a command, button or form is about, and says who may see or change it.
 
 The mover is the member who proposed a vote. Their draft is usually private until it opens or is on an agenda.
+An opener is a member who may open the vote. A vote's body is who votes in it, such as the plenary or a group,
+and decides which right is needed to draft or open it.
 
 After a backup is restored, a number can be given to a second vote. Buttons and forms therefore carry a random
 stamp after the number, as in "12~9f3a61c0", so that an old button cannot cast a ballot in the new vote.
@@ -27,9 +29,10 @@ from bot.votes.cards.questions import describe_question
 
 
 def is_private_draft(tx: Transaction, vote: Vote) -> bool:
-    """Whether only the mover sees a draft. That includes a draft that was discarded unseen.
+    """Whether only the mover sees a draft.
 
-    A draft is private only if its mover needs nobody else to open it or to add it to the agenda.
+    It stays private if it is discarded before anybody else has seen it. A draft is private only if its mover
+    can open it or add it to the agenda without anybody's help. A draft for an election is never private.
     """
     is_draft = vote.state is VoteState.DRAFT and tx.elections.of_vote(vote.id) is None
     is_unseen = (is_draft and not was_on_agenda(tx, vote)) or was_discarded_unseen(tx, vote)
@@ -44,7 +47,7 @@ def can_be_added_to_agenda(tx: Transaction, vote: Vote) -> bool:
     """Whether a draft can be put on the agenda of its meeting now."""
     if vote.meeting_id is None or vote.rule.body != Body.PLENARY or was_on_agenda(tx, vote):
         return False
-    return tx.agenda.get_freeze(vote.meeting_id) is None
+    return tx.agenda.get_freeze(vote.meeting_id) is None  # the agenda is still open
 
 
 def has_vote_right(actor: Actor, rights: Mapping[Body, Action], vote: Vote) -> bool:
@@ -79,22 +82,29 @@ def may_see_vote(tx: Transaction, actor: Actor, vote: Vote) -> bool:
 def require_vote(ctx: Context) -> Vote:
     """Returns the vote that the parameter `vote` names. Refuses an unknown number or another vote's stamp.
 
-    For a sender who may open such votes, another member's private draft counts as unknown. The exception is a
-    draft that can be added to an agenda, whose number its mover may have given them. For other senders, the
-    caller has to check the rights, as `require_visible_vote` does.
+    If the sender may open such votes, another member's private draft is refused as unknown. The exception is
+    a draft that can be added to an agenda, because its mover may have given the sender its number.
+
+    If the sender may not open such votes, nothing is hidden here. The caller then has to check their rights,
+    as `require_visible_vote` does.
     """
     vote = ctx.tx.votes.get(stamps.parse_vote_number(ctx.text("vote")))
-    if vote is None or (
-        vote.mover_id != ctx.member.id
-        and may_open_vote(ctx.actor, vote)
-        and not can_be_added_to_agenda(ctx.tx, vote)
-        and is_private_draft(ctx.tx, vote)
-    ):
+    if vote is None or _is_hidden_from_opener(ctx, vote):
         raise _build_unknown_refusal(ctx)
     refuse_outdated_stamp(ctx, vote)
     # If Plenary asks for confirmation, its button carries the stamped number.
     ctx.pinned_values["vote"] = stamps.format_stamped_number(vote)
     return vote
+
+
+def _is_hidden_from_opener(ctx: Context, vote: Vote) -> bool:
+    """Whether the sender may open such votes, but must not learn of this private draft."""
+    return (
+        vote.mover_id != ctx.member.id
+        and may_open_vote(ctx.actor, vote)
+        and not can_be_added_to_agenda(ctx.tx, vote)
+        and is_private_draft(ctx.tx, vote)
+    )
 
 
 def require_visible_vote(ctx: Context, refusal_type: type[Refusal] = Refusal) -> Vote:
@@ -125,15 +135,20 @@ def _build_unknown_refusal(ctx: Context, refusal_type: type[Refusal] = Refusal) 
 
 
 def _match_stamp(ctx: Context, vote: Vote) -> stamps.StampMatch:
-    """Compares the stamp in the request with the vote's. Typed text has no stamp, and always matches."""
+    """Compares the stamp in the request with the vote's.
+
+    A button or form without a stamp gives `NO_STAMP`. Typed text needs no stamp, and gives `THIS_VOTE`.
+    """
     args = ctx.request.args
-    if args.pressed:
+    if args.pressed:  # a button's first argument is the vote's number
         return stamps.match_stamp(vote, args.tokens[:1])
     number = args.by_name.get("vote", "")
-    stamped_numbers = [] if number == stamps.drop_stamp(number) else [number]
-    if args.fields:
-        return stamps.match_stamp(vote, [*args.fields.get(stamps.STAMP_FIELD, "").split(), *stamped_numbers])
-    return stamps.match_stamp(vote, stamped_numbers) if stamped_numbers else stamps.StampMatch.THIS_VOTE
+    has_stamp = number != stamps.drop_stamp(number)
+    stamped_numbers = [number] if has_stamp else []
+    if args.fields:  # a form can also have stamped numbers in a hidden field
+        hidden_numbers = args.fields.get(stamps.STAMP_FIELD, "").split()
+        return stamps.match_stamp(vote, [*hidden_numbers, *stamped_numbers])
+    return stamps.match_stamp(vote, stamped_numbers) if has_stamp else stamps.StampMatch.THIS_VOTE
 
 
 def refuse_outdated_stamp(ctx: Context, vote: Vote) -> None:
@@ -170,9 +185,10 @@ def confirm_unstamped_ballot(ctx: Context, vote: Vote, choice_text: str, choice:
 
 
 def _is_numbered_by_hand(ctx: Context, vote: Vote, choice: str) -> bool:
-    """Whether the sender typed the vote's number into a form.
+    """Whether the sender typed the vote's number into the form of the command `vote`, so it has no stamp.
 
-    The form that asks for a veto's reason does not count, because it already has the number.
+    The form that asks for the reason for a veto does not count, because Plenary has filled in the number
+    there.
     """
     is_veto = vote.rule.threshold.veto and choice == NO
     return ctx.command.name == "vote" and not ctx.request.args.pressed and not is_veto

@@ -42,7 +42,9 @@ def render_missing_file_warning(
     upload = offer_subject_file(tx, actor, subject, l10n)
     if not upload:
         return [warning]
-    return [warning, *([render_will_be_public_note(l10n)] if has_public_board else ()), Actions(upload)]
+    if has_public_board:
+        return [warning, render_will_be_public_note(l10n), Actions(upload)]
+    return [warning, Actions(upload)]
 
 
 def offer_subject_file(
@@ -73,12 +75,9 @@ def find_upload_obstacle(tx: Transaction, actor: Actor, output: Output, version:
         version=version,
         remedy="To share another file, publish a new version.",
     )
-    if (
-        len(requests) == 1
-        and requests[0].state is VoteState.DRAFT
-        and may_change_draft(tx, actor, requests[0])
-    ):
-        refusal.offer("Discard draft", "discard", str(requests[0].id))
+    request, *other_requests = requests
+    if not other_requests and request.state is VoteState.DRAFT and may_change_draft(tx, actor, request):
+        refusal.offer("Discard draft", "discard", str(request.id))
     return refusal
 
 

@@ -2,6 +2,9 @@
 
 A `Profile` is a named set of voting rules from the community file. A `Rule` is one vote's copy of them, with
 its question and options. If the form names no profile, its other answers (options, secrecy) choose one.
+
+`select_offered_profiles` leaves out the profiles for endorsements (votes that approve a group's output or
+mandate) if the community does not use those. A vote's mover is the member who proposed it.
 """
 
 from __future__ import annotations
@@ -99,9 +102,9 @@ def list_pollable_groups(tx: Transaction, actor: Actor) -> list[Group]:
     def can_ask(group: Group) -> bool:
         if group.kind is GroupKind.PLENARY:
             return is_allowed(actor, Action.DRAFT_PLENARY_MOTION)
-        return group.id in own_group_ids or is_allowed(
-            actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)
-        )
+        if group.id in own_group_ids:
+            return True
+        return is_allowed(actor, Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
 
     return [group for group in tx.groups.all() if group.state in ACTIVE_STATES and can_ask(group)]
 
@@ -119,13 +122,12 @@ def build_start_form(
     profiles = [
         profile for profile in tx.community.profiles if any(profile in offer.profiles for offer in offers)
     ]
-    group_profiles = next(
-        (offer.profiles for offer in offers if offer.group.slug == values.get("group")), profiles
-    )
+    chosen_offer = next((offer for offer in offers if offer.group.slug == values.get("group")), None)
+    group_profiles = chosen_offer.profiles if chosen_offer else profiles
+    # A variant differs from a listed profile only in options or secrecy, which the form asks for separately.
     listed_profiles = drop_variants(group_profiles, values.get("profile", ""))
-    return draft_forms.build_vote_form(
-        _build_form_choices(tx, group_choices, profiles, listed_profiles, l10n), initial_values, l10n
-    )
+    form_choices = _build_form_choices(tx, group_choices, profiles, listed_profiles, l10n)
+    return draft_forms.build_vote_form(form_choices, initial_values, l10n)
 
 
 def _build_form_choices(
@@ -140,13 +142,15 @@ def _build_form_choices(
     `group_choices` are (slug, label) pairs. `profiles` are those of all these groups, and decide which fields
     the form has. `listed_profiles` are those that it lists by name.
     """
-    usable = [profile for profile in profiles if profile.election is None and not profile.straw]
+    # Profiles for elections and for straw polls, which decide nothing, do not add fields to the form.
+    ordinary_profiles = [profile for profile in profiles if profile.election is None and not profile.straw]
     return draft_forms.VoteFormChoices(
         group_choices,
         [(profile.slug, choose_name(profile.names, l10n.language)) for profile in listed_profiles],
-        has_options=any(map(takes_options, usable)),
-        has_secrecy=any(map(is_secret, usable)),
+        has_options=any(map(takes_options, ordinary_profiles)),
+        has_secrecy=any(map(is_secret, ordinary_profiles)),
         has_two_thirds=tx.community.is_club,
+        # The subjects are the versions of outputs and mandates that can be endorsed.
         subjects=list_endorsable(tx, l10n) if any(profile.endorses for profile in profiles) else None,
     )
 
@@ -169,17 +173,19 @@ def build_draft_values(tx: Transaction, vote: Vote, zone: str) -> dict[str, str]
     """Returns a draft as the initial values of its edit form, in the question's original language."""
     profile = tx.community.find_profile(vote.rule.profile)
     closes = format_local_time(vote.closes_at, zone) if profile and has_chosen_deadline(vote, profile) else ""
-    return {**_build_form_values(tx, vote, vote.rule.question[0][0]), "closes": closes}
+    original_language, _ = vote.rule.question[0]
+    return {**_build_form_values(tx, vote, original_language), "closes": closes}
 
 
 def build_draft_form(tx: Transaction, vote: Vote, values: Mapping[str, str], l10n: Localizer) -> Form:
     """Returns the form that edits a draft. The group cannot be changed."""
     profiles = select_offered_profiles(tx, list_group_profiles(tx, tx.groups.get(vote.group_id)))
     listed_profiles = drop_variants(profiles, values.get("profile", ""))
+    form_choices = _build_form_choices(
+        tx, group_choices=(), profiles=profiles, listed_profiles=listed_profiles, l10n=l10n
+    )
     return replace(
-        draft_forms.build_vote_form(
-            _build_form_choices(tx, (), profiles, listed_profiles, l10n), values, l10n
-        ),
+        draft_forms.build_vote_form(form_choices, values, l10n),
         title=l10n.words("Edit draft {number}", number=vote.id),
         command="redraft",
         submit=l10n.words("Save draft"),
@@ -196,7 +202,8 @@ def build_repeat_values(tx: Transaction, vote: Vote, l10n: Localizer) -> dict[st
     profile = tx.community.find_profile(vote.rule.profile)
     window = vote.closes_at - (vote.opened_at or vote.opens_at or vote.drafted_at)
     if profile and has_chosen_deadline(vote, profile):
-        values["closes"] = f"{max(round(window.total_seconds() / 3600), 1)}h"
+        hours = round(window.total_seconds() / 3600)
+        values["closes"] = f"{max(hours, 1)}h"
     return values
 
 
@@ -214,8 +221,8 @@ def can_be_repeated(tx: Transaction, vote: Vote) -> bool:
 def _build_form_values(tx: Transaction, vote: Vote, language: str) -> dict[str, str]:
     """Returns a vote as values of the vote form, without its group and deadline.
 
-    The profile is named only if the other answers would not choose it, so that changing them can choose
-    another.
+    The profile is left blank if the answers about options and secrecy lead to it anyway. A member who changes
+    those answers then gets the profile that fits the new ones.
     """
     rule = vote.rule
     profiles = list_group_profiles(tx, tx.groups.get(vote.group_id))
@@ -228,6 +235,7 @@ def _build_form_values(tx: Transaction, vote: Vote, language: str) -> dict[str, 
         "profile": "" if usual_profile and usual_profile.slug == rule.profile else rule.profile,
         "seats": str(rule.seats) if rule.seats > 1 else "",
         TWO_THIRDS_PARAM.name: format_two_thirds_value(rule, tx.community.find_profile(rule.profile)),
+        # For an endorsement: the version, the expiry date, and whether the vote withdraws it.
         "on": rule.subject,
         "until": rule.expires,
         "withdrawing": "withdrawing" if rule.withdraws else "",

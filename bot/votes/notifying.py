@@ -1,8 +1,11 @@
 """Sends the private messages about votes, and chooses who gets them.
 
 Each message has a key, and a member gets only one message per key. The opener is the member who opened a
-vote, or its mover if it opened automatically. Officers are those who must act on a vote, such as chairs and
-secretaries.
+vote, or its mover (who proposed it) if it opened automatically. Officers are those who must act on a vote,
+such as chairs and secretaries.
+
+A consensus call is a vote without ballots, which is agreed unless somebody objects. An endorsement is a vote
+that approves a group's output or mandate. A unit is an organisation, seat or person that has one vote.
 """
 
 from __future__ import annotations
@@ -43,9 +46,9 @@ def ask_for_objections(tx: Transaction, vote: Vote) -> None:
 
 
 def find_minutes_sender(tx: Transaction, vote: Vote) -> int | None:
-    """Returns the id of the member who sent minutes for review with this call, or None for other votes.
+    """If the vote is a consensus call that reviews minutes, returns the id of the member who sent them.
 
-    They need no message about it.
+    They need no message about it. For other votes, it returns None.
     """
     return vote.mover_id if tx.minutes.find_by_consensus_call(vote.id) else None
 
@@ -53,26 +56,40 @@ def find_minutes_sender(tx: Transaction, vote: Vote) -> int | None:
 def send_result(tx: Transaction, vote: Vote) -> None:
     """Sends a result to the vote's opener, and to the people who would not see it otherwise.
 
-    The results of a meeting are in the message about its outcome, so they are sent separately only when an
-    endorsement becomes final. A recount changes what people have read, so everybody who has voted gets it.
+    After a meeting, one message about its outcome lists the results of its votes. Such a result gets a
+    message of its own only if it is an endorsement that has become final. A recount changes a result that
+    people have already read, so it also goes to everybody who has voted.
     """
-    is_final_endorsement = vote.rule.endorses and vote.state is not VoteState.VOID and is_final(vote)
-    if vote.opened_at is None or tx.minutes.find_by_consensus_call(vote.id):
+    if vote.opened_at is None:
         return
-    key = Key.RESULT.of(vote.id, str(vote.result), *(["final"] if is_final_endorsement else []))
-    if recounts := vote_figures.find_withdrawals(tx, vote).after:
-        key = join_key(key, "recount", len(recounts))
+    if tx.minutes.find_by_consensus_call(vote.id):  # minutes have their own messages
+        return
+    is_final_endorsement = vote.rule.endorses and vote.state is not VoteState.VOID and is_final(vote)
+    # An election's vote is recounted each time that candidates withdraw after its winners were announced.
+    # `after` has one item for each of these times.
+    recount_number = len(vote_figures.find_withdrawals(tx, vote).after)
+    key = _build_result_key(vote, recount_number, is_final_endorsement=is_final_endorsement)
+
     opener_id = facts.find_opener_id(tx, vote)
-    if _opener_needs_result(tx, facts.read_vote(tx, vote.id), opener_id):
+    stored_vote = facts.read_vote(tx, vote.id)  # the caller may have read `vote` before ending it
+    if _opener_needs_result(tx, stored_vote, opener_id):
         OwnVoteResult(vote.id).send(tx, [opener_id], key=key, deadline=tx.now + NEWS_LIFETIME)
-    readers = (
-        _list_result_readers(tx, vote)
-        if is_final_endorsement or not _is_in_meeting_outcome(tx, vote)
-        else set()
-    )
-    if recounts:
+
+    readers: set[int] = set()
+    if is_final_endorsement or not _is_in_meeting_outcome(tx, vote):
+        readers = _list_result_readers(tx, vote)
+    if recount_number:
         readers |= {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
     VoteResult(vote.id).send(tx, readers - {opener_id}, key=key, deadline=tx.now + NEWS_LIFETIME)
+
+
+def _build_result_key(vote: Vote, recount_number: int, *, is_final_endorsement: bool) -> str:
+    """Returns the key of a result's message. It changes whenever people should get the result again."""
+    parts = [str(vote.result)]
+    if is_final_endorsement:
+        parts.append("final")
+    key = Key.RESULT.of(vote.id, *parts)
+    return join_key(key, "recount", recount_number) if recount_number else key
 
 
 def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
@@ -82,35 +99,52 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
     weekly digest. That leaves those who read email, and those without a request, such as a member who voted
     before it was sent. Members who are told that the vote was cancelled are left out.
     """
-    people = list_group_member_ids(tx, vote.group_id)
-    email_reader_ids = {*tx.mailboxes.list_email_readers()}
-    readers = people & email_reader_ids
+    group_member_ids = list_group_member_ids(tx, vote.group_id)
+    email_reader_ids = _list_email_readers(tx, vote, group_member_ids)
+    ids_without_request = _list_members_without_request(tx, vote, group_member_ids)
+    cancellations = tx.deliveries.list_about(VoteCancelled.list_names(), vote.id)
+    ids_told_of_cancellation = {delivery.prompt.member_id for delivery in cancellations}
+    return (email_reader_ids | ids_without_request) - ids_told_of_cancellation
+
+
+def _list_email_readers(tx: Transaction, vote: Vote, group_member_ids: set[int]) -> set[int]:
+    """Returns the ids of the email readers who are in the group or, except in the plenary, may vote."""
+    all_email_readers = {*tx.mailboxes.list_email_readers()}
+    readers = group_member_ids & all_email_readers
     if vote.rule.body != Body.PLENARY:
-        readers |= {reader for reader in email_reader_ids if tx.voters.find_unit_of(vote, reader)}
+        readers |= {reader for reader in all_email_readers if tx.voters.find_unit_of(vote, reader)}
+    return readers
+
+
+def _list_members_without_request(tx: Transaction, vote: Vote, group_member_ids: set[int]) -> set[int]:
+    """Returns the ids of those who have voted, but got no request or notice about the vote.
+
+    In the plenary, members who have not voted count too.
+    """
     concerned_ids = {ballot.member_id for ballot in tx.ballots.list_current(vote.id)}
     if vote.group_id == tx.groups.plenary.id:
-        concerned_ids |= people
-    readers |= concerned_ids - {
-        *tx.messages.list_readers((*VoteReminder.list_names(), facts.GROUP_NOTICE_KIND), vote.id)
-    }
-    return readers - {
-        planned.prompt.member_id for planned in tx.deliveries.list_about(VoteCancelled.list_names(), vote.id)
-    }
+        concerned_ids |= group_member_ids
+    request_kinds = (*VoteReminder.list_names(), facts.GROUP_NOTICE_KIND)
+    return concerned_ids - {*tx.messages.list_readers(request_kinds, vote.id)}
 
 
 def _opener_needs_result(tx: Transaction, vote: Vote, opener_id: int) -> bool:
     """Whether the opener needs the result: they did not end the vote, and no other message tells them."""
-    actor_id = tx.vote_history.steps(vote.id)[-1].member_id
+    last_actor_id = tx.vote_history.steps(vote.id)[-1].member_id  # None if Plenary took that step itself
     if vote.state is VoteState.VOID:
-        return actor_id is None  # otherwise `VoteCancelled` tells them
+        # The vote was cancelled. If a member did that, the opener already gets `VoteCancelled`.
+        return last_actor_id is None
     if vote.result in INCONCLUSIVE_RESULTS:
-        return tx.elections.of_vote(vote.id) is not None  # otherwise `VoteWithoutResult` tells them
-    return actor_id != opener_id
+        # The vote had no quorum or too few ballots. The opener then already gets `VoteWithoutResult`, unless
+        # the vote is for an election.
+        return tx.elections.of_vote(vote.id) is not None
+    return last_actor_id != opener_id
 
 
 def _is_in_meeting_outcome(tx: Transaction, vote: Vote) -> bool:
     """Whether the message about a meeting's outcome includes this vote's result."""
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id and vote.rule.body == Body.PLENARY else None
+    # `community.prompts` has the community file's rules for reminders and similar messages.
     sends_outcomes = any(rule.about == "outcome" for rule in tx.community.prompts)
     return (
         sends_outcomes
@@ -134,8 +168,9 @@ def ask_officers(
 
 def ask_judges(tx: Transaction, vote: Vote) -> None:
     """Asks those who decide on the pending challenges to a result, unless they were asked before."""
-    for step in list_open_challenges(tx.vote_history.steps(vote.id)):
-        ask_officers(tx, vote, ResultChallenged, list_judges(tx, vote), step.unit)
+    for challenge in list_open_challenges(tx.vote_history.steps(vote.id)):
+        occasion = challenge.unit  # one message for each unit that challenges
+        ask_officers(tx, vote, ResultChallenged, list_judges(tx, vote), occasion)
 
 
 def inform_members(
@@ -146,5 +181,5 @@ def inform_members(
     `occasion` becomes a part of its key. Each member gets the message once per occasion, whether it asks them
     to act or only informs them.
     """
-    vote_id, _ = notice.dump()
+    vote_id, _ = notice.dump()  # the id of the notice's subject, and its other fields
     notice.send(tx, (member.id for member in members), key=join_key(notice.name, vote_id, *occasion))

@@ -1,10 +1,15 @@
 """Handles objections to a consensus call: withdrawing them, and asking their authors after corrections.
 
-A consensus call is agreed unless a voter objects. If it is about minutes, a secretary can answer an objection
-with corrections, and the objector is asked whether these settle it. The objector can keep or withdraw the
-objection. If they stay silent, it lapses, which counts as a withdrawal (RULES §4).
+A consensus call is agreed unless a voter objects. An objection stops the call's clock, and makes the call
+fail at `call.ends_at` unless it is withdrawn before then.
 
-An objection is a `Step` in the vote's history, whose `unit` identifies the voter.
+If the call is about minutes, a secretary can answer an objection with corrections, and the objector is asked
+whether these settle it. The objector can keep or withdraw the objection. If they stay silent, it lapses,
+which counts as a withdrawal (RULES §4).
+
+An objection is a `Step` in the vote's history, whose `unit` identifies the voter. `call.awaiting_reaction`
+has the secretary's answers to which the objectors have not reacted yet. An answer's `lapses_at` is None until
+the question has reached the objector, and the call cannot fail before its `holds_until`.
 """
 
 from __future__ import annotations
@@ -49,16 +54,19 @@ def announce_objection(
     """Updates the call's timers after an objection or a withdrawal, and tells everybody else concerned."""
     call = update_call_timers(tx, vote)
     step_number = len(tx.vote_history.steps(vote.id))
+    # These are the voters, and the members who can replace the call with a vote: its opener and the group's
+    # leads.
     concerned_ids = {*facts.list_asked_member_ids(tx, vote), *facts.list_possible_movers(tx, vote)}
     key = join_key(notice_type.name, vote.id, step_number)
     notice_type(vote.id, step_number).send(tx, concerned_ids - {actor_id}, key=key, deadline=call.ends_at)
 
 
 def update_call_timers(tx: Transaction, vote: Vote) -> ConsensusCall:
-    """Sets the timers of an open vote after a step that may have moved its end, and returns its state."""
+    """Sets an open call's timers after a step that may have moved its end, and returns the call's state."""
     call = facts.read_consensus_call(tx, vote)
     tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, call.ends_at)
     if call.objections and tx.minutes.find_by_consensus_call(vote.id):
+        # This timer runs `process_due_objections`.
         schedule_objection_check(tx, vote.id, tx.now)
     return call
 
@@ -111,7 +119,7 @@ def process_due_objections(tx: Transaction, vote_id: int) -> None:
         return
     for answer in facts.read_consensus_call(tx, vote).awaiting_reaction:
         if answer.lapses_at and answer.lapses_at <= tx.now:
-            withdraw_objection(tx, vote, answer.objection, None)
+            withdraw_objection(tx, vote, answer.objection, actor_id=None)
     vote = facts.read_vote(tx, vote_id)
     call = facts.read_consensus_call(tx, vote)
     if call.ends_at <= tx.now:
@@ -144,7 +152,7 @@ def _warn_secretariat(tx: Transaction, vote: Vote, call: ConsensusCall) -> list[
 
     If that time has not come yet, it is returned as the only item. Otherwise the list is empty.
     """
-    if not call.blocking:
+    if not call.blocking:  # no objection would make the call fail
         return []
     readers = list_certifiers(tx)
     due_at = _find_day_before(call.ends_at, readers)

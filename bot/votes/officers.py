@@ -1,4 +1,9 @@
-"""Finds the members who must act on a vote: chairs, leads and the secretariat."""
+"""Finds the members who must act on a vote: chairs, leads and the secretariat.
+
+A group with elected seats, such as a board, can have a chair's seat. The community's chair is a role of its
+own. A vote's mover is the member who proposed it. `Body` says who votes: the holders of a group's seats, the
+whole community (the plenary), or a group's organisations or people.
+"""
 
 from __future__ import annotations
 
@@ -46,14 +51,10 @@ def find_judging_body(tx: Transaction, vote: Vote) -> int | None:
     None if no advisory group has a chair other than the vote's mover.
     """
     advisory_ids = (group.id for group in tx.groups.all() if group.kind is GroupKind.ADVISORY)
-    return next(
-        (
-            group_id
-            for group_id in advisory_ids
-            if any(chair.id != vote.mover_id for chair in list_chairs(tx, group_id))
-        ),
-        None,
-    )
+    for group_id in advisory_ids:
+        if any(chair.id != vote.mover_id for chair in list_chairs(tx, group_id)):
+            return group_id
+    return None
 
 
 def list_certifiers(tx: Transaction) -> list[Member]:

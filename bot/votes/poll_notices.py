@@ -1,4 +1,8 @@
-"""Private messages about a group's poll: its question, a reminder, a correction, and the chosen date."""
+"""Private messages about a group's poll: its question, a reminder, a correction, and the chosen date.
+
+Once a message's `render` returns None, the sent message shows `render_expired` instead. `reason` or `explain`
+tells the reader why they get it. A date poll (`poll.dates`) is one whose options are dates.
+"""
 
 from __future__ import annotations
 
@@ -75,6 +79,7 @@ class PollOpened(PollRequest):
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        """Returns the poll's group. The people in its channels see the poll there, and get no message."""
         return (expect(expect(tx.quick_polls.get(subject_id)).group_id),)
 
 
@@ -142,5 +147,6 @@ def send_date_poll_result(tx: Transaction, poll: QuickPoll) -> None:
     if poll.dates and poll.group_id is not None and poll.closes_at <= tx.now:
         key = Key.POLL.of(poll.id, "found", poll.closes_at.isoformat())
         # The message is due before the next of the proposed dates.
-        deadline = min([tx.now + NEWS_LIFETIME, *(at for at in poll.times_by_number.values() if at > tx.now)])
+        future_dates = [at for at in poll.times_by_number.values() if at > tx.now]
+        deadline = min([tx.now + NEWS_LIFETIME, *future_dates])
         DatePollClosed(poll.id).send(tx, [poll.asker_id], key=key, deadline=deadline)

@@ -1,6 +1,8 @@
 """Posts a new poll: its preview, its messages in channels, and the private messages to everybody else.
 
-A poll asks a group, or without a `group_id` only the conversation in which it was created.
+A poll asks a group, or without a `group_id` only the conversation in which it was created. It is already
+stored when it is previewed. If Plenary asks the sender to confirm, all writes are rolled back, and the
+question's button runs the command again.
 """
 
 from __future__ import annotations
@@ -34,8 +36,9 @@ def post_poll(ctx: Context, poll: QuickPoll) -> Reply:
     else:
         _send_poll(ctx, poll, group)
     schedule_poll_close(ctx, poll)
-    for conversation_id in dict.fromkeys((*(channel.id for channel in channels), poll.conversation_id)):
-        ctx.tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)
+    channel_ids = [channel.id for channel in channels]
+    for conversation_id in dict.fromkeys((*channel_ids, poll.conversation_id)):
+        ctx.tx.slots.show(Key.POLL.of(poll.id), conversation_id, urgency=0)  # 0 is the most urgent
     return show_posted_poll(ctx, poll)
 
 
@@ -65,26 +68,30 @@ def _render_no_messages_note(ctx: Context, poll: QuickPoll) -> Text:
 def _send_poll(ctx: Context, poll: QuickPoll, group: Group) -> None:
     """Previews a group's poll, and queues its private messages.
 
-    The preview comes first, because otherwise it would also list the readers of the queued messages.
+    The preview is prepared before the messages are queued. Otherwise Plenary would add a list of their
+    readers to the preview, although `audience_note` already describes them.
     """
-    people = list_polled_ids(ctx.tx, group)
+    member_ids = list_polled_ids(ctx.tx, group)
+    # The reach says who only sees the poll in a channel, and when each private message would arrive.
     reach = find_reach(
         ctx.tx,
         PollOpened,
-        people,
+        member_ids,
         group.id,
         deadline=poll.closes_at,
         can_send_email=ctx.can_send_email,
         sender_id=poll.asker_id,
     )
     audience_note = render_reach(reach, ctx.l10n, ctx.member.zone)
-    if not reach.arrival_times:
+    sends_private_messages = bool(reach.arrival_times)
+    if not sends_private_messages:
         _preview_poll(ctx, poll, audience_note or _render_no_messages_note(ctx, poll))
         return
     check_daily_limit(ctx)
-    _preview_poll(ctx, poll, audience_note, must_ask=ctx.request.token is None)
+    is_from_person = ctx.request.token is None  # not from a program with an API token
+    _preview_poll(ctx, poll, audience_note, must_ask=is_from_person)
     key = Key.POLL.of(poll.id, "asked")
-    PollOpened(poll.id).send(ctx.tx, people - {poll.asker_id}, key=key, deadline=poll.closes_at)
+    PollOpened(poll.id).send(ctx.tx, member_ids - {poll.asker_id}, key=key, deadline=poll.closes_at)
 
 
 def check_daily_limit(ctx: Context) -> None:
@@ -122,13 +129,16 @@ def _preview_poll(
 ) -> None:
     """Prepares the question that Plenary may ask before it posts a poll, with a preview of the poll.
 
-    `audience_note` says who will see the poll. With `must_ask`, the sender always has to confirm.
+    `audience_note` says who will see the poll. With `must_ask`, the sender always has to confirm. Otherwise
+    Plenary asks only if it has guessed the command, or if many people would get a message.
     """
+    if poll.group_id is None:
+        title = ctx.l10n.words("Post this as a poll?")
+    else:
+        title = ctx.l10n.words("Send this poll to {group}?", group=ctx.tx.groups.get(poll.group_id))
     ask = ctx.confirm if must_ask else ctx.propose
     ask(
-        ctx.l10n.words("Post this as a poll?")
-        if poll.group_id is None
-        else ctx.l10n.words("Send this poll to {group}?", group=ctx.tx.groups.get(poll.group_id)),
+        title,
         ctx.l10n.paragraph(Strong(poll.question)),
         ctx.l10n.paragraph(" · ".join(name_options(poll, ctx.l10n, ctx.member.zone).values())),
         ctx.muted("Choose up to {most}", most=poll.choice_limit) if poll.choice_limit else None,

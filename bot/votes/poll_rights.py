@@ -1,4 +1,7 @@
-"""Checks who may close, delete or reopen a poll, or remind people of it."""
+"""Checks who may close, delete or reopen a poll, or remind people of it.
+
+A poll's `asker_id` is its author. `Action.ADMINISTER` is the secretariat's permission.
+"""
 
 from __future__ import annotations
 
@@ -33,14 +36,18 @@ def check_may_reopen(tx: Transaction, poll: QuickPoll, member: Member | None, la
 
 def may_reopen_poll(tx: Transaction, poll: QuickPoll, member: Member | None) -> bool:
     try:
-        check_may_reopen(tx, poll, member, "")
+        check_may_reopen(tx, poll, member, language="")  # nobody reads the refusal
     except Refusal:
         return False
     return True
 
 
 def may_send_poll_privately(tx: Transaction, poll: QuickPoll, author: Member) -> bool:
-    """Whether a poll may send private messages. It needs a group, and only a secretary can write to all."""
+    """Whether a poll may be sent in private messages.
+
+    It must ask a group, and not only one conversation. If that group is the plenary, which has all members,
+    the author must be a secretary.
+    """
     if poll.group_id == tx.groups.plenary.id:
         return has_right(tx, author, Action.ADMINISTER)
     return poll.group_id is not None

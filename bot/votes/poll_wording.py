@@ -1,8 +1,14 @@
 """Splits a poll's text into question and options, and checks whether it could mean something else.
 
-In “Lunch? pizza, salad” the options follow the question, and in “Tea or coffee?” they are a part of it. The
-`Vocabulary` has a language's words and phrases by class, such as "or", or "yes or no" for the beginnings of
-yes-or-no questions. Its `mask_phrases` replaces the words of a class with None.
+In “Lunch? pizza, salad” the options follow the question, and in “Tea or coffee?” they are a part of it.
+
+The `Vocabulary` has a language's words and phrases by class. Its `mask_phrases` returns a list of words in
+which those of a class are replaced with None. The classes here are:
+
+- "or" and "maybe": these words and their synonyms
+- "yes or no": the beginnings of yes-or-no questions
+- "open question": words with which such a question asks for more than yes or no, such as « quand »
+- "asking": words that suggest any question, such as “what” and “is”
 """
 
 from __future__ import annotations
@@ -35,7 +41,7 @@ def split_question(ctx: Context, text: str) -> tuple[str, tuple[str, ...]]:
     options_text = text.strip().removeprefix(question)
     if not options_text:
         # Nothing follows the question, so the options come from the question itself. That requires an “or”.
-        return question, options if _has_or(question, vocabulary) else ()
+        return (question, options) if _has_or(question, vocabulary) else (question, ())
     if question.endswith("?") and _is_remark(ctx, options_text, options):
         return text.strip(), ()
     return question, options
@@ -66,7 +72,10 @@ def is_yes_no_question(question: str, vocabulary: Vocabulary) -> bool:
     """Whether yes or no can answer the question: « on se voit lundi ? », but not « on se voit quand ? »."""
     words = split_normalised(question)
     begins_as_yes_no = _begins_with("yes or no", words, vocabulary) or bool(_FRENCH_INVERSION.match(question))
-    return begins_as_yes_no and None not in vocabulary.mask_phrases("open question", words)
+    if not begins_as_yes_no:
+        return False
+    has_open_question_word = None in vocabulary.mask_phrases("open question", words)
+    return not has_open_question_word
 
 
 def _begins_with(phrase_class: str, words: Sequence[str], vocabulary: Vocabulary) -> bool:
@@ -92,6 +101,7 @@ def _is_short_list(ctx: Context, options_text: str, options: Sequence[str]) -> b
     if not 2 <= len(options) <= MAX_POLL_OPTIONS:
         return False
     or_pattern = "|".join(map(re.escape, ctx.l10n.vocabulary.words("or")))
+    # The separator matches ", ", "; ", " | ", " or " and ", or ".
     separator = rf"\s*(?:[,;|]|[,;]?\s+(?:{or_pattern})\s)\s*"
     is_plain = re.fullmatch(separator.join(map(re.escape, options)), options_text.strip(), re.IGNORECASE)
     return bool(is_plain) and all(_is_short(ctx, option) for option in options)
@@ -103,18 +113,19 @@ def _is_short(ctx: Context, option: str) -> bool:
         return True
     l10n = ctx.l10n
     dates, remark = find_dates_and_remark(
-        option, ctx.now, ctx.member.zone, l10n.vocabulary, l10n.zones_of, None
+        option, ctx.now, ctx.member.zone, l10n.vocabulary, l10n.zones_of, planned=None
     )
     return bool(dates) and not remark
 
 
 def _is_remark(ctx: Context, options_text: str, options: Sequence[str]) -> bool:
     """Whether the text after a yes-or-no question is a sentence that was split at its commas by mistake."""
-    # A list has a marker before its first option, or bars, line breaks or slashes between the options.
-    is_formatted_as_list = not options_text.lstrip().startswith(options[0]) or re.search(
-        r"[|\n]| / ", options_text.strip()
-    )
-    if is_formatted_as_list or ctx.is_word_for("choice", YES, options[0]) or len(options) > MAX_POLL_OPTIONS:
+    # If something precedes the first option, it is taken for a list marker, such as a bullet or a number.
+    has_list_marker = not options_text.lstrip().startswith(options[0])
+    has_list_separator = re.search(r"[|\n]| / ", options_text.strip())  # a bar, a line break or a slash
+    if has_list_marker or has_list_separator:
+        return False
+    if ctx.is_word_for("choice", YES, options[0]) or len(options) > MAX_POLL_OPTIONS:
         return False
     return options_text.endswith("!") or not all(_is_short(ctx, option) for option in options)
 

@@ -1,7 +1,8 @@
 """The parameters that votes and polls share, and the functions that read a request's question.
 
 A form has separate inputs for the question and its options. In typed text, the options can follow the
-question, as in “Lunch? pizza, salad”.
+question, as in “Lunch? pizza, salad”. `ctx.raw_values` has each argument as it was written, before names such
+as a group's are looked up.
 """
 
 from __future__ import annotations
@@ -51,11 +52,9 @@ def read_question_strictly(ctx: Context) -> tuple[str, tuple[str, ...]]:
     """
     question = check_question(ctx)
     is_typed = "question" in ctx.raw_values and not ctx.request.args.fields  # a form has an input for options
-    return (
-        read_question(ctx)
-        if is_typed and TRAILING_OPTIONS.search(question)
-        else (question, read_option_names(ctx))
-    )
+    if is_typed and TRAILING_OPTIONS.search(question):
+        return read_question(ctx)
+    return question, read_option_names(ctx)
 
 
 @blame_parameter("question")
@@ -71,12 +70,14 @@ def read_question(ctx: Context) -> tuple[str, tuple[str, ...]]:
 
     If no options were given separately, it looks for them in the question: “Lunch? pizza, salad”.
     """
-    question, options = check_question(ctx), read_option_names(ctx)
+    question = check_question(ctx)
+    options = read_option_names(ctx)
     if ctx.command.name == "poll" and is_group_name_in_question(ctx, question):
         question = f"{ctx.raw_values['group']} {question}"
     if options:
         return question, options
     if ctx.command.name in _POLL_COMMANDS:
+        # Unlike `split_poll`, this does not mistake a remark after a yes-or-no question for options.
         return split_question(ctx, question)
     return split_poll(question, ctx.l10n.vocabulary.words("or"))
 
@@ -94,7 +95,12 @@ def is_group_name_in_question(ctx: Context, question: str) -> bool:
         and question[:1].islower()
         and question_openers.isdisjoint(split_normalised(question)[:1])
     )
+    if not continues_sentence:
+        return False
+    # If punctuation follows the name, as in “Training: needs?”, the name is not a part of the question.
     args = ctx.request.args
-    if args.named:
-        return continues_sentence and name[-1].isalnum()
-    return continues_sentence and f"{name} {question.split(maxsplit=1)[0]}" in args.line
+    if args.named:  # the values come from a parsed sentence or a button
+        return name[-1].isalnum()
+    # `args.line` is the whole text as it was typed.
+    first_word = question.split(maxsplit=1)[0]
+    return f"{name} {first_word}" in args.line

@@ -2,6 +2,9 @@
 
 A `Reach` says who gets a private message and when, who only sees the vote in a channel, and who cannot be
 reached. `units` are the organisations, seats or people that may vote.
+
+There are two kinds of private message. A request asks a voter to vote, or to object in a consensus call. A
+notice tells the other members of the group that the vote has opened.
 """
 
 from __future__ import annotations
@@ -56,25 +59,28 @@ def find_vote_reach(ctx: Context, vote: Vote, units: Sequence[Unit] | None = Non
     tx = ctx.tx
     voter_ids = list_asked_member_ids(tx, vote, units)
     other_ids = list_group_member_ids(tx, vote.group_id) - voter_ids
-    requests = _find_request_reach(ctx, vote, voter_ids)
-    notices = _find_notice_reach(ctx, vote, other_ids)
-    timely_notices = {reader: at for reader, at in notices.arrival_times.items() if at < vote.closes_at}
-    arrivals = {**requests.arrival_times, **timely_notices}
+    request_reach = _find_request_reach(ctx, vote, voter_ids)
+    notice_reach = _find_notice_reach(ctx, vote, other_ids)
+    timely_notices = {reader: at for reader, at in notice_reach.arrival_times.items() if at < vote.closes_at}
+    arrivals = {**request_reach.arrival_times, **timely_notices}
     without_message = (voter_ids | other_ids) - arrivals.keys()
+    channel_names = list_channel_names(tx, vote.group_id, ctx.member.id)
+    outside_channels = list_members_outside_channels(tx, vote.group_id, without_message)
     return replace(
-        requests,
-        channel_names=list_channel_names(tx, vote.group_id, ctx.member.id),
-        channel_reader_ids=without_message
-        - list_members_outside_channels(tx, vote.group_id, without_message),
+        request_reach,
+        channel_names=channel_names,
+        channel_reader_ids=without_message - outside_channels,
         arrival_times=arrivals,
-        unreached=[*requests.unreached, *notices.unreached],
-        has_newcomers=requests.has_newcomers or notices.has_newcomers,
+        unreached=[*request_reach.unreached, *notice_reach.unreached],
+        has_newcomers=request_reach.has_newcomers or notice_reach.has_newcomers,
         always_names_channels=True,
     )
 
 
 def _find_request_reach(ctx: Context, vote: Vote, voter_ids: set[int]) -> Reach:
     is_consensus = vote.rule.kind is Kind.CONSENSUS
+    # A consensus call always asks for objections. `VoteOpened` is only sent if the community file has a rule
+    # for `VoteReminder` at the opening.
     is_sent = is_consensus or _is_sent_at_opening(ctx.tx, VoteReminder)
     return find_reach(
         ctx.tx,
@@ -83,8 +89,9 @@ def _find_request_reach(ctx: Context, vote: Vote, voter_ids: set[int]) -> Reach:
         vote.group_id,
         deadline=vote.closes_at,
         can_send_email=ctx.can_send_email,
+        # If the vote reviews minutes, the member who sent them out gets no request.
         sender_id=find_minutes_sender(ctx.tx, vote),
-        awake=list_session_attendees(ctx.tx, vote.meeting_id),
+        awake=list_session_attendees(ctx.tx, vote.meeting_id),  # they get the request at any hour
     )
 
 
@@ -95,6 +102,7 @@ def _find_notice_reach(ctx: Context, vote: Vote, other_ids: set[int]) -> Reach:
         GroupVoteOpened,
         other_ids if is_sent else (),
         vote.group_id,
+        # This later deadline lets a notice wait for its reader's working hours, even if the vote is short.
         deadline=vote.closes_at + NEWS_LIFETIME,
         can_send_email=ctx.can_send_email,
         sender_id=ctx.member.id,

@@ -1,7 +1,11 @@
 """Stores, changes and shows remarks: comments on a vote, reasons for a ballot, and replies to an update.
 
 A remark comes from a command, a ballot or a message in a chat thread. Its subject is the key of its vote or
-update, such as "vote:12". If it was written in a thread, its `RemarkOrigin` is that chat message.
+update, such as "vote:12". If it was written in a thread, its place (a `RemarkOrigin`) is that chat message.
+
+A remark's author can withdraw it. It can also be hidden, and `remark.hidden` then has the reason. `tx.slots`
+has Plenary's own messages in channels, each under the key of what it shows. A vote's mover is the member who
+proposed it.
 """
 
 from __future__ import annotations
@@ -29,13 +33,17 @@ _SUBJECT_KINDS: Mapping[str, Key] = {
     Key.UPDATE: Key.UPDATE,
     Key.THREAD: Key.UPDATE,
 }
-"""Maps each kind of channel message to the kind of subject that a reply to it is about."""
+"""Maps each kind of channel message to the kind of subject that a reply to it is about.
+
+`Key.THREAD` is Plenary's note in an update's thread, which says that replies are shared.
+"""
 
 
 def build_comment_target(tx: Transaction, vote: Vote, member: Member) -> Target:
-    """Returns the target for the permission check of a comment. It contains the member if they may comment.
+    """Returns the target for the permission check of a comment.
 
-    The mover, the voters and the group's members may. In a vote of the plenary, everybody may.
+    The policy lets the members in `Target.voters` comment, even if they cannot vote. The member is in that
+    set if they are the mover, a voter or in the vote's group. In a vote of the plenary, everybody is.
     """
     is_plenary = tx.groups.get(vote.group_id).kind is GroupKind.PLENARY
     is_concerned = (
@@ -57,22 +65,25 @@ def authorise_remark_edit(ctx: Context, remark: Remark) -> None:
     if remark.vote_id is None:
         return
     vote = facts.read_vote(ctx.tx, remark.vote_id)
-    # `given` is the ballot that a reason explains, so this remark is a comment.
-    if remark.given is None:
+    explained_ballot = remark.given
+    if explained_ballot is None:  # the remark is a comment, not a reason
         ctx.authorise(Action.COMMENT, build_comment_target(ctx.tx, vote, ctx.member))
         return
-    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    is_voter = unit_and_rank is not None and unit_and_rank[0].id == remark.given.unit
-    ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if is_voter else frozenset()))
+    # The author must still vote for the organisation, seat or person whose ballot it is.
+    unit, _ = ctx.tx.voters.find_unit_of(vote, ctx.member.id) or (None, None)
+    is_voter = unit is not None and unit.id == explained_ballot.unit
+    voters = frozenset({ctx.member.id}) if is_voter else frozenset()
+    ctx.authorise(Action.CAST, Target(voters=voters))
 
 
 def find_replied_to_key(ctx: Context) -> tuple[str, str]:
-    """Returns the kind and the number of what is shown in the bot's message that the sender replies to.
+    """Returns the key of Plenary's message that the sender replies to, split in two: ("vote", "12").
 
-    Both are empty if there is no such message.
+    Both parts are empty if there is no such message.
     """
-    request = ctx.request
-    return split_key(ctx.tx.slots.find_key(request.conversation, request.answers) if request.answers else "")
+    replied_to_message = ctx.request.answers
+    key = ctx.tx.slots.find_key(ctx.request.conversation, replied_to_message) if replied_to_message else ""
+    return split_key(key)
 
 
 def find_discussed_subject(ctx: Context) -> str:
@@ -82,7 +93,7 @@ def find_discussed_subject(ctx: Context) -> str:
         return _SUBJECT_KINDS[kind].of(number)
     if kind == Key.REMARK:
         remark = ctx.tx.remarks.get(int(number))
-    else:  # Teams can quote a member's message
+    else:  # in Teams, the sender can reply to a member's message by quoting it
         quoted = _locate(ctx, ctx.request.answers)
         remark = ctx.tx.remarks.find_by_message(quoted) if quoted else None
     return remark.subject if remark else ""
@@ -99,6 +110,7 @@ def find_message_place(ctx: Context) -> RemarkOrigin | None:
 
 
 def _locate(ctx: Context, message: str) -> RemarkOrigin | None:
+    """Returns the place of a message in the request's conversation, or None if either is unknown."""
     conversation = ctx.tx.conversations.get(ctx.request.conversation) if message else None
     return RemarkOrigin(conversation.id, message) if conversation else None
 
@@ -125,14 +137,21 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark
     Returns None if the platform has delivered the message twice.
     """
     place = find_place_under(ctx, Key.VOTE.of(vote.id))
-    if place and (existing := ctx.tx.remarks.find_by_message(place)):
-        return reword_remark(ctx.tx, existing, text)
-    if place is None and (repeated := find_repeated_remark(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text)):
+    if place:
+        if existing := ctx.tx.remarks.find_by_message(place):
+            return reword_remark(ctx.tx, existing, text)
+    elif repeated := find_repeated_remark(ctx, ctx.tx.remarks.of_vote(vote.id), kind, text):
         return repeated
     remark = ctx.tx.remarks.add(vote.id, kind, ctx.member.id, ctx.member.organisation_id, text, place)
     if remark is None:  # the platform delivered it twice
         return None
     publish_remark(ctx.tx, remark, "commented")
+    _notify_of_comment(ctx, vote, kind, remark)
+    return remark
+
+
+def _notify_of_comment(ctx: Context, vote: Vote, kind: RemarkKind, remark: Remark) -> None:
+    """Tells the mover and the opener of an unclear question, or the secretariat of a comment on minutes."""
     if kind is RemarkKind.UNCLEAR:
         concerned_ids = {vote.mover_id, facts.find_opener_id(ctx.tx, vote)} - {ctx.member.id}
         key = join_key(VoteQuestionUnclear.name, remark.id)
@@ -140,7 +159,6 @@ def add_comment(ctx: Context, vote: Vote, kind: RemarkKind, text: str) -> Remark
     elif find_minutes_of(ctx.tx, vote):
         secretaries = {member.id for member in list_certifiers(ctx.tx)} - {ctx.member.id}
         MinutesCommented(remark.id).send(ctx.tx, secretaries, key=join_key(MinutesCommented.name, remark.id))
-    return remark
 
 
 def store_ballot_reason(tx: Transaction, vote: Vote, ballot: Ballot, member: Member, text: str) -> Remark:
@@ -165,8 +183,8 @@ def reword_remark(tx: Transaction, remark: Remark, text: str) -> Remark:
 def withdraw_remark(tx: Transaction, remark: Remark, *, is_deleted: bool = False) -> Remark:
     """Withdraws a remark.
 
-    `is_deleted` means that its chat message was deleted, which the author can undo. Any other withdrawal
-    stays in force after such an *Undo*.
+    `is_deleted` means that the author has only deleted its chat message, and can restore the remark with
+    *Undo*. If the remark is also withdrawn in any other way, it stays withdrawn after that *Undo*.
     """
     if remark.withdrawn_at is None:
         tx.remarks.withdraw(remark.id, is_deleted=is_deleted)

@@ -96,6 +96,7 @@ class BallotRequest(VoteNotice):
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
+        """Returns the ids of those who get the request at any hour, because their meeting is in session."""
         return list_vote_session_attendees(tx, subject_id)
 
     def _name_organisation(self, tx: Transaction) -> str:
@@ -105,7 +106,12 @@ class BallotRequest(VoteNotice):
         return unit.name if unit else ""
 
     def _is_last_reminder(self, ctx: RenderContext, vote: Vote) -> bool:
-        """Whether the community's rules plan no later reminder for this reader."""
+        """Whether the community's rules plan no later reminder for this reader.
+
+        It calculates all of the reader's send times again, each with the prefix that the key of its message
+        would have. This message is the last if its key begins with the prefix of the latest time. It is
+        always false for a show of hands, which is a short vote in the meeting room.
+        """
         if vote.opened_at is None or is_show_of_hands(ctx.tx, vote):
             return False
         deadline = Deadline(vote.id, vote.opened_at, vote.closes_at)
@@ -116,12 +122,13 @@ class BallotRequest(VoteNotice):
             for rule in ctx.tx.community.prompts
             if rule.about == self.name
             for time in schedule_reader(
-                list_send_times(rule, deadline), deadline, zone, hours, rule.apart, BEGINNING_OF_TIME
+                list_send_times(rule, deadline), deadline, zone, hours, rule.apart, since=BEGINNING_OF_TIME
             )
         ]
-        # `planned` has (time, key) pairs, so this compares the message's key with that of the latest
-        # reminder.
-        return bool(planned) and ctx.key.startswith(max(planned)[1])
+        if not planned:
+            return False
+        _, last_key_prefix = max(planned)
+        return ctx.key.startswith(last_key_prefix)  # `ctx.key` is the key of this message
 
 
 class VoteOpened(BallotRequest):
@@ -130,6 +137,7 @@ class VoteOpened(BallotRequest):
     name = "opening"
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
+        """Returns the email for a person who was invited and has never signed in."""
         return render_invited_vote(ctx, self.vote_id)
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -142,7 +150,11 @@ class VoteOpened(BallotRequest):
 
 
 class VoteReminder(BallotRequest, Reminder):
-    """Reminds the voters of each organisation that has not voted, before the vote closes."""
+    """Reminds the voters of each organisation that has not voted, before the vote closes.
+
+    A rule in the community file says when. With `has_start`, that rule can also name the vote's opening, and
+    `opening_kind` is then sent in place of this reminder.
+    """
 
     name = "vote"
     whom = "voters"
@@ -167,11 +179,14 @@ class VoteReminder(BallotRequest, Reminder):
         silent_units = facts.list_units_without_ballot(tx, vote)
         tx.preload_people(silent_units)
         for unit in silent_units:
+            # A delegate is asked from the opening, and an alternate usually only on the last day. A recipient
+            # gets only the reminders that are due from `since` on.
             for member, asked_since in facts.list_voters(tx, vote, unit.id):
                 yield Recipient(member, cls(vote.id, unit.id), since=max(asked_since, extended_at))
 
     @classmethod
     def can_nudge(cls, _tx: Transaction, _deadline: Deadline) -> bool:
+        """Lets the secretariat send an extra reminder."""
         return True
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -202,13 +217,13 @@ def find_last_extension(tx: Transaction, vote: Vote) -> datetime:
 
 
 def list_vote_session_attendees(tx: Transaction, vote_id: int) -> Collection[int]:
-    """Returns the ids of the attendees of the vote's meeting, if one of its sessions is running now."""
+    """Returns the ids of the attendees of the vote's meeting, if a session is running or about to begin."""
     vote = tx.votes.get(vote_id)
     return list_session_attendees(tx, vote.meeting_id if vote else None)
 
 
 def list_session_attendees(tx: Transaction, meeting_id: int | None) -> Collection[int]:
-    """Returns the ids of the meeting's attendees, if one of its sessions is running now."""
+    """Returns the ids of the meeting's attendees, if one of its sessions is running or about to begin."""
     if meeting_id is None:
         return ()
     is_in_session = any(
@@ -229,6 +244,7 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
         return _render_result(tx, vote, unit, l10n)
     if vote.state is not VoteState.OPEN:
         return votes.render_vote(tx, vote, l10n, ctx.url)
+    # The reader may no longer be one of the unit's voters.
     if all(voter_id != ctx.reader.id for voter_id, _ in tx.voters.of_unit(vote, unit.id)):
         return render_vote_state(ctx, vote_id)
     ballot = facts.find_counting_ballot(tx, vote, unit)
@@ -237,6 +253,7 @@ def render_answered_request(ctx: RenderContext, vote_id: int, unit_id: str) -> C
     changeable_until = describe_change_deadline(vote, l10n)
     spans = join_sentences(
         describe_cast_ballot(tx, vote, unit, ballot, ctx.reader, l10n),
+        # In an election, this names the candidates who have withdrawn.
         describe_withdrawn(tx, vote, l10n),
         changeable_until,
     )

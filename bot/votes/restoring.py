@@ -41,8 +41,11 @@ class RestoreSummary:
 def begin_epoch(tx: Transaction) -> RestoreSummary:
     """Prepares a restored backup for use without guessing what happened since.
 
-    Open votes are suspended, because ballots may be missing. Overdue timers wait for a day. Messages are
-    looked up before they are posted again. Overdue prompts are listed instead of sent.
+    - Open votes are suspended, because ballots may be missing.
+    - Overdue timers wait for a day.
+    - Channel messages are queued again. One that looks unposted is first searched for in its channel, or
+      marked as a repetition.
+    - Private messages that are due are held back and counted, because they may have been sent.
     """
     epoch = tx.epochs.begin()
     tx.timers.postpone_due(tx.now + OVERDUE_TIMER_DELAY)
@@ -62,28 +65,26 @@ def adopt_older_copy(
 ) -> RestoreSummary | None:
     """Treats an older copy of the database like a restored backup.
 
-    `high_water` is how far the database had come before it was replaced. `highest_ids` has the highest id
-    that each table has ever used, and numbering continues after it. Returns None if another replica has
-    already done this.
+    `high_water` is how far the log had come before the database was replaced with this copy. `highest_ids`
+    has the highest id that each table has ever used, and numbering continues after it.
+
+    Returns None if another replica has already done this, or if either log is empty.
     """
     copy_progress = tx.epochs.read_high_water_mark()
-    # `life_id` is the same in all copies of a database, and changes with each restore.
-    if (
-        copy_progress.life_id != high_water.life_id
-        or copy_progress.last_entry_at is None
-        or high_water.last_entry_at is None
-    ):
+    # `life_id` is the same in all copies of a database, and changes with each restore. So if it differs, this
+    # copy has already been treated as a restored backup.
+    is_already_adopted = copy_progress.life_id != high_water.life_id
+    if is_already_adopted or copy_progress.last_entry_at is None or high_water.last_entry_at is None:
         return None
     tx.epochs.skip_ids(highest_ids)
     tx.epochs.mark_as_backup(copy_progress.last_entry_at)
     restored = begin_epoch(tx)
-    missing = {
+    lost_entries = {
+        "since": copy_progress.last_entry_at.isoformat(),
         "missing": high_water.entry_count - copy_progress.entry_count,
         "until": high_water.last_entry_at.isoformat(),
     }
-    tx.log.append(
-        COPY_FOUND_LOG_KIND, "database", {"since": copy_progress.last_entry_at.isoformat(), **missing}
-    )
+    tx.log.append(COPY_FOUND_LOG_KIND, "database", lost_entries)
     return restored
 
 

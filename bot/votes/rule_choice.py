@@ -1,8 +1,8 @@
 """Chooses the voting rules of a new vote from the request's values.
 
-A `Profile` is one of the community's named sets of voting rules. A request can name one. Otherwise its
-options and its wish for secrecy decide. A `Rule` is made from a profile, and adds the question and options of
-one vote.
+A `Profile` is one of the community's named sets of voting rules. A request can name one. Otherwise Plenary
+chooses one by whether the vote has options and whether it must be secret. A `Rule` is made from a profile,
+and adds the question and options of one vote.
 """
 
 from __future__ import annotations
@@ -36,6 +36,7 @@ SEATS_PARAM = Param("seats", Takes.WORD, "Number of winners", optional=True, key
 def read_rule(ctx: Context, group: Group, profile: Profile) -> Rule:
     """Builds a new vote's `Rule` from the profile and the request's values."""
     require_group_can_vote(ctx, group, profile)
+    # `read_question` also finds options inside “Tea or coffee?”. The strict reading takes only a clear list.
     question, option_names = read_question(ctx) if takes_options(profile) else read_question_strictly(ctx)
     options = build_options(ctx, profile, option_names)
     rule = draft_rule(profile, ((ctx.language, question),), options, read_seats(ctx, profile))
@@ -53,10 +54,12 @@ def find_profile(ctx: Context, group: Group) -> Profile:
     Refuses if the group has no such profile.
     """
     profiles = new_votes.list_group_profiles(ctx.tx, group)
+    has_named_values = bool(ctx.request.args.by_name)  # as from a form, and unlike a typed command
     if ctx.text("profile"):
         named_profile = _find_named_profile(ctx, group, profiles)
-        # The form's menu leaves out a profile's variants, which differ only in options or secrecy.
-        if ctx.request.args.by_name:
+        # The form's menu leaves out a profile's variants, which differ from it only in options or secrecy.
+        # The form's other answers therefore choose among these variants.
+        if has_named_values:
             has_options, wants_secrecy = _read_preferences(ctx)
             named_profile = choose_variant(
                 named_profile, profiles, has_options=has_options, wants_secrecy=wants_secrecy
@@ -64,21 +67,28 @@ def find_profile(ctx: Context, group: Group) -> Profile:
         return _check_secrecy(ctx, named_profile)
     if not profiles:
         raise build_voteless_refusal(ctx, group)
-    # The parameter `on` names something to endorse.
-    if ctx.text("on") and ctx.request.args.by_name:
-        return _check_secrecy(
-            ctx, next((candidate for candidate in profiles if candidate.endorses), profiles[0])
-        )
+    default_profile = profiles[0]
+    # The parameter `on` names an output or a mandate to endorse, which needs a profile for endorsements.
+    if ctx.text("on") and has_named_values:
+        endorsing_profile = next((profile for profile in profiles if profile.endorses), default_profile)
+        return _check_secrecy(ctx, endorsing_profile)
+    return _find_preferred_profile(ctx, group, profiles) or default_profile
+
+
+def _find_preferred_profile(ctx: Context, group: Group, profiles: Sequence[Profile]) -> Profile | None:
+    """Returns the profile that fits the request's options and secrecy, or None if the default will do.
+
+    Refuses if the request needs options or secrecy, and no profile fits.
+    """
     has_options, wants_secrecy = _read_preferences(ctx)
-    has_preferences = has_options or "secret" in {*ctx.values, *ctx.request.args.fields}
-    usual_profile = (
-        new_votes.find_usual_profile(profiles, options=has_options, secret=wants_secrecy)
-        if has_preferences
-        else None
-    )
-    if usual_profile is None and (has_options or wants_secrecy):
+    # An empty field in a form is an answer too: the vote is not to be secret.
+    has_answered_secrecy = "secret" in ctx.values or "secret" in ctx.request.args.fields
+    if not has_options and not has_answered_secrecy:
+        return None
+    profile = new_votes.find_usual_profile(profiles, options=has_options, secret=wants_secrecy)
+    if profile is None and (has_options or wants_secrecy):
         _refuse_combination(ctx, group)
-    return usual_profile or profiles[0]
+    return profile
 
 
 def find_room_profile(ctx: Context, profiles: Sequence[Profile]) -> Profile:
@@ -93,7 +103,8 @@ def find_room_profile(ctx: Context, profiles: Sequence[Profile]) -> Profile:
 
 def _read_preferences(ctx: Context) -> tuple[bool, bool]:
     """Returns whether the vote has options, and whether it must be secret."""
-    return bool(read_question_strictly(ctx)[1]), bool(ctx.text("secret"))
+    _, option_names = read_question_strictly(ctx)
+    return bool(option_names), bool(ctx.text("secret"))
 
 
 def _refuse_combination(ctx: Context, group: Group) -> NoReturn:
@@ -150,6 +161,7 @@ def _find_named_profile(ctx: Context, group: Group, profiles: Sequence[Profile])
 @blame_parameter("group")
 def require_group_can_vote(ctx: Context, group: Group, profile: Profile) -> None:
     """Refuses a draft if the group cannot vote at all, or not now."""
+    # An information group never votes.
     if group.kind is GroupKind.INFORMATION:
         raise build_voteless_refusal(ctx, group)
     require_active(group, ctx.language)

@@ -60,7 +60,7 @@ def _find_closed_agenda_refusal(tx: Transaction, actor: Actor, vote: Vote) -> Re
 
 
 def switch_rule(tx: Transaction, rule: Rule, newer: EndorsementSubject, localizers: Localizers) -> Rule:
-    """Returns the rule with `newer` as its subject, and in every translation of its question."""
+    """Returns the rule with `newer` as its subject. Every translation of its question names that version."""
     older = EndorsementSubject.parse(rule.subject)
     question: Names = tuple(
         (language, _switch_question(tx, text, older, newer, localizers(language)))
@@ -79,10 +79,9 @@ def switch_item_title(tx: Transaction, vote: Vote, newer: EndorsementSubject, lo
     if item is None or not item.title:
         return
     title = item.title
+    older = EndorsementSubject.parse(vote.rule.subject)
     for language in tx.community.languages:
-        title = _switch_question(
-            tx, title, EndorsementSubject.parse(vote.rule.subject), newer, localizers(language)
-        )
+        title = _switch_question(tx, title, older, newer, localizers(language))
     tx.agenda.change(item.id, title=title)
 
 
@@ -103,7 +102,8 @@ def _switch_question(
     switched = mention_pattern.sub(lambda match: _renumber(match, newer.version), question)
     if link and older.kind is SubjectKind.OUTPUT:
         output = expect(tx.outputs.get(int(older.key)))
-        link = output.version(newer.version).url if link == output.version(older.version).url else link
+        if link == output.version(older.version).url:
+            link = output.version(newer.version).url
     return f"{switched} {link}".strip()
 
 

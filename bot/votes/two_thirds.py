@@ -26,13 +26,17 @@ _TWO_THIRDS_SHARE = Share(Fraction(2, 3), at_least=True)
 
 @blame_parameter(TWO_THIRDS_PARAM.name)
 def apply_two_thirds(ctx: Context, rule: Rule) -> Rule:
-    """Returns the rule with a threshold of two thirds if the box is ticked. A higher threshold stays."""
+    """Returns the rule with a threshold of two thirds if the box is ticked. A higher threshold stays.
+
+    It also switches off the chair's tie-break, which is only for a simple majority.
+    """
     if not ctx.text(TWO_THIRDS_PARAM.name):
         return rule
     if not ctx.tx.community.is_club:
         raise Refusal("This feature is not available in this community.")
     if rule.kind is not Kind.MOTION:
         raise Refusal("A two-thirds majority can only be required for a yes/no vote.")
+    # `share.of` is the required fraction, such as 1/2.
     if rule.threshold.share.of >= _TWO_THIRDS_SHARE.of:
         return rule
     return replace(rule, threshold=replace(rule.threshold, share=_TWO_THIRDS_SHARE), tie_break=False)
@@ -40,7 +44,9 @@ def apply_two_thirds(ctx: Context, rule: Rule) -> Rule:
 
 def format_two_thirds_value(rule: Rule, profile: Profile | None) -> str:
     """Returns the checkbox's value: ticked if the rule needs two thirds and its profile does not."""
-    is_raised = profile is not None and rule.threshold.share == _TWO_THIRDS_SHARE != profile.threshold.share
+    if profile is None:
+        return ""
+    is_raised = rule.threshold.share == _TWO_THIRDS_SHARE and profile.threshold.share != _TWO_THIRDS_SHARE
     return TWO_THIRDS_PARAM.name if is_raised else ""
 
 

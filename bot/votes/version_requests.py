@@ -2,6 +2,8 @@
 
 A vote that has not opened yet can be switched to the newer version of its output or mandate, or keep the
 earlier one. It is “outdated” here until a member has made that choice.
+
+A private draft is one that only its mover, the member who proposed it, can see.
 """
 
 from __future__ import annotations
@@ -37,7 +39,8 @@ def list_outdated_votes(tx: Transaction) -> list[Vote]:
 def ask_about_earlier_votes(tx: Transaction, newer: EndorsementSubject, publisher_id: int) -> list[Vote]:
     """Asks about each vote that the version `newer` has made outdated, and returns these votes.
 
-    Every preview leaves a private draft, so those only count if there is no other vote.
+    Every preview of a vote leaves a private draft behind. Private drafts are therefore ignored, unless they
+    are the only outdated votes.
     """
     votes = [vote for vote in tx.votes.about_subject(newer.unversioned) if needs_version_choice(tx, vote)]
     relevant_votes = [vote for vote in votes if not is_private_draft(tx, vote)] or votes

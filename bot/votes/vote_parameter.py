@@ -24,10 +24,11 @@ def build_vote_param(
 ) -> Param:
     """Returns a parameter that offers the latest votes in these states. Other numbers can still be typed.
 
-    `rights` limits the list to the votes for which the sender has that right, and `kind` to one kind of vote.
+    `rights` maps each voting body, such as the plenary or a group, to a permission. It limits the list to the
+    votes for whose body the sender has that permission. `kind` limits it to one kind of vote.
 
-    `key` becomes `Param.key`. If it is true, the number is missing and only one vote is on offer, that vote
-    is taken. So pass False if the command would then act at once.
+    `key` becomes `Param.key`. If it is true, a request without a number takes the vote on offer, provided
+    that there is only one. So pass False if the command would then act on that vote at once.
     """
 
     def list_votes(ctx: Context) -> list[tuple[str, str]]:

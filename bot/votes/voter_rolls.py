@@ -3,6 +3,10 @@
 The roll is the list of a vote's units: the organisations, seats or people that have one vote each. It depends
 on the vote's `Profile`, a named set of voting rules from the community file. Previews show the roll, and
 opening the vote freezes it.
+
+A profile's `body` says who votes: the whole community (`PLENARY`), a group's organisations (`GROUP`), their
+representatives as individuals (`PERSONS`), or the holders of a board's seats (`SEATS`). In a group, a unit
+must have been represented for at least `profile.joined_for`.
 """
 
 from __future__ import annotations
@@ -41,6 +45,7 @@ def list_eligible_units(
         units = tuple(tx.seats.voting_units(group_id))
     else:
         units = _build_group_roll(tx, group_id, profile)
+    # A club leaves out members who may have left and can no longer sign in.
     locked_out = list_locked_out_units(tx)
     return tuple(unit for unit in units if unit.id not in locked_out)
 
@@ -53,7 +58,8 @@ def list_group_units(tx: Transaction, group_id: int) -> tuple[Unit, ...]:
 
 
 def _build_group_roll(tx: Transaction, group_id: int, profile: Profile) -> tuple[Unit, ...]:
-    memberships, inactive = _list_voting_members(tx, group_id), list_inactive_organisations(tx, group_id)
+    memberships = _list_voting_members(tx, group_id)
+    inactive = list_inactive_organisations(tx, group_id)
     if profile.body is Body.GROUP:
         return rolls.build_group_roll(
             memberships, tx.organisations.by_id(), tx.now, profile.joined_for, inactive
@@ -63,14 +69,19 @@ def _build_group_roll(tx: Transaction, group_id: int, profile: Profile) -> tuple
 
 
 def _list_voting_members(tx: Transaction, group_id: int) -> list[Membership]:
-    organisations, memberships = tx.organisations.by_id(), tx.memberships.of_group(group_id)
+    """Returns the group's memberships, except those of organisations whose category has no vote in groups."""
+    organisations = tx.organisations.by_id()
+    memberships = tx.memberships.of_group(group_id)
     return [m for m in memberships if tx.community.has_group_vote(organisations[m.organisation_id])]
 
 
 def _limit_to_electorate(
     tx: Transaction, vote: Vote, units: tuple[Unit, ...], organisations: Mapping[int, Organisation]
 ) -> tuple[Unit, ...]:
-    """Keeps only the units in the seat's constituency, if the vote is for an election that requires it."""
+    """Keeps only the units in the seat's constituency, if the vote is for an election that requires it.
+
+    The constituency is the set of organisations that the seat represents.
+    """
     election = tx.elections.of_vote(vote.id)
     if election is None or election.rules.voters is Electorate.ALL:
         return units

@@ -45,11 +45,10 @@ def render_background_excerpt(tx: Transaction, vote: Vote, l10n: Localizer, url:
     text = l10n.prose(background.text)
     attachments = [*render_papers(background.papers, l10n), *render_file_links(background.files, l10n, url)]
     excerpt = text.cut(lines=3, characters=300)
-    elements: list[Element] = [
-        *([excerpt] if background.text else []),
-        *attachments[:MAX_EXCERPT_ATTACHMENTS],
-    ]
-    if (excerpt != text or len(attachments) > MAX_EXCERPT_ATTACHMENTS) and vote.state is not VoteState.DRAFT:
+    elements: list[Element] = [excerpt] if background.text else []
+    elements += attachments[:MAX_EXCERPT_ATTACHMENTS]
+    is_shortened = excerpt != text or len(attachments) > MAX_EXCERPT_ATTACHMENTS
+    if is_shortened and vote.state is not VoteState.DRAFT:
         elements.append(l10n.paragraph(Link(l10n.words("Read more"), f"{url}/votes/{vote.id}")))
     return elements
 
@@ -63,8 +62,6 @@ def render_lost_files_warning(tx: Transaction, draft: Vote, l10n: Localizer) -> 
     lost_files = [
         file for file in files if file.is_kept_or_waiting and len(tx.files.list_subjects(file.id)) == 1
     ]
-    return (
-        [l10n.text("These files will be deleted: {names}", names=join_file_names(lost_files, l10n))]
-        if lost_files
-        else []
-    )
+    if not lost_files:
+        return []
+    return [l10n.text("These files will be deleted: {names}", names=join_file_names(lost_files, l10n))]

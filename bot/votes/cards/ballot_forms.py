@@ -3,6 +3,9 @@
 A member votes for a unit (an organisation, a seat or a person), with the rank of delegate or alternate. A
 choice is a short text of option keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking). Each form carries
 the stamps of its votes: random codes that keep it from being used for another vote with the same number.
+
+A motion is a vote with the options yes, no and abstain. `kind.ballot_form` is not a form on the screen: it
+says whether a voter chooses one option (`ONE`), any number (`ANY`), or ranks them (`ORDER`).
 """
 
 from __future__ import annotations
@@ -31,8 +34,10 @@ from bot.votes.cards.remarks import add_label
 from bot.votes.cards.rule_descriptions import describe_straw_poll, describe_voting_for
 from bot.votes.cards.withdrawals import mark_withdrawn, render_withdrawn
 
-BALLOT_FIELD_PREFIX, REASON_FIELD = "vote", "reason"
-"""An input's name is one of these followed by the vote's number, such as "vote12" or "reason12"."""
+BALLOT_FIELD_PREFIX = "vote"
+"""The input for a choice has this name followed by the vote's number, such as "vote12"."""
+REASON_FIELD = "reason"
+"""The name of the input for a reason. A ballot form appends the vote's number, as in "reason12"."""
 PREVIEW_FIELD = "look"
 """If a submitted form has this field, its choices are shown for confirmation before they are cast."""
 
@@ -52,34 +57,32 @@ def build_ballot_form(
 ) -> views.Form:
     """Builds one form for all `ballots`. Each is a vote with the unit and rank that the member has in it."""
     is_single_vote = len(ballots) == 1
-    title = name_vote(ballots[0][0], l10n) if is_single_vote else l10n.words("Your votes")
+    votes = [vote for vote, _, _ in ballots]
+    title = name_vote(votes[0], l10n) if is_single_vote else l10n.words("Your votes")
     intro: list[views.Element] = []
     inputs: list[views.Input] = []
     for vote, unit, rank in ballots:
-        intro += _render_intro(vote, unit, l10n) if is_single_vote else ()
-        for seat_count in render_seat_count(tx, vote, l10n):
-            labelled_seat_count = l10n.text(
-                "{vote}. {question}", vote=name_vote(vote, l10n), question=seat_count.spans
-            )
-            intro.append(seat_count if is_single_vote else labelled_seat_count)
-        intro += endorsements.render_subject(tx, vote, l10n, url)
-        intro += backgrounds.render_background_excerpt(tx, vote, l10n, url) if is_single_vote else ()
-        intro += render_withdrawn(tx, vote, l10n)
+        if is_single_vote:
+            intro += _render_single_vote_intro(tx, vote, unit, l10n, url)
+        else:
+            intro += _render_brief_intro(tx, vote, l10n, url)
         current_choice = _find_current_choice(tx, vote, unit, rank)
-        inputs += _build_inputs(
-            mark_withdrawn(tx, vote, l10n), unit, current_choice, l10n, is_single_vote=is_single_vote
-        )
+        # This copy has “(withdrawn)” after each candidate who has withdrawn.
+        marked_vote = mark_withdrawn(tx, vote, l10n)
+        inputs += _build_inputs(marked_vote, unit, current_choice, l10n, is_single_vote=is_single_vote)
     if not is_single_vote:
         intro.append(l10n.text("You can leave questions blank and vote on them later."))
+    stamped_numbers = " ".join(stamps.format_stamped_number(vote) for vote in votes)
     return views.Form(
         title,
         "cast",
         tuple(inputs),
         l10n.words("Submit vote"),
         l10n.language,
-        args=((stamps.STAMP_FIELD, " ".join(stamps.format_stamped_number(vote) for vote, _, _ in ballots)),),
+        args=((stamps.STAMP_FIELD, stamped_numbers),),
         intro=tuple(intro),
-        instead=f"{l10n.name('verb', 'vote')} {ballots[0][0].id}",
+        # The command to type if the platform cannot show the form.
+        instead=f"{l10n.name('verb', 'vote')} {votes[0].id}",
     )
 
 
@@ -88,8 +91,9 @@ def name_preview_button(form: views.Form, l10n: Localizer) -> str:
     rankings = [field for field in form.inputs if isinstance(field, views.Ranking)]
     if form.command != "cast" or not rankings:
         return ""
-    choices = [field for field in form.inputs if not isinstance(field, views.Line | views.Paragraph)]
-    return l10n.words("Review my ranking") if rankings == choices else l10n.words("Review my votes")
+    choice_inputs = [field for field in form.inputs if not isinstance(field, views.Line | views.Paragraph)]
+    has_only_rankings = rankings == choice_inputs
+    return l10n.words("Review my ranking") if has_only_rankings else l10n.words("Review my votes")
 
 
 def build_confirmation_form(
@@ -103,10 +107,8 @@ def build_confirmation_form(
     intro: list[views.Element] = []
     for ballot in ballots:
         rule = ballot.vote.rule
-        question = describe_question(rule, l10n)
-        intro.append(
-            l10n.paragraph(*question, style=views.Style.NORMAL if is_single_vote else views.Style.HEADING)
-        )
+        question_style = views.Style.NORMAL if is_single_vote else views.Style.HEADING
+        intro.append(l10n.paragraph(*describe_question(rule, l10n), style=question_style))
         intro.append(l10n.paragraph(*describe_voting_for(rule, ballot.unit, l10n)))
         intro.append(l10n.fields(_describe_choice(rule, ballot.choice, l10n)))
         if tied_options := _name_tied_options(rule, ballot.choice, l10n):
@@ -140,8 +142,8 @@ def _describe_choice(rule: Rule, choice: str, l10n: Localizer) -> Iterator[tuple
         yield l10n.words("Your vote"), (name_choice(rule, choice, l10n),)
         return
     ranking = read_ranking(choice)
-    for rank, keys in enumerate(ranking.places, 1):
-        yield str(rank), (name_options(rule, keys, l10n),)
+    for place, keys in enumerate(ranking.places, 1):
+        yield str(place), (name_options(rule, keys, l10n),)
     if ranking.no_opinion:
         yield l10n.words("No opinion"), (name_options(rule, sorted(ranking.no_opinion), l10n),)
     ranked_keys = {key for keys in ranking.places for key in keys} | ranking.no_opinion
@@ -156,12 +158,16 @@ def _name_tied_options(rule: Rule, choice: str, l10n: Localizer) -> str:
     """
     if rule.kind is not Kind.STV_SCOTTISH:
         return ""
-    return next((name_options(rule, keys, l10n) for keys in read_ranking(choice).places if len(keys) > 1), "")
+    for keys in read_ranking(choice).places:
+        if len(keys) > 1:
+            return name_options(rule, keys, l10n)
+    return ""
 
 
 def build_veto_form(facts: CastingFacts, l10n: Localizer) -> views.Form:
     """Builds the form that asks for a reason, in a vote where voting against is a veto."""
-    vote, rule = facts.vote, facts.vote.rule
+    vote = facts.vote
+    rule = vote.rule
     intro = (
         l10n.paragraph(*describe_question(rule, l10n)),
         l10n.paragraph(*describe_voting_for(rule, expect(facts.unit), l10n)),
@@ -186,13 +192,37 @@ def _explain_veto(l10n: Localizer) -> str:
     )
 
 
-def _render_intro(vote: Vote, unit: Unit, l10n: Localizer) -> list[views.Element]:
+def _render_single_vote_intro(
+    tx: Transaction, vote: Vote, unit: Unit, l10n: Localizer, url: str
+) -> list[views.Element]:
+    """Renders the text above the inputs of a form for one vote.
+
+    `render_subject` shows the document that the vote would endorse, and `render_withdrawn` names the
+    candidates who have withdrawn.
+    """
     example = l10n.write_command("vote", vote.id, l10n.name("choice", ABSTAIN))
     return [
         l10n.paragraph(*describe_question(vote.rule, l10n)),
         *(l10n.paragraph(*words) for words in describe_straw_poll(vote.rule, l10n)),
         l10n.paragraph(*describe_voting_for(vote.rule, unit, l10n)),
         l10n.text("To abstain, type {command}.", views.Style.MUTED, command=example),
+        *render_seat_count(tx, vote, l10n),
+        *endorsements.render_subject(tx, vote, l10n, url),
+        *backgrounds.render_background_excerpt(tx, vote, l10n, url),
+        *render_withdrawn(tx, vote, l10n),
+    ]
+
+
+def _render_brief_intro(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> list[views.Element]:
+    """Renders one vote's part of the text above the inputs of a form for several votes."""
+    labelled_seat_counts = [
+        l10n.text("{vote}. {question}", vote=name_vote(vote, l10n), question=seat_count.spans)
+        for seat_count in render_seat_count(tx, vote, l10n)
+    ]
+    return [
+        *labelled_seat_counts,
+        *endorsements.render_subject(tx, vote, l10n, url),
+        *render_withdrawn(tx, vote, l10n),
     ]
 
 
@@ -200,34 +230,37 @@ def _build_inputs(
     vote: Vote, unit: Unit, current_choice: str, l10n: Localizer, *, is_single_vote: bool
 ) -> list[views.Input]:
     """Builds the input for one vote's choice, and one for a reason where the vote needs or allows it."""
-    field, ballot_form = f"{BALLOT_FIELD_PREFIX}{vote.id}", vote.rule.kind.ballot_form
+    inputs = [_build_choice_input(vote, unit, current_choice, l10n, is_single_vote=is_single_vote)]
+    reason_field = f"{REASON_FIELD}{vote.id}"
+    if vote.rule.threshold.veto:
+        inputs.append(views.Line(reason_field, l10n.words("Reason"), hint=_explain_veto(l10n), optional=True))
+    elif is_single_vote and takes_reasons(vote.rule):
+        inputs.append(replace(remark_forms.build_reason_field(l10n), name=reason_field))
+    return inputs
+
+
+def _build_choice_input(
+    vote: Vote, unit: Unit, current_choice: str, l10n: Localizer, *, is_single_vote: bool
+) -> views.Input:
+    """Builds the input to choose one option, to choose any number of them, or to rank them."""
+    field = f"{BALLOT_FIELD_PREFIX}{vote.id}"
     label = l10n.words("Your vote") if is_single_vote else views.plain(describe_numbered_question(vote, l10n))
     optional = not is_single_vote
     options = tuple(
         (o.key, name_option_with_letter(vote.rule, o.key, l10n.language)) for o in vote.rule.options
     )
-    match ballot_form:
+    match vote.rule.kind.ballot_form:
         case BallotForm.ONE:
-            choice_input: views.Input = views.Choice(
-                field, label, _add_abstention(vote, options, l10n), current_choice, "", optional
-            )
+            all_options = _add_abstention(vote, options, l10n)
+            return views.Choice(field, label, all_options, current_choice, optional=optional)
         case BallotForm.ANY:
+            chosen_keys = tuple(key for key in current_choice.split("=") if key)
             hint = l10n.words("Choose as many as you like.")
-            choice_input = views.Several(
-                field, label, options, tuple(filter(None, current_choice.split("="))), hint, optional
-            )
+            return views.Several(field, label, options, chosen_keys, hint, optional)
         case _:
-            label = _build_ranking_label(vote, unit, l10n) if is_single_vote else label
-            choice_input = _build_ranking_input(
-                vote, unit, field, label, current_choice, l10n, optional=optional
-            )
-    inputs: list[views.Input] = [choice_input]
-    if vote.rule.threshold.veto:
-        hint = _explain_veto(l10n)
-        inputs.append(views.Line(f"{REASON_FIELD}{vote.id}", l10n.words("Reason"), "", hint, optional=True))
-    elif is_single_vote and takes_reasons(vote.rule):
-        inputs.append(replace(remark_forms.build_reason_field(l10n), name=f"{REASON_FIELD}{vote.id}"))
-    return inputs
+            if is_single_vote:
+                label = _build_ranking_label(vote, unit, l10n)
+            return _build_ranking_input(vote, unit, field, label, current_choice, l10n, optional=optional)
 
 
 def render_reason(markdown: str, l10n: Localizer) -> tuple[views.Prose, ...]:
@@ -237,6 +270,7 @@ def render_reason(markdown: str, l10n: Localizer) -> tuple[views.Prose, ...]:
 
 
 def _build_ranking_label(vote: Vote, unit: Unit, l10n: Localizer) -> str:
+    """Asks for the ranking. In a `personal` vote, people vote for themselves."""
     if vote.rule.personal:
         return l10n.words("How do you rank the options?")
     return l10n.words("How does {organisation} rank the options?", organisation=unit.name)
@@ -256,7 +290,8 @@ def _build_ranking_input(
 ) -> views.Ranking:
     """Builds a ranking input. Each unit sees the options in a different order, so that none is favoured."""
     ranking = read_ranking(current_choice or ABSTAIN)
-    ranks = ((key, str(rank)) for rank, keys in enumerate(ranking.places, 1) for key in keys)
+    current_ranks = ((key, str(rank)) for rank, keys in enumerate(ranking.places, 1) for key in keys)
+    current_no_opinions = ((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))
     hint = (
         l10n.words(
             "Use 1 for your first choice, and give each option a different rank. "
@@ -268,17 +303,19 @@ def _build_ranking_input(
             "Any option that you do not rank is placed last."
         )
     )
+    options = tuple(
+        (key, name_option_with_letter(vote.rule, key, l10n.language))
+        for key in shuffle_options(vote.rule, unit.id)
+    )
     return views.Ranking(
         name,
         label,
-        tuple(
-            (k, name_option_with_letter(vote.rule, k, l10n.language))
-            for k in shuffle_options(vote.rule, unit.id)
-        ),
-        (*ranks, *((key, views.NO_OPINION) for key in sorted(ranking.no_opinion))),
+        options,
+        (*current_ranks, *current_no_opinions),
         hint,
         optional,
-        # Other methods ignore “no opinion”, but a member who chose it sees it again.
+        # Only the Schulze method counts “no opinion”. Other methods offer it only if the current ballot
+        # already has it.
         no_opinion=vote.rule.kind is Kind.SCHULZE or bool(ranking.no_opinion),
     )
 
@@ -288,6 +325,7 @@ def _find_current_choice(tx: Transaction, vote: Vote, unit: Unit, rank: Rank) ->
     if vote.rule.secrecy is not Secrecy.OPEN:
         return ""
     ballot = find_own_ballot(tx, vote, unit, rank)
-    if ballot is None or (ballot.choice == ABSTAIN and vote.rule.kind.ballot_form is not BallotForm.ONE):
+    has_abstain_option = vote.rule.kind.ballot_form is BallotForm.ONE
+    if ballot is None or (ballot.choice == ABSTAIN and not has_abstain_option):
         return ""
     return ballot.choice

@@ -1,8 +1,13 @@
 """Renders a vote's options as text, as buttons and as an example command to type.
 
 A motion is a vote with the options yes, no and abstain. In other votes, each option has a letter as its key.
-A choice is a short text of these keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking). A consensus call
-has no ballots (`BallotForm.NOTHING`), so members can only object.
+A choice is a short text of these keys, such as "yes", "a=c" (both) or "c>a=b" (a ranking).
+
+`kind.ballot_form` says whether a voter chooses one option (`ONE`), any number (`ANY`), or ranks them
+(`ORDER`). A consensus call has no ballots (`NOTHING`), so members can only object.
+
+Buttons carry the vote's number with its stamp, a random code that keeps them from being used for another vote
+with the same number.
 """
 
 from __future__ import annotations
@@ -73,6 +78,7 @@ def render_seat_count(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text
 
 def _has_option_buttons(rule: Rule) -> bool:
     """Whether one press is enough to vote, so that each option gets a button and no form is needed."""
+    # If only two options are ranked, the first choice determines the whole ranking.
     return rule.is_choice_of_two or (
         rule.kind.ballot_form is BallotForm.ONE and len(rule.options) <= MAX_OPTION_BUTTONS
     )
@@ -98,6 +104,7 @@ def name_choice(rule: Rule, choice: str, l10n: Localizer) -> str:
         return l10n.name("choice", ABSTAIN).capitalize()
     if rule.kind.ballot_form is BallotForm.ONE:
         return name_option(rule, choice, l10n.language)
+    # `places` has the option keys of each rank. A choice of several options is read as one shared rank.
     ranking = read_ranking(choice)
     separator = ", " if rule.kind.ballot_form is BallotForm.ANY else " = "
     ranks = (separator.join(name_option(rule, k, l10n.language) for k in keys) for keys in ranking.places)
@@ -126,7 +133,8 @@ def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Action
 
     An option's button carries its number as the argument, never its text.
     """
-    rule, stamped_number = vote.rule, format_stamped_number(vote)
+    rule = vote.rule
+    stamped_number = format_stamped_number(vote)
     if rule.kind.ballot_form is BallotForm.NOTHING:
         return Actions((*build_suggestion_buttons(tx, vote, l10n), build_object_button(vote, l10n)))
     if _has_option_buttons(rule):
@@ -134,9 +142,9 @@ def build_ballot_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> Action
             Button(choose_name(option.names, l10n.language), "vote", (stamped_number, str(option_number)))
             for option_number, option in enumerate(mark_withdrawn(tx, vote, l10n).rule.options, 1)
         )
-        return Actions(
-            buttons if rule.kind is Kind.MOTION else (*buttons, _build_abstain_button(stamped_number, l10n))
-        )
+        if rule.kind is Kind.MOTION:
+            return Actions(buttons)  # “Abstain” is one of its options
+        return Actions((*buttons, _build_abstain_button(stamped_number, l10n)))
     form_button = Button(_name_form_button(rule, l10n), "fill", (stamped_number,), Style.PRIMARY, form=True)
     return Actions((form_button, _build_abstain_button(stamped_number, l10n)))
 
@@ -174,8 +182,9 @@ def describe_how_to_type(vote: Vote, l10n: Localizer) -> Spans:
     spans = (*describe_one_vote_each(rule, l10n), " ", *hint)
     if not rule.threshold.veto:
         return spans
-    names = (("verb", "vote"), ("choice", NO), ("keyword", "because"))
-    verb, against, because = (l10n.name(context, key) for context, key in names)
+    verb = l10n.name("verb", "vote")
+    against = l10n.name("choice", NO)
+    because = l10n.name("keyword", "because")
     command = f"{verb} {vote.id} {against} {because} …"
     return (*spans, " ", *l10n.say("To vote against, type {command}.", command=Typed(command)))
 

@@ -1,7 +1,13 @@
 """Renders a vote's shared message in a channel, from its opening to its result.
 
 The same message is redrawn as the vote proceeds. When the vote ends, a reply in its thread announces the
-result. A consensus call is a vote without ballots, which is agreed unless somebody objects.
+result. A consensus call is a vote without ballots, which is agreed unless somebody objects. An endorsement is
+the whole community's approval of a document, and only takes effect once the result is final (can no longer
+change).
+
+A straw poll (`rule.straw`) is a vote that decides nothing. A vote is counted (`COUNTED_STATES`) once it has
+closed with a result. A secret vote with too few ballots hides even its outcome (`Disclosure.NOTHING`). An
+endorsement vote `is_undecided` until its result is final.
 """
 
 from __future__ import annotations
@@ -34,16 +40,19 @@ def render_channel_message(tx: Transaction, vote: Vote, l10n: Localizer, url: st
     """
     if vote.rule.kind is Kind.CONSENSUS:
         return _render_consensus_call(tx, vote, l10n, url)
-    if vote.state not in (VoteState.OPEN, *COUNTED_STATES):
-        return votes.render_vote(tx, vote, l10n, url)
-    if vote.state is not VoteState.OPEN:
+    if vote.state in COUNTED_STATES:
         return l10n.card(result_bars.build_result_title(vote, l10n), *_render_counted(tx, vote, l10n, url))
-    readers = tuple((key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote))
+    if vote.state is not VoteState.OPEN:
+        return votes.render_vote(tx, vote, l10n, url)
+    voter_accounts = tuple(
+        (key.platform.value, key.tenant, key.user) for key in tx.voters.list_accounts(vote)
+    )
     return Card(
         questions.name_question(vote.rule, l10n),
         tuple(_render_open(tx, vote, l10n, url)),
         l10n.language,
-        Own("own", (format_stamped_number(vote),), readers),
+        # These accounts see the reply to the command `own` instead of this card.
+        Own("own", (format_stamped_number(vote),), voter_accounts),
     )
 
 
@@ -75,7 +84,9 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
     yield l10n.paragraph(*join_facts(deciders, turnout, deadline))
     yield Actions((*build_ballot_buttons(tx, vote, l10n).buttons, questions.build_details_button(vote, l10n)))
     yield from result_bars.render_running_tally(tx, vote, l10n)
-    if not vote.rule.people or vote.rule.secrecy is Secrecy.OPEN:
+    # `rule.people` means that the community is a club: its members are people, not organisations.
+    is_secret_club_vote = vote.rule.people and vote.rule.secrecy is not Secrecy.OPEN
+    if not is_secret_club_vote:
         small_print = join_sentences(
             describe_one_vote_each(vote.rule, l10n), describe_secrecy_briefly(vote.rule, l10n)
         )
@@ -85,6 +96,7 @@ def _render_open(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iter
 def _render_counted(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Iterator[Element]:
     yield from questions.render_question_link(choose_name(vote.rule.question, l10n.language), l10n)
     yield from result_bars.render_result_body(tx, vote, l10n)
+    # If a straw poll has chosen a date, this offers to schedule the group's call (its meeting) for it.
     yield from build_vote_call_actions(tx, vote, l10n)
     yield from endorsements.render_subject(tx, vote, l10n, url)
     group = (tx.groups.get(vote.group_id).title_in(l10n.language),)
@@ -99,7 +111,9 @@ def _render_counted(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> I
 def _describe_if_not_final(vote: Vote, l10n: Localizer) -> Spans:
     """Returns “Not final yet” where that applies. An endorsement vote has its own sentence for this."""
     has_endorsement_note = vote.rule.endorses and is_undecided(vote)
-    return () if is_final(vote) or vote.rule.straw or has_endorsement_note else l10n.say("Not final yet")
+    if is_final(vote) or vote.rule.straw or has_endorsement_note:
+        return ()
+    return l10n.say("Not final yet")
 
 
 def render_announcement(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Card:
@@ -142,7 +156,9 @@ def _build_outcome_title(tx: Transaction, vote: Vote, result: Result, l10n: Loca
     """Returns a title that states the outcome, such as “Vote 12 passed”."""
     if endorsement_title := endorsements.name_endorsement_result(tx, vote, l10n):
         return endorsement_title
-    if vote.rule.subject and result is Result.PASSED and vote.rule.endorses and is_undecided(vote):
+    # `rule.subject` is the version of the document that the vote is about, or "".
+    endorses_document = vote.rule.subject and vote.rule.endorses
+    if endorses_document and result is Result.PASSED and is_undecided(vote):
         return l10n.words("Vote {number} passed but is not final yet", number=vote.id)
     return l10n.words(_RESULT_TITLES[result], number=vote.id)
 

@@ -2,6 +2,10 @@
 
 A club is a community whose members are people, not organisations. The people in its channels cannot vote
 until they are members. A person is "undecided" until a secretary has added them or left them out.
+
+Plenary fetches the list of a channel's people from the platform. A channel `is_loading` until that list has
+arrived, and `is_unreadable` if fetching it has failed. `person.hints` is the profile of a chat account, and
+`person.code` is its short id in forms.
 """
 
 from __future__ import annotations
@@ -34,26 +38,26 @@ def build_add_people_button(tx: Transaction, request: Request, l10n: Localizer) 
 
     Returns None if there is nobody to add.
     """
-    conversation = (
-        tx.conversations.get(request.conversation) if can_add_members_from(tx, request.conversation) else None
-    )
-    if conversation:
-        channel = next(
-            (club_channel for club_channel in list_club_channels(tx) if club_channel.id == conversation.id),
-            None,
-        )
-        # Offer this channel unless it is known to have nobody left to add.
-        if (
-            channel is None
-            or channel.is_loading
-            or channel.is_unreadable
-            or list_undecided_people(tx, channel)
-        ):
-            name = channel.name if channel else ""
-            return _build_button(conversation.id, name or _read_channel_name(request), l10n)
+    if button := _build_current_channel_button(tx, request, l10n):
+        return button
     if found := find_channel_with_people_to_add(tx):
         other_channel, _ = found
         return _build_button(other_channel.id, other_channel.name, l10n)
+    return None
+
+
+def _build_current_channel_button(tx: Transaction, request: Request, l10n: Localizer) -> Button | None:
+    """Builds the button for the request's channel, unless it is known to have nobody left to add."""
+    if not can_add_members_from(tx, request.conversation):
+        return None
+    conversation = tx.conversations.get(request.conversation)
+    if conversation is None:
+        return None
+    channel = next((known for known in list_club_channels(tx) if known.id == conversation.id), None)
+    if channel is None:
+        return _build_button(conversation.id, _read_channel_name(request), l10n)
+    if channel.is_loading or channel.is_unreadable or list_undecided_people(tx, channel):
+        return _build_button(conversation.id, channel.name or _read_channel_name(request), l10n)
     return None
 
 

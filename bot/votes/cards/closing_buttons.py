@@ -1,4 +1,7 @@
-"""Builds the button that ends a vote early during a meeting."""
+"""Builds the button that ends a vote early during a meeting.
+
+A show of hands is a short vote during a meeting. It is complete when everybody has voted.
+"""
 
 from __future__ import annotations
 

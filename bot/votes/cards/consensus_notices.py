@@ -3,6 +3,9 @@
 A consensus call is a vote without ballots, which is agreed unless a voter on its roll (its list of voters)
 objects. An objection to minutes lapses, and so counts as withdrawn, if the objector does not respond to the
 corrections.
+
+An objection pauses the call's countdown. When a `render` method returns None, a message that was already sent
+shows the vote's current state instead.
 """
 
 from __future__ import annotations
@@ -54,6 +57,7 @@ class ConsensusCallOpened(ExpiringVoteNotice):
             month = l10n.month(to_local(meeting.starts_at, meeting.zone))
             title = l10n.words("The {month} minutes are ready", month=month)
             card = render_minutes_call(tx, vote, minutes.meeting_id, title, ctx.reader, l10n)
+            # If agreed minutes were corrected and so need this new call, the card lists the corrections.
             return add_corrections(card, meeting, minutes.list_opening_changes(vote.id), l10n)
         call = facts.read_consensus_call(tx, vote)
         buttons = build_reader_buttons(tx, vote, ctx.reader, l10n)
@@ -72,6 +76,12 @@ class ConsensusCallOpened(ExpiringVoteNotice):
 
     @classmethod
     def list_awake(cls, tx: Transaction, subject_id: int) -> Collection[int]:
+        """Returns the members who are in the vote's meeting.
+
+        They get the message outside their working hours too.
+
+        `subject_id` is the vote's id.
+        """
         return list_vote_session_attendees(tx, subject_id)
 
 
@@ -84,9 +94,9 @@ class ObjectionNotice(ExpiringVoteNotice):
     timing = Timing.IN_WORKING_HOURS
 
     step_number: int | None
-    """The position of the reported step in the vote's history, from 1.
+    """The position in the vote's history, from 1, of the event that the message reports.
 
-    None in old messages, where it means the latest step.
+    None in old messages, where it means the latest event.
     """
 
 
@@ -105,21 +115,21 @@ class ObjectionRaised(ObjectionNotice):
         call = facts.read_consensus_call(tx, vote)
         steps_until_then = tx.vote_history.steps(vote.id)[: self.step_number]
         # This message is about the objection that was the latest at that step.
-        raised = list_objections(steps_until_then)[-1:]
-        still_open = [step for step in raised if step in call.objections]
+        objections_then = list_objections(steps_until_then)
+        objection = objections_then[-1] if objections_then else None
         buttons = [l10n.button("Details", "vote", str(vote.id))]
-        if not still_open:
-            headline = _describe_objection_end(l10n, has_lapsed=any(step in call.lapsed for step in raised))
+        if objection is None or objection not in call.objections:
+            headline = _describe_objection_end(l10n, has_lapsed=objection in call.lapsed)
             return questions.render_vote_update(vote, headline, l10n, *buttons)
         if may_withdraw_objection(tx, vote, call, ctx.reader):
             buttons.insert(0, build_retract_button(vote, l10n))
+        # The call's opener and the group's leads can put its proposal to a vote.
         if ctx.reader.id in facts.list_possible_movers(tx, vote):
-            buttons.insert(
-                0, l10n.button("Put proposal to a vote", "move", str(vote.id), style=Style.PRIMARY)
-            )
-        objection = quote_objection(tx, vote, still_open[0], l10n)
+            move_button = l10n.button("Put proposal to a vote", "move", str(vote.id), style=Style.PRIMARY)
+            buttons.insert(0, move_button)
+        quote = quote_objection(tx, vote, objection, l10n)
         countdown = render_paused_countdown(call, l10n)
-        card = _render_message(tx, vote, l10n, ctx.url, objection, countdown, *buttons)
+        card = _render_message(tx, vote, l10n, ctx.url, quote, countdown, *buttons)
         if tx.minutes.find_by_consensus_call(vote.id):
             return replace(card, title=l10n.words("Someone has objected to the minutes"))
         return card
@@ -129,6 +139,7 @@ class ObjectionWithdrawn(ObjectionNotice):
     """Tells the people in a consensus call that an objection was withdrawn, or has lapsed."""
 
     name = "retracted"
+    # The message reports one moment, so its text stays as it was sent.
     redraw = Redraw.BUTTONS_ONLY
 
     def render(self, ctx: RenderContext) -> Card | None:

@@ -3,6 +3,9 @@
 A ranked vote may be counted in stages. Each stage after the first transfers votes to the next preferences:
 either the surplus of an option that has reached the quota, or all votes of an eliminated option. The Schulze
 method compares the options in pairs instead.
+
+`contest` has the turnout of such a vote, and `contest.count` has the result of the counting method. The code
+calls an option a candidate, and a random draw a lot.
 """
 
 from __future__ import annotations
@@ -33,6 +36,7 @@ def render_count(rule: Rule, contest: Contest, l10n: Localizer) -> list[Element]
     """Renders the whole count. Text precedes the tables, because a message that is too long loses its end."""
     count = contest.count
     elements: list[Element] = [*_render_quota(contest, l10n)]
+    # In a recount after a candidate has withdrawn, the earlier winners keep their seats.
     if contest.protected_winners:
         kept_winners = name_options(rule, contest.protected_winners, l10n)
         elements.append(
@@ -55,6 +59,7 @@ def render_count(rule: Rule, contest: Contest, l10n: Localizer) -> list[Element]
 
 
 def _render_quota(contest: Contest, l10n: Localizer) -> Iterator[Text]:
+    """Gives the quota if the count has one, and the number of ballots without a valid ranking."""
     count = contest.count
     if count.quota is not None and count.valid:
         yield l10n.count_text(
@@ -167,5 +172,6 @@ def _format_votes(number: Fraction, l10n: Localizer) -> str:
     """Formats a number of votes. A fraction is cut off after five decimals."""
     if number.denominator == 1:
         return str(number.numerator)
-    scaled = number.numerator * 100_000 // number.denominator
-    return f"{scaled // 100_000}{l10n.name('number', '.')}{scaled % 100_000:05d}"
+    whole, decimals = divmod(number.numerator * 100_000 // number.denominator, 100_000)
+    decimal_mark = l10n.name("number", ".")
+    return f"{whole}{decimal_mark}{decimals:05d}"

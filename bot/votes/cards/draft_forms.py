@@ -48,10 +48,9 @@ def build_vote_form(choices: VoteFormChoices, values: Mapping[str, str], l10n: L
         main_inputs.append(_build_group(l10n.words("Who decides?"), choices.deciders, values))
     if choices.has_secrecy or values.get("secret"):
         main_inputs.append(_build_checkbox("secret", l10n.words("Secret"), values))
+    deadline_hint = l10n.words("Leave blank to use the default deadline for this type of vote.")
     extra_inputs = [
-        _build_deadline(
-            l10n.words("Leave blank to use the default deadline for this type of vote."), values, l10n
-        ),
+        _build_deadline(deadline_hint, values, l10n),
         _build_choice("profile", l10n.words("Rules"), choices.rules, values),
     ]
     if choices.has_two_thirds or values.get("two_thirds"):
@@ -68,6 +67,7 @@ def build_vote_form(choices: VoteFormChoices, values: Mapping[str, str], l10n: L
         (*main_inputs, *extra_inputs),
         l10n.words("Preview"),
         l10n.language,
+        # The extra inputs are collapsed unless they have a value.
         folded=tuple(field.name for field in extra_inputs if not values.get(field.name)),
     )
 
@@ -75,6 +75,9 @@ def build_vote_form(choices: VoteFormChoices, values: Mapping[str, str], l10n: L
 def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Localizer) -> Form:
     """Builds the form for a poll among the people of one of these groups."""
     group_options = [(group.slug, group.title_in(l10n.language)) for group in groups]
+    deadline_hint = l10n.say(
+        "If you leave this blank, the poll will stay open for {time}.", time=DEFAULT_POLL_DURATION
+    )
     return Form(
         l10n.words("New poll"),
         "askgroup",
@@ -82,16 +85,7 @@ def build_poll_form(groups: Sequence[Group], values: Mapping[str, str], l10n: Lo
             _build_group(l10n.words("Group to ask"), group_options, values),
             _build_question(values, l10n),
             _build_options(values, l10n),
-            _build_deadline(
-                plain(
-                    l10n.say(
-                        "If you leave this blank, the poll will stay open for {time}.",
-                        time=DEFAULT_POLL_DURATION,
-                    )
-                ),
-                values,
-                l10n,
-            ),
+            _build_deadline(plain(deadline_hint), values, l10n),
             _build_checkbox("several", l10n.words("Allow multiple answers"), values),
             Line("limit", l10n.words("Maximum answers per person"), values.get("limit", ""), optional=True),
             _build_checkbox("anonymous", l10n.words("Hide voters’ names"), values),
@@ -124,13 +118,17 @@ def _build_options(values: Mapping[str, str], l10n: Localizer) -> Input:
 
 
 def _build_deadline(hint: str, values: Mapping[str, str], l10n: Localizer) -> Input:
-    return Line("closes", l10n.words("Closes"), values.get("closes", ""), hint, True, "moment")
+    """Builds the input for the deadline. `holds="moment"` declares that it takes a date and time."""
+    return Line("closes", l10n.words("Closes"), values.get("closes", ""), hint, optional=True, holds="moment")
 
 
 def _build_group(label: str, groups: LabelledValues, values: Mapping[str, str]) -> Input:
     """Builds the choice of a group. If there is only one, it is preselected."""
-    slug = values.get("group") or (groups[0][0] if len(groups) == 1 else "")
-    return Choice("group", label, tuple(groups), slug if slug in dict(groups) else "")
+    slugs = [slug for slug, _ in groups]
+    default_slug = slugs[0] if len(slugs) == 1 else ""
+    wanted_slug = values.get("group") or default_slug
+    selected_slug = wanted_slug if wanted_slug in slugs else ""
+    return Choice("group", label, tuple(groups), selected_slug)
 
 
 def _build_checkbox(name: str, label: str, values: Mapping[str, str]) -> Input:
@@ -151,7 +149,8 @@ def _build_choice(name: str, label: str, options: LabelledValues, values: Mappin
         options = ((value, value), *options)
     if not options:
         return Line(name, label, optional=True)
-    return Choice(name, label, tuple(options), matching_keys[0] if matching_keys else value, optional=True)
+    selected_key = matching_keys[0] if matching_keys else value
+    return Choice(name, label, tuple(options), selected_key, optional=True)
 
 
 def _build_endorsement_inputs(
@@ -176,12 +175,13 @@ def build_put_to_vote_form(
     max_length = MAX_QUESTION_LENGTH - len(link) - 1
     text = question if len(question) <= max_length else l10n.excerpt(question, max_length - len(" …"))
     options = "\n".join(l10n.name("choice", key).capitalize() for key in (YES, NO))
+    default_type, _ = vote_types[0]
     return Form(
         l10n.words("Put to a vote"),
         "putvote",
         (
             Paragraph("question", l10n.words("Question"), text, limit=max(max_length, len(text))),
-            Choice("asked", l10n.words("Type of vote"), tuple(vote_types), vote_types[0][0]),
+            Choice("asked", l10n.words("Type of vote"), tuple(vote_types), default_type),
             Paragraph(
                 "options",
                 l10n.words("Options"),
@@ -192,5 +192,5 @@ def build_put_to_vote_form(
         ),
         l10n.words("Ask question"),
         l10n.language,
-        (("link", link),) if link else (),
+        args=(("link", link),) if link else (),
     )

@@ -2,6 +2,8 @@
 
 In a club (a community of people, not organisations), a secretary can enter the ballot of a member who is
 present at a meeting. The member can replace it by voting themselves.
+
+`rule.entered_in_room` says whether a vote allows this, and `ballot.is_recorded` marks such a ballot.
 """
 
 from __future__ import annotations
@@ -41,6 +43,11 @@ def build_enter_ballot_buttons(
 
 
 def _can_enter(tx: Transaction, vote: Vote, actor: Actor) -> bool:
+    """Whether the actor can enter a ballot.
+
+    The actor must be a secretary, a meeting must be under way, and there must be a member whose ballot they
+    can still enter.
+    """
     if not (vote.rule.entered_in_room and facts.is_open(tx, vote) and is_allowed(actor, Action.ADMINISTER)):
         return False
     meeting = find_current_meeting(tx)
@@ -55,6 +62,7 @@ class BallotEntered(ExpiringVoteNotice):
     name = "entered"
 
     unit_id: str
+    """The member's id in the vote's list of voters."""
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
@@ -73,17 +81,11 @@ class BallotEntered(ExpiringVoteNotice):
         return l10n.words("A ballot was entered for you in vote {number}", number=self.vote_id)
 
     def _render_ballot(self, tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element | Button]:
-        ballot = next(
-            (
-                unit_ballot
-                for unit_ballot in tx.ballots.of_unit(vote.id, self.unit_id)
-                if unit_ballot.is_recorded
-            ),
-            None,
-        )
-        if ballot is None:
+        ballots = tx.ballots.of_unit(vote.id, self.unit_id)
+        entered_ballot = next((ballot for ballot in ballots if ballot.is_recorded), None)
+        if entered_ballot is None:
             return [l10n.text("Your own vote has replaced the ballot that was entered for you.")]
-        entered_choice = l10n.paragraph(*describe_entered_ballot(vote, ballot, l10n))
+        entered_choice = l10n.paragraph(*describe_entered_ballot(vote, entered_ballot, l10n))
         if not facts.is_open(tx, vote):
             return [entered_choice, l10n.text("If this is a mistake, contact the chair or the secretariat.")]
         replace_hint = l10n.text(

@@ -3,6 +3,9 @@
 The history is a list of steps, such as "opened" or "challenged". After the close, a result may still need a
 tie to be broken, can be challenged, and is then certified (made final). A vote is suspended if it was open in
 a backup that has been restored. A unit is one voter: an organisation, a seat or a person.
+
+A random draw combines two numbers: a secret one that is set when the vote opens (`draw.committed`), and one
+that the chair enters after the close. `vote.code` is the verification code, a short hash of the vote's rule.
 """
 
 from __future__ import annotations
@@ -98,13 +101,12 @@ def _describe_state(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.state is VoteState.CERTIFIED:
         at = max(step.at for step in steps if step.kind is history.StepKind.CERTIFIED)
         return l10n.say("The result became final on {at}.", at=at)
-    chair_deadline, challenge_deadline = (
-        history.find_chair_deadline(vote),
-        history.find_challenge_deadline(vote, steps),
-    )
+    chair_deadline = history.find_chair_deadline(vote)
+    challenge_deadline = history.find_challenge_deadline(vote, steps)
     match history.determine_certification_state(vote, steps, tx.now):
         case history.CertificationState.NOT_NEEDED:
             return ()
+        # A result is unsettled while a tie waits for the chair's casting vote or for a random draw.
         case history.CertificationState.UNSETTLED if chair_deadline and history.awaits_chair(vote):
             return l10n.say(
                 "The chair must decide by {at}, or the proposal will be rejected.", at=chair_deadline
@@ -137,7 +139,7 @@ def _describe_why_cancelled(steps: Sequence[history.Step], l10n: Localizer) -> S
 def _describe_pending_draw(tx: Transaction, vote: Vote, deadline: datetime, l10n: Localizer) -> Spans:
     """Says which options are tied, and that the chair must enter a number for the random draw.
 
-    The number that was set at the opening stays secret. So does the count, which would reveal it.
+    It shows neither the number that was set at the opening, nor the count, which would reveal that number.
     """
     figures = calculate_figures(tx, vote)
     tied_keys = figures.drawn_options if isinstance(figures, Contest) else ()
@@ -155,12 +157,15 @@ def find_draw_commitment(tx: Transaction, vote: Vote) -> Code | None:
 
     It is shown while the vote is open, so that members can later check that the number was not changed.
     """
-    lot = tx.vote_history.find_draw_numbers(vote.id)
-    return Code(hash_commitment(vote.code, lot.committed)[:16]) if lot else None
+    draw = tx.vote_history.find_draw_numbers(vote.id)
+    return Code(hash_commitment(vote.code, draw.committed)[:16]) if draw else None
 
 
 def render_steps(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """Renders the whole history. It names who took each step, so it is only for readers who may see that."""
+    """Renders the whole history.
+
+    It names who took each step, so the caller must check that the reader may see these names.
+    """
     unit_names = {unit.id: unit.name for unit in tx.rolls.of_vote(vote.id)}
     steps = (_render_step(tx, vote, step, unit_names, l10n) for step in tx.vote_history.steps(vote.id))
     return [l10n.text("Vote history", Style.HEADING), *steps]
@@ -169,22 +174,35 @@ def render_steps(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
 def _render_step(
     tx: Transaction, vote: Vote, step: history.Step, unit_names: dict[str, str], l10n: Localizer
 ) -> Text:
-    actor: Spans = (tx.people.member(step.member_id).name,) if step.member_id is not None else ()
-    if step.member_id is None and step.kind in (history.StepKind.OPENED, history.StepKind.CERTIFIED):
-        actor = l10n.say("by Plenary")
+    """Renders a step as one line: when, what, by whom and why."""
+    actor = _describe_actor(tx, step, l10n)
     if vote.rule.personal and actor == (unit_names.get(step.unit),):
-        actor = ()  # the step itself names them
-    label = l10n.words(_STEP_LABELS[step.kind], unit=unit_names.get(step.unit, step.unit))
-    if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
-        label = l10n.words("votes counted late because of an outage")
-    if is_lapse(step):
-        label = l10n.words(
-            "objection from {unit} considered resolved (no response)", unit=unit_names[step.unit]
-        )
+        actor = ()  # the label already names this person
+    label = _name_step(vote, step, unit_names, l10n)
     reason = (step.reason,) if step.reason else ()
     if is_outage_extension(step):
         reason = (l10n.words("after an outage"),)
     return l10n.paragraph(*join_facts((Moment(step.at),), (label,), actor, reason))
+
+
+def _describe_actor(tx: Transaction, step: history.Step, l10n: Localizer) -> Spans:
+    """Says who took a step. Plenary is only named if it opened the vote or made the result final."""
+    if step.member_id is not None:
+        return (tx.people.member(step.member_id).name,)
+    if step.kind in (history.StepKind.OPENED, history.StepKind.CERTIFIED):
+        return l10n.say("by Plenary")
+    return ()
+
+
+def _name_step(vote: Vote, step: history.Step, unit_names: dict[str, str], l10n: Localizer) -> str:
+    # An objection lapses if the objector does not respond to corrections of the minutes.
+    if is_lapse(step):
+        return l10n.words(
+            "objection from {unit} considered resolved (no response)", unit=unit_names[step.unit]
+        )
+    if step.kind is history.StepKind.CLOSED and vote.was_counted_late:
+        return l10n.words("votes counted late because of an outage")
+    return l10n.words(_STEP_LABELS[step.kind], unit=unit_names.get(step.unit, step.unit))
 
 
 def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
@@ -196,6 +214,7 @@ def render_suspended(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Eleme
 
 
 def render_restore_notice(tx: Transaction, l10n: Localizer) -> Text:
+    # Each restore starts a new epoch, which records when its backup was made.
     backed_up_at = expect(tx.epochs.get_current().backed_up_at)
     return l10n.text(
         "Plenary was restored from a backup made on {at}. Any votes cast after that time were lost.",

@@ -1,4 +1,8 @@
-"""Reports corrections to minutes, and comments on them, during the consensus call that approves them."""
+"""Reports corrections to minutes, and comments on them, during the consensus call that approves them.
+
+A consensus call is a vote without ballots, which is agreed unless somebody objects. A comment on the minutes
+is stored as a remark on that vote.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,8 @@ _CHANGE_LABELS = {
 def describe_corrections(corrections: Sequence[Correction], l10n: Localizer) -> Spans:
     """Lists what was corrected, as in “Item 2: the discussion. The list of participants”.
 
-    It quotes nothing, because text may be struck from the minutes.
+    It quotes nothing, because text may be struck from the minutes. `correction.item` is the number of an
+    agenda item, or 0 if the correction concerns none.
     """
     sentences: list[Spans] = []
     for item_number, item_corrections in groupby(corrections, attrgetter("item")):
@@ -74,6 +79,7 @@ class MinutesCommented(Notification):
 
     name = "note-comment"
     topic = gettext_noop("A comment on the minutes")
+    # The reader must be a chair or a secretary.
     audience = Audience(right=Action.DECIDE)
 
     remark_id: int

@@ -1,4 +1,8 @@
-"""The base classes of private messages about a vote, and the cards that they share."""
+"""The base classes of private messages about a vote, and the cards that they share.
+
+A message is rendered again after it was sent. If its `render` then returns None, it has expired, and shows
+the card from `render_expired`.
+"""
 
 from __future__ import annotations
 
@@ -50,10 +54,13 @@ class OfficerRequest(Notification):
 
     @property
     def asks_reader(self) -> bool:
+        """Whether the message counts as one of the reader's open questions."""
         return self.is_asked
 
     def dump(self) -> tuple[int, str]:
-        return self.vote_id, _ASKED_MARKER if self.is_asked else ""
+        """Returns the two values that the outbox stores for this message. `load` reads them back."""
+        data = _ASKED_MARKER if self.is_asked else ""
+        return self.vote_id, data
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
@@ -79,7 +86,7 @@ def render_vote_state(ctx: RenderContext, vote_id: int) -> Card | None:
 def _render_state_summary(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
     """Summarises the vote's state.
 
-    It omits the turnout, so that a ballot does not change everybody's message.
+    It omits the turnout, because each new ballot would then change everybody's message.
     """
     if vote.state in COUNTED_STATES:
         return [l10n.paragraph(*describe_outcome(tx, vote, l10n)), *render_final_bars(tx, vote, l10n)]
@@ -89,8 +96,11 @@ def _render_state_summary(tx: Transaction, vote: Vote, l10n: Localizer) -> list[
         return history.render_suspended(tx, vote, l10n)
     if vote.state is not VoteState.OPEN:
         return votes.render_unopened(vote, l10n)
-    call = facts.read_consensus_call(tx, vote) if vote.rule.kind is Kind.CONSENSUS else None
-    if call and call.objections:
-        return [render_paused_countdown(call, l10n)]
-    ends_at = call.ends_at if call else vote.closes_at
+    ends_at = vote.closes_at
+    # A consensus call is agreed unless somebody objects, and an objection pauses its countdown.
+    if vote.rule.kind is Kind.CONSENSUS:
+        call = facts.read_consensus_call(tx, vote)
+        if call.objections:
+            return [render_paused_countdown(call, l10n)]
+        ends_at = call.ends_at
     return [l10n.text("You do not need to do anything now. The vote closes on {at}.", at=ends_at)]

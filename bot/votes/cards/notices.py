@@ -2,6 +2,10 @@
 
 A unit is one voter, usually an organisation. Its delegate and its alternate can both vote for it, but the
 alternate's ballot only counts if the delegate casts none. A vote's mover is the member who proposed it.
+
+A consensus call is a vote without ballots, which is agreed unless somebody objects. When `render` returns
+None, a message that was already sent shows the card from `render_expired`. For an `ExpiringVoteNotice`, that
+is the vote's current state.
 """
 
 from __future__ import annotations
@@ -38,11 +42,14 @@ class AlternateVoted(VoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
-        unit_and_rank = facts.find_casting_unit(tx, vote, ctx.reader.id) if vote else None
-        if vote is None or unit_and_rank is None:
+        if vote is None:
             return None
-        organisation = Strong(unit_and_rank[0].name)
-        ballot = facts.find_own_ballot(tx, vote, *unit_and_rank)
+        unit_and_rank = facts.find_casting_unit(tx, vote, ctx.reader.id)
+        if unit_and_rank is None:
+            return None
+        unit, rank = unit_and_rank
+        organisation = Strong(unit.name)
+        ballot = facts.find_own_ballot(tx, vote, unit, rank)
         body: tuple[Element | Button, ...]
         if ballot and ballot.member_id == ctx.reader.id:
             own_vote_counts = l10n.text(
@@ -59,11 +66,12 @@ class AlternateVoted(VoteNotice):
             )
             body = (replace_hint, build_ballot_buttons(tx, vote, l10n))
         title = l10n.words("Your alternate has voted in vote {number}", number=vote.id)
-        # The first element is the question, which is already the card's title.
-        question_context = questions.render_question(tx, vote, l10n, ctx.url)[1:]
+        # The question is already the card's title.
+        _question, *question_context = questions.render_question(tx, vote, l10n, ctx.url)
         return questions.render_vote_update(vote, title, l10n, *question_context, *body)
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
+        """Shows the unit's ballot while the vote is open, and later the result."""
         return render_answered_request(ctx, self.vote_id, self.unit_id)
 
 
@@ -80,33 +88,38 @@ class VoteExtended(ExpiringVoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
-        steps = facts.list_extensions(tx, vote) if vote else ()
-        if vote is None or not steps:
+        if vote is None:
             return None
-        step = steps[(self.extension_number or 0) - 1]
-        if is_outage_extension(step):
+        extensions = facts.list_extensions(tx, vote)
+        if not extensions:
+            return None
+        extension = extensions[self.extension_number - 1] if self.extension_number else extensions[-1]
+        # Plenary extends a consensus call by itself if it was down at the deadline.
+        if is_outage_extension(extension):
             return render_outage_extension(tx, vote, ctx.reader, l10n)
+        # An objection to a consensus call sets its own deadline, which replaces the extended one.
         if facts.read_consensus_call(tx, vote).objections:
             return None
-        unit_and_rank = tx.voters.find_unit_of(vote, ctx.reader.id)
-        has_not_voted = (
-            unit_and_rank is not None and facts.find_silent_unit(tx, vote, unit_and_rank[0].id) is not None
-        )
-        details_button = l10n.button("Details", "vote", str(vote.id))
+        # The question is already the card's title.
+        _question, *question_context = questions.render_question(tx, vote, l10n, ctx.url)
+        own_ballot: tuple[Element, ...] = ()
+        buttons: tuple[Button, ...] = (l10n.button("Details", "vote", str(vote.id)),)
+        if unit_and_rank := tx.voters.find_unit_of(vote, ctx.reader.id):
+            unit, rank = unit_and_rank
+            own_ballot = own_ballots.render_own_ballot(tx, vote, unit, rank, ctx.reader, l10n)
+            has_not_voted = facts.find_silent_unit(tx, vote, unit.id) is not None
+            if has_not_voted:
+                buttons = build_ballot_buttons(tx, vote, l10n).buttons
         return questions.render_vote_update(
             vote,
             l10n.words("Vote {number} has been extended", number=vote.id),
             l10n,
             l10n.text("The new deadline is {at}.", at=vote.closes_at),
-            l10n.text("Reason: {reason}", Style.MUTED, reason=step.reason),
-            *questions.render_question(tx, vote, l10n, ctx.url)[1:],
-            *(
-                own_ballots.render_own_ballot(tx, vote, *unit_and_rank, ctx.reader, l10n)
-                if unit_and_rank
-                else ()
-            ),
+            l10n.text("Reason: {reason}", Style.MUTED, reason=extension.reason),
+            *question_context,
+            *own_ballot,
             *render_withdrawn(tx, vote, l10n),
-            *(build_ballot_buttons(tx, vote, l10n).buttons if has_not_voted else (details_button,)),
+            *buttons,
         )
 
 
@@ -250,7 +263,10 @@ class VoteQuestionUnclear(ExpiringVoteNotice):
 
 
 class VoteRemarkHidden(ExpiringVoteNotice):
-    """Tells the author of a remark on a vote that the secretariat has hidden it."""
+    """Tells the author of a remark (such as a comment) on a vote that the secretariat has hidden it.
+
+    `remark.hidden` is the secretariat's reason, or "" if the remark is not hidden.
+    """
 
     name = "hidden"
 

@@ -3,6 +3,10 @@
 Minutes are approved by a consensus call, which fails if an objection remains. After the corrections, the
 objector is asked whether these resolve the objection, and is reminded once. If they stay silent, the
 objection lapses: it counts as withdrawn. `bot.votes.objections` sends these messages.
+
+The code calls the secretary's corrections an "answer". `answer.reaction` says how the objection then ended
+(kept, withdrawn or lapsed), and is None until then. The objector has five days (`REACTION_PERIOD`) from the
+delivery of the question, so `answer.lapses_at` is None before that delivery.
 """
 
 from __future__ import annotations
@@ -30,7 +34,12 @@ from bot.votes.cards.notice_bases import ExpiringVoteNotice, render_vote_state
 
 
 def schedule_objection_check(tx: Transaction, vote_id: int, at: datetime) -> None:
-    """Sets the timer that runs `process_due_objections` to this time, unless it is due earlier already."""
+    """Sets the timer that checks whether a reminder is due or an objection has lapsed.
+
+    The check is `process_due_objections`.
+
+    If the timer is already due before `at`, it stays as it is.
+    """
     tx.timers.ensure_due_by(Key.VOTE.of(vote_id, "objections"), TimerKind.VOTE_OBJECTIONS, vote_id, at)
 
 
@@ -44,8 +53,9 @@ class ObjectorQuestion(ExpiringVoteNotice):
     )
 
     step_number: int
-    """The position, from 1, of the step in the vote's history in which the secretary answered the
-    objection.
+    """The position of the step in which the secretary answered the objection.
+
+    Positions in the vote's history are counted from 1.
     """
 
     def find_answer(self, tx: Transaction, vote: Vote) -> AnsweredObjection | None:
@@ -68,21 +78,25 @@ class ObjectorQuestion(ExpiringVoteNotice):
         if ctx.reader.id not in facts.list_objectors(tx, vote, answer.objection):
             return None
         meeting = read_meeting(tx, expect(tx.minutes.find_by_consensus_call(vote.id)).meeting_id)
-        is_own = answer.objection.member_id == ctx.reader.id
+        if answer.objection.member_id == ctx.reader.id:
+            quote = l10n.text("“{reason}”", reason=answer.objection.reason)
+        else:
+            quote = consensus.quote_objection(tx, vote, answer.objection, l10n)
+        update = join_sentences(self.describe_update(ctx, answer), _describe_deadline(ctx, answer))
         return l10n.card(
             l10n.words("Does this resolve your objection?"),
-            l10n.text("“{reason}”", reason=answer.objection.reason)
-            if is_own
-            else consensus.quote_objection(tx, vote, answer.objection, l10n),
-            l10n.paragraph(
-                *join_sentences(self.describe_update(ctx, answer), _describe_deadline(ctx, answer))
-            ),
+            quote,
+            l10n.paragraph(*update),
             l10n.paragraph(l10n.title(meeting), style=Style.MUTED),
             l10n.button("Read the minutes", "web", f"notes/{meeting.id}", style=Style.PRIMARY),
             *consensus.build_reaction_buttons(vote, l10n),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
+        """Replaces the question once it is no longer open.
+
+        The replacement says how the objection ended, or shows the vote's state.
+        """
         l10n = ctx.l10n
         vote = facts.read_vote(ctx.tx, self.vote_id)
         answer = self.find_answer(ctx.tx, vote)
@@ -107,13 +121,14 @@ _REACTION_HEADLINES = {
 def _describe_deadline(ctx: RenderContext, answer: AnsweredObjection) -> Spans:
     """Says when the objection will lapse.
 
-    Empty if no deadline is set and the reader can only find the question on a web page, which does not start
-    one.
+    The time to respond begins when a chat message or an email is delivered. If it has not begun, and the
+    reader can only find the question on a web page, there is no deadline to mention.
     """
     address = find_private_address(ctx.tx, ctx.reader, mails=ctx.has_mail_server)
-    if answer.lapses_at is None and not (address and is_notifying(address.connection)):
+    gets_chat_or_email = address and is_notifying(address.connection)
+    if answer.lapses_at is None and not gets_chat_or_email:
         return ()
-    deadline = answer.lapses_at or ctx.sent_at + REACTION_PERIOD
+    deadline = answer.lapses_at or (ctx.sent_at + REACTION_PERIOD)
     return ctx.l10n.say(
         "If you do not respond by {at}, your objection will be considered resolved.", at=deadline
     )
@@ -123,6 +138,7 @@ class ObjectorAsked(ObjectorQuestion):
     """The first message to the objector. Their time to respond begins when it is delivered."""
 
     name = "objection-answered"
+    # A reader who is away gets it when they are back.
     audience = Audience(if_away=IfAway.HOLD)
     to_do = ToDo.LISTED
 
@@ -135,6 +151,10 @@ class ObjectorAsked(ObjectorQuestion):
         return join_sentences(super().describe_update(ctx, answer), describe_corrections(changes, ctx.l10n))
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
+        """Returns when the reader must have responded.
+
+        This is when the objection lapses, if that is known.
+        """
         answer = self.find_answer(tx, facts.read_vote(tx, self.vote_id))
         return answer.lapses_at if answer and answer.lapses_at else deadline
 
@@ -163,6 +183,7 @@ class ObjectionStands(ExpiringVoteNotice):
 
     name = "objection-stands"
     timing = Timing.IN_WORKING_HOURS
+    # The reader must be a chair or a secretary.
     audience = Audience(right=Action.DECIDE)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -172,6 +193,7 @@ class ObjectionStands(ExpiringVoteNotice):
         if vote is None:
             return None
         call = facts.read_consensus_call(tx, vote)
+        # An objection is blocking if it will make the call fail, that is, unless it is due to lapse.
         if not call.blocking:
             return None
         meeting = read_meeting(tx, expect(tx.minutes.find_by_consensus_call(vote.id)).meeting_id)

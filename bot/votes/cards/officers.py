@@ -2,6 +2,13 @@
 
 A vote's openers are those who may open a vote of its kind, and its judges decide on challenges to its result.
 `bot.votes.officers` lists them. Most messages check the reader's role again when they are rendered.
+
+A vote's mover is the member who proposed it. A unit is one voter: an organisation, a seat or a person.
+
+Some messages also go to people who are only informed. For them, `self.is_asked` is false. Once `render`
+returns None, an `ExpiringVoteNotice` that was already sent shows the vote's current state. `ToDo.LISTED` puts
+a message on the reader's to-do list until then. So does `ToDo.ON_DESK`, unless the secretariat's task list
+already shows the same task.
 """
 
 from __future__ import annotations
@@ -82,7 +89,10 @@ class VoteNeedsRandomDraw(OfficerRequest, ExpiringVoteNotice):
 
 
 class VoteWithoutResult(OfficerRequest, ExpiringVoteNotice):
-    """Tells a vote's authors and officers that it has no result. Its openers can run it again."""
+    """Tells a vote's authors and officers that it has no result. Its openers can run it again.
+
+    That happens if it missed its quorum, or had too few ballots to keep them secret.
+    """
 
     name = "no-result"
 
@@ -133,12 +143,11 @@ class ResultChallenged(OfficerRequest, ExpiringVoteNotice):
         challenges = list_open_challenges(tx.vote_history.steps(self.vote_id)) if vote else ()
         if vote is None or not challenges:
             return None
-        ruling_buttons = (
-            l10n.button("Uphold challenge", "ruling", str(vote.id), "upheld"),
-            l10n.button("Reject challenge", "ruling", str(vote.id), "dismissed"),
-        )
-        is_asked = self.is_asked and is_among(ctx.reader, list_judges(tx, vote))
-        buttons = (*(ruling_buttons if is_asked else ()), l10n.button("View result", "result", str(vote.id)))
+        buttons = []
+        if self.is_asked and is_among(ctx.reader, list_judges(tx, vote)):
+            buttons.append(l10n.button("Uphold challenge", "ruling", str(vote.id), "upheld"))
+            buttons.append(l10n.button("Reject challenge", "ruling", str(vote.id), "dismissed"))
+        buttons.append(l10n.button("View result", "result", str(vote.id)))
         title = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         reasons = [_render_challenge_reason(tx, vote, step, l10n) for step in challenges]
         return render_with_state(tx, vote, l10n, title, *reasons, *buttons)
@@ -186,7 +195,8 @@ class VoteSuspended(OfficerRequest):
 
 def _render_outcome(tx: Transaction, vote: Vote, l10n: Localizer) -> Element:
     """Renders the sentence with the result, without the chart that follows it."""
-    return votes.render_outcome(tx, vote, l10n)[0]
+    sentence, *_ = votes.render_outcome(tx, vote, l10n)
+    return sentence
 
 
 class VoteSuggested(ExpiringVoteNotice):
@@ -200,6 +210,8 @@ class VoteSuggested(ExpiringVoteNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         vote = tx.votes.get(self.vote_id)
+        # A suggested draft is stored with the lead as its mover. The step `DRAFTED` in its history names the
+        # member who suggested it.
         if vote is None or vote.state is not VoteState.DRAFT or vote.mover_id != ctx.reader.id:
             return None
         drafting_step = next(step for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.DRAFTED)
@@ -227,8 +239,9 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
 
     name = "forecast"
     audience = Audience(if_away=IfAway.SKIP)
+    # The value of `whom` in the community file's rule for this reminder.
     whom = "opener"
-    has_start = True
+    has_start = True  # so that a rule can send it half-way between the opening and the deadline
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
@@ -245,51 +258,59 @@ class QuorumReminder(ExpiringVoteNotice, Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         if vote := facts.find_open_vote(ctx.tx, ctx.deadline.subject_id):
             opener = ctx.tx.people.member(facts.find_opener_id(ctx.tx, vote))
+            # Reminders that were due before the last extension are obsolete.
             yield Recipient(opener, since=find_last_extension(ctx.tx, vote))
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """Shows how many ballots are missing. Only a secretary sees the names of those who have not voted."""
+        """Shows how many ballots are missing, and advises whom to contact."""
         tx = ctx.tx
         l10n = ctx.l10n
         vote = facts.find_open_vote(tx, self.vote_id)
-        if vote is None or not (missing_count := facts.count_missing_ballots(tx, vote)):
+        if vote is None:
+            return None
+        missing_count = facts.count_missing_ballots(tx, vote)
+        if not missing_count:
             return None
         cast_count = tx.ballots.count_turnout(vote.id).cast
+        progress = l10n.text(
+            "Vote {number} has received {cast} of the {needed} ballots needed for a quorum. "
+            "It closes on {at}.",
+            needed=cast_count + missing_count,
+            number=vote.id,
+            cast=cast_count,
+            at=vote.closes_at,
+        )
+        advice = self._render_whom_to_contact(ctx, vote, missing_count)
+        buttons = [l10n.button("Details", "vote", str(vote.id))]
+        if is_among(ctx.reader, list_openers(tx, vote)):
+            buttons.append(l10n.button("Extend vote", "extend", str(vote.id)))
+        return render_vote_update(vote, self._build_title(l10n), l10n, progress, *advice, *buttons)
+
+    def _render_whom_to_contact(self, ctx: RenderContext, vote: Vote, missing_count: int) -> list[Text]:
+        """Says how many of those who usually vote have not voted yet. Only a secretary sees their names."""
+        tx = ctx.tx
+        l10n = ctx.l10n
         regular_voters = list_regular_voters(facts.list_units_without_ballot(tx, vote), _list_past_votes(tx))
-        regular_voter_count = l10n.count(
+        if not regular_voters:
+            return [l10n.text("Contact those who have not voted yet.", Style.NOTICE)]
+        count_sentence = l10n.count(
             "{count} regular voter has not voted yet.",
             "{count} regular voters have not voted yet.",
             len(regular_voters),
         )
-        body: list[Element] = [
-            l10n.text(
-                "Vote {number} has received {cast} of the {needed} ballots needed for a quorum. "
-                "It closes on {at}.",
-                needed=cast_count + missing_count,
-                number=vote.id,
-                cast=cast_count,
-                at=vote.closes_at,
-            ),
-            l10n.paragraph(*regular_voter_count)
-            if regular_voters
-            else l10n.text("Contact those who have not voted yet.", Style.NOTICE),
-        ]
-        if regular_voters and "secretary" in ctx.reader.community_roles:
+        lines = [l10n.paragraph(*count_sentence)]
+        if "secretary" in ctx.reader.community_roles:
             names = ", ".join(unit.name for unit in regular_voters)
-            body.append(l10n.text("Regular voters who have not voted yet: {names}.", names=names))
-        if 0 < len(regular_voters) < missing_count:
-            body.append(
+            lines.append(l10n.text("Regular voters who have not voted yet: {names}.", names=names))
+        if len(regular_voters) < missing_count:
+            lines.append(
                 l10n.text(
                     "Those who usually vote are not enough to reach the quorum. "
                     "Contact the other voters too.",
                     Style.NOTICE,
                 )
             )
-        title = self._build_title(l10n)
-        buttons = [l10n.button("Details", "vote", str(vote.id))]
-        if is_among(ctx.reader, list_openers(tx, vote)):
-            buttons.append(l10n.button("Extend vote", "extend", str(vote.id)))
-        return render_vote_update(vote, title, l10n, *body, *buttons)
+        return lines
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         """Shows the vote's state in place of the count, because the count at that time is not stored."""
@@ -363,11 +384,21 @@ class VoteNotOpened(OfficerRequest, ExpiringVoteNotice):
 def build_challenge_actions(
     tx: Transaction, vote: Vote, member_id: int, l10n: Localizer
 ) -> tuple[Actions, ...]:
-    """Builds the *Challenge result* button, if the member is a delegate and the time for challenges runs."""
-    if not (vote.rule.certified and vote.rule.challenge):
+    """Builds the *Challenge result* button.
+
+    It does so only if the member is a delegate and the result can still be challenged.
+    """
+    challenge_period = vote.rule.challenge
+    # `rule.certified` means that the result is only final once the secretariat has made it so.
+    if not (vote.rule.certified and challenge_period):
         return ()
     deadline = find_challenge_deadline(vote, tx.vote_history.steps(vote.id))
-    unit_and_rank = tx.voters.find_unit_of(vote, member_id) if deadline and tx.now < deadline else None
-    if unit_and_rank is None or unit_and_rank[1] is not Rank.DELEGATE:
+    if deadline is None or tx.now >= deadline:
+        return ()
+    unit_and_rank = tx.voters.find_unit_of(vote, member_id)
+    if unit_and_rank is None:
+        return ()
+    _, rank = unit_and_rank
+    if rank is not Rank.DELEGATE:
         return ()
     return (Actions((l10n.button("Challenge result", "challenge", str(vote.id), form=True),)),)

@@ -3,6 +3,9 @@
 A member votes for a unit (an organisation, a seat or a person), with the rank of delegate or alternate. The
 unit has one ballot per rank, and the alternate's only counts if there is no delegate's. A unit can recuse
 itself because of a conflict of interest. The choice in a secret vote is never shown.
+
+`ballot.is_recorded` means that the secretariat entered the ballot. If the rule has `entered_in_room`, it did
+so for a member who was present at a meeting. In a `personal` vote, people vote for themselves.
 """
 
 from __future__ import annotations
@@ -31,23 +34,33 @@ from bot.votes.cards.rule_descriptions import describe_voting_for
 def render_own_ballot(
     tx: Transaction, vote: Vote, unit: Unit, rank: Rank, reader: Member, l10n: Localizer
 ) -> tuple[Element, ...]:
-    """Renders the unit's ballot of the reader's rank, even if somebody else cast it, such as a
-    predecessor.
-    """
+    """Renders the unit's ballot for the reader's rank, even if somebody else cast it."""
     if facts.is_unit_recused(tx, vote, unit):
         return (_render_recusal(unit, l10n),)
     ballot = facts.find_own_ballot(tx, vote, unit, rank)
-    other_voter = facts.find_predecessor(tx, vote, ballot) if ballot else None
-    # While the delegate is away, two members can vote with the same rank.
-    if ballot and not ballot.is_recorded and ballot.member_id != reader.id:
-        other_voter = tx.people.member(ballot.member_id)
+    other_voter = _find_other_voter(tx, vote, ballot, reader) if ballot else None
     if ballot is None or other_voter is None:
         return render_ballot(tx, vote, unit, rank, ballot, l10n)
-    return (
+    elements = [
         l10n.paragraph(*describe_voting_for(vote.rule, unit, l10n)),
         _render_other_voters_ballot(vote, ballot, other_voter, l10n),
-        *((render_alternate_note(tx, vote, unit, l10n),) if rank is Rank.ALTERNATE else ()),
-    )
+    ]
+    if rank is Rank.ALTERNATE:
+        elements.append(render_alternate_note(tx, vote, unit, l10n))
+    return tuple(elements)
+
+
+def _find_other_voter(tx: Transaction, vote: Vote, ballot: Ballot, reader: Member) -> Member | None:
+    """Returns the member who cast the ballot, if that is a predecessor or anybody else but the reader.
+
+    A predecessor is a member who no longer votes for the unit with the ballot's rank. Returns None for a
+    ballot that the secretariat entered.
+    """
+    predecessor = facts.find_predecessor(tx, vote, ballot)
+    # While the delegate is away, two members can vote with the same rank.
+    if not ballot.is_recorded and ballot.member_id != reader.id:
+        return tx.people.member(ballot.member_id)
+    return predecessor
 
 
 def _render_recusal(unit: Unit, l10n: Localizer) -> Text:
@@ -120,12 +133,12 @@ def render_own_view(
             build_details_button(vote, l10n),
         )
     ballot = facts.find_counting_ballot(tx, vote, unit)
-    state = (
-        describe_cast_ballot(tx, vote, unit, ballot, reader, l10n)
-        if ballot
-        else describe_not_voted(vote, unit, l10n)
-    )
-    change_deadline = describe_change_deadline(vote, l10n) if ballot else ()
+    if ballot:
+        state = describe_cast_ballot(tx, vote, unit, ballot, reader, l10n)
+        change_deadline = describe_change_deadline(vote, l10n)
+    else:
+        state = describe_not_voted(vote, unit, l10n)
+        change_deadline = ()
     return render_vote_request(tx, vote, join_sentences(state, change_deadline), l10n, url)
 
 
@@ -191,7 +204,10 @@ def describe_entered_ballot(vote: Vote, ballot: Ballot, l10n: Localizer) -> Span
 def render_counting_ballot(tx: Transaction, vote: Vote, member: Member, l10n: Localizer) -> list[Text]:
     """Renders one sentence about the ballot that counts for the member's unit, if there is one."""
     unit_and_rank = tx.voters.find_unit_of(vote, member.id)
-    ballot = facts.find_counting_ballot(tx, vote, unit_and_rank[0]) if unit_and_rank else None
-    if unit_and_rank is None or ballot is None:
+    if unit_and_rank is None:
         return []
-    return [l10n.paragraph(*describe_cast_ballot(tx, vote, unit_and_rank[0], ballot, member, l10n))]
+    unit, _ = unit_and_rank
+    ballot = facts.find_counting_ballot(tx, vote, unit)
+    if ballot is None:
+        return []
+    return [l10n.paragraph(*describe_cast_ballot(tx, vote, unit, ballot, member, l10n))]

@@ -20,7 +20,7 @@ MAX_OPTION_BUTTONS = 10
 
 
 def name_options(poll: QuickPoll, l10n: Localizer, zone: str) -> Mapping[int, str]:
-    """Returns the options as plain text, by number. Dates are given in `zone`, and name it."""
+    """Returns the options as plain text, by number. Dates are converted to `zone`, and include its name."""
     dates = {number: l10n.day_and_hour(at, zone) for number, at in poll.times_by_number.items()}
     return {**poll.options_by_number, **dates}
 
@@ -40,7 +40,12 @@ def join_options(poll: QuickPoll, numbers: Iterable[int], separator: str) -> vie
 
 
 def join_spans(spans: Iterable[views.Span], separator: str) -> views.Spans:
-    return tuple(part for span in spans for part in (separator, span))[1:]
+    parts: list[views.Span] = []
+    for span in spans:
+        if parts:
+            parts.append(separator)
+        parts.append(span)
+    return tuple(parts)
 
 
 def render_rows(
@@ -62,10 +67,14 @@ def render_rows(
         names = ""
         if count and not poll.anonymous:
             names = l10n.join_some(tx.quick_polls.list_some_voter_names(poll, number), count)
-        rows.append(views.OptionRow(label, count, names, None if has_menu else buttons.get(number)))
+        button = None if has_menu else buttons.get(number)
+        rows.append(views.OptionRow(label, count, names, button))
     choose_label = l10n.words("Choose")
-    options = views.OptionRows(tuple(rows), tally.people if tally else 0, l10n.language, choose_label)
-    return [options, views.Actions(tuple(buttons.values()), choose_label)] if has_menu else [options]
+    respondent_count = tally.people if tally else 0
+    options = views.OptionRows(tuple(rows), respondent_count, l10n.language, choose_label)
+    if has_menu:
+        return [options, views.Actions(tuple(buttons.values()), menu=choose_label)]
+    return [options]
 
 
 def render_chosen_options(
@@ -73,7 +82,7 @@ def render_chosen_options(
 ) -> tuple[views.Text, views.Actions]:
     """Says which options the reader chose, with a button to remove each. `numbers` must not be empty."""
     *others, last = numbers
-    option_names = join_options(poll, [last], "")
+    option_names = join_options(poll, [last], separator="")
     if others:
         option_names = l10n.say(
             "{names} and {name}", names=join_options(poll, others, ", "), name=option_names
@@ -90,15 +99,18 @@ def render_chosen_options(
 def render_answer_note(
     poll: QuickPoll, numbers: Sequence[int], refusal: Refusal | None, reader: Member, l10n: Localizer
 ) -> views.Card:
-    """Renders the private note after a press in a poll: why it was refused, if it was, and the reader's
-    choice.
+    """Renders the private note after a press in a poll.
 
-    The reply to one of the note's own buttons replaces the note.
+    The note shows the reader's choice. If the press was refused, it also says why.
+
+    The reply to one of the note's own buttons replaces the note (`is_step`). Its title appears only in the
+    notification (`is_headed=False`).
     """
     choice = render_chosen_options(poll, numbers, reader, l10n) if numbers else ()
     body: tuple[views.Element, ...]
     if refusal:
-        title = views.plain(l10n.split_phrase(refusal.phrase)[0])
+        first_sentence, _ = l10n.split_phrase(refusal.phrase)
+        title = views.plain(first_sentence)
         body = (l10n.explain(refusal), *choice)
     else:
         title = l10n.words("Your answer")

@@ -1,4 +1,9 @@
-"""Renders the result of a poll, and the offer to schedule a group's call on the winning date."""
+"""Renders the result of a poll, and the offer to schedule a group's call on the winning date.
+
+A call is a meeting of one group, and the plenary is the group that stands for the whole community. In a date
+poll (`poll.dates`), the options are times. A straw poll is not such a poll but a `Vote` that decides nothing.
+Its options are text, so a date has to be parsed from them.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +72,8 @@ def _describe_winning_dates(poll: QuickPoll, tally: Tally, now: datetime, l10n: 
             passed_note, l10n.say("Most popular of the remaining dates: {at}.", at=dates)
         )
     # The question begins a sentence, so its punctuation and the no-break spaces of French are removed.
-    question = split_link(poll.question)[0].strip(" \u00a0\u202f¿?.:")
+    question_text, _ = split_link(poll.question)
+    question = question_text.strip(" \u00a0\u202f¿?.:")
     if len(winners) > 1:
         return l10n.say("{question}: there is a tie between {options}.", question=question, options=dates)
     return l10n.say("{question}: the top choice is {at}.", question=question, at=dates)
@@ -99,18 +105,23 @@ def build_poll_call_buttons(
 
 def build_vote_call_actions(tx: Transaction, vote: Vote, l10n: Localizer) -> list[views.Actions]:
     """Builds the buttons that schedule a call, if the winner of a straw poll is a date with a time of day."""
-    figures = find_shown_figures(tx, vote) if vote.rule.straw else None
+    if not vote.rule.straw:
+        return []
+    figures = find_shown_figures(tx, vote)
+    # A `Contest` is the count of a vote between options, as opposed to a yes/no vote.
     if not isinstance(figures, Contest) or vote.group_id == tx.groups.plenary.id:
         return []
     zone = tx.people.member(vote.mover_id).zone
     winning_dates = {}
-    for option in (
-        vote_option for vote_option in vote.rule.options if vote_option.key in figures.count.winners
-    ):
+    for option in vote.rule.options:
+        if option.key not in figures.count.winners:
+            continue
         name = choose_name(option.names, l10n.language)
+        # An option such as “Friday 15:00” is relative to when the vote was drafted, in its author's zone.
         dates = find_dates(name, vote.drafted_at, zone, l10n.vocabulary)
         # Only a date with a time of day contains a colon.
         if len(dates) == 1 and ":" in dates[0]:
+            # `parse_instant` refuses times before the "now" that it gets, so this accepts past dates too.
             winning_dates[name] = parse_instant(dates[0], BEGINNING_OF_TIME, zone)
     buttons = _build_call_buttons(tx, vote.group_id, winning_dates, l10n)
     return [views.Actions(tuple(buttons))] if buttons else []

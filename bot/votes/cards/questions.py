@@ -2,6 +2,10 @@
 
 A question is stored in one or more languages, the original first, and may end in a link. A vote's roll is the
 list of those who may vote. A club is a community whose members are people, not organisations.
+
+A straw poll (`rule.straw`) decides nothing, and a consensus call is agreed unless somebody objects.
+`rule.roll` says which members are on the roll of a vote of the whole community: everybody, those present, or
+those who have signed up for the meeting.
 """
 
 from __future__ import annotations
@@ -35,7 +39,8 @@ def describe_question(rule: Rule, l10n: Localizer) -> Spans:
 def name_question(rule: Rule, l10n: Localizer) -> str:
     """Returns the question as the title of a message, without the link at its end."""
     question, note = _choose_translation(rule, l10n)
-    return split_link(question)[0] + plain(note)
+    text, _ = split_link(question)
+    return text + plain(note)
 
 
 def _choose_translation(rule: Rule, l10n: Localizer) -> tuple[str, Spans]:
@@ -45,7 +50,7 @@ def _choose_translation(rule: Rule, l10n: Localizer) -> tuple[str, Spans]:
             return text, endorsements.describe_missing_version(rule, text, l10n)
     if not rule.question:
         return "", ()
-    original = rule.question[0][1]
+    _, original = rule.question[0]
     version = endorsements.describe_missing_version(rule, original, l10n)
     return original, (*version, " ", *l10n.say("(not translated, so the original wording applies)"))
 
@@ -68,10 +73,10 @@ def quote_question(vote: Vote, l10n: Localizer) -> Text:
 
 def render_question_link(question: str, l10n: Localizer) -> tuple[Text, ...]:
     """Renders the link at the end of a question, if it has one, with its host as the label."""
-    url = split_link(question)[1]
+    _, url = split_link(question)
     if not url:
         return ()
-    host = url.split("/")[2]
+    host = url.split("/")[2]  # "example.org" in "https://example.org/paper"
     return (l10n.text("More information: {link}", Style.MUTED, link=Link(host, url)),)
 
 
@@ -80,16 +85,15 @@ def render_question(
 ) -> tuple[Element, ...]:
     """Renders the question as the first element, followed by what it is about.
 
-    `is_whole` shows the full background instead of an excerpt.
+    That is the document to endorse, the background (an explanatory text with attachments), a link to the
+    minutes being approved, and a note if people find the question unclear. `is_whole` shows the full
+    background instead of an excerpt.
     """
+    render_background = render_full_background if is_whole else render_background_excerpt
     return (
         l10n.paragraph(*describe_question(vote.rule, l10n)),
         *endorsements.render_subject(tx, vote, l10n, url),
-        *(
-            render_full_background(tx, vote, l10n, url)
-            if is_whole
-            else render_background_excerpt(tx, vote, l10n, url)
-        ),
+        *render_background(tx, vote, l10n, url),
         *endorsements.render_voted_minutes_link(tx, vote, l10n, url),
         *remarks.render_doubts(tx, vote, l10n),
     )
@@ -114,8 +118,9 @@ def put_question_first(card: Card, vote: Vote, l10n: Localizer) -> Card:
     The first element of the body must be the question, and is dropped.
     """
     link = render_question_link(choose_name(vote.rule.question, l10n.language), l10n)
-    name = l10n.paragraph(card.title, style=Style.MUTED)
-    return l10n.card(name_question(vote.rule, l10n), *link, *card.body[1:], name)
+    body_without_question = card.body[1:]
+    previous_title = l10n.paragraph(card.title, style=Style.MUTED)
+    return l10n.card(name_question(vote.rule, l10n), *link, *body_without_question, previous_title)
 
 
 def name_vote_with_group(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
@@ -124,7 +129,11 @@ def name_vote_with_group(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
 
 
 def render_question_context(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> tuple[Element, ...]:
-    """Renders what voters should know about the question, for a card that has the question as its title."""
+    """Renders what voters should know about the question, for a card that has the question as its title.
+
+    It is like `render_question` without the question. It also mentions an earlier vote that this one follows
+    from, and warns if a meeting can close the vote early.
+    """
     return (
         *render_question_link(choose_name(vote.rule.question, l10n.language), l10n),
         *endorsements.render_proposing_group(tx, vote, l10n, url),
@@ -159,6 +168,7 @@ def describe_who_decides(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     if vote.rule.straw:
         return l10n.say("Question from {group}", group=group)
     if is_for_whole_club(tx, vote):
+        # The roll is empty until the vote opens.
         members = tx.rolls.count(vote.id) or count_voting_members(tx)
         return l10n.count("{count} member can vote", "All {count} members can vote", members)
     if vote.rule.roll is Roll.EVERYBODY:
@@ -169,21 +179,22 @@ def describe_who_decides(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 
 def describe_how_decided(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """Says who can vote, and whether the vote needs two thirds or is secret: “Training decides (secret
-    vote)”.
+    """Says who can vote, and whether the vote needs two thirds or is secret.
+
+    An example is “Training decides (secret vote)”.
     """
     description = describe_who_decides(tx, vote, l10n)
     if needs_two_thirds(tx, vote):
         description = l10n.say("{who} (two-thirds majority required)", who=description)
-    return (
-        description if vote.rule.secrecy is Secrecy.OPEN else l10n.say("{who} (secret vote)", who=description)
-    )
+    if vote.rule.secrecy is not Secrecy.OPEN:
+        description = l10n.say("{who} (secret vote)", who=description)
+    return description
 
 
 def describe_voters(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
-    """Returns `describe_how_decided` as a sentence, if people can vote without having signed up.
+    """Says in a sentence who can vote and how the vote is decided.
 
-    Otherwise it only mentions a two-thirds majority, if one is required.
+    If the roll is `SIGNED_UP`, it only mentions a two-thirds majority, and is empty if none is required.
     """
     if vote.rule.roll is Roll.SIGNED_UP:
         return l10n.say("A two-thirds majority is required.") if needs_two_thirds(tx, vote) else ()
@@ -197,14 +208,13 @@ def describe_deadline(vote: Vote, l10n: Localizer, deadline_text: Spans = ()) ->
 
 
 def describe_change_deadline(vote: Vote, l10n: Localizer) -> Spans:
-    if vote.rule.closes_when_all_voted:
-        return l10n.say("You can change your vote until {at}.", at=describe_deadline(vote, l10n))
-    return l10n.say("You can change your vote until {at}.", at=vote.closes_at)
+    return l10n.say("You can change your vote until {at}.", at=describe_deadline(vote, l10n))
 
 
 def build_details_button(vote: Vote, l10n: Localizer) -> Button:
-    """Builds the button that shows all about a vote: its rules, its voters, its code and how to type a
-    ballot.
+    """Builds the button that shows all about a vote.
+
+    It shows the vote's rules, its voters, its code and how to type a ballot.
     """
     return l10n.button("Details", "vote", str(vote.id))
 

@@ -2,7 +2,8 @@
 
 A shared card, such as the one in a channel, has no `reader`. It shows buttons regardless of who may use them.
 A private card shows the reader's own answer, and only the buttons for that reader. In a date poll
-(`poll.dates`) the options are times.
+(`poll.dates`) the options are times. The command `answers` shows who chose what, or with the argument "own",
+the reader's private card.
 """
 
 from __future__ import annotations
@@ -55,10 +56,12 @@ def render_poll(
         return render_deleted_poll(l10n)
     member = None if reader_id is None else tx.people.member(reader_id)
     if poll.is_open(tx.now):
-        body = _render_open(tx, poll, tx.quick_polls.tally(poll) if has_counts else None, member, l10n)
+        tally = tx.quick_polls.tally(poll) if has_counts else None
+        body = _render_open(tx, poll, tally, member, l10n)
     else:
         body = _render_closed(tx, poll, member, l10n)
-    card = l10n.card(split_link(poll.question)[0], *render_question_link(poll.question, l10n), *body)
+    title, _ = split_link(poll.question)
+    card = l10n.card(title, *render_question_link(poll.question, l10n), *body)
     own_view = _build_own_view(tx, poll, l10n)
     return replace(card, own=own_view) if own_view else card
 
@@ -68,7 +71,8 @@ def _render_open(
 ) -> Iterator[views.Element]:
     asker = tx.people.member(poll.asker_id)
     yield from render_rows(tx, poll, tally, (reader or asker).zone, l10n)
-    yield _render_footer(tx, poll, asker, tally.people if tally else 0, l10n)
+    respondents = tally.people if tally else 0
+    yield _render_footer(tx, poll, asker, respondents, l10n)
     buttons = _build_menu(tx, poll, reader, l10n)
     if poll.allows_additions and len(poll.options_by_number) < MAX_POLL_OPTIONS:
         buttons = (l10n.button("Add an option", "addoption", str(poll.id), form=True), *buttons)
@@ -87,12 +91,14 @@ def _render_closed(
     yield render_poll_result(poll, tally, tx.now, l10n)
     yield from render_rows(tx, poll, tally, zone, l10n)
     secrecy = (_name_secrecy(poll, l10n),)
-    via = (describe_via(poll.via, l10n),) if poll.via else ()
+    via = (describe_via(poll.via, l10n),) if poll.via else ()  # the name of the API token that posted it
     facts = views.join_facts(
         secrecy, via, _describe_response_count(tally.people, l10n), l10n.say("poll closed")
     )
     yield l10n.paragraph(*facts, style=views.Style.MUTED)
-    offers_call = poll.dates and may_schedule_call(tx, poll, reader.id if reader else None)
+    reader_id = reader.id if reader else None
+    # After a date poll, the group can schedule its call (its meeting) on the winning date.
+    offers_call = poll.dates and may_schedule_call(tx, poll, reader_id)
     call_buttons = build_poll_call_buttons(tx, poll, tally, zone, l10n) if offers_call else ()
     yield views.Actions((*call_buttons, *_build_menu(tx, poll, reader, l10n)))
 
@@ -100,10 +106,12 @@ def _render_closed(
 def _build_own_view(tx: Transaction, poll: QuickPoll, l10n: Localizer) -> views.Own | None:
     """Returns how readers get a personal version of the card, or None if the poll needs none.
 
-    That version shows dates in their time zone, or an answer that the shared card does not show clearly.
-    Everybody gets one, because a list of readers would reveal who has answered.
+    That version shows dates in the reader's time zone. It also shows the reader's answer if the shared card
+    does not show it clearly (`confirms_answers`: the poll is anonymous or allows several answers). Everybody
+    gets a personal version, because a list of readers would reveal who has answered.
     """
-    if not (poll.dates or (poll.confirms_answers and poll.is_open(tx.now))):
+    shows_own_answer = poll.confirms_answers and poll.is_open(tx.now)
+    if not (poll.dates or shows_own_answer):
         return None
     label = l10n.words("Show in my time zone") if poll.dates else ""
     return views.Own("answers", (str(poll.id), "own"), is_for_all=True, label=label)
@@ -114,18 +122,16 @@ def render_deleted_poll(l10n: Localizer) -> views.Card:
 
 
 def render_poll_without_counts(poll: QuickPoll, l10n: Localizer) -> views.Card:
-    """Renders only the question and the options, so that the card changes with an edit but not with
-    answers.
+    """Renders only the question and the options.
+
+    This way, the card changes with an edit but not with answers.
     """
     if poll.withdrawn_at:
         return render_deleted_poll(l10n)
     view_button = l10n.button("View poll", "answers", str(poll.id), "own")
-    return l10n.card(
-        split_link(poll.question)[0],
-        *render_question_link(poll.question, l10n),
-        render_options(poll, l10n),
-        view_button,
-    )
+    title, _ = split_link(poll.question)
+    link = render_question_link(poll.question, l10n)
+    return l10n.card(title, *link, render_options(poll, l10n), view_button)
 
 
 def render_options(poll: QuickPoll, l10n: Localizer) -> views.Text:
@@ -141,7 +147,8 @@ def render_private_poll(tx: Transaction, poll: QuickPoll, l10n: Localizer, reade
     copy.
     """
     is_asked_in_group = poll.group_id is not None and reader_id != poll.asker_id
-    return render_poll(tx, poll, l10n, reader_id, has_counts=not (is_asked_in_group and poll.is_open(tx.now)))
+    hides_counts = is_asked_in_group and poll.is_open(tx.now)
+    return render_poll(tx, poll, l10n, reader_id, has_counts=not hides_counts)
 
 
 def render_answers(tx: Transaction, poll: QuickPoll, zone: str, l10n: Localizer) -> views.Card:
@@ -154,8 +161,10 @@ def render_answers(tx: Transaction, poll: QuickPoll, zone: str, l10n: Localizer)
             tx.people.member(member_id).name for member_id, numbers in answers.items() if number in numbers
         ]
         label = name_added_option(tx, option, additions.get(number), l10n)
-        pairs.append((label, (str(len(names)) if poll.anonymous else ", ".join(names) or "—",)))
-    title = split_link(poll.question)[0]
+        name_list = ", ".join(names) or "—"
+        chosen_by = str(len(names)) if poll.anonymous else name_list
+        pairs.append((label, (chosen_by,)))
+    title, _ = split_link(poll.question)
     return l10n.card(title, l10n.fields(pairs))
 
 
@@ -172,9 +181,15 @@ def build_remind_buttons(
 
 
 def _can_repeat(tx: Transaction, poll: QuickPoll, reader: Member | None) -> bool:
-    """Whether to offer *Repeat poll*. A date poll is never repeated, and a group must still take polls."""
-    if poll.dates or poll.group_id is None:
-        return not poll.dates
+    """Whether to offer *Repeat poll*.
+
+    A date poll is never repeated. A group's poll needs a group that is still active or, on a private card,
+    one that the reader may ask.
+    """
+    if poll.dates:
+        return False
+    if poll.group_id is None:
+        return True
     group = tx.groups.get(poll.group_id)
     if reader is None:
         return group.state in ACTIVE_STATES
@@ -218,12 +233,15 @@ def is_in_channel(tx: Transaction, poll: QuickPoll) -> bool:
 
 
 def _describe_who_asks(tx: Transaction, poll: QuickPoll, asker: str, l10n: Localizer) -> views.Spans:
-    """Says who asks which group. Without a channel or private messages, the poll is only on the web."""
+    """Says who asks which group.
+
+    It adds “on the web only” if the poll is in no channel and no private messages about it were planned.
+    """
     if poll.group_id is None:
         return l10n.say("Asked by {person}", person=asker)
     group = tx.groups.get(poll.group_id).name_in(l10n.language)
-    private_kinds = (POLL_OPENED_KIND, POLL_REMINDER_KIND)
-    if is_in_channel(tx, poll) or tx.deliveries.find_first_planned(private_kinds, poll.id):
+    private_message_kinds = (POLL_OPENED_KIND, POLL_REMINDER_KIND)
+    if is_in_channel(tx, poll) or tx.deliveries.find_first_planned(private_message_kinds, poll.id):
         return l10n.say("Asked by {person} in {group}", person=asker, group=group)
     return l10n.say("Asked by {person} in {group} (on the web only)", person=asker, group=group)
 

@@ -2,7 +2,7 @@
 
 The record is the verifiable log in which ballots are entered. A receipt is a short code, derived from a
 ballot's random nonce, with which a voter finds its entry. A witness is the record's size, root hash and
-public key after a vote has closed.
+public key after a vote has closed. An entry's `canonical` is its JSON text, or None if that was erased.
 """
 
 from __future__ import annotations
@@ -36,7 +36,8 @@ def render_witness(tx: Transaction, vote_id: int, l10n: Localizer) -> tuple[Text
     witness = tx.record.find_witness(vote_id)
     if witness is None:
         return ()
-    root, key = Code(f"{witness.size}:{witness.root}"), Code(witness.key[:KEY_PREFIX_LENGTH])
+    root = Code(f"{witness.size}:{witness.root}")
+    key = Code(witness.key[:KEY_PREFIX_LENGTH])
     return (l10n.text("Root hash of the voting record: {root}. Key: {key}", Style.MUTED, root=root, key=key),)
 
 
@@ -58,8 +59,11 @@ def find_by_receipt(tx: Transaction, code: str) -> tuple[Vote, Entry] | None:
     """Returns the vote and the record's entry for a typed receipt, or None if it is invalid or unknown."""
     nonce_prefix = parse_receipt(code)
     entry = tx.record.find_by_nonce(nonce_prefix) if nonce_prefix else None
-    vote = tx.votes.get(int(split_key(entry.subject)[1])) if entry else None
-    return (vote, entry) if vote and entry else None
+    if entry is None:
+        return None
+    _, vote_number = split_key(entry.subject)  # such as "vote:12"
+    vote = tx.votes.get(int(vote_number))
+    return (vote, entry) if vote else None
 
 
 def render_ballot_entry(
@@ -75,11 +79,10 @@ def render_ballot_entry(
     ]
     if not is_own_ballot(tx, vote, entry, member):
         return lines
-    payload = json.loads(entry.canonical or "{}")["payload"]
-    unit = tx.rolls.get_unit(vote.id, payload["unit"])
-    current_ballot = next(
-        (b for b in tx.ballots.of_unit(vote.id, payload["unit"]) if b.nonce == entry.nonce), None
-    )
+    unit_id = json.loads(entry.canonical or "{}")["payload"]["unit"]
+    unit = tx.rolls.get_unit(vote.id, unit_id)
+    unit_ballots = tx.ballots.of_unit(vote.id, unit_id)
+    current_ballot = next((ballot for ballot in unit_ballots if ballot.nonce == entry.nonce), None)
     if unit:
         lines.append(l10n.text("This ballot was cast on behalf of {organisation}.", organisation=unit.name))
     if current_ballot is None:
@@ -94,7 +97,12 @@ def is_own_ballot(tx: Transaction, vote: Vote, entry: Entry, member: Member) -> 
     """Whether the member cast this ballot, or currently votes for the same unit (such as an organisation)."""
     if entry.canonical is None:
         return False
-    fields, unit_and_rank = json.loads(entry.canonical), tx.voters.find_unit_of(vote, member.id)
-    return fields.get("actor") == member.id or (
-        unit_and_rank is not None and unit_and_rank[0].id == fields["payload"]["unit"]
-    )
+    fields = json.loads(entry.canonical)
+    unit_and_rank = tx.voters.find_unit_of(vote, member.id)
+    if fields.get("actor") == member.id:
+        return True
+    if unit_and_rank is None:
+        return False
+    unit, _ = unit_and_rank
+    ballot_unit_id: str = fields["payload"]["unit"]
+    return unit.id == ballot_unit_id

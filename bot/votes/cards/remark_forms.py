@@ -1,4 +1,7 @@
-"""Builds the forms for remarks: a comment, the reason for a ballot, or a note that a question is unclear."""
+"""Builds the forms for remarks: a comment, the reason for a ballot, or a note that a question is unclear.
+
+Their inputs are `shaped`, which means that they take Markdown.
+"""
 
 from __future__ import annotations
 
@@ -12,7 +15,7 @@ from bot.views import Element, Form, Paragraph
 def build_reason_field(l10n: Localizer) -> Paragraph:
     label = l10n.words("Add a reason")
     limit = MAX_REMARK_LENGTH[RemarkKind.REASON]
-    return Paragraph("reason", label, "", _explain_visibility(l10n), optional=True, limit=limit, shaped=True)
+    return Paragraph("reason", label, hint=_explain_visibility(l10n), optional=True, limit=limit, shaped=True)
 
 
 def _explain_visibility(l10n: Localizer) -> str:
@@ -41,17 +44,13 @@ def build_remark_form(vote: Vote, kind: RemarkKind, l10n: Localizer, value: str 
             l10n.words("Ask the author"),
         ),
     }[kind]
-    is_doubt = kind is RemarkKind.UNCLEAR
-    hint = (
-        l10n.words(
+    if kind is RemarkKind.UNCLEAR:
+        hint = l10n.words(
             "Your message will be visible to everyone, and the author of the question will be notified."
         )
-        if is_doubt
-        else ""
-    )
-    field = Paragraph(
-        "text", label, value, hint or _explain_visibility(l10n), limit=MAX_REMARK_LENGTH[kind], shaped=True
-    )
+    else:
+        hint = _explain_visibility(l10n)
+    field = Paragraph("text", label, value, hint, limit=MAX_REMARK_LENGTH[kind], shaped=True)
     args = (("vote", format_stamped_number(vote)),)
     return Form(title, command, (field,), submit, l10n.language, args)
 
@@ -62,4 +61,4 @@ def build_edit_remark_form(remark: Remark, subject: Element, l10n: Localizer, va
     hint = "" if remark.update_id else _explain_visibility(l10n)
     field = Paragraph("text", label, value, hint, limit=MAX_REMARK_LENGTH[remark.kind], shaped=True)
     args = (("remark", str(remark.id)),)
-    return Form(label, "reword", (field,), l10n.words("Save text"), l10n.language, args, (subject,))
+    return Form(label, "reword", (field,), l10n.words("Save text"), l10n.language, args, intro=(subject,))

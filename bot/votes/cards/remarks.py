@@ -2,6 +2,9 @@
 
 A doubt is a remark that flags a vote's question as unclear. For a reason, `remark.given` is the ballot that
 it explains. A reply to a group's update is stored as a remark too, and shares some of these functions.
+
+A unit is one voter: an organisation, a seat or a person. `remark.hidden` is the reason why a remark was
+hidden, and is empty for any other remark.
 """
 
 from __future__ import annotations
@@ -44,7 +47,8 @@ _PREFIXES = {
 def name_author(tx: Transaction, remark: Remark) -> str:
     """Returns the author's name with their organisation.
 
-    An alternate's reason is attributed to the organisation alone.
+    The reason for an alternate's ballot is attributed to the organisation alone. In a `personal` vote, people
+    vote for themselves, so a reason has only their name.
     """
     name = tx.people.member(remark.member_id).name
     if remark.given is None:
@@ -55,7 +59,9 @@ def name_author(tx: Transaction, remark: Remark) -> str:
         return name
     unit = tx.rolls.get_unit(vote.id, remark.given.unit)
     unit_name = unit.name if unit else name
-    return unit_name if unit_name == name or remark.given.rank is Rank.ALTERNATE else f"{name}, {unit_name}"
+    if unit_name == name or remark.given.rank is Rank.ALTERNATE:
+        return unit_name
+    return f"{name}, {unit_name}"
 
 
 def render_remark(tx: Transaction, remark: Remark, l10n: Localizer) -> Card:
@@ -99,6 +105,7 @@ def add_label(text: Prose, kind: RemarkKind, l10n: Localizer) -> Prose:
     if kind not in _PREFIXES or not text.lines:
         return text
     label = Run(l10n.words(_PREFIXES[kind], reason=""))
+    # A line consists of runs, which are pieces of text with one style. A list item has a `marker`.
     first, *others = text.lines
     if first.marker or first.is_row or first.is_heading:
         return replace(text, lines=(ProseLine((label,)), *text.lines))
@@ -132,42 +139,45 @@ def render_discussion(
 ) -> list[tuple[Element, ...]]:
     """Renders a vote's remarks, each as a tuple of elements, the newest first.
 
-    After the close, the reasons are listed first, in the order of the options. Reasons only appear if their
-    ballot counts. With an `actor`, each remark has the buttons that the actor may use.
+    After the close, the reasons are listed first, in the order of the options. A reason only appears if its
+    ballot counts: an alternate's does not once the delegate has voted. With an `actor`, each remark has the
+    buttons that the actor may use.
     """
     remarks = tx.remarks.of_vote(vote.id)
     if not remarks:
         return []
-    counted_ballots = (
-        vote_figures.find_counted_ballots(tx, vote) if any(remark.given for remark in remarks) else {}
-    )
+    has_reasons = any(remark.given for remark in remarks)
+    counted_ballots = vote_figures.find_counted_ballots(tx, vote) if has_reasons else {}
+    discussion: list[tuple[Element, ...]] = []
+    for remark in _select_and_sort(vote, remarks, counted_ballots)[:limit]:
+        choice = _find_choice(vote, remark, counted_ballots)
+        heading = l10n.paragraph(*_describe_heading(tx, vote, remark, choice, l10n))
+        text = _render_labelled(remark, l10n)
+        buttons = render_remark_buttons(remark, l10n, actor) if actor else ()
+        discussion.append((heading, text, *buttons))
+    return discussion
+
+
+def _select_and_sort(
+    vote: Vote, remarks: Sequence[Remark], counted_ballots: Mapping[str, Ballot]
+) -> list[Remark]:
+    """Returns the remarks that `render_discussion` shows, in its order. `remarks` has the oldest first."""
     reasons = select_counting_reasons(remarks, counted_ballots)
     others = [remark for remark in remarks if not remark.given and remark.withdrawn_at is None]
-    if vote.state in COUNTED_STATES:
-        option_keys = [option.key for option in vote.rule.options]
-        reasons.sort(
-            key=lambda r: (
-                _find_option_index(option_keys, counted_ballots[r.given.unit].choice) if r.given else 0
-            )
-        )
-        sorted_remarks = [*reasons, *reversed(others)]
-    else:
-        sorted_remarks = sorted((*reasons, *others), key=lambda r: r.edited_at or r.at, reverse=True)
-    return [
-        (
-            l10n.paragraph(
-                *_describe_heading(tx, vote, remark, _find_choice(vote, remark, counted_ballots), l10n)
-            ),
-            _render_labelled(remark, l10n),
-            *(render_remark_buttons(remark, l10n, actor) if actor else ()),
-        )
-        for remark in sorted_remarks[:limit]
-    ]
+    if vote.state not in COUNTED_STATES:
+        return sorted((*reasons, *others), key=lambda remark: remark.edited_at or remark.at, reverse=True)
+    option_keys = [option.key for option in vote.rule.options]
+    reasons.sort(
+        key=lambda reason: _find_option_index(option_keys, _find_choice(vote, reason, counted_ballots))
+    )
+    return [*reasons, *reversed(others)]
 
 
 def _find_choice(vote: Vote, remark: Remark, counted_ballots: Mapping[str, Ballot]) -> str:
     """Returns the choice that a reason explains. It is "" before the close, and for other remarks."""
-    return counted_ballots[remark.given.unit].choice if remark.given and vote.state in COUNTED_STATES else ""
+    if remark.given and vote.state in COUNTED_STATES:
+        return counted_ballots[remark.given.unit].choice
+    return ""
 
 
 def _find_option_index(option_keys: Sequence[str], choice: str) -> int:
@@ -176,7 +186,10 @@ def _find_option_index(option_keys: Sequence[str], choice: str) -> int:
 
 
 def _describe_heading(tx: Transaction, vote: Vote, remark: Remark, choice: str, l10n: Localizer) -> Spans:
-    """Returns the line above a remark: its author, its time and, for a reason, the `choice` if given."""
+    """Returns the line above a remark: its author, its time and, for a reason, the `choice` unless it is "".
+
+    If the ballot was changed after the reason was written, the line shows both choices.
+    """
     author = Strong(name_author(tx, remark))
     time = describe_remark_time(remark, l10n)
     if not choice or remark.given is None:

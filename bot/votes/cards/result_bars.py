@@ -40,7 +40,8 @@ def render_running_tally(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[
 def _find_figures(tx: Transaction, vote: Vote) -> Figures | None:
     """Returns the figures of the result, or None if they may not be shown.
 
-    The meeting's attendance is left out, because reading it for each voter's message is slow.
+    The figures of a vote with a meeting include the attendance, which is slow to read for each voter's
+    message. So the meeting is left out.
     """
     return find_shown_figures(tx, replace(vote, meeting_id=None))
 
@@ -53,12 +54,20 @@ def render_final_bars(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Elem
 
 def build_result_title(vote: Vote, l10n: Localizer) -> str:
     """Returns the outcome and the question as a title, such as “Passed: Buy the lathe?”."""
-    outcome = plain(results.name_outcome(expect(vote.result), l10n)).rstrip(".").partition(":")[0].strip()
+    sentence = plain(results.name_outcome(expect(vote.result), l10n))
+    # The title adds its own colon, so the outcome loses its full stop and anything from a colon on.
+    before_colon, _, _ = sentence.rstrip(".").partition(":")
+    outcome = before_colon.strip()
     return l10n.words("{outcome}: {question}", outcome=outcome, question=name_question(vote.rule, l10n))
 
 
 def render_result_body(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
-    """Renders the result of a counted vote, without repeating what `build_result_title` says."""
+    """Renders the result of a counted vote, without repeating what `build_result_title` says.
+
+    The title is enough for a motion that passed or was rejected, so it only gets notes: that it missed a
+    two-thirds majority, or how many ballots the secretariat entered for members. `render_winners` is empty
+    unless the vote is part of an election.
+    """
     figures = _find_figures(tx, vote)
     entered_note = results.describe_entered_count(tx, vote, l10n)
     if figures is None or isinstance(figures, Contest):
@@ -68,15 +77,19 @@ def render_result_body(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Ele
     else:
         outcome = join_sentences(results.name_outcome(expect(vote.result), l10n), entered_note)
     summary = join_sentences(outcome, results.describe_challenge(tx, vote, l10n))
-    return [
-        *([l10n.paragraph(*summary)] if summary else []),
-        *results.render_outage_note(tx, vote, l10n),
-        *render_winners(tx, vote, l10n),
-        *([] if figures is None else render_bars(vote.rule, figures, l10n)),
-    ]
+    body: list[Element] = [l10n.paragraph(*summary)] if summary else []
+    body += results.render_outage_note(tx, vote, l10n)
+    body += render_winners(tx, vote, l10n)
+    if figures is not None:
+        body += render_bars(vote.rule, figures, l10n)
+    return body
 
 
 def describe_final_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Says how many have voted.
+
+    It says “organisations” unless the voters are people or the holders of seats.
+    """
     figures = _find_figures(tx, vote)
     if figures is None:
         return ()

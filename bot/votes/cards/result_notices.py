@@ -1,4 +1,8 @@
-"""The private messages with the result of a vote."""
+"""The private messages with the result of a vote.
+
+A vote has ended if it is counted (`COUNTED_STATES`) or cancelled (`VOID`). An endorsement is the whole
+community's approval of a document. If a vote has endorsed one, a single sentence gives the whole result.
+"""
 
 from __future__ import annotations
 
@@ -30,23 +34,26 @@ class ResultNotice(VoteNotice):
         if endorsement_sentence := endorsements.describe_passed_endorsement(tx, vote, l10n):
             title = plain(endorsement_sentence).removesuffix(".")
             return l10n.card(title, *own_ballots.render_counting_ballot(tx, vote, ctx.reader, l10n), details)
-        is_counted = vote.state in COUNTED_STATES
-        return l10n.card(
-            build_result_title(vote, l10n),
-            *(render_result_body(tx, vote, l10n) if is_counted else render_winners(tx, vote, l10n)),
+        title = build_result_title(vote, l10n)
+        if vote.state in COUNTED_STATES:
+            body = [
+                *render_result_body(tx, vote, l10n),
+                *own_ballots.render_counting_ballot(tx, vote, ctx.reader, l10n),
+            ]
+        else:
             # A cancelled vote shows no ballot: the member who cancels it sees this message first, while the
             # ballots are still hidden.
-            *(own_ballots.render_counting_ballot(tx, vote, ctx.reader, l10n) if is_counted else ()),
-            *endorsements.render_endorsement_note(tx, vote, l10n),
-            details,
-        )
+            body = render_winners(tx, vote, l10n)
+        return l10n.card(title, *body, *endorsements.render_endorsement_note(tx, vote, l10n), details)
 
 
 class VoteResult(ResultNotice):
     """Sends the result of a vote to the people who would not see it otherwise."""
 
     name = "result"
+    # From Friday on, it waits until Monday if the reader has had several messages that week.
     timing = Timing.UNLESS_WEEK_IS_FULL
+    # It skips people who have asked for fewer messages, and those with neither chat nor email.
     audience = Audience(is_optional=True, skips_web_only=True)
 
     def explain(self, ctx: RenderContext) -> Text:
@@ -60,6 +67,11 @@ class VoteResult(ResultNotice):
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> Iterable[int]:
+        """Returns the vote's group.
+
+        The people in its channels see the result there, and get no private message. `subject_id` is the
+        vote's id.
+        """
         return (read_vote(tx, subject_id).group_id,)
 
 

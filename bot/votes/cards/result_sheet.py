@@ -2,6 +2,10 @@
 
 The roll is the list of units (organisations, seats or people) that could vote. The proofs are hashes that tie
 the result to the record, the verifiable log in which ballots are entered.
+
+`vote.root` is the record's "size:hash" when the vote opened, and the witness has both at the close.
+`vote.code` is a short hash of the rule. A random draw combines a number that was set at the opening
+(`draw.committed`) with one that the chair enters.
 """
 
 from __future__ import annotations
@@ -70,17 +74,15 @@ def _render_roll(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element]:
         names = ", ".join(unit.name for unit in units)
         heading = l10n.text("Eligible voters ({count})", Style.HEADING, count=len(units))
         return [heading, l10n.paragraph(names)]
-    ballots, recused_units = (
-        vote_figures.find_counted_ballots(tx, vote),
-        tx.ballots.list_recused_units(vote.id),
-    )
-    rows = tuple(
-        ((unit.name,), (_name_ballot(vote, ballots.get(unit.id), l10n, is_recused=unit.id in recused_units),))
-        for unit in units
-    )
+    ballots = vote_figures.find_counted_ballots(tx, vote)
+    recused_unit_ids = tx.ballots.list_recused_units(vote.id)
+    rows = []
+    for unit in units:
+        ballot_name = _name_ballot(vote, ballots.get(unit.id), l10n, is_recused=unit.id in recused_unit_ids)
+        rows.append(((unit.name,), (ballot_name,)))
     return [
         l10n.text("How everyone voted", Style.HEADING),
-        Table((name_unit_kind(vote.rule, l10n), l10n.words("Ballot")), rows, l10n.language),
+        Table((name_unit_kind(vote.rule, l10n), l10n.words("Ballot")), tuple(rows), l10n.language),
     ]
 
 
@@ -116,6 +118,7 @@ def _render_proofs(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
         root_text = l10n.say("{root} (after {size} entries)", root=Code(witness.root), size=str(witness.size))
         pairs.append((l10n.words("Root hash of the record when voting closed"), root_text))
     draw = tx.vote_history.find_draw_numbers(vote.id)
+    # The number that was set at the opening stays secret until the chair has entered theirs.
     if draw and not awaits_random_draw(vote):
         numbers = ", ".join(map(str, draw.numbers))
         pairs.append((l10n.words("Numbers used in the random draw"), Code(numbers)))

@@ -2,7 +2,8 @@
 
 The rule says how ballots are counted, which quorum and majority are needed, and what is secret. A motion is a
 yes/no vote, a straw poll decides nothing, and a consensus call is agreed unless somebody objects. A unit is
-one voter: an organisation, a seat or a person.
+one voter: an organisation, a seat or a person. `rule.subject` is the document that a vote would endorse.
+`rule.is_choice_of_two` means that only two options are ranked, so that it is enough to choose one.
 """
 
 from __future__ import annotations
@@ -165,11 +166,12 @@ def describe_rule(rule: Rule, eligible: int, l10n: Localizer) -> Spans:
     elif rule.kind is Kind.CONSENSUS:
         parts.append(_describe_consensus(l10n))
     else:
-        majority = (
-            _describe_threshold(rule, l10n) if rule.kind is Kind.MOTION else [_describe_who_wins(rule, l10n)]
-        )
-        quorum = l10n.phrase(describe_quorum(rule.quorum, eligible))
-        parts += [*majority, quorum, *_describe_procedure(rule, l10n)]
+        if rule.kind is Kind.MOTION:
+            parts += _describe_threshold(rule, l10n)
+        else:
+            parts.append(_describe_who_wins(rule, l10n))
+        parts.append(l10n.phrase(describe_quorum(rule.quorum, eligible)))
+        parts += _describe_procedure(rule, l10n)
     return join_sentences(*parts)
 
 
@@ -182,11 +184,9 @@ def describe_effect(rule: Rule, group: Group, l10n: Localizer) -> Spans:
     if rule.subject or rule.straw or rule.kind is Kind.CONSENSUS:
         return ()
     if rule.kind is not Kind.MOTION:
-        return (
-            ()
-            if rule.body != Body.GROUP
-            else l10n.say("The winning option will be adopted as a decision of {group}.", group=group)
-        )
+        if rule.body == Body.GROUP:
+            return l10n.say("The winning option will be adopted as a decision of {group}.", group=group)
+        return ()
     if rule.body == Body.PLENARY:
         return l10n.say("If the proposal passes, it will be a decision of {group}.", group=group)
     return l10n.say(
@@ -220,16 +220,12 @@ def _describe_consensus(l10n: Localizer) -> Spans:
 def _describe_threshold(rule: Rule, l10n: Localizer) -> list[Spans]:
     threshold = rule.threshold
     base = THRESHOLD_BASE_PHRASES[threshold.base]
-    parts = [
-        l10n.say("The proposal passes only if support is unanimous, based on {base}.", base=base)
-        if threshold.unanimous
-        else l10n.say(
-            "The proposal passes if {share} of {base} are in favour.",
-            share=name_share(threshold.share),
-            base=base,
-        )
-    ]
-    parts += describe_conditions(threshold, l10n)
+    if threshold.unanimous:
+        majority = l10n.say("The proposal passes only if support is unanimous, based on {base}.", base=base)
+    else:
+        share = name_share(threshold.share)
+        majority = l10n.say("The proposal passes if {share} of {base} are in favour.", share=share, base=base)
+    parts = [majority, *describe_conditions(threshold, l10n)]
     if rule.tie_break:
         parts.append(l10n.say("If there is a tie, the chair has 72 hours to break it."))
     return parts
@@ -287,21 +283,23 @@ def _describe_procedure(rule: Rule, l10n: Localizer) -> list[Spans]:
             )
         )
     if rule.certified:
-        days = rule.challenge.days
-        parts.append(
-            l10n.count(
-                "The result can be challenged for {count} day before it is made final.",
-                "The result can be challenged for {count} days before it is made final.",
-                days,
-            )
-            if days
-            else l10n.say("The result will be made final after voting closes.")
-        )
+        parts.append(_describe_when_final(rule, l10n))
     if rule.cap:
         parts.append(describe_seat_cap(rule.cap, l10n))
     if rule.endorses:
         parts.append(l10n.say("Once the result is final, it counts as an endorsement."))
     return parts
+
+
+def _describe_when_final(rule: Rule, l10n: Localizer) -> Spans:
+    days = rule.challenge.days
+    if not days:
+        return l10n.say("The result will be made final after voting closes.")
+    return l10n.count(
+        "The result can be challenged for {count} day before it is made final.",
+        "The result can be challenged for {count} days before it is made final.",
+        days,
+    )
 
 
 def describe_quorum(quorum: Quorum, eligible: int) -> Phrase:

@@ -30,9 +30,10 @@ def render_non_voters(tx: Transaction, vote: Vote, l10n: Localizer) -> Card:
     names = [unit.name for unit in list_units_without_ballot(tx, vote)]
     if not names:
         return render_turnout(tx, vote, l10n)
+    title_omits_names = len(names) > _MAX_NAMES_IN_TITLE
     return l10n.card(
         l10n.words("Not yet voted: {names}", names=l10n.join_some(names[:_MAX_NAMES_IN_TITLE], len(names))),
-        *_render_vote_progress(tx, vote, l10n, has_names=len(names) > _MAX_NAMES_IN_TITLE),
+        *_render_vote_progress(tx, vote, l10n, has_names=title_omits_names),
     )
 
 

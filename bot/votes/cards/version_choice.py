@@ -1,6 +1,6 @@
 """Asks which version a vote should be about, after a newer one has appeared.
 
-An endorsement vote is about one version of a group's output (a document) or mandate, its `Subject`. If a
+An endorsement vote is about one version of a group's output (a document) or mandate, its subject. If a
 newer version appears before the vote opens, the group's leads can switch the vote to it or keep the old one.
 """
 
@@ -42,6 +42,7 @@ class NewerVersionPublished(VoteNotice):
     """Asks a group's leads whether a vote that has not opened should be about the new version."""
 
     name = "newer-version"
+    # It is on the reader's to-do list, unless the secretariat's task list already shows the same task.
     to_do = ToDo.ON_DESK
 
     version: int
@@ -74,7 +75,8 @@ class NewerVersionPublished(VoteNotice):
 def may_choose_version(tx: Transaction, actor: Actor, vote: Vote) -> bool:
     """Whether the actor may choose the version.
 
-    The group's leads and the secretariat may. For a private draft, only the member who proposed it may.
+    The group's leads and the secretariat may. A private draft is one that only its mover (the member who
+    proposed it) can see, and then only the mover may choose.
     """
     if is_private_draft(tx, vote):
         return vote.mover_id == actor.member_id
@@ -134,7 +136,10 @@ def render_latest_version(tx: Transaction, latest: EndorsementSubject, l10n: Loc
 def render_version_choice(
     tx: Transaction, actor: Actor, vote: Vote, l10n: Localizer
 ) -> Iterator[Element | Button]:
-    """Yields the buttons to switch and to keep. If the actor cannot switch, the reason replaces the first."""
+    """Yields the buttons to switch and to keep.
+
+    If the actor cannot switch, the reason and any buttons of that refusal replace the button to switch.
+    """
     switch, keep = build_choice_buttons(tx, vote, l10n)
     if obstacle := find_switch_obstacle(tx, actor, vote):
         yield l10n.explain(obstacle)
@@ -168,9 +173,8 @@ def build_choice_buttons(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[
 
 def _warn_of_missing_file(tx: Transaction, vote: Vote, l10n: Localizer) -> Iterator[Text]:
     newer = expect(find_newer_version(tx, vote))
-    if find_subject_file(tx, EndorsementSubject.parse(vote.rule.subject)) and not find_subject_file(
-        tx, newer
-    ):
+    current = EndorsementSubject.parse(vote.rule.subject)
+    if find_subject_file(tx, current) and not find_subject_file(tx, newer):
         yield l10n.text(
             "Version {version} has no attachment. "
             "Once you switch the vote to this version, no one will be able to attach a file to it.",

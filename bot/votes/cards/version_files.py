@@ -1,8 +1,9 @@
 """Renders the file of a document's version, and the hashes that tie a vote to its files.
 
-A `Subject` is one version of a group's output (a document) or mandate, which a vote can endorse. Only outputs
+A subject is one version of a group's output (a document) or mandate, which a vote can endorse. Only outputs
 have files. Members always see them, but visitors to the public pages only see the file of an endorsed
-version. A file is "kept" if Plenary has stored it.
+version. A file is "kept" if Plenary has stored it, and "waiting" until it is downloaded. `rule.withdraws`
+means that a vote would end an endorsement.
 """
 
 from __future__ import annotations
@@ -32,7 +33,8 @@ def render_version_file(
         return []
     file = find_subject_file(tx, subject)
     if not is_public:
-        return render_file_links([file] if file else tx.files.list_attached(str(subject)), l10n, url)
+        files = [file] if file else tx.files.list_attached(str(subject))
+        return render_file_links(files, l10n, url)
     if file is None or not find_endorsement(tx, subject).is_endorsed:
         return []
     if file.is_kept:
@@ -57,7 +59,7 @@ def find_reading_url(tx: Transaction, subject: EndorsementSubject, url: str) -> 
 def render_public_file_warning(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
     """Warns that the vote would make its file public, if it has one.
 
-    The caller must check that the community has a public board.
+    The caller must check that the community has a public board, which is its web page for visitors.
     """
     file = find_voted_file(tx, vote)
     return [render_will_be_public_note(l10n)] if file and file.is_kept and not vote.rule.withdraws else []
@@ -71,7 +73,10 @@ def render_will_be_public_note(l10n: Localizer) -> Text:
 
 
 def render_file_hashes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Text]:
-    """Renders the SHA-256 of each file, as it is in the vote's `vote-opened` entry in the record."""
+    """Renders the SHA-256 of the file to endorse and of the other files attached to the vote.
+
+    The same hashes are in the vote's `vote-opened` entry in the record, Plenary's verifiable log.
+    """
     return [_render_hash(file, l10n) for file in list_vote_files(tx, vote)]
 
 
@@ -98,10 +103,11 @@ def hide_members_files(
         member_lines = render_version_file(tx, subject, l10n, url)
         public_lines = render_version_file(tx, subject, l10n, url, is_public=True)
     if public_lines and (voted_file := find_voted_file(tx, vote)):
-        hidden_hashes.remove(_render_hash(voted_file, l10n))
+        hidden_hashes.remove(_render_hash(voted_file, l10n))  # a public file keeps its hash
     visible_body: list[Element] = []
     for element in body:
         if element in member_lines:
+            # The public lines replace the members' lines, and appear only once.
             visible_body += [line for line in public_lines if line not in visible_body]
         elif element not in hidden_hashes:
             visible_body.append(element)

@@ -3,6 +3,9 @@
 The winners of the count do not always get the seats. A winner may have withdrawn, or their organisation may
 already hold the maximum number of seats. The next-ranked candidate then takes the seat, or it stays vacant.
 Seats are only filled once the result is final.
+
+An election is `VOTING` until its result is final. `candidate.seat` is the seat that a candidate has got, if
+any. A candidate who withdrew and was left out of the count is "struck".
 """
 
 from __future__ import annotations
@@ -41,9 +44,9 @@ def render_winners(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Element
 
 
 def describe_seat_changes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
-    """Says how the seats differ from the count.
+    """Says how the people who get the seats differ from the winners of the count.
 
-    Empty if nobody was struck out and all winners have a seat.
+    Empty if nobody was struck and all winners have a seat.
     """
     struck_sentences = _describe_struck_candidates(tx, vote, l10n)
     if all(winner.seat for winner in facts.list_winners(tx, vote)):
@@ -53,7 +56,8 @@ def describe_seat_changes(tx: Transaction, vote: Vote, l10n: Localizer) -> list[
 
 def _describe_struck_candidates(tx: Transaction, vote: Vote, l10n: Localizer) -> list[Spans]:
     """Names the candidates who withdrew and were left out of the count."""
-    names = [Strong(name_option(vote.rule, key, l10n.language)) for key in find_withdrawals(tx, vote).keys]
+    struck_keys = find_withdrawals(tx, vote).keys
+    names = [Strong(name_option(vote.rule, key, l10n.language)) for key in struck_keys]
     if not names:
         return []
     withdrawals = (
@@ -70,7 +74,7 @@ def _describe_struck_candidates(tx: Transaction, vote: Vote, l10n: Localizer) ->
 def _describe_seats(tx: Transaction, election: Election, vote: Vote, l10n: Localizer) -> list[Spans]:
     """Says who takes each seat and who is passed over.
 
-    While voting goes on, it only names withdrawn winners.
+    Until the result is final, it only names the winners who have withdrawn.
     """
     winners = facts.list_winners(tx, vote)
     if election.state is ElectionState.VOTING:
@@ -78,11 +82,12 @@ def _describe_seats(tx: Transaction, election: Election, vote: Vote, l10n: Local
             _describe_why_no_seat(tx, winner, l10n) for winner in winners if facts.has_withdrawn(tx, winner)
         ]
     ranking = facts.list_ranked_candidates(tx, election, vote) or winners
-    # A later offer fills no seat until the runner-up accepts it.
-    seated_or_skipped = cut_after_last_seat(
-        [c for c in ranking if c.consent not in (Consent.ASKED, Consent.DECLINED)]
-    )
+    # A runner-up who is offered a seat later only counts once they have accepted it.
+    accepted_ranking = [c for c in ranking if c.consent not in (Consent.ASKED, Consent.DECLINED)]
+    # Anybody who has no seat, but ranks above somebody who has one, was skipped.
+    seated_or_skipped = cut_after_last_seat(accepted_ranking)
     sentences = [describe_seat_outcome(tx, candidate, l10n) for candidate in seated_or_skipped]
+    # These winners have no seat, and nobody who ranks below them has taken it.
     if without_successor := [winner for winner in winners if winner not in seated_or_skipped]:
         sentences += [_describe_why_no_seat(tx, winner, l10n) for winner in without_successor]
         sentences += _describe_vacancies(tx, election, l10n)
@@ -119,6 +124,6 @@ def _describe_vacancies(tx: Transaction, election: Election, l10n: Localizer) ->
     slugs = list_unfilled_seats(election, tx.elections.list_candidates(election.id))
     names = (facts.name_seat(tx, slug, l10n) for slug in slugs)
     vacancies = [l10n.say("The seat “{seat}” remains vacant.", seat=name) for name in names]
-    return (
-        [*vacancies, l10n.say(SECRET_RANKING_NOTE)] if facts.has_secret_ranking(tx, election) else vacancies
-    )
+    if facts.has_secret_ranking(tx, election):
+        return [*vacancies, l10n.say(SECRET_RANKING_NOTE)]
+    return vacancies

@@ -3,6 +3,12 @@
 Under some voting rules, a result is provisional at first. Until a deadline, the delegate of any unit that
 could vote (such as an organisation) can challenge it. If the challenge is upheld, the vote is cancelled. Once
 the deadline has passed and no challenge is pending, the result can be certified, which makes it final.
+
+- The *mover* is the member who proposed the vote, and never decides on a challenge to it.
+- The *judges* decide on a challenge. They are the chairs of an advisory group. If no such group has a chair
+  other than the mover, they are the community's chairs.
+- The *certifiers* are the secretaries, or the community's chairs if there is no secretary.
+- A *step* is an entry in the vote's history, such as a challenge or a ruling.
 """
 
 from __future__ import annotations
@@ -21,6 +27,7 @@ from bot.facts.routine import replan_routine_steps
 from bot.facts.votes import lock_vote
 from bot.ports import Transaction
 from bot.requests import Reply
+from bot.views import Text
 from bot.votes import notifying, officers
 from bot.votes.cards.notices import ChallengeDecided
 from bot.votes.cards.officers import ResultChallenged
@@ -35,6 +42,7 @@ from bot.votes.vote_parameter import build_vote_param
 router = Router()
 
 _RULINGS = ("upheld", "dismissed")
+"""The decisions on a challenge. People read and type “rejected” for the second."""
 _CLOSED_VOTE_PARAM = build_vote_param(VoteState.CLOSED)
 
 
@@ -42,7 +50,8 @@ def _require_challengeable(ctx: Context) -> None:
     vote = lock_vote(ctx.tx, require_vote(ctx).id)
     unit = _require_delegate_unit(ctx, vote)
     _refuse_unchallengeable(ctx, vote)
-    if any(step.unit == unit.id for step in history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))):
+    open_challenges = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
+    if any(step.unit == unit.id for step in open_challenges):
         raise Refusal("{organisation} has already challenged this result.", organisation=unit.name)
 
 
@@ -63,9 +72,12 @@ def challenge(ctx: Context) -> Reply:
     reason = history.check_reason(ctx.text("reason"))
     ctx.tx.vote_history.add_step(vote.id, history.StepKind.CHALLENGED, ctx.member.id, unit.id, reason)
     recipients = (*officers.list_certifiers(ctx.tx), ctx.tx.people.member(vote.mover_id))
+    # The judges are asked to decide. The certifiers and the mover are only informed, once for each unit that
+    # challenges.
     notifying.ask_judges(ctx.tx, vote)
     notifying.inform_members(ctx.tx, ResultChallenged(vote.id, is_asked=False), recipients, unit.id)
     announce_result(ctx.tx, vote, ctx.after_vote)
+    # Plenary may have planned to make the result final automatically, which a challenge prevents.
     replan_routine_steps(ctx.tx)
     ctx.log("vote-challenged", Key.VOTE.of(vote.id), unit=unit.id)
     return ctx.done(
@@ -75,33 +87,41 @@ def challenge(ctx: Context) -> Reply:
             organisation=unit.name,
             number=vote.id,
         ),
-        ctx.l10n.text(
+        _render_next_step(ctx, vote),
+        ctx.button("View result", "result", str(vote.id)),
+    )
+
+
+def _render_next_step(ctx: Context, vote: Vote) -> Text:
+    if officers.list_judges(ctx.tx, vote):
+        return ctx.l10n.text(
             "The result will not be final until the challenge has been decided. "
             "The people responsible for the decision have been notified."
         )
-        if officers.list_judges(ctx.tx, vote)
-        else ctx.l10n.text(
-            "The result will not be final until the challenge has been decided. "
-            "The secretariat has been notified."
-        ),
-        ctx.button("View result", "result", str(vote.id)),
+    return ctx.l10n.text(
+        "The result will not be final until the challenge has been decided. "
+        "The secretariat has been notified."
     )
 
 
 def _require_delegate_unit(ctx: Context, vote: Vote) -> Unit:
     """Returns the unit whose delegate the sender is in this vote. Refuses anybody else, even an alternate."""
     unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote.opened_at else None
-    if unit_and_rank is None or unit_and_rank[1] is not Rank.DELEGATE:
-        raise NotAllowed(
-            "Only delegates who were eligible to take part in vote {number} can challenge the result.",
-            number=vote.id,
-        )
-    return unit_and_rank[0]
+    if unit_and_rank is not None:
+        unit, rank = unit_and_rank
+        if rank is Rank.DELEGATE:
+            return unit
+    raise NotAllowed(
+        "Only delegates who were eligible to take part in vote {number} can challenge the result.",
+        number=vote.id,
+    )
 
 
 def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
     deadline = history.find_challenge_deadline(vote, ctx.tx.vote_history.steps(vote.id))
-    if not vote.rule.certified or not vote.rule.challenge or deadline is None:
+    # The rule must require certification, and `challenge`, the period for challenges, must not be zero.
+    allows_challenges = vote.rule.certified and vote.rule.challenge
+    if not allows_challenges or deadline is None:
         raise Refusal(
             "Vote {number} cannot be challenged. Challenges are only possible if the rules allow them and "
             "the vote has a result that is not yet final. Any tie must be broken first.",
@@ -116,11 +136,7 @@ def _refuse_unchallengeable(ctx: Context, vote: Vote) -> None:
 
 
 def _require_challenge_to_judge(ctx: Context) -> None:
-    """Refuses unless the vote has a pending challenge that the sender may decide.
-
-    An advisory group decides. If none has a chair who may, the sender needs `RULE_AS_CHAIR`. The member who
-    proposed the vote never decides.
-    """
+    """Refuses unless the vote has a pending challenge, and the sender is one of its judges."""
     vote = require_vote(ctx)
     judging_group_id = officers.find_judging_body(ctx.tx, vote)
     if judging_group_id is None:
@@ -153,7 +169,8 @@ def _require_challenge_to_judge(ctx: Context) -> None:
 def ruling(ctx: Context) -> Reply:
     """Records the decision on a challenge. If the challenge is upheld, the vote is cancelled."""
     vote = require_vote(ctx)
-    is_upheld, reason = _is_upheld(ctx), history.check_reason(ctx.text("reason"))
+    is_upheld = _is_upheld(ctx)
+    reason = history.check_reason(ctx.text("reason"))
     open_challenges = history.list_open_challenges(ctx.tx.vote_history.steps(vote.id))
     _confirm_ruling(ctx, vote, reason, is_upheld=is_upheld)
     if is_upheld:
@@ -193,14 +210,18 @@ def _is_upheld(ctx: Context) -> bool:
 
 def _notify_of_ruling(ctx: Context, vote: Vote, challenger_ids: list[int | None]) -> None:
     """Notifies the vote's proposer, the challengers and the people who certify results, except the sender."""
-    people = [ctx.tx.people.member(m) for m in (vote.mover_id, *challenger_ids) if m is not None]
-    recipients = (m for m in (*people, *officers.list_certifiers(ctx.tx)) if m.id != ctx.member.id)
+    party_ids = (vote.mover_id, *challenger_ids)
+    parties = [ctx.tx.people.member(member_id) for member_id in party_ids if member_id is not None]
+    certifiers = officers.list_certifiers(ctx.tx)
+    recipients = (member for member in (*parties, *certifiers) if member.id != ctx.member.id)
+    # The step's number becomes part of the message's key, so each ruling gets a message of its own.
     step_number = len(ctx.tx.vote_history.steps(vote.id))
     notifying.inform_members(ctx.tx, ChallengeDecided(vote.id), recipients, step_number)
 
 
 def _require_certifiable(ctx: Context) -> None:
-    ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
+    has_secretaries = bool(ctx.tx.people.list_with_role("secretary"))
+    ctx.authorise(Action.CERTIFY if has_secretaries else Action.CERTIFY_AS_CHAIR)
     vote = lock_vote(ctx.tx, require_vote(ctx).id)
     readiness = history.determine_certification_state(vote, ctx.tx.vote_history.steps(vote.id), ctx.now)
     if readiness is not history.CertificationState.READY:
@@ -213,13 +234,14 @@ def _require_certifiable(ctx: Context) -> None:
     Action.CERTIFY_AS_CHAIR,
     summary="Make the result of a vote final once it can no longer be challenged",
     example="make final 12",
+    # With `key=False`, Plenary asks which vote is meant even if there is only one to choose from.
     params=(build_vote_param(VoteState.CLOSED, key=False),),
     title="Make a result final",
     submit="Make result final",
     requires=_require_certifiable,
 )
 def certify(ctx: Context) -> Reply:
-    """Makes a result final. A plenary vote endorses its subject only from this moment."""
+    """Makes a result final. If the plenary has voted to endorse a document, that takes effect only now."""
     vote = require_vote(ctx)
     ctx.confirm(
         ctx.l10n.words("Make the result of vote {number} final?", number=vote.id),

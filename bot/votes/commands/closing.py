@@ -1,15 +1,22 @@
 """Commands to close a vote early, to cancel it, and to rerun it.
 
-A vote can close at once if everybody has voted, and it is either a show of hands (a short vote in the meeting
-room) or its rules allow an early close. During a meeting, the chair may also be able to give notice, which
-moves the deadline to one minute from now.
+A vote can close early in two ways:
 
-A cancelled vote has the state `VOID`. A rerun is a new draft with the same question and rules.
+- At once, if everybody has voted. It must be a show of hands (a short vote in the meeting room), or its rule
+  must allow an `early_close`.
+- With notice, which moves the deadline to one minute from now. A show of hands must by then have been open
+  for its minimum time. Any other vote must have been open for the time that its rule sets, and its meeting
+  must be under way and have a quorum.
+
+A cancelled vote has the state `VOID`. A rerun is a new draft with the same question and rules. A vote's mover
+is the member who proposed it. All three commands need the right to open the vote, which `lock_vote_as_opener`
+checks.
 """
 
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import NoReturn
 
 from bot.commands.command import Param, Takes
 from bot.commands.context import Context
@@ -73,7 +80,13 @@ def _require_closable(ctx: Context) -> None:
         raise Refusal("Vote {number} is not open.", number=vote.id)
     if _can_close_now(ctx.tx, vote) or can_give_closing_notice(ctx.tx, vote):
         return
-    # The vote cannot be closed now. The rest of this function only chooses the explanation.
+    _refuse_closing(ctx, vote)
+
+
+def _refuse_closing(ctx: Context, vote: Vote) -> NoReturn:
+    """Raises the refusal that explains why an open vote cannot be closed now."""
+    # Once a secretary has entered a ballot for somebody else, a show of hands cannot close at once even if
+    # everybody has voted. So the refusal must not advise waiting for that.
     if is_show_of_hands(ctx.tx, vote) and count_entered_ballots(ctx.tx, vote):
         raise _build_no_sooner_refusal(vote)
     if is_show_of_hands(ctx.tx, vote):
@@ -83,6 +96,7 @@ def _require_closable(ctx: Context) -> None:
             count=count_awaited_units(ctx.tx, vote),
             remedy=phrase("Voting closes {at}.", at=vote.closes_at),
         )
+    # This finds the vote's meeting if that is under way, and the rule lets it close the vote with notice.
     if meeting := find_ending_meeting(ctx.tx, vote):
         raise _build_notice_refusal(ctx.tx, vote, meeting)
     units_with_delegate, voted_units = list_delegated_units(ctx.tx, vote)
@@ -105,7 +119,8 @@ def _build_no_sooner_refusal(vote: Vote) -> Refusal:
 def _build_notice_refusal(tx: Transaction, vote: Vote, meeting: Meeting) -> Refusal:
     """Explains why the meeting cannot give a minute's notice: too late, too early, or no quorum."""
     earliest = find_earliest_notice_time(vote)
-    if max(tx.now, earliest) + CLOSING_NOTICE_PERIOD >= vote.closes_at:
+    earliest_close = max(tx.now, earliest) + CLOSING_NOTICE_PERIOD
+    if earliest_close >= vote.closes_at:
         return _build_no_sooner_refusal(vote)
     if tx.now < earliest:
         remedy = phrase("You will be able to close the vote from {at}.", at=earliest)
@@ -147,18 +162,19 @@ def _give_notice(ctx: Context, vote: Vote, reason: str) -> Reply:
     tx = ctx.tx
     l10n = ctx.l10n
     member_id = ctx.member.id
-    missing_count = count_awaited_units(tx, vote)
-    lacks_votes = count_missing_ballots(tx, vote) > 0
+    non_voter_count = count_awaited_units(tx, vote)
+    quorum_warning = None
+    # This counts the ballots that the quorum still needs, not everybody who has yet to vote.
+    if count_missing_ballots(tx, vote) > 0:
+        quorum_warning = l10n.text("There are not yet enough votes for a valid result.", Style.NOTICE)
     ctx.confirm(
         l10n.words("Close vote {number} in one minute?", number=vote.id),
         quote_question(vote, l10n),
         l10n.text(
             "The room display will show that there is one minute left to vote. Votes outstanding: {count}.",
-            count=missing_count,
+            count=non_voter_count,
         ),
-        l10n.text("There are not yet enough votes for a valid result.", Style.NOTICE)
-        if lacks_votes
-        else None,
+        quorum_warning,
         yes=l10n.words("Close in one minute"),
     )
     closes_at = ctx.now + CLOSING_NOTICE_PERIOD
@@ -233,6 +249,7 @@ def void(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Cancel vote"),
         erases=True,
     )
+    # The reply must not show somebody else's private draft.
     if vote.mover_id != ctx.member.id and is_private_draft(ctx.tx, vote):
         return ctx.show(ctx.l10n.words("Draft discarded"), ctx.button("See votes", "votes"))
     card = render_vote(ctx.tx, read_vote(ctx.tx, vote.id), ctx.l10n, ctx.url)
@@ -248,12 +265,14 @@ def _require_rerunnable(ctx: Context) -> None:
             "Vote {number} has already been rerun as vote {other}.", number=vote.id, other=rerun_id
         )
         raise add_vote_button(ctx, refusal, read_vote(ctx.tx, rerun_id))
-    if not may_run_again(vote, is_rerun=ctx.tx.vote_history.find_original_id(vote.id) is not None):
+    is_rerun = ctx.tx.vote_history.find_original_id(vote.id) is not None
+    if not may_run_again(vote, is_rerun=is_rerun):
         raise Refusal(
             "This vote cannot be rerun. You can only rerun a vote that was cancelled or had too few votes. "
             "A vote with too few votes can only be rerun once.",
             remedy="Prepare a new vote instead.",
         )
+    # If the vote was to endorse a document, this refuses unless such a vote is still possible.
     check_endorsement_vote(ctx.tx, vote.rule, ignored_vote_id=vote.id)
 
 
@@ -280,9 +299,13 @@ def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
 
     If the vote was to open with a meeting that has not started yet, the draft opens with that meeting too.
     """
-    tx, member_id, profile = ctx.tx, ctx.member.id, read_profile(ctx.tx, vote)
-    meeting = tx.meetings.get(vote.meeting_id) if profile.from_meeting and vote.meeting_id else None
+    tx = ctx.tx
+    member_id = ctx.member.id
+    profile = read_profile(tx, vote)  # the community's named set of voting rules
+    opens_with_meeting = profile.from_meeting
+    meeting = tx.meetings.get(vote.meeting_id) if opens_with_meeting and vote.meeting_id else None
     opens_at = meeting.starts_at if meeting and meeting.starts_at > tx.now else None
+    # `window` is how long a vote is open by default.
     closes_at = (opens_at or tx.now) + profile.window
     draft = tx.votes.add_draft(
         vote.group_id,
@@ -291,7 +314,7 @@ def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
         closes_at,
         opens_at,
         vote.meeting_id,
-        chose_close=False,
+        chose_close=False,  # the deadline is the profile's default
     )
     tx.vote_history.add_rerun(vote.id, draft.id)
     draft = _keep_agenda_item(tx, vote, draft)
@@ -307,7 +330,10 @@ def _draft_rerun(ctx: Context, vote: Vote, reason: str) -> Vote:
 
 
 def _keep_agenda_item(tx: Transaction, vote: Vote, draft: Vote) -> Vote:
-    """Puts a rerun under the original vote's agenda item if the meeting is over, and returns the rerun."""
+    """Puts a rerun under the original vote's agenda item if the meeting is over, and returns the rerun.
+
+    The original vote either has an item of its own, or was opened during another item, its `item_id`.
+    """
     meeting = tx.meetings.get(vote.meeting_id) if vote.meeting_id else None
     if meeting is None or tx.now < meeting.ends_at:
         return draft

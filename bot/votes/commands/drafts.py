@@ -1,13 +1,19 @@
 """Commands for draft votes: list, suggest, edit, add to an agenda, discard, or reuse an earlier vote.
 
 A draft is a `Vote` that has not opened yet, and it belongs to its mover, the member who proposes it. To “hand
-in” a draft is to put it on a meeting's agenda. A profile is one of the community's named sets of voting
-rules. A `Rule` holds the question, options and rules of one vote.
+in” a draft is to put it on a meeting's agenda.
+
+A profile is one of the community's named sets of voting rules. A `Rule` holds the question, options and rules
+of one vote. If the vote is to endorse a document, `rule.subject` names the version of that document;
+otherwise it is empty.
+
+The right to draft or to open a vote depends on its body, which is who votes: a group or the plenary, for
+example.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, StoredValues, Takes
@@ -17,11 +23,13 @@ from bot.commands.params import EVERYTHING_PARAM, GROUP_PARAM, VOTE_PARAM
 from bot.commands.registry import Router
 from bot.commands.values import read_new_time
 from bot.domain.expecting import expect
+from bot.domain.groups.groups import Group
 from bot.domain.instants import format_local_time, is_shift, parse_new_time
 from bot.domain.keys import Key, join_key
 from bot.domain.meetings.agenda import ItemState
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.routine import Routine
+from bot.domain.people.people import Member
 from bot.domain.policy import Action, Target
 from bot.domain.refusal import Refusal
 from bot.domain.spelling import fold_text
@@ -96,7 +104,9 @@ def drafts(ctx: Context) -> Reply:
         preview_button = ctx.button("Preview", *find_draft_command(ctx.tx, vote))
         discard_button = ctx.button("Discard", "discard", str(vote.id))
         body += [ctx.l10n.paragraph(*line), Actions((preview_button, discard_button))]
-    return ctx.done("Your drafts", *(body or [ctx.l10n.text("You have no drafts.")]))
+    if not body:
+        body.append(ctx.l10n.text("You have no drafts."))
+    return ctx.done("Your drafts", *body)
 
 
 def _require_lead(ctx: Context) -> None:
@@ -115,7 +125,8 @@ def _require_lead(ctx: Context) -> None:
         question_params.QUESTION_PARAM,
         question_params.OPTIONS_PARAM,
         rule_choice.SECRET_PARAM,
-        # These come only from a button or a form. In typed text, their keywords are part of the question.
+        # The next three have no keyword here, so that words such as “closes” stay part of a typed question.
+        # Their values come only from a button or a form.
         replace(question_params.DEADLINE_PARAM, keyword=""),
         replace(rule_choice.PROFILE_PARAM, keyword="", typed_only=True),
         replace(rule_choice.SEATS_PARAM, keyword="", typed_only=True),
@@ -135,21 +146,16 @@ def suggest(ctx: Context) -> Reply:
     lead = expect(find_lead(ctx.tx, group))
     profile = rule_choice.find_profile(ctx, group)
     rule = rule_choice.read_rule(ctx, group, profile)
-    lead_drafts, open_votes = ctx.tx.votes.drafts_of(lead.id), ctx.tx.votes.list_live_in_group(group.id)
-    if duplicate := next((vote for vote in open_votes if _has_same_question(vote.rule, rule)), None):
-        raise Refusal("Vote {number} already asks this question.", number=duplicate.id).offer(
-            "Details", "vote", str(duplicate.id)
-        )
-    if not any(vote.group_id == group.id and _has_same_question(vote.rule, rule) for vote in lead_drafts):
-        if sum(_was_suggested_by_sender(ctx, vote) for vote in lead_drafts) >= MAX_PENDING_SUGGESTIONS:
-            raise Refusal(
-                "{person} has not yet responded to the last {count} questions that you suggested.",
-                person=lead.name,
-                count=MAX_PENDING_SUGGESTIONS,
-                remedy="You can suggest another question once you have received a response.",
-            )
-        vote = create_draft(ctx, group, profile, rule, lead.id)
+    lead_drafts = ctx.tx.votes.drafts_of(lead.id)
+    _refuse_open_question(ctx, group, rule)
+    is_drafted = any(
+        vote.group_id == group.id and _has_same_question(vote.rule, rule) for vote in lead_drafts
+    )
+    if not is_drafted:
+        _refuse_too_many_suggestions(ctx, lead, lead_drafts)
+        vote = create_draft(ctx, group, profile, rule, mover_id=lead.id)
         VoteSuggested(vote.id).send(ctx.tx, [lead.id], key=join_key(VoteSuggested.name, vote.id))
+        # Plenary asks this if the command was guessed, and then rolls back the draft and the notification.
         ctx.propose(
             ctx.l10n.words("Send this question to {person}?", person=lead.name),
             questions.quote_question(vote, ctx.l10n),
@@ -162,10 +168,29 @@ def suggest(ctx: Context) -> Reply:
     )
 
 
+def _refuse_open_question(ctx: Context, group: Group, rule: Rule) -> None:
+    """Refuses if an open or paused vote of the group has the same question."""
+    for vote in ctx.tx.votes.list_live_in_group(group.id):
+        if _has_same_question(vote.rule, rule):
+            refusal = Refusal("Vote {number} already asks this question.", number=vote.id)
+            raise refusal.offer("Details", "vote", str(vote.id))
+
+
+def _refuse_too_many_suggestions(ctx: Context, lead: Member, lead_drafts: Sequence[Vote]) -> None:
+    pending_count = sum(_was_suggested_by_sender(ctx, vote) for vote in lead_drafts)
+    if pending_count >= MAX_PENDING_SUGGESTIONS:
+        raise Refusal(
+            "{person} has not yet responded to the last {count} questions that you suggested.",
+            person=lead.name,
+            count=MAX_PENDING_SUGGESTIONS,
+            remedy="You can suggest another question once you have received a response.",
+        )
+
+
 def _has_same_question(rule: Rule, other: Rule) -> bool:
     """Whether two votes have the same question in some language, apart from case and punctuation."""
-    questions = {fold_text(text) for _, text in rule.question}
-    return any(fold_text(text) in questions for _, text in other.question)
+    wordings = {fold_text(text) for _language, text in rule.question}
+    return any(fold_text(text) in wordings for _language, text in other.question)
 
 
 def _was_suggested_by_sender(ctx: Context, vote: Vote) -> bool:
@@ -177,6 +202,7 @@ def _was_suggested_by_sender(ctx: Context, vote: Vote) -> bool:
 
 
 def _read_draft(ctx: Context) -> StoredValues:
+    """Returns the draft's values, with which the edit form begins."""
     vote = _find_draft(ctx)
     _refuse_rerun(ctx, vote)
     return StoredValues(new_votes.build_draft_values(ctx.tx, vote, ctx.member.zone))
@@ -199,7 +225,7 @@ def _require_changeable(ctx: Context) -> None:
     summary="Edit a draft vote",
     example="redraft 12 “Adopt the common vocabulary?” closes in 5d",
     params=(
-        replace(motions.DRAFT_PARAM, key=True),
+        replace(motions.DRAFT_PARAM, key=True),  # the form carries a `key` as a hidden field
         replace(question_params.QUESTION_PARAM, optional=True),
         question_params.OPTIONS_PARAM,
         rule_choice.SECRET_PARAM,
@@ -207,6 +233,7 @@ def _require_changeable(ctx: Context) -> None:
         rule_choice.SEATS_PARAM,
         question_params.DEADLINE_PARAM,
         TWO_THIRDS_PARAM,
+        # These say which document to endorse and until when, or whether to withdraw its endorsement.
         *(replace(param, is_new_time=param.takes is Takes.MOMENT) for param in ENDORSEMENT_PARAMS),
     ),
     title="Edit draft",
@@ -218,15 +245,18 @@ def _require_changeable(ctx: Context) -> None:
 def redraft(ctx: Context) -> Reply:
     """Edits a draft. Values that are not given stay as they are. If none is given, it shows the form."""
     vote = require_vote(ctx)
-    # Show the form if only the draft's number was given, or if a form came back without a question.
-    if len(ctx.raw_values) < 2 or (ctx.request.args.fields and not ctx.text("question")):
+    has_only_number = len(ctx.raw_values) < 2
+    is_from_form = bool(ctx.request.args.fields)
+    if has_only_number or (is_from_form and not ctx.text("question")):
         return Reply(open_form(ctx, ctx.raw_values))
     group = ctx.tx.groups.get(vote.group_id)
+    # This context has a complete set of values, as if the sender were drafting the vote from scratch.
     merged_ctx = ctx.with_values(group=group, **_merge_with_draft(ctx, vote))
     profile = rule_choice.find_profile(merged_ctx, group)
     ctx.authorise(DRAFT_ACTION_BY_BODY[profile.body], Target(group_id=group.id))
-    rule = keep_translations(vote.rule, rule_choice.read_rule(merged_ctx, group, profile))
-    plan = plan_draft(merged_ctx, group, profile, rule)
+    edited_rule = keep_translations(vote.rule, rule_choice.read_rule(merged_ctx, group, profile))
+    # The plan has the draft's times and meeting, and adds any endorsement to the rule. Nothing is stored yet.
+    plan = plan_draft(merged_ctx, group, profile, edited_rule)
     rule = _apply_version_switch(ctx, vote, plan.rule)
     ctx.tx.votes.replace_draft(
         vote.id, rule, plan.closes_at, plan.opens_at, plan.meeting_id, chose_close=plan.chose_close
@@ -247,7 +277,8 @@ def _apply_version_switch(ctx: Context, vote: Vote, rule: Rule) -> Rule:
     if obstacle := find_switch_obstacle(ctx.tx, ctx.actor, vote):
         raise obstacle
     switch_item_title(ctx.tx, vote, newer_version, ctx.localizers)
-    return switch_rule(ctx.tx, replace(rule, subject=vote.rule.subject), newer_version, ctx.localizers)
+    rule_before_switch = replace(rule, subject=vote.rule.subject)  # the subject is the version to endorse
+    return switch_rule(ctx.tx, rule_before_switch, newer_version, ctx.localizers)
 
 
 def _reset_agenda_acceptance(ctx: Context, vote: Vote) -> None:
@@ -258,7 +289,8 @@ def _reset_agenda_acceptance(ctx: Context, vote: Vote) -> None:
     """
     if ctx.is_allowed(Action.OPEN_PLENARY_VOTE) or not is_step_automatic(ctx.tx, Routine.OPEN, vote.id):
         return
-    item = expect(find_vote_item(list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id))), vote))
+    agenda = list(ctx.tx.agenda.of_meeting(expect(vote.meeting_id)))
+    item = expect(find_vote_item(agenda, vote))
     ctx.tx.agenda.change(item.id, state=ItemState.PROPOSED.value)
 
 
@@ -270,30 +302,37 @@ def _refuse_rerun(ctx: Context, vote: Vote) -> None:
 
 
 def _merge_with_draft(ctx: Context, vote: Vote) -> dict[str, str]:
-    """Returns the request's values, with the draft's stored ones for the rest.
-
-    Only a form can clear a value.
-    """
+    """Returns the request's values, with the draft's stored ones for the rest."""
     zone = ctx.member.zone
-    stored_values = new_votes.build_draft_values(ctx.tx, vote, zone)
-    # A form replaces all values, except these three if it lacks their inputs. An older form has no input for
-    # secrecy.
-    if fields := ctx.request.args.fields:
-        stored_values = {
-            name: "" if name in fields else stored_values[name]
-            for name in ("profile", "secret", TWO_THIRDS_PARAM.name)
-        }
-    if ctx.text("profile"):
-        stored_values["secret"] = ""
-    values = {**stored_values, **{name: ctx.text(name) for name in ctx.values}}
+    values = _read_kept_values(ctx, vote)
+    values |= {name: ctx.text(name) for name in ctx.values}
     if "closes" in ctx.values:
         values["closes"] = read_new_time(ctx, "closes", vote.closes_at, zone)
     # A shift such as “by 2 days” counts from the draft's current deadline.
     if is_shift(values.get("closes", "")):
-        values["closes"] = format_local_time(
-            parse_new_time(values["closes"], vote.closes_at, ctx.now, zone), zone
-        )
+        shifted_deadline = parse_new_time(values["closes"], vote.closes_at, ctx.now, zone)
+        values["closes"] = format_local_time(shifted_deadline, zone)
     return values
+
+
+def _read_kept_values(ctx: Context, vote: Vote) -> dict[str, str]:
+    """Returns the draft's values that stay unless the request gives new ones.
+
+    A typed command keeps all of the draft's values. A submitted form keeps none for which it has an input, so
+    only a form can clear a value. In both cases, a request that names a profile drops the draft's `secret`
+    flag.
+    """
+    stored_values = new_votes.build_draft_values(ctx.tx, vote, ctx.member.zone)
+    if form_fields := ctx.request.args.fields:
+        # A form may lack an input for these three, which then keep their stored values. For example, an older
+        # form has none for `secret`.
+        names = ("profile", "secret", TWO_THIRDS_PARAM.name)
+        kept_values = {name: "" if name in form_fields else stored_values[name] for name in names}
+    else:
+        kept_values = stored_values
+    if ctx.text("profile"):
+        kept_values["secret"] = ""
+    return kept_values
 
 
 def _require_fit_for_agenda(ctx: Context) -> None:
@@ -304,10 +343,10 @@ def _require_fit_for_agenda(ctx: Context) -> None:
             "Either it is not linked to a meeting, or the agenda is closed.",
             number=vote.id,
         ).offer("View draft", "drafts", str(vote.id))
-    is_version_on_agenda = vote.rule.subject and has_draft_on_agenda(
-        ctx.tx, EndorsementSubject.parse(vote.rule.subject)
-    )
-    if is_version_on_agenda and not was_on_agenda(ctx.tx, vote):
+    if not vote.rule.subject:  # only a vote that endorses a version of a document has a subject
+        return
+    version = EndorsementSubject.parse(vote.rule.subject)
+    if has_draft_on_agenda(ctx.tx, version) and not was_on_agenda(ctx.tx, vote):
         raise Refusal("A vote on this version is already on the agenda.").offer("Agenda", "agenda")
 
 
@@ -326,11 +365,13 @@ def hand_in(ctx: Context) -> Reply:
     vote = require_vote(ctx)
     put_on_agenda(ctx.tx, vote, is_accepted=ctx.is_allowed(Action.OPEN_PLENARY_VOTE))
     replan_routine_steps(ctx.tx)
+    # If the document to endorse has a newer version by now, somebody must choose which one to vote on.
     if needs_version_choice(ctx.tx, vote):
         ask_which_version(ctx.tx, vote)
     meeting_id = expect(vote.meeting_id)
     ctx.log("motion-handed-in", Key.MEETING.of(meeting_id), vote=vote.id)
-    if ctx.request.args.pressed and not ctx.in_chat:  # the page shows the agenda or the draft itself
+    is_pressed_on_page = ctx.request.args.pressed and not ctx.in_chat
+    if is_pressed_on_page:  # the web page shows the agenda or the draft itself
         return ctx.show(format_draft_title(ctx.tx, vote, ctx.l10n), questions.quote_question(vote, ctx.l10n))
     return _confirm_handing_in(ctx, vote, read_meeting(ctx.tx, meeting_id))
 
@@ -376,7 +417,7 @@ def discard(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Discard draft"),
         erases=True,
     )
-    void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, "")
+    void_vote(ctx.tx, vote, ctx.after_vote, ctx.member.id, reason="")
     return ctx.show(
         ctx.l10n.words("Draft discarded"),
         ctx.l10n.paragraph(*questions.describe_question(vote.rule, ctx.l10n)),
@@ -393,8 +434,10 @@ def _build_form_from_template(ctx: Context) -> Form:
     vote = require_vote(ctx)
     authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
     fields = new_votes.build_repeat_values(ctx.tx, vote, ctx.l10n)
-    build = new_votes.build_poll_form if vote.rule.straw else new_votes.build_start_form
-    form = build(ctx.tx, ctx.actor, fields, ctx.l10n)
+    if vote.rule.straw:
+        form = new_votes.build_poll_form(ctx.tx, ctx.actor, fields, ctx.l10n)
+    else:
+        form = new_votes.build_start_form(ctx.tx, ctx.actor, fields, ctx.l10n)
     if form is None or not new_votes.can_be_repeated(ctx.tx, vote):
         raise Refusal(
             "Vote {number} cannot be used as a template.",
@@ -410,6 +453,7 @@ def _build_form_from_template(ctx: Context) -> Form:
     effect=Effect.READS,
     summary="Start a new vote based on an earlier one",
     example="reuse 12",
+    # With `key=False`, Plenary asks which vote is meant even if there is only one to choose from.
     params=(build_vote_param(*COUNTED_STATES, rights=DRAFT_ACTION_BY_BODY, key=False),),
     title="Start a similar vote",
     submit="Continue",
@@ -422,7 +466,9 @@ def reuse(ctx: Context) -> Reply:
 def _find_draft(ctx: Context) -> Vote:
     """Returns the draft that the request names. Refuses if the sender may not change it."""
     vote = require_vote(ctx)
-    authorise_vote(ctx, DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY, vote)
+    # The mover needs the right to draft the vote, and anybody else needs the right to open it.
+    is_mover = vote.mover_id == ctx.member.id
+    authorise_vote(ctx, DRAFT_ACTION_BY_BODY if is_mover else OPEN_ACTION_BY_BODY, vote)
     require_visible_vote(ctx)  # refuses a private draft, also to those who may open it
     _require_editable_draft(ctx, vote)
     return vote
@@ -431,10 +477,8 @@ def _find_draft(ctx: Context) -> Vote:
 def _require_editable_draft(ctx: Context, vote: Vote) -> None:
     """Refuses a vote that is not a draft, or that is part of an election."""
     if vote.state is not VoteState.DRAFT:
-        raise Refusal("Vote {number} is no longer a draft.", number=vote.id).offer(
-            "Details", "vote", str(vote.id)
-        )
+        refusal = Refusal("Vote {number} is no longer a draft.", number=vote.id)
+        raise refusal.offer("Details", "vote", str(vote.id))
     if ctx.tx.elections.of_vote(vote.id) is not None:
-        raise Refusal("Vote {number} is part of an election.", number=vote.id).offer(
-            "View election", "election"
-        )
+        refusal = Refusal("Vote {number} is part of an election.", number=vote.id)
+        raise refusal.offer("View election", "election")

@@ -61,9 +61,10 @@ def extend(ctx: Context) -> Reply:
     vote = require_vote(ctx)
     reason = check_reason(ctx.text("reason"))
     zone = ctx.member.zone
-    closes_at = parse_postponement(
-        read_new_time(ctx, "until", vote.closes_at, zone), vote.closes_at, ctx.now, zone
-    )
+    # The sender gives either a new deadline, or extra time such as “by 2 days”, which counts from the old
+    # one.
+    deadline_text = read_new_time(ctx, "until", vote.closes_at, zone)
+    closes_at = parse_postponement(deadline_text, vote.closes_at, ctx.now, zone)
     _check_new_deadline(ctx, vote, closes_at)
     recipient_ids = facts.list_asked_member_ids(ctx.tx, vote) - {ctx.member.id}
     _postpone_deadline(ctx, vote, closes_at, reason, recipient_ids)
@@ -117,6 +118,7 @@ def _check_new_deadline(ctx: Context, vote: Vote, closes_at: datetime) -> None:
             at=vote.closes_at,
             remedy="Choose a later time.",
         )
+    # If the vote endorses a document for a limited time, this is the last day of that endorsement.
     endorsement_last_day = vote.rule.last_day
     if endorsement_last_day and find_end_of_day(endorsement_last_day, ctx.tx.community.zone) <= closes_at:
         raise Refusal(

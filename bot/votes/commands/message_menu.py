@@ -31,10 +31,12 @@ router = Router()
 ASK_IN_CONVERSATION = "here"
 """The value of the parameter `asked` for a poll in this conversation. Any other value is a group's slug."""
 MAX_LINK_LENGTH = 300
+"""The parameter `link` is appended to the question. A link that is longer than this is left out."""
 MAX_SEARCH_RESULTS = 8
 MAX_CLOSED_VOTES_SEARCHED = 200
 """How many of the latest closed votes a search covers."""
 _UNRESOLVED_MENTION = re.compile(r"<@[^<>]*>")
+"""Matches a mention that has not been replaced by a name, such as "<@U123>"."""
 
 
 @router.command(
@@ -49,7 +51,7 @@ _UNRESOLVED_MENTION = re.compile(r"<@[^<>]*>")
         Param("asked", Takes.WORD, "Type of vote", optional=True, keyword="as"),
         Param("link", Takes.WORD, "Link", optional=True, keyword="link"),
     ),
-    writes_if=lambda ctx: bool(ctx.text("asked")),
+    writes_if=lambda ctx: bool(ctx.text("asked")),  # without `asked`, it only shows the form
     title="Put to a vote",
     hidden=True,
     submit="Ask question",
@@ -61,15 +63,17 @@ def put_vote(ctx: Context) -> Reply:
     Once it is submitted, this starts a poll in the conversation, or drafts a formal vote for a group.
     """
     ctx.authorise(Action.BASICS)
-    question, link, audience = _read_message(ctx), ctx.text("link").strip(), ctx.text("asked")
+    question = _read_message(ctx)
+    audience = ctx.text("asked")
+    link = ctx.text("link").strip()
     if len(link) > MAX_LINK_LENGTH:
         link = ""
     if not question or not audience:
         return Reply(build_put_to_vote_form(question, link, _list_audiences(ctx), ctx.l10n))
-    option_names, yes_no = read_option_names(ctx), list_yes_no_options(ctx)
-    options = (
-        "" if option_names == yes_no else ctx.text("options")
-    )  # a formal vote on yes or no has rules of its own
+    option_names = read_option_names(ctx)
+    yes_no = list_yes_no_options(ctx)
+    # “Yes” and “No” are not passed on as options, because a formal vote on yes or no has rules of its own.
+    options = "" if option_names == yes_no else ctx.text("options")
     linked_ctx = ctx.with_values(question=f"{question} {link}".strip(), options=options)
     if audience == ASK_IN_CONVERSATION:
         return start_poll(linked_ctx, check_question(linked_ctx), option_names or yes_no)
@@ -90,11 +94,9 @@ def _list_audiences(ctx: Context) -> list[tuple[str, str]]:
 
     A private conversation is left out, because nobody else reads it. Refuses if the list is empty.
     """
-    audiences = (
-        []
-        if ctx.request.conversation.personal
-        else [(ASK_IN_CONVERSATION, ctx.l10n.words("Poll in this conversation"))]
-    )
+    audiences = []
+    if not ctx.request.conversation.personal:
+        audiences.append((ASK_IN_CONVERSATION, ctx.l10n.words("Poll in this conversation")))
     audiences += [
         (slug, ctx.l10n.words("Formal vote in {group}", group=name))
         for slug, name in list_votable_groups(ctx)
@@ -132,6 +134,7 @@ def search_votes(ctx: Context) -> Reply:
         return ctx.done("No matching vote was found.")
     cards = tuple(channel_message.render_channel_message(ctx.tx, vote, ctx.l10n, ctx.url) for vote in matches)
     buttons = (Button(card.title, "vote", (str(vote.id),)) for vote, card in zip(matches, cards, strict=True))
+    # Teams' message extension lists the cards in `found`, so that the sender can share one.
     return replace(ctx.done("Votes", *buttons), found=cards)
 
 

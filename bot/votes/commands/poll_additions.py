@@ -1,4 +1,8 @@
-"""The command with which anybody can add an option to a poll, if the poll's author allows that."""
+"""The command with which anybody can add an option to a poll, if the poll's author allows that.
+
+The author is the poll's `asker_id`. A date poll (`poll.dates`) is one whose options are dates with a time of
+day.
+"""
 
 from __future__ import annotations
 
@@ -62,6 +66,7 @@ def _lock_extendable_poll(ctx: Context) -> QuickPoll:
 
 
 EXTENDABLE_POLL_PARAM = replace(POLL_PARAM, options=_list_extendable_polls, key=True)
+"""As a `key`, the poll is chosen first, and the form then carries it as a hidden field."""
 NEW_OPTION_PARAM = Param("option", Takes.LINE, "New option")
 
 
@@ -93,15 +98,19 @@ def add_option(ctx: Context) -> Reply:
         poll = add_typed_options(ctx, old_poll, [ctx.text("option")])
         if poll == old_poll:
             raise Refusal("The poll already has this option.")
-    number = len(poll.options)
+    number = len(poll.options)  # the new option is the last, and options are numbered from 1
     ctx.tx.quick_polls.change(poll)
     is_by_author = ctx.member.id == poll.asker_id
     if is_by_author:
         ctx.log(POLL_EDITED_EVENT, Key.POLL.of(poll.id))
     else:
-        ctx.tx.quick_polls.record_addition(poll.id, number, None if poll.anonymous else ctx.member.id)
+        added_by_id = None if poll.anonymous else ctx.member.id
+        ctx.tx.quick_polls.record_addition(poll.id, number, added_by_id)
     option = name_options(poll, ctx.l10n, ctx.member.zone)[number]
     body = (ctx.l10n.paragraph(Strong(poll.question)), ctx.l10n.paragraph(option))
+    # Plenary asks this only if the command was guessed, and then rolls back the changes above.
     ctx.propose(ctx.l10n.words("Add this option?"), *body, yes=ctx.l10n.words("Add option"))
+    # An email cannot be edited, so the author gets a button to notify those who received the poll by email.
     correction_offer = offer_correction(ctx, poll) if is_by_author else ()
+    # With `quotes`, this reply is edited when the poll's text changes.
     return ctx.show(ctx.l10n.words("Option added"), *body, *correction_offer, quotes=Key.POLL.of(poll.id))

@@ -1,7 +1,9 @@
 """Commands for the buttons of a poll: answer, withdraw an answer, see the answers, or repeat the poll.
 
+A person's answer is the tuple of the option numbers that they have chosen.
+
 In a channel, everybody sees the same card of a poll. Anything that concerns only the voter, such as a
-refusal, therefore goes into a private note.
+refusal, therefore goes into a “note”, a small card next to the poll that only the voter sees.
 """
 
 from __future__ import annotations
@@ -33,7 +35,11 @@ from bot.votes.poll_posting import post_poll
 router = Router()
 OPTION_PARAM = Param("option", Takes.NUMBER, "Option")
 WORDING_PARAM = Param("wording", Takes.NUMBER, "Version", optional=True, key=True)
-"""The poll's `rewordings` count when the button was rendered, which reveals an outdated button."""
+"""How often the poll had been reworded when the button was rendered.
+
+If that differs from `poll.rewordings`, the button is outdated. Because the parameter is a `key`, a form
+carries it as a hidden field.
+"""
 
 
 def _list_visible(ctx: Context) -> list[tuple[str, str]]:
@@ -46,12 +52,12 @@ def show_poll_again(ctx: Context, poll: QuickPoll) -> Reply:
     A typed command gets a private reply instead.
     """
     request = ctx.request
-    if ctx.in_chat and request.conversation.personal:
-        poll_key = Key.POLL.of(poll.id)
-        return Reply(
-            render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True, quotes=poll_key
-        )
-    if request.conversation.personal or request.message or not request.args.pressed:
+    is_private = request.conversation.personal
+    if ctx.in_chat and is_private:
+        card = render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+        # With `quotes`, this reply is edited when the poll's text changes.
+        return Reply(card, replaces=True, quotes=Key.POLL.of(poll.id))
+    if is_private or not _is_pressed(ctx):
         return Reply(render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id), replaces=True)
     return Reply(_render_shared(ctx, poll), public=True, replaces=True)
 
@@ -60,15 +66,25 @@ def _render_shared(ctx: Context, poll: QuickPoll) -> Card:
     """Renders the card that everybody in the conversation sees, in the conversation's first language."""
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     languages = conversation.languages if conversation else ()
-    return render_poll(ctx.tx, poll, ctx.localizers(languages[0]) if languages else ctx.l10n)
+    l10n = ctx.localizers(languages[0]) if languages else ctx.l10n
+    return render_poll(ctx.tx, poll, l10n)
+
+
+def _is_pressed(ctx: Context) -> bool:
+    """Whether the request has a button's arguments, and does not come from a typed message."""
+    return ctx.request.args.pressed and not ctx.request.message
 
 
 def _is_pressed_in_chat(ctx: Context) -> bool:
-    return ctx.in_chat and ctx.request.args.pressed and not ctx.request.message
+    return ctx.in_chat and _is_pressed(ctx)
 
 
 def _confirm_answer(ctx: Context, poll: QuickPoll) -> Reply:
-    """Returns the reply to an answer: the updated poll, or a note if a shared card cannot show the choice."""
+    """Returns the reply to an answer, which is usually the updated poll.
+
+    If the poll is anonymous or allows several answers, its shared card does not clearly show the voter's
+    choice. A press on that card then gets a note instead.
+    """
     is_shared = _is_pressed_in_chat(ctx) and not ctx.request.conversation.personal
     if is_shared and poll.confirms_answers:
         return _build_private_note(ctx, poll)
@@ -83,24 +99,22 @@ def _build_private_note(ctx: Context, poll: QuickPoll, refusal: Refusal | None =
     is_private = ctx.request.conversation.personal
     shows_choice = poll.is_open(ctx.now) and not is_private
     chosen_numbers = ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id) if shows_choice else ()
-    note = Reply(
-        render_answer_note(poll, chosen_numbers, refusal, ctx.member, ctx.l10n), refused=refusal is not None
-    )
+    note_card = render_answer_note(poll, chosen_numbers, refusal, ctx.member, ctx.l10n)
+    note = Reply(note_card, refused=refusal is not None)
     if ctx.request.from_step:  # the press came from an earlier note, which this one replaces
         return note
-    card = (
-        render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
-        if is_private
-        else _render_shared(ctx, poll)
-    )
-    return replace(note, pressed_card=card)
+    if is_private:
+        poll_card = render_private_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+    else:
+        poll_card = _render_shared(ctx, poll)
+    return replace(note, pressed_card=poll_card)  # this also updates the message that was pressed
 
 
 def _store_answer(ctx: Context, change: Callable[[QuickPoll, tuple[int, ...]], tuple[int, ...]]) -> Reply:
     """Changes the sender's answer. `change` turns the old option numbers into the new ones.
 
-    A refused press in a chat gets a note instead of raising, because Teams would cover the poll with the
-    refusal.
+    If a press in a chat is refused, this returns a note and does not raise, because Teams would cover the
+    poll with a raised refusal.
     """
     # This lock keeps the options unchanged, but does not block other people's answers.
     ctx.tx.quick_polls.lock_shared(ctx.number("poll"))
@@ -137,17 +151,14 @@ def answer(ctx: Context) -> Reply:
 
 def _refuse_old_wording(ctx: Context, poll: QuickPoll) -> None:
     """Refuses a press on an outdated button. A page or a slow phone can still show a poll before its edit."""
+    is_from_button = ctx.request.args.pressed
     # Only buttons carry the wording's number. In typed text it is a stray word.
-    if not ctx.request.args.pressed and WORDING_PARAM.name in ctx.values:
+    if not is_from_button and WORDING_PARAM.name in ctx.values:
         raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text(WORDING_PARAM.name))
-    if (
-        ctx.request.args.pressed
-        and OPTION_PARAM.name in ctx.values
-        and ctx.number(WORDING_PARAM.name) != poll.rewordings
-    ):
-        raise Refusal("This poll has been edited.", remedy="Read the poll again before you answer.").offer(
-            "View poll", "answers", str(poll.id), "own"
-        )
+    is_option_button = is_from_button and OPTION_PARAM.name in ctx.values
+    if is_option_button and ctx.number(WORDING_PARAM.name) != poll.rewordings:
+        refusal = Refusal("This poll has been edited.", remedy="Read the poll again before you answer.")
+        raise refusal.offer("View poll", "answers", str(poll.id), "own")
 
 
 @router.command(
@@ -171,8 +182,13 @@ def unanswer(ctx: Context) -> Reply:
 
 
 def _render_own_view(ctx: Context, poll: QuickPoll) -> Card:
-    """Renders the poll with the sender's answer. After *Show my answer*, it also says if there is none."""
+    """Renders the poll with the sender's answer.
+
+    An open anonymous poll has the button *Show my answer*. If the sender presses it and has not answered, the
+    card says so.
+    """
     card = render_poll(ctx.tx, poll, ctx.l10n, ctx.member.id)
+    # An `unasked` request, such as a card's automatic refresh, is not a press on that button.
     asks_for_answer = poll.anonymous and poll.is_open(ctx.now) and not ctx.request.unasked
     if asks_for_answer and not ctx.tx.quick_polls.get_answer(poll.id, ctx.member.id):
         return card.add_notes(ctx.l10n.text("You have not selected an option."))
@@ -198,9 +214,8 @@ def answers(ctx: Context) -> Reply:
         card = _render_own_view(ctx, poll)
     else:
         answers_card = render_answers(ctx.tx, poll, ctx.member.zone, ctx.l10n)
-        card = ctx.l10n.card(
-            answers_card.title, *answers_card.body, *build_remind_buttons(ctx.tx, poll, ctx.member, ctx.l10n)
-        )
+        remind_buttons = build_remind_buttons(ctx.tx, poll, ctx.member, ctx.l10n)
+        card = ctx.l10n.card(answers_card.title, *answers_card.body, *remind_buttons)
     return Reply(card, quotes=Key.POLL.of(poll.id))
 
 
@@ -232,12 +247,14 @@ def repoll(ctx: Context) -> Reply:
             and earlier.conversation_id == conversation_id
             and earlier.is_duplicate_of(original)
         ):
+            # `posted` tells the adapter that the conversation gets the poll through the outbox.
             return Reply(render_poll(ctx.tx, earlier, ctx.l10n), posted=True)
+    duration = min(original.closes_at - original.opened_at, MAX_POLL_DURATION)
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         original.question,
         [*original.options_by_number.values()],
-        ctx.now + min(original.closes_at - original.opened_at, MAX_POLL_DURATION),
+        ctx.now + duration,
         conversation_id=conversation_id,
         several=original.several,
         most_choices=original.most_choices,

@@ -1,8 +1,17 @@
-"""The command with which the author of a poll edits it.
+"""The command with which the author of a poll (its `asker_id`) edits it.
 
 The question and options can be reworded only until somebody else answers or adds an option. Once the poll has
 been emailed, the existing options cannot be reworded either. The author can still add options, remove those
-that other people have added (“additions”), and change the deadline.
+that other people have added, and change the deadline.
+
+Three names are alike:
+
+- `list_additions` returns the options that other people have added.
+- The parameter `additions` is the setting that allows them to do so, `poll.allows_additions`.
+- The parameter `added` has the options that the author adds in this edit.
+
+Options are numbered from 1. A removed option leaves a placeholder in `poll.options`, so the others keep their
+numbers. `poll.options_by_number` leaves the placeholders out.
 """
 
 from __future__ import annotations
@@ -49,9 +58,9 @@ def _list_editable(ctx: Context) -> list[tuple[str, str]]:
 
 def _list_additions(ctx: Context) -> list[tuple[str, str]]:
     """Returns the options that other people have added, as (number, label) pairs for the form."""
-    poll = find_editable_poll(ctx) if "poll" in ctx.values else None
-    if poll is None:
+    if "poll" not in ctx.values:
         return []
+    poll = find_editable_poll(ctx)
     names = name_options(poll, ctx.l10n, ctx.member.zone)
     return [
         (str(number), name_added_option(ctx.tx, names[number], member_id, ctx.l10n))
@@ -60,6 +69,7 @@ def _list_additions(ctx: Context) -> list[tuple[str, str]]:
 
 
 EDITABLE_POLL_PARAM = replace(POLL_PARAM, options=_list_editable, key=True)
+"""As a `key`, the poll is chosen first, and the form then carries it as a hidden field."""
 ADDED_OPTIONS_PARAM = Param("added", Takes.LINES, "More options", optional=True, hint="One per line.")
 REMOVALS_PARAM = Param(
     "removals",
@@ -76,7 +86,8 @@ NEW_DEADLINE_PARAM = replace(DEADLINE_PARAM, hint="")
 def _find_rewording_obstacle(ctx: Context, poll: QuickPoll) -> Refusal | None:
     """Returns the reason why the question and the options cannot be reworded, or None if they can."""
     remedy = phrase("You can add options, or delete the poll and create a new one.")
-    if ctx.tx.quick_polls.answers(poll.id).keys() - {poll.asker_id}:
+    other_voter_ids = ctx.tx.quick_polls.answers(poll.id).keys() - {poll.asker_id}
+    if other_voter_ids:
         return Refusal(
             "Other people have already answered, so you can no longer reword the poll.", remedy=remedy
         )
@@ -90,7 +101,7 @@ def _find_rewording_obstacle(ctx: Context, poll: QuickPoll) -> Refusal | None:
 def _was_emailed(ctx: Context, poll: QuickPoll) -> bool:
     """Whether anybody has received the poll by email.
 
-    This fixes the options, because the links in an email refer to them by number and cannot be changed.
+    This freezes the options, because the links in an email refer to them by number and cannot be changed.
     """
     return bool(read_poll_email_times(ctx.tx, poll.id))
 
@@ -116,21 +127,24 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     poll = find_editable_poll(ctx)
-    question = replace(QUESTION_PARAM, hint="")
-    options = cards.render_options(poll, ctx.l10n)
-    inputs = [question, replace(OPTIONS_PARAM, optional=False, hint=ADDED_OPTIONS_PARAM.hint)]
-    intro: tuple[Element, ...] = ()
+    question_param = replace(QUESTION_PARAM, hint="")
+    option_list = cards.render_options(poll, ctx.l10n)
+    intro: tuple[Element, ...]
     if refusal := _find_rewording_obstacle(ctx, poll):
         explanation = ctx.l10n.paragraph(*ctx.l10n.phrase(refusal.phrase), style=Style.MUTED)
         inputs = [ADDED_OPTIONS_PARAM, REMOVALS_PARAM] if _list_additions(ctx) else [ADDED_OPTIONS_PARAM]
-        intro = (ctx.l10n.paragraph(Strong(poll.question)), options, explanation)
+        intro = (ctx.l10n.paragraph(Strong(poll.question)), option_list, explanation)
     elif _was_emailed(ctx, poll):
-        inputs = [question, ADDED_OPTIONS_PARAM]
-        intro = (
-            options,
-            ctx.muted("These options have already been sent by email, so you can only add new ones."),
+        explanation = ctx.muted(
+            "These options have already been sent by email, so you can only add new ones."
         )
-    params = (EDITABLE_POLL_PARAM, *inputs, NEW_DEADLINE_PARAM, replace(ADDITIONS_PARAM, is_rare=False))
+        inputs = [question_param, ADDED_OPTIONS_PARAM]
+        intro = (option_list, explanation)
+    else:
+        inputs = [question_param, replace(OPTIONS_PARAM, optional=False, hint=ADDED_OPTIONS_PARAM.hint)]
+        intro = ()
+    additions_param = replace(ADDITIONS_PARAM, is_rare=False)  # the form would collapse a rare input
+    params = (EDITABLE_POLL_PARAM, *inputs, NEW_DEADLINE_PARAM, additions_param)
     return build_form(ctx, replace(ctx.command, params=params), values, intro)
 
 
@@ -158,43 +172,64 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def edit_poll(ctx: Context) -> Reply:
     old_poll = find_editable_poll(ctx)
-    if ctx.values.keys() == {"poll"}:
+    has_only_number = ctx.values.keys() == {"poll"}
+    if has_only_number:
         return Reply(open_form(ctx, ctx.raw_values))
-    question, options = read_question(ctx)
-    poll = replace(old_poll, question=question or old_poll.question)
-    poll = _replace_options(ctx, poll, options)
-    _refuse_late_rewording(ctx, old_poll, poll)
-    # Buttons carry this count, so raising it invalidates those that show the old wording.
-    if _is_reworded(old_poll, poll) and not _was_emailed(ctx, old_poll):
-        poll = replace(poll, rewordings=old_poll.rewordings + 1)
+    poll = _reword(ctx, old_poll)
     poll = _remove_options(ctx, poll)
     poll = _add_options(ctx, poll)
-    if ctx.text("additions") or ctx.request.args.fields:  # only a form can switch it off
-        poll = replace(poll, allows_additions=bool(ctx.text("additions")))
-    if ctx.text("closes") not in ("", format_local_time(old_poll.closes_at, ctx.member.zone)):
-        poll = replace(poll, closes_at=read_poll_deadline(ctx, ()))
+    poll = _change_settings(ctx, poll)
     has_lost_answer = _move_own_answer(ctx, old_poll, poll)
     ctx.tx.quick_polls.change(poll)
     schedule_poll_close(ctx, poll)
     ctx.log(POLL_EDITED_EVENT, Key.POLL.of(poll.id))
-    body = (
+
+    body = [
         ctx.l10n.paragraph(Strong(poll.question)),
         cards.render_options(poll, ctx.l10n),
         ctx.muted("Voting closes {at}.", at=poll.closes_at),
-        ctx.l10n.text("An option that you chose has changed. You will need to answer again.")
-        if has_lost_answer
-        else None,
-    )
+    ]
+    if has_lost_answer:
+        body.append(ctx.l10n.text("An option that you chose has changed. You will need to answer again."))
+    # Plenary asks this only if the command was guessed, and then rolls back the changes above.
     ctx.propose(ctx.l10n.words("Save changes to this poll?"), *body, yes=ctx.l10n.words("Save poll"))
+    # People who got the poll by email need a correction if anything but `allows_additions` has changed.
     needs_correction = replace(poll, allows_additions=old_poll.allows_additions) != old_poll
     correction_offer = offer_correction(ctx, poll) if needs_correction else ()
+    # With `quotes`, this reply is edited when the poll's text changes.
     return ctx.show(ctx.l10n.words("Poll updated"), *body, *correction_offer, quotes=Key.POLL.of(poll.id))
+
+
+def _reword(ctx: Context, old_poll: QuickPoll) -> QuickPoll:
+    """Returns the poll with the request's question and options. Refuses if it is too late to change them."""
+    question, options = read_question(ctx)
+    poll = replace(old_poll, question=question or old_poll.question)
+    poll = _replace_options(ctx, poll, options)
+    _refuse_late_rewording(ctx, old_poll, poll)
+    # Each button carries the count of `rewordings`, so increasing it invalidates the buttons that show the
+    # old wording. The links in an email cannot be replaced, so the count stays the same once the poll has
+    # been emailed.
+    if _is_reworded(old_poll, poll) and not _was_emailed(ctx, old_poll):
+        return replace(poll, rewordings=old_poll.rewordings + 1)
+    return poll
+
+
+def _change_settings(ctx: Context, poll: QuickPoll) -> QuickPoll:
+    """Returns the poll with the request's deadline, and with its choice of who may add options."""
+    is_from_form = bool(ctx.request.args.fields)
+    if ctx.text("additions") or is_from_form:  # only a form can switch it off
+        poll = replace(poll, allows_additions=bool(ctx.text("additions")))
+    current_deadline = format_local_time(poll.closes_at, ctx.member.zone)
+    if ctx.text("closes") not in ("", current_deadline):
+        poll = replace(poll, closes_at=read_poll_deadline(ctx, options=()))
+    return poll
 
 
 @blame_parameter("options")
 def _replace_options(ctx: Context, poll: QuickPoll, options: tuple[str, ...]) -> QuickPoll:
     if not options or ctx.text("options") == "\n".join(_format_options(ctx, poll)):
         return poll
+    # This is empty unless the options are dates with a time of day.
     dates = convert_to_iso_times(ctx, options)
     return replace(poll, options=check_options(dates or options), dates=bool(dates))
 
@@ -203,7 +238,8 @@ def _replace_options(ctx: Context, poll: QuickPoll, options: tuple[str, ...]) ->
 def _remove_options(ctx: Context, poll: QuickPoll) -> QuickPoll:
     numbers = {read_number(word) for word in ctx.text("removals").split(",") if word}
     removable = ctx.tx.quick_polls.list_additions(poll.id)
-    if any(number not in removable for number in numbers & poll.options_by_number.keys()):
+    existing_numbers = numbers & poll.options_by_number.keys()
+    if any(number not in removable for number in existing_numbers):
         raise Refusal("You can only remove options that other people have added.")
     return remove_options(poll, numbers)
 

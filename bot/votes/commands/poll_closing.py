@@ -1,7 +1,10 @@
 """Commands to close, reopen or delete a poll.
 
-The poll's author and the secretaries can close or delete (“end”) it. A secretary can do so even if the poll
-is in a conversation that they cannot read, and the replies then leave out its question.
+The poll's author (its `asker_id`) and the secretaries can close or delete it. In names, to “end” a poll
+covers both, except in the command `endpoll`, which only closes it. A “withdrawn” poll is a deleted one.
+
+A secretary can close or delete a poll even if it is in a conversation that they cannot read. The replies then
+leave out its question.
 """
 
 from __future__ import annotations
@@ -95,7 +98,8 @@ def end_poll(ctx: Context) -> Reply:
     old_poll = _find_endable(ctx)
     is_by_secretary = old_poll.is_open(ctx.now) and old_poll.asker_id != ctx.member.id
     close_poll(ctx.tx, old_poll.id, is_by_secretary=is_by_secretary)
-    poll = _find_endable(ctx)
+    poll = _find_endable(ctx)  # read again, now that it is closed
+    # Plenary asks this only if the command was guessed, and then rolls back the change above.
     ctx.propose(
         ctx.l10n.words("Close this poll?"),
         _render_poll_reference(ctx, poll),
@@ -113,7 +117,9 @@ def _find_reopenable(ctx: Context) -> QuickPoll:
         raise Refusal("This poll was deleted")
     if poll.is_open(ctx.now):
         refusal = Refusal("This poll is still open.", remedy=phrase("Voting closes {at}.", at=poll.closes_at))
-        raise refusal.offer("Edit", "editpoll", str(poll.id)) if poll.asker_id == ctx.member.id else refusal
+        if poll.asker_id == ctx.member.id:
+            refusal.offer("Edit", "editpoll", str(poll.id))
+        raise refusal
     check_may_reopen(ctx.tx, poll, ctx.member, ctx.language)
     return poll
 
@@ -122,13 +128,11 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if "poll" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     poll = _find_reopenable(ctx)
-    suggested_deadline = format_local_time(
-        choose_poll_deadline(ctx.now, poll.times_by_number.values()), ctx.member.zone
-    )
+    proposed_dates = poll.times_by_number.values()  # only a date poll has any
+    suggested_deadline = format_local_time(choose_poll_deadline(ctx.now, proposed_dates), ctx.member.zone)
+    form_values = {**values, "closes": values.get("closes") or suggested_deadline}
     intro = (_render_poll_reference(ctx, poll), ctx.muted("Existing answers will be kept."))
-    return build_form(
-        ctx, ctx.command, {**values, "closes": values.get("closes") or suggested_deadline}, intro
-    )
+    return build_form(ctx, ctx.command, form_values, intro)
 
 
 @router.command(
@@ -137,7 +141,7 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     summary="Reopen a closed poll",
     example="reopenpoll 3 closes in 2d",
     params=(
-        replace(POLL_PARAM, options=_list_reopenable, key=True),
+        replace(POLL_PARAM, options=_list_reopenable, key=True),  # the form carries a `key` as a hidden field
         replace(DEADLINE_PARAM, label=gettext_noop("New deadline"), optional=False, hint=""),
     ),
     title="Reopen poll",
@@ -148,12 +152,13 @@ def _build_reopening_form(ctx: Context, values: Mapping[str, str]) -> Form:
     requires=_find_reopenable,
 )
 def reopen_poll(ctx: Context) -> Reply:
-    poll = replace(_find_reopenable(ctx), closes_at=read_poll_deadline(ctx, ()))
+    poll = replace(_find_reopenable(ctx), closes_at=read_poll_deadline(ctx, options=()))
     ctx.tx.quick_polls.reopen(poll)
     schedule_poll_close(ctx, poll)
     ctx.log("poll-reopened", Key.POLL.of(poll.id))
     body = (_render_poll_reference(ctx, poll), ctx.muted("Voting closes {at}.", at=poll.closes_at))
     ctx.propose(ctx.l10n.words("Reopen this poll?"), *body, yes=ctx.l10n.words("Reopen"))
+    # A reply that `quotes` the poll is edited when the poll's text changes.
     quoted_key = Key.POLL.of(poll.id) if may_see_poll(ctx, poll) else ""
     return ctx.show(ctx.l10n.words("Poll reopened"), *body, quotes=quoted_key)
 

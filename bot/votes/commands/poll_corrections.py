@@ -52,27 +52,31 @@ def _prepare_correction(ctx: Context, poll: QuickPoll) -> tuple[PollCorrected, s
     email_times = read_poll_email_times(tx, poll.id)
     events = tx.log.list_since(poll.opened_at, POLL_EDITED_EVENT) if email_times else ()
     edit_times = [event.at for event in events if event.subject == Key.POLL.of(poll.id)]
-    correction = PollCorrected(poll.id, len(edit_times))
+    correction = PollCorrected(poll.id, edits=len(edit_times))
     if not edit_times:
         return correction, set()
-    outdated_ids = {member_id for member_id, at in email_times.items() if at <= edit_times[-1]}
+    last_edited_at = edit_times[-1]
+    outdated_ids = {member_id for member_id, sent_at in email_times.items() if sent_at <= last_edited_at}
+    # Somebody who has left the poll's group since their email gets no correction.
     polled_ids = list_polled_ids(tx, tx.groups.get(expect(poll.group_id)))
     unnotified_ids = (outdated_ids & polled_ids) - _list_already_notified(ctx, correction)
-    return correction, list_reached_ids(
-        tx, PollCorrected, list_recipients(tx, unnotified_ids), can_send_email=ctx.can_send_email
-    )
+    recipients = list_recipients(tx, unnotified_ids)
+    return correction, list_reached_ids(tx, PollCorrected, recipients, can_send_email=ctx.can_send_email)
 
 
 def _list_already_notified(ctx: Context, correction: PollCorrected) -> set[int | None]:
     """Returns the ids of the recipients of this correction, and of earlier ones that are still pending.
 
-    A pending correction will say the same when it is sent.
+    A pending correction has no text until it is sent, so it will then say the same as this one.
     """
-    return {
-        planned.prompt.member_id
-        for planned in ctx.tx.deliveries.list_about(correction.list_names(), correction.poll_id)
-        if planned.state is PromptState.NEW or correction.from_prompt(planned.prompt) == correction
-    }
+    member_ids = set()
+    # These are the outbox's rows for all corrections of the poll. `from_prompt` loads a row's correction,
+    # which equals this one if it is for the same edit.
+    for row in ctx.tx.deliveries.list_about(correction.list_names(), correction.poll_id):
+        is_pending = row.state is PromptState.NEW
+        if is_pending or correction.from_prompt(row.prompt) == correction:
+            member_ids.add(row.prompt.member_id)
+    return member_ids
 
 
 @router.command(
@@ -94,8 +98,14 @@ def correct_poll(ctx: Context) -> Reply:
     correction, recipient_ids = _prepare_correction(ctx, poll)
     if not recipient_ids:
         return ctx.show(ctx.l10n.words("There is no one left to notify about the correction"), view_button)
+    # The reach says who will get the correction, and when.
     reach = find_reach(
-        ctx.tx, PollCorrected, recipient_ids, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
+        ctx.tx,
+        PollCorrected,
+        recipient_ids,
+        group_id=None,
+        deadline=poll.closes_at,
+        can_send_email=ctx.can_send_email,
     )
     key = Key.POLL.of(poll.id, "corrected", correction.edits)
     correction.send(ctx.tx, recipient_ids, key=key, deadline=poll.closes_at)

@@ -1,4 +1,8 @@
-"""The command that lists the open polls."""
+"""The command that lists the open polls.
+
+The list has three kinds of entry: informal polls of people (`QuickPoll`), straw polls, and formal votes. A
+straw poll is a `Vote` that decides nothing.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,7 @@ def polls(ctx: Context) -> Reply:
     votes = list_open_votes(ctx.tx) if can_see_votes else ()
     open_polls = list_open_polls(ctx)
     body = [part for poll in open_polls[:MAX_POLLS_LISTED] for part in _render_poll(ctx, poll)]
-    body += ctx.l10n.count_more(len(open_polls) - MAX_POLLS_LISTED)
+    body += ctx.l10n.count_more(len(open_polls) - MAX_POLLS_LISTED)  # “and 3 more”, if any are left out
     body += [part for vote in votes if vote.rule.straw for part in _render_straw_poll(ctx, vote)]
     title = ctx.l10n.words("Open polls") if body else ctx.l10n.words("There are no open polls.")
     if formal_votes := [vote for vote in votes if not vote.rule.straw]:
@@ -37,9 +41,8 @@ def polls(ctx: Context) -> Reply:
             for vote in formal_votes
         ]
     new_poll_button = ctx.button("New poll", "poll", form=True)
-    return ctx.show(
-        title, *body, new_poll_button, ctx.button("See votes", "votes") if can_see_votes else None
-    )
+    votes_button = ctx.button("See votes", "votes") if can_see_votes else None
+    return ctx.show(title, *body, new_poll_button, votes_button)
 
 
 def _render_poll(ctx: Context, poll: QuickPoll) -> tuple[Element, ...]:

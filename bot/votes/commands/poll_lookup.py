@@ -1,6 +1,10 @@
 """Finds the poll that a command is about, and checks who may see or edit it.
 
 The poll commands share this code, and also get the polls for their menus and lists from here.
+
+A poll asks either the people of one conversation, or those of a group (`group_id`). Its author is its
+`asker_id`. Of the permissions, newcomers already have `BASICS`, members have `SEE`, and secretaries have
+`ADMINISTER`.
 """
 
 from __future__ import annotations
@@ -17,6 +21,7 @@ from bot.facts.groups import is_in_poll, list_groups_of
 from bot.votes.commands.quick_polls import check_may_poll_group
 
 POLL_PARAM = Param("poll", Takes.NUMBER, "Poll", comes_from="poll")
+"""If a form has no poll to offer for it, Plenary suggests the command `poll`, which starts one."""
 MAX_POLLS_OFFERED = 20
 
 
@@ -29,7 +34,8 @@ def _read_poll_scope(ctx: Context) -> tuple[int, int, list[int]]:
     groups = list_groups_of(ctx.tx, ctx.member) if ctx.is_allowed(Action.SEE) else ()
     if ctx.is_allowed(Action.ADMINISTER):
         groups = [*ctx.tx.groups.all()]
-    return ctx.member.id, conversation.id if conversation else 0, [group.id for group in groups]
+    conversation_id = conversation.id if conversation else 0
+    return ctx.member.id, conversation_id, [group.id for group in groups]
 
 
 def list_latest_polls(ctx: Context) -> Sequence[QuickPoll]:
@@ -61,21 +67,24 @@ def find_poll(ctx: Context) -> QuickPoll:
 def may_see_poll(ctx: Context, poll: QuickPoll) -> bool:
     """Whether the sender may see a poll.
 
-    A button press in a shared conversation proves that they can, but a typed number may be a guess.
+    If they have pressed the poll's button in a shared conversation, they evidently see it. A typed number
+    proves nothing, because they may have guessed it.
     """
-    if ctx.request.args.pressed and not ctx.request.conversation.personal:
+    is_private = ctx.request.conversation.personal
+    if ctx.request.args.pressed and not is_private:
         return True
-    if poll.group_id is not None and ctx.request.conversation.personal and not ctx.is_allowed(Action.SEE):
+    is_group_poll = poll.group_id is not None
+    if is_group_poll and is_private and not ctx.is_allowed(Action.SEE):
         return False
-    if poll.group_id is not None and ctx.is_allowed(Action.ADMINISTER):
+    if is_group_poll and ctx.is_allowed(Action.ADMINISTER):
         return True
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
-    if (conversation is not None and poll.conversation_id == conversation.id) or is_in_poll(
-        ctx.tx, poll, ctx.member
-    ):
+    was_started_here = conversation is not None and poll.conversation_id == conversation.id
+    if was_started_here or is_in_poll(ctx.tx, poll, ctx.member):  # as its author, or a member of its group
         return True
-    if conversation is None or ctx.request.conversation.personal:
+    if conversation is None or is_private:
         return False
+    # Anybody else sees it only in a channel in which Plenary has posted it.
     return conversation.id in ctx.tx.slots.conversations_showing(Key.POLL.of(poll.id))
 
 

@@ -67,28 +67,28 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
     """
     if group:
         check_may_poll_group(ctx, group)
-    dates = convert_to_iso_times(ctx, options)
+    dates = convert_to_iso_times(ctx, options)  # empty unless the options are dates with a time of day
     with blame_parameter("options"):
         checked_options = check_options(dates or options)
-    conversation_id, group_id = get_conversation_id(ctx), group.id if group else None
+    conversation_id = get_conversation_id(ctx)
+    group_id = group.id if group else None
     limit = _read_limit(ctx)
-    # A limit decides whether several answers are allowed. Without one, the flag or dates allow them.
-    several = limit > 1 if limit else bool(ctx.text("several")) or options_are_dates(ctx, options)
+    several = _allows_several_answers(ctx, limit, options)
     max_choices = limit if limit > 1 else None
     anonymous = bool(ctx.text("anonymous"))
     allows_additions = bool(ctx.text("additions"))
     closes_at = read_poll_deadline(ctx, options)
+
     for earlier in list_just_started_polls(ctx):
         content = (earlier.question, earlier.options, earlier.group_id, earlier.conversation_id)
+        has_same_content = content == (question, checked_options, group_id, conversation_id)
         flags = (earlier.several, earlier.most_choices, earlier.anonymous, earlier.allows_additions)
         has_same_flags = flags == (several, max_choices, anonymous, allows_additions)
-        is_alike = has_same_flags and abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
-        if (
-            is_alike
-            and ctx.can_be_duplicate(earlier.via)
-            and content == (question, checked_options, group_id, conversation_id)
-        ):
+        has_same_deadline = abs(closes_at - earlier.closes_at) <= DUPLICATE_WINDOW
+        # `via` names the API token that started a poll, if any. A token's polls never count as duplicates.
+        if has_same_content and has_same_flags and has_same_deadline and ctx.can_be_duplicate(earlier.via):
             return show_posted_poll(ctx, earlier)
+
     poll = ctx.tx.quick_polls.add(
         ctx.member.id,
         question,
@@ -107,13 +107,28 @@ def start_poll(ctx: Context, question: str, options: Sequence[str], group: Group
     return post_poll(ctx, poll)
 
 
-def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
-    """Pins the values that a preview's button carries, so that it starts the same poll.
+def _allows_several_answers(ctx: Context, limit: int, options: Sequence[str]) -> bool:
+    """Whether a person may choose several options.
 
-    `options` are as they were typed.
+    If the request has a `limit`, that decides. Otherwise they may if it has `--several`, or if the options
+    are dates.
+    """
+    if limit:
+        return limit > 1
+    return bool(ctx.text("several")) or options_are_dates(ctx, options)
+
+
+def _pin_wording(ctx: Context, poll: QuickPoll, options: Sequence[str]) -> None:
+    """Makes sure that a confirmation's button starts the same poll.
+
+    If the command was guessed, Plenary rolls it back and asks first. The button then sends
+    `ctx.pinned_values` instead of the typed words. `options` are as they were typed.
+
+    In “Training needs?”, the parser takes the question's first word as the group. The group is then pinned as
+    it was typed, so that the button's request has the whole question again.
     """
     if is_group_name_in_question(ctx, ctx.text("question")):
-        ctx.pinned_values["group"] = ctx.raw_values["group"]  # it is also the first word of the question
+        ctx.pinned_values["group"] = ctx.raw_values["group"]
     else:
         ctx.pinned_values |= {"question": poll.question, "options": "\n".join(options)}
 
@@ -165,6 +180,7 @@ def read_poll_deadline(ctx: Context, options: Sequence[str]) -> datetime:
 
 
 def _is_led_by_sender(ctx: Context, group: Group) -> bool:
+    """Whether the sender manages this group, as its lead or as a secretary. Never true for the plenary."""
     return group.kind is not GroupKind.PLENARY and ctx.may_run_group(group.id)
 
 
@@ -189,18 +205,25 @@ POLL_SETTING_PARAMS = (SEVERAL_PARAM, LIMIT_PARAM, ANONYMOUS_PARAM, ADDITIONS_PA
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form for a poll in this conversation, or for a straw poll if `values` has a group."""
-    if not values.get("group"):
-        command = replace(
-            ctx.command, params=(QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS)
-        )
-        is_shared = not ctx.request.conversation.personal
-        return build_form(ctx, command, values, (render_conversation_only_note(ctx),) if is_shared else ())
-    options = replace(OPTIONS_PARAM, optional=not values.get("question"))
-    flags = (flag for flag in POLL_SETTING_PARAMS if values.get(flag.name))
+    """Builds the form for a straw poll if `values` has a group, or else for a poll in this conversation."""
+    if values.get("group"):
+        return _build_straw_poll_form(ctx, values)
+    params = (QUESTION_PARAM, OPTIONS_PARAM, DEADLINE_PARAM, *POLL_SETTING_PARAMS)
+    intro = () if ctx.request.conversation.personal else (render_conversation_only_note(ctx),)
+    return build_form(ctx, replace(ctx.command, params=params), values, intro)
+
+
+def _build_straw_poll_form(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form for a straw poll.
+
+    Its options are required once there is a question. A setting such as `--anonymous` gets an input only if
+    `values` already has it.
+    """
+    options_param = replace(OPTIONS_PARAM, optional=not values.get("question"))
+    given_settings = (param for param in POLL_SETTING_PARAMS if values.get(param.name))
     command = replace(
         ctx.command,
-        params=(GROUP_PARAM, QUESTION_PARAM, options, DEADLINE_PARAM, *flags),
+        params=(GROUP_PARAM, QUESTION_PARAM, options_param, DEADLINE_PARAM, *given_settings),
         submit=gettext_noop("Preview"),
     )
     return build_form(ctx, command, values)
@@ -213,6 +236,7 @@ def _require_askable_group(ctx: Context) -> None:
     if group is None:
         return
     has_straw_polls = any(profile.straw for profile in list_group_profiles(ctx.tx, group))
+    # A request with an API token always starts a poll, never a straw poll.
     if has_straw_polls and not ctx.request.token and not _asks_as_member(ctx, group):
         ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
         require_active(group, ctx.language)
@@ -240,46 +264,69 @@ def _require_askable_group(ctx: Context) -> None:
     requires=_require_askable_group,
 )
 def poll(ctx: Context) -> Reply:
-    """Starts a poll at once, or drafts a straw poll of a group's organisations.
+    """Starts a poll at once, drafts a straw poll of a group's organisations, or shows a form.
 
-    It drafts a straw poll if there is a group, the sender may draft its votes, and the group has a profile
-    for straw polls that supports the requested settings. If something is missing, it shows a form.
+    The group is the one that the request names or implies. The first case that applies decides:
+
+    - A request with an API token polls the group's people.
+    - Without a group, the poll is for this conversation. In a private chat, a form asks whom to poll.
+    - A choice of dates becomes a poll of people; see `_is_date_poll`.
+    - If the sender may draft the group's votes, and its profile for straw polls supports the requested
+      settings, this drafts a straw poll.
+    - Otherwise a form offers to poll the group's people.
     """
     if ctx.request.token:
         return _start_poll_with_token(ctx)
     group = ctx.optional_group() or _find_implied_group(ctx)
-    # A search for a date asks people, not organisations.
-    if group and _is_date_poll(ctx):
-        return start_poll(ctx, *read_question(ctx), group if _is_led_by_sender(ctx, group) else None)
-    profile = (
-        next((candidate for candidate in list_group_profiles(ctx.tx, group) if candidate.straw), None)
-        if group
-        else None
-    )
-    if group and profile and _supports_settings(ctx, profile) and not _asks_as_member(ctx, group):
-        ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
-    elif group is not None or ctx.request.conversation.personal:
-        return _show_group_poll_form(ctx, group)
-    # From here on, a group means a straw poll, and no group means a poll in this conversation.
-    form_values = {**ctx.raw_values, "group": group.slug if group else ""}
+    if group is None:
+        return _start_poll_without_group(ctx)
+    # A search for a date asks people, not organisations. Unless the sender leads the group, it asks only the
+    # people of this conversation.
+    if _is_date_poll(ctx):
+        question, options = read_question(ctx)
+        polled_group = group if _is_led_by_sender(ctx, group) else None
+        return start_poll(ctx, question, options, polled_group)
+    profile = next((candidate for candidate in list_group_profiles(ctx.tx, group) if candidate.straw), None)
+    if profile and _supports_settings(ctx, profile) and not _asks_as_member(ctx, group):
+        return _draft_straw_poll(ctx, group, profile)
+    return _show_group_poll_form(ctx, group)
+
+
+def _start_poll_without_group(ctx: Context) -> Reply:
+    """Starts a poll in this conversation. Shows a form in a private chat, or if the question is missing."""
+    if ctx.request.conversation.personal:
+        return _show_group_poll_form(ctx, group=None)
+    if not ctx.text("question"):
+        return Reply(open_form(ctx, {**ctx.raw_values, "group": ""}))
+    question, options = read_question(ctx)
+    return start_poll(ctx, question, options or list_yes_no_options(ctx))
+
+
+def _draft_straw_poll(ctx: Context, group: Group, profile: Profile) -> Reply:
+    """Drafts a straw poll and previews it. Shows a form if the question or the options are missing."""
+    ctx.authorise(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id))
+    form_values = {**ctx.raw_values, "group": group.slug}
     if not ctx.text("question"):
         return Reply(open_form(ctx, form_values))
     question, options = read_question(ctx)
-    if group is None or profile is None:
-        return start_poll(ctx, question, options or list_yes_no_options(ctx))
     require_group_can_vote(ctx, group, profile)
     if not options and is_yes_no_question(question, ctx.l10n.vocabulary):
         options = list_yes_no_options(ctx)
     if not options:
         return Reply(open_form(ctx, {**form_values, "question": question}))
-    rule = draft_rule(profile, ((ctx.language, question),), build_options(ctx, profile, options))
-    rule = rule if ctx.text("several") else limit_to_one_answer(ctx, rule)
+
+    question_by_language = ((ctx.language, question),)
+    rule = draft_rule(profile, question_by_language, build_options(ctx, profile, options))
+    if not ctx.text("several"):
+        rule = limit_to_one_answer(ctx, rule)  # changes nothing unless the options include a yes and a no
+    # If the text has a question mark, Plenary does not ask before drafting, because the preview asks anyway.
     skip_draft_confirmation(ctx)
     draft = create_draft(ctx, group, profile, rule)
     poll_buttons = _offer_quick_poll(ctx, group, question, options)
-    prefers_poll = options_are_days(ctx, options) and not options_are_dates(
-        ctx, options
-    )  # dates get here only on purpose
+    # The preview offers a poll of people as an alternative, and puts that button first if the options are
+    # weekdays such as “Tuesday, Wednesday”. With exact dates it does not: they only get here if the sender
+    # has named the group on purpose (see `_is_date_poll`).
+    prefers_poll = options_are_days(ctx, options) and not options_are_dates(ctx, options)
     return preview_draft(ctx, draft, profile, poll_buttons, prefers_alternative=prefers_poll)
 
 
@@ -296,17 +343,19 @@ def _start_poll_with_token(ctx: Context) -> Reply:
 
 
 def _is_date_poll(ctx: Context) -> bool:
-    """Whether the options are dates, and the request does not name a group whose organisations should choose.
+    """Whether the options are dates, and people should choose among them instead of organisations.
 
-    A group's name does not count as naming it if it is part of the question and the sender leads the group.
+    A request that names a group asks its organisations. The exception is a lead whose question merely begins
+    with their group's name, as in “Training call?”.
     """
     if not ctx.text("question"):
         return False
     if group := ctx.optional_group():
-        is_in_question = is_group_name_in_question(ctx, ctx.text("question"))  # “Training call?”
+        is_in_question = is_group_name_in_question(ctx, ctx.text("question"))
         if not (is_in_question and _is_led_by_sender(ctx, group)):
             return False
-    return options_are_dates(ctx, read_question(ctx)[1])
+    _, options = read_question(ctx)
+    return options_are_dates(ctx, options)
 
 
 def _offer_quick_poll(ctx: Context, group: Group, question: str, options: Sequence[str]) -> list[Button]:
@@ -349,8 +398,9 @@ def ask_group(ctx: Context) -> Reply:
     group = ctx.group()
     question, options = read_question(ctx)
     for draft in list_drafts(ctx.tx, ctx.actor):
-        if draft.rule.straw and draft.group_id == group.id and question in dict(draft.rule.question).values():
-            void_vote(ctx.tx, draft, ctx.after_vote, ctx.member.id, "")  # the poll takes its place
+        question_by_language = dict(draft.rule.question)
+        if draft.rule.straw and draft.group_id == group.id and question in question_by_language.values():
+            void_vote(ctx.tx, draft, ctx.after_vote, ctx.member.id, reason="")  # the poll takes its place
     return start_poll(ctx, question, options or list_yes_no_options(ctx), group)
 
 
@@ -374,9 +424,9 @@ def _find_implied_group(ctx: Context) -> Group | None:
 
 
 def _may_draft_straw_poll(ctx: Context, group: Group) -> bool:
-    if group.state not in ACTIVE_STATES or not ctx.is_allowed(
-        Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)
-    ):
+    if group.state not in ACTIVE_STATES:
+        return False
+    if not ctx.is_allowed(Action.DRAFT_GROUP_VOTE, Target(group_id=group.id)):
         return False
     return any(profile.straw for profile in list_group_profiles(ctx.tx, group))
 
@@ -387,6 +437,7 @@ def _supports_settings(ctx: Context, profile: Profile) -> bool:
         return False
     if ctx.text("anonymous") and profile.secrecy is Secrecy.OPEN:
         return False
+    # Only an approval vote lets a voter choose several options.
     return not ctx.text("several") or profile.kind is Kind.APPROVAL
 
 

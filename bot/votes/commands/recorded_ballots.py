@@ -69,6 +69,8 @@ def _require_recordable(ctx: Context) -> None:
     vote = lock_vote(ctx.tx, require_vote(ctx).id)
     require_open_vote(vote, ctx.tx.now)
     if vote.rule.entered_in_room:
+        # This refuses outside a meeting, if nobody present needs a ballot entered, or if the limit on entered
+        # ballots has been reached.
         require_entry_limit(ctx, vote)
     elif not vote.rule.recorded:
         raise build_entry_forbidden_refusal(vote)
@@ -83,13 +85,18 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     ctx.authorise(Action.ADMINISTER)
     member_param = replace(ORGANISATION_PARAM, options=lambda _: _list_members(ctx, vote))
     choice_param = replace(CHOICE_PARAM, options=lambda _: _list_choices(ctx, vote))
-    params = (OPEN_VOTE_PARAM, member_param, choice_param, replace(LETTER_PARAM, typed_only=True))
+    letter_param = replace(LETTER_PARAM, typed_only=True)  # it gets an input only if a letter was typed
+    params = (OPEN_VOTE_PARAM, member_param, choice_param, letter_param)
     form = build_form(ctx, replace(ctx.command, params=params), values)
     return replace(form, title=ctx.l10n.words("Enter a ballot"), submit=ctx.l10n.words("Enter ballot"))
 
 
 def _list_members(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
-    """Returns the members for whom the sender can enter a ballot, as (value, label) pairs."""
+    """Returns the members for whom the sender can enter a ballot, as (value, label) pairs.
+
+    The number of entered ballots is limited. `require_entry_limit` refuses if the sender cannot enter any
+    now.
+    """
     enterable_unit_ids = require_entry_limit(ctx, vote).list_enterable()
     names = [
         organisation.name
@@ -106,8 +113,9 @@ def _list_choices(ctx: Context, vote: Vote) -> list[tuple[str, str]]:
     """
     if vote.rule.kind.ballot_form is not BallotForm.ONE:
         return []
-    keys = dict.fromkeys((*(option.key for option in vote.rule.options), ABSTAIN))
-    return [(key, name_choice(vote.rule, key, ctx.l10n)) for key in keys]
+    keys = [option.key for option in vote.rule.options]
+    unique_keys = dict.fromkeys([*keys, ABSTAIN])
+    return [(key, name_choice(vote.rule, key, ctx.l10n)) for key in unique_keys]
 
 
 @router.command(
@@ -128,7 +136,8 @@ def ballot(ctx: Context) -> Reply:
     if not (vote.rule.entered_in_room or ctx.text("letter").strip()):
         return Reply(open_form(ctx, ctx.raw_values))
     unit = _find_unit(ctx, vote)
-    if any(not ballot.is_recorded for ballot in ctx.tx.ballots.of_unit(vote.id, unit.id)):
+    has_own_ballot = any(not earlier.is_recorded for earlier in ctx.tx.ballots.of_unit(vote.id, unit.id))
+    if has_own_ballot:
         raise Refusal(
             "{organisation} has already submitted its own vote. That is the vote that counts.",
             organisation=unit.name,
@@ -201,16 +210,22 @@ def _read_choice(ctx: Context, vote: Vote) -> str:
     try:
         choice = read_choice(ctx, vote, ctx.text("choice"))
     except Refusal as refusal:
-        suggestions = [
-            (label, args[1]) for label, name, args in refusal.buttons if name == "vote" and args[1:]
-        ]
-        refusal.buttons = ()  # they would cast the secretary's own ballot
-        for label, key in suggestions:
-            values = {**ctx.raw_values, "vote": format_stamped_number(vote), "choice": key}
-            refusal.offer(label, "ballot", *Args.from_names(values).to_button())
+        _replace_ballot_buttons(ctx, vote, refusal)
         raise
+    # If Plenary asks for confirmation, its button sends this choice instead of the typed words.
     ctx.pinned_values["choice"] = choice
     return choice
+
+
+def _replace_ballot_buttons(ctx: Context, vote: Vote, refusal: Refusal) -> None:
+    """Replaces the buttons that would cast the secretary's own ballot with ones that record the unit's."""
+    old_buttons = refusal.buttons
+    refusal.buttons = ()
+    for label, command, args in old_buttons:
+        if command == "vote" and len(args) > 1:
+            _vote_number, choice, *_ = args
+            values = {**ctx.raw_values, "vote": format_stamped_number(vote), "choice": choice}
+            refusal.offer(label, "ballot", *Args.from_names(values).to_button())
 
 
 def _store_ballot(
@@ -219,8 +234,16 @@ def _store_ballot(
     """Stores and logs the ballot as that of the unit's delegate, and sends `notice` to the unit's voters."""
     tx = ctx.tx
     recorded_ballot = Ballot(
-        unit.id, Rank.DELEGATE, choice, NO_VOTER_ID, NO_VOTER_ID, tx.now, nonce=create_nonce()
+        unit.id,
+        Rank.DELEGATE,
+        choice,
+        # The ballot names no voter. The vote's history names the secretary who recorded it.
+        member_id=NO_VOTER_ID,
+        identity_id=NO_VOTER_ID,
+        cast_at=tx.now,
+        nonce=create_nonce(),
     )
+    # `seal_ballot` encrypts the choice if the vote's rule requires that.
     tx.casting.cast(vote.id, seal_ballot(ctx, vote, recorded_ballot), CastOutcome.COUNTED)
     tx.vote_history.add_step(vote.id, StepKind.RECORDED, ctx.member.id, unit.id, letter_reference)
     details = {"unit": unit.id}
@@ -229,7 +252,10 @@ def _store_ballot(
     if vote.rule.secrecy is Secrecy.OPEN:
         details["choice"] = choice
     tx.log.append("ballot-recorded", Key.VOTE.of(vote.id), details, ctx.member.id, recorded_ballot.nonce)
-    inform_members(tx, notice, _list_voters(ctx, vote, unit), unit.id, len(tx.vote_history.steps(vote.id)))
+    voters = _list_voters(ctx, vote, unit)
+    # The unit and the step's number become part of the message's key, so each ballot gets its own message.
+    step_number = len(tx.vote_history.steps(vote.id))
+    inform_members(tx, notice, voters, unit.id, step_number)
 
 
 def _list_voters(ctx: Context, vote: Vote, unit: Unit) -> list[Member]:
@@ -262,6 +288,8 @@ def _find_unit(ctx: Context, vote: Vote) -> Unit:
             "{organisation} is already recused from this vote because of a conflict of interest.",
             organisation=unit.name,
         )
-    if organisation.is_person and not organisation.unlisted and not ctx.tx.voters.of_unit(vote, unit.id):
+    # `unlisted` says why somebody is not a member. A member without a vote is an observer or a guest.
+    is_club_member = organisation.is_person and not organisation.unlisted
+    if is_club_member and not ctx.tx.voters.of_unit(vote, unit.id):
         raise Refusal("Observers and guests cannot vote in their group.")
     return unit

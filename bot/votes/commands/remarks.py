@@ -43,21 +43,18 @@ DISCUSSED_VOTE_PARAM = build_vote_param(*LIVE_STATES, VoteState.CLOSED)
 
 
 def _build_remark_form(kind: RemarkKind, ctx: Context, values: Mapping[str, str]) -> Form:
-    if not ctx.text("vote"):  # the text stays while the writer chooses the vote
+    if not ctx.text("vote"):
+        # A form asks for a `key` parameter in a separate first step. With `key=False`, the vote and the text
+        # are in one form, so the text is kept while the writer chooses the vote.
         vote_param, text_param = ctx.command.params
-        return build_form(
-            ctx, replace(ctx.command, params=(replace(vote_param, key=False), text_param)), values
-        )
+        params = (replace(vote_param, key=False), text_param)
+        return build_form(ctx, replace(ctx.command, params=params), values)
     return remark_forms.build_remark_form(require_visible_vote(ctx), kind, ctx.l10n, values.get("text", ""))
 
 
 def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
     intro = [questions.quote_question(vote, ctx.l10n)]
-    if (
-        ctx.command.name == "comment"
-        and is_open(ctx.tx, vote)
-        and ctx.tx.minutes.find_by_consensus_call(vote.id)
-    ):
+    if ctx.command.name == "comment" and _is_open_call_on_minutes(ctx, vote):
         intro.append(
             ctx.l10n.text(
                 "Describe what should be corrected. The secretariat will be notified. "
@@ -65,6 +62,11 @@ def _open_remark_form(ctx: Context, vote: Vote) -> Reply:
             )
         )
     return Reply(replace(open_form(ctx, ctx.raw_values), intro=tuple(intro)))
+
+
+def _is_open_call_on_minutes(ctx: Context, vote: Vote) -> bool:
+    """Whether the vote is an open consensus call that approves minutes unless somebody objects."""
+    return is_open(ctx.tx, vote) and bool(ctx.tx.minutes.find_by_consensus_call(vote.id))
 
 
 def _require_open_discussion(ctx: Context) -> None:
@@ -118,6 +120,7 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
     text = ctx.text("text")
     remark = remark_steps.add_comment(ctx, vote, kind, text)
     l10n = ctx.l10n
+    # Plenary asks this only if the command was guessed, and then rolls back the remark.
     ctx.propose(
         l10n.words("Post this comment on vote {number}?", number=vote.id),
         l10n.paragraph(*questions.describe_question(vote.rule, l10n), style=Style.MUTED),
@@ -129,12 +132,15 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
         if kind is RemarkKind.COMMENT
         else l10n.words("The author of the question will be notified")
     )
+    # A reply that `quotes` a remark is edited when the remark changes. `remark` is None if the platform has
+    # delivered the same message twice.
+    quoted_key = Key.REMARK.of(remark.id) if remark else ""
     return ctx.show(
         title,
         questions.quote_question(vote, ctx.l10n),
         ctx.l10n.prose(text),
         ctx.button("Read comments", "comments", str(vote.id)),
-        quotes=Key.REMARK.of(remark.id) if remark else "",
+        quotes=quoted_key,
     )
 
 
@@ -149,9 +155,9 @@ def _add_remark(ctx: Context, kind: RemarkKind) -> Reply:
 )
 def comments(ctx: Context) -> Reply:
     vote = require_visible_vote(ctx)
-    discussion = cards.render_discussion(
-        ctx.tx, vote, ctx.l10n, ctx.actor, MAX_REMARKS_IN_CHAT if ctx.has_pages else None
-    )
+    # A sender who cannot reach the web page gets all remarks here.
+    limit = MAX_REMARKS_IN_CHAT if ctx.has_pages else None
+    discussion = cards.render_discussion(ctx.tx, vote, ctx.l10n, ctx.actor, limit)
     empty_notice = ctx.l10n.text("No one has commented yet.")
     page_link = ctx.muted("Read the full discussion: {url}", url=ctx.page_link(f"/votes/{vote.id}"))
     body = (
@@ -159,18 +165,18 @@ def comments(ctx: Context) -> Reply:
         *(part for line in discussion for part in line),
         page_link if discussion else empty_notice,
     )
-    return ctx.show(
-        questions.name_vote_with_group(ctx.tx, vote, ctx.l10n),
-        *body,
-        *(cards.build_comment_buttons(vote, ctx.l10n) if remark_steps.may_comment(ctx, vote) else ()),
-        quotes=Key.VOTE.of(vote.id) if discussion else "",
-    )
+    title = questions.name_vote_with_group(ctx.tx, vote, ctx.l10n)
+    buttons = cards.build_comment_buttons(vote, ctx.l10n) if remark_steps.may_comment(ctx, vote) else ()
+    quoted_key = Key.VOTE.of(vote.id) if discussion else ""
+    return ctx.show(title, *body, *buttons, quotes=quoted_key)
 
 
 def _require_ballot_for_reason(ctx: Context, vote: Vote) -> Ballot:
     """Returns the sender's ballot. Refuses if they have none, or may not give a reason for it now."""
     unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
-    ctx.authorise(Action.CAST, Target(voters=frozenset({ctx.member.id}) if unit_and_rank else frozenset()))
+    # The sender is a voter if they can vote for a unit: an organisation, a seat or a person.
+    voters = frozenset({ctx.member.id}) if unit_and_rank else frozenset()
+    ctx.authorise(Action.CAST, Target(voters=voters))
     refuse_consensus_call(vote)
     require_open_vote(vote, ctx.now)
     check_reason_allowed(vote)
@@ -185,14 +191,18 @@ def _require_ballot_for_reason(ctx: Context, vote: Vote) -> Ballot:
 def _read_reason(ctx: Context) -> StoredValues:
     """Returns the stored reason as the form's initial value.
 
-    If it is withdrawn or hidden, or was given for another choice, it is marked as a draft, so that submitting
-    it unchanged makes it count again. Only its author gets back a reason that was withdrawn or hidden.
+    The reason may be withdrawn or hidden, or have been given for another choice. It is then marked as a
+    draft, so that submitting the form unchanged makes the reason count again.
+
+    A reason belongs to a unit and rank, so another member may have written it. Only its author gets back one
+    that was withdrawn or hidden.
     """
     vote = require_vote(ctx)
     ballot = _require_ballot_for_reason(ctx, vote)
     stored_reason = ctx.tx.remarks.get_reason(vote.id, ballot.unit, ballot.rank)
     if stored_reason is None or not (stored_reason.is_visible or stored_reason.member_id == ctx.member.id):
         return StoredValues({"text": ""})
+    # `given` is the ballot for which the reason was given.
     is_current = stored_reason.is_visible and expect(stored_reason.given).choice == ballot.choice
     return build_saved_remark(ctx, stored_reason, is_draft=not is_current)
 

@@ -43,6 +43,7 @@ def _require_paused(ctx: Context) -> None:
     *OPEN_VOTE_ACTIONS,
     summary="Resume a vote that was paused when Plenary was restored from a backup",
     example="resume 12",
+    # With `key=False`, Plenary asks which vote is meant even if there is only one to choose from.
     params=(build_vote_param(VoteState.SUSPENDED, rights=OPEN_ACTION_BY_BODY, key=False),),
     title="Resume a vote",
     submit="Resume vote",
@@ -54,15 +55,16 @@ def resume(ctx: Context) -> Reply:
     _require_decryption_key(ctx, vote)
     tx = ctx.tx
     tx.votes.set_state(vote.id, VoteState.OPEN)
-    # Sets the timer that closes the vote.
+    # This sets the timer that closes the vote, whether or not it is a consensus call.
     update_call_timers(tx, vote)
     tx.vote_history.add_step(vote.id, StepKind.RESUMED, ctx.member.id)
     tx.log.append("vote-resumed", Key.VOTE.of(vote.id), {}, ctx.member.id)
-    voter_ids = {
-        member_id for unit in tx.rolls.of_vote(vote.id) for member_id, _ in tx.voters.of_unit(vote, unit.id)
-    }
-    # The epoch's number becomes part of the message's key, so voters are notified after each restore.
-    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voter_ids), tx.epochs.get_current().number)
+    units = tx.rolls.of_vote(vote.id)  # the organisations, seats or people that have a vote
+    voter_ids = {member_id for unit in units for member_id, _rank in tx.voters.of_unit(vote, unit.id)}
+    # The epoch's number changes with each restore. It becomes part of the message's key, so that after
+    # another restore the voters get a new message, which is not dropped as a duplicate.
+    epoch_number = tx.epochs.get_current().number
+    inform_members(tx, VoteResumed(vote.id), map(tx.people.member, voter_ids), epoch_number)
     card = render_vote(tx, read_vote(tx, vote.id), ctx.l10n, ctx.url)
     body = card.drop_buttons(card.buttons).body  # the sender may not be a voter
     return ctx.show(card.title, *body, ctx.button("Details", "vote", str(vote.id)))
@@ -71,8 +73,8 @@ def resume(ctx: Context) -> Reply:
 def _require_decryption_key(ctx: Context, vote: Vote) -> None:
     """Refuses a vote with encrypted ballots whose key is missing.
 
-    This is not in `requires`, which also hides buttons: no message is redrawn when an operator brings a key
-    back.
+    This check is not in `requires`, because a refusal there also hides the command's button. The button would
+    not come back when an operator restores the key, because that redraws no message.
     """
     if vote.rule.secrecy is Secrecy.SEALED and vote.id not in ctx.seals.list_votes():
         raise Refusal(

@@ -1,4 +1,8 @@
-"""Commands with which the chair settles a tie: by a casting vote, or by a random draw (a “lot”)."""
+"""Commands with which the chair settles a tie: by a casting vote, or by a random draw (a “lot”).
+
+The chair is that of the vote's group. If the group has none, the community's chair runs a draw
+(`DRAW_LOT_AS_CHAIR`).
+"""
 
 from __future__ import annotations
 
@@ -65,7 +69,8 @@ def tiebreak(ctx: Context) -> Reply:
             choice=ctx.l10n.name("choice", choice).capitalize(),
         ),
         yes=ctx.l10n.words("Break the tie"),
-        erases=True,  # a typed “yes” could be meant as the decision
+        # With `erases`, only a press confirms. A typed “yes” could be meant as the casting vote.
+        erases=True,
     )
     break_tie(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, passed=choice == YES)
     return show_outcome(ctx, vote)
@@ -79,9 +84,8 @@ def _require_pending_draw(ctx: Context) -> None:
         ctx.authorise(Action.DRAW_LOT_AS_CHAIR)
     vote = lock_vote(ctx.tx, vote.id)
     if not awaits_random_draw(vote) or is_past_chair_deadline(ctx.tx, vote, ctx.member.id):
-        raise Refusal("Vote {number} does not need a random draw.", number=vote.id).offer(
-            "See votes", "votes"
-        )
+        refusal = Refusal("Vote {number} does not need a random draw.", number=vote.id)
+        raise refusal.offer("See votes", "votes")
 
 
 @router.command(
@@ -96,17 +100,12 @@ def _require_pending_draw(ctx: Context) -> None:
     requires=_require_pending_draw,
 )
 def lot(ctx: Context) -> Reply:
-    """Runs the random draw (RFC 3797) with the chair's number and the number that was committed earlier."""
+    """Runs the random draw (RFC 3797).
+
+    It combines the chair's number with a random number to which Plenary committed when the vote opened.
+    """
     vote = require_vote(ctx)
-    word = ctx.text("number").strip()
-    # Anything but a number of up to ten digits counts as too large, and is refused with the same message.
-    number = int(word) if word.isascii() and word.isdecimal() and len(word) < 11 else MAX_DRAW_NUMBER + 1
-    if number > MAX_DRAW_NUMBER:
-        raise Refusal(
-            "“{word}” is not a valid number for the random draw.",
-            word=word,
-            remedy=phrase("Enter a whole number between 0 and {most}.", most=MAX_DRAW_NUMBER),
-        )
+    number = _read_draw_number(ctx)
     # Ask for confirmation before the draw. Otherwise the chair could try numbers and see who would win.
     ctx.confirm(
         ctx.l10n.words("Run the random draw for vote {number}?", number=vote.id),
@@ -116,3 +115,15 @@ def lot(ctx: Context) -> Reply:
     )
     draw_lot(ctx.tx, vote.id, ctx.seals, ctx.after_vote, ctx.member.id, number)
     return show_outcome(ctx, vote)
+
+
+def _read_draw_number(ctx: Context) -> int:
+    word = ctx.text("number").strip()
+    is_short_number = word.isascii() and word.isdecimal() and len(word) <= 10
+    if not is_short_number or int(word) > MAX_DRAW_NUMBER:
+        raise Refusal(
+            "“{word}” is not a valid number for the random draw.",
+            word=word,
+            remedy=phrase("Enter a whole number between 0 and {most}.", most=MAX_DRAW_NUMBER),
+        )
+    return int(word)

@@ -1,7 +1,6 @@
 """The command to translate a vote's question and options before it opens.
 
-`rule.question` and each option's `names` are (language, text) pairs. The first pair is the original, so
-`rule.question[0][0]` is the language in which the draft was written.
+`rule.question` and each option's `names` are (language, text) pairs. The first pair is the original.
 """
 
 from __future__ import annotations
@@ -41,9 +40,14 @@ from bot.votes.options import read_option_names
 router = Router()
 
 
+def _get_original_language(vote: Vote) -> str:
+    language, _text = vote.rule.question[0]
+    return language
+
+
 def _list_other_languages(ctx: Context) -> list[tuple[str, str]]:
     """Returns the community's languages, without the draft's own if the request names a draft."""
-    original_language = _find_translatable(ctx).rule.question[0][0] if ctx.text("vote") else ""
+    original_language = _get_original_language(_find_translatable(ctx)) if ctx.text("vote") else ""
     return [(code, name) for code, name in list_language_options(ctx) if code != original_language]
 
 
@@ -52,9 +56,8 @@ def _read_translation(ctx: Context) -> StoredValues:
     language = _read_language(ctx, vote)
     values = {"question": dict(vote.rule.question).get(language, "")}
     if _has_own_options(vote.rule):
-        values["options"] = "\n".join(
-            dict(option.names).get(language, "") for option in vote.rule.options
-        ).strip()
+        option_names = [dict(option.names).get(language, "") for option in vote.rule.options]
+        values["options"] = "\n".join(option_names).strip()
     return StoredValues(values)
 
 
@@ -63,10 +66,12 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
     It then asks for options only if the draft has options of its own.
     """
-    if not (ctx.text("vote") or ctx.text("language")):  # the choice of languages depends on the draft
+    has_vote = bool(ctx.text("vote"))
+    has_language = bool(ctx.text("language"))
+    if not has_vote and not has_language:  # ask for the draft first, because the languages depend on it
         other_params = tuple(param for param in ctx.command.params if param.name != "language")
         return build_form(ctx, replace(ctx.command, params=other_params), values)
-    if not (ctx.text("vote") and ctx.text("language")):
+    if not has_vote or not has_language:
         return build_form(ctx, ctx.command, values)
     vote = _find_translatable(ctx)
     language = ctx.l10n.name("language", _read_language(ctx, vote))
@@ -79,8 +84,11 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def _find_translatable(ctx: Context) -> Vote:
     vote = require_vote(ctx)
     authorise_vote(ctx, DRAFT_ACTION_BY_BODY, vote)
+    # `require_visible_vote` refuses a draft that the sender may not change. Secretaries skip that check, so
+    # that they can translate such drafts too. They do not skip it for a private draft, which only the member
+    # who proposed it can see.
     if is_private_draft(ctx.tx, vote) or not ctx.is_allowed(Action.ADMINISTER):
-        require_visible_vote(ctx)  # the secretariat also translates drafts that it may not change
+        require_visible_vote(ctx)
     if vote.state not in UNOPENED_STATES:
         raise Refusal("Vote {number} is no longer a draft, so its text cannot be changed.", number=vote.id)
     return vote
@@ -89,7 +97,7 @@ def _find_translatable(ctx: Context) -> Vote:
 def _require_translatable(ctx: Context) -> None:
     vote = _find_translatable(ctx)
     if ctx.text("language"):
-        _read_language(ctx, vote)
+        _read_language(ctx, vote)  # refuses an unsuitable language
 
 
 @router.command(
@@ -98,6 +106,7 @@ def _require_translatable(ctx: Context) -> None:
     summary="Add a translation of a draft vote’s question",
     example="translate 12 fr “Adopter le vocabulaire commun ?”",
     params=(
+        # The form asks for these two `key` parameters first, and then carries them as hidden fields.
         replace(motions.DRAFT_PARAM, key=True),
         Param("language", Takes.WORD, "Language", options=_list_other_languages, key=True),
         Param("question", Takes.LINE, "Question"),
@@ -116,18 +125,21 @@ def _require_translatable(ctx: Context) -> None:
     requires=_require_translatable,
 )
 def translate(ctx: Context) -> Reply:
-    """Adds or replaces a translation.
+    """Adds or replaces a translation. If the texts differ, the original applies.
 
-    The original prevails, and the vote's verification code covers all languages.
+    The vote's verification code, `rule.code()`, is a short hash of the rule, so it covers all languages.
     """
     vote = require_vote(ctx)
     rule = _translate_rule(ctx, vote.rule, _read_language(ctx, vote))
     ctx.tx.votes.set_rule(vote.id, rule)
     ctx.log("motion-translated", Key.VOTE.of(vote.id), code=rule.code())
-    lines = (Text(questions.describe_question(rule, ctx.localizers(code)), code) for code, _ in rule.question)
+    question_lines = (
+        Text(questions.describe_question(rule, ctx.localizers(language)), language)
+        for language, _ in rule.question
+    )
     return ctx.done(
         "Translated",
-        *lines,
+        *question_lines,
         ctx.muted(
             "If a translation differs from the original, the original text applies. "
             "The vote’s verification code covers all language versions."
@@ -144,9 +156,10 @@ def _has_own_options(rule: Rule) -> bool:
 
 def _read_language(ctx: Context, vote: Vote) -> str:
     """Returns the code of the target language. Refuses the original's, and one that the community lacks."""
-    original_language = vote.rule.question[0][0]
+    original_language = _get_original_language(vote)
     other_languages = [code for code in ctx.tx.community.languages if code != original_language]
-    if (language := find_language(ctx, ctx.text("language"))) in other_languages:
+    language = find_language(ctx, ctx.text("language"))
+    if language in other_languages:
         return language
     raise Refusal(
         "This draft cannot be translated into “{language}”.",
@@ -178,4 +191,6 @@ def _translate_rule(ctx: Context, rule: Rule, language: str) -> Rule:
 
 
 def _set_text(texts: Names, language: str, text: str) -> Names:
-    return (*((code, old) for code, old in texts if code != language), (language, text))
+    """Returns the texts with this language's text added or replaced."""
+    other_texts = [(code, other_text) for code, other_text in texts if code != language]
+    return (*other_texts, (language, text))

@@ -1,8 +1,11 @@
 """Commands to switch an endorsement vote to a newer version of its document, or to keep the earlier one.
 
-The subject of an endorsement vote is one version of a group's output or mandate. If a newer version appears
-before the vote opens, the group's leads or the secretariat choose between the two. For a private draft, the
-member who proposes it chooses.
+The subject of an endorsement vote is one version of a group's mandate, or of an output (a document that the
+group has produced). Other votes have an empty `rule.subject`.
+
+If a newer version appears before the vote opens, the group's leads or the secretariat choose between the two
+(`RUN_GROUP`). A private draft is one that only the member who proposes it can see, and for such a draft that
+member chooses (`DRAFT_PLENARY_MOTION`).
 """
 
 from __future__ import annotations
@@ -45,7 +48,9 @@ VERSION_CHOICE_ACTIONS = (Action.RUN_GROUP, Action.DRAFT_PLENARY_MOTION)
 def _list_switchable(ctx: Context) -> list[tuple[str, str]]:
     unopened = ctx.tx.votes.list_in_state(states=UNOPENED_STATES, limit=MAX_UNOPENED_VOTES, latest=True)
     votes = (
-        v for v in unopened if find_newer_version(ctx.tx, v) and may_choose_version(ctx.tx, ctx.actor, v)
+        candidate
+        for candidate in unopened
+        if find_newer_version(ctx.tx, candidate) and may_choose_version(ctx.tx, ctx.actor, candidate)
     )
     return [(str(vote.id), name_question(vote.rule, ctx.l10n)) for vote in votes]
 
@@ -54,7 +59,12 @@ VERSION_CHOICE_PARAMS = (
     replace(VOTE_PARAM, options=_list_switchable, comes_from="agenda"),
     Param("newest", Takes.NUMBER, "Latest version", optional=True, typed_only=True),
 )
-"""`newest` is the version that was the latest when a button was rendered. An outdated one is refused."""
+"""The parameters of both commands. If there is no vote to choose from, Plenary suggests `agenda`.
+
+`newest` is the version that was the latest when a button was rendered. If another has appeared since, the
+press is refused. The handlers put `newest` into `ctx.pinned_values`, so that the button of a confirmation
+carries it too.
+"""
 
 
 def _lock_superseded(ctx: Context) -> Vote:
@@ -63,14 +73,14 @@ def _lock_superseded(ctx: Context) -> Vote:
     Refuses unless the sender can choose between the vote's version and a newer one.
     """
     vote = lock_vote(ctx.tx, require_vote(ctx).id)
-    is_own_draft = is_private_draft(ctx.tx, vote)
-    if is_own_draft or not vote.rule.subject:
+    is_private = is_private_draft(ctx.tx, vote)
+    if is_private or not vote.rule.subject:
         # Refuses a draft that the sender may not see.
         require_visible_vote(ctx)
     if not vote.rule.subject:
         raise add_vote_button(ctx, Refusal("Vote {number} is not an endorsement vote.", number=vote.id), vote)
     subject = EndorsementSubject.parse(vote.rule.subject)
-    right = Action.DRAFT_PLENARY_MOTION if is_own_draft else Action.RUN_GROUP
+    right = Action.DRAFT_PLENARY_MOTION if is_private else Action.RUN_GROUP
     ctx.authorise(right, Target(group_id=find_subject_group(ctx.tx, subject).id))
     _require_unopened(ctx, vote, subject)
     _require_newer_version(ctx, vote, subject)
@@ -88,9 +98,8 @@ def _require_unopened(ctx: Context, vote: Vote, subject: EndorsementSubject) -> 
     if vote.state not in UNOPENED_STATES:
         raise Refusal("This vote has been cancelled.").offer("Outputs", "outputs")
     if not is_expected_to_open(ctx.tx, vote):
-        raise Refusal("Draft {number} is no longer on any meeting’s agenda.", number=vote.id).offer(
-            "Agenda", "agenda"
-        )
+        refusal = Refusal("Draft {number} is no longer on any meeting’s agenda.", number=vote.id)
+        raise refusal.offer("Agenda", "agenda")
 
 
 def _require_newer_version(ctx: Context, vote: Vote, subject: EndorsementSubject) -> None:
@@ -135,10 +144,14 @@ def switch_version(ctx: Context) -> Reply:
     switch_item_title(ctx.tx, vote, newer, ctx.localizers)
     ctx.log("version-switched", Key.VOTE.of(vote.id), version=newer.version, code=rule.code())
     switched_vote = read_vote(ctx.tx, vote.id)
+    title = build_version_choice_title(ctx.tx, switched_vote, ctx.l10n)
+    # If the community has a public web page of results (its “board”), visitors can download the file of an
+    # endorsed version.
+    file_warning = render_public_file_warning(ctx.tx, switched_vote, ctx.l10n) if ctx.has_public_board else ()
     return ctx.show(
-        build_version_choice_title(ctx.tx, switched_vote, ctx.l10n),
+        title,
         quote_question(switched_vote, ctx.l10n),
-        *(render_public_file_warning(ctx.tx, switched_vote, ctx.l10n) if ctx.has_public_board else ()),
+        *file_warning,
         _agenda_or_draft_button(ctx, switched_vote),
     )
 

@@ -2,6 +2,12 @@
 
 A *setting* is a bare word such as “anonymous” or “limit 2”. Outside quotation marks it could also be part of
 the question, as in “secret Santa”, so a doubtful line opens the poll's form.
+
+The command `poll` asks in the current channel, and `askgroup` asks a group. In their values, "options" has
+one option per line.
+
+An `Intent` is a command with its arguments. A poll is posted at once if its intent `is_certain`, and
+otherwise gets a preview. In `Args`, each of the `tokens` is a word or a quoted passage without its marks.
 """
 
 from __future__ import annotations
@@ -9,6 +15,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from typing import NamedTuple
 
 from bot.commands.context import Context
 from bot.commands.proposals import OPEN_FORM_FIELD
@@ -29,6 +36,21 @@ _DELIMITED_WORD = re.compile(r"[(\[–—-][^?]*|[^?]*[)\]:]")
 _SETTING_PUNCTUATION = "()[]{}*_,;.:!?¿"
 
 
+class _TypedPoll(NamedTuple):
+    """The parts of a typed poll."""
+
+    values: dict[str, str]
+    """The values of the poll's parameters, from the words that are neither settings nor unknown flags."""
+    options: list[str]
+    quoted: set[str]
+    """The passages in quotation marks."""
+    settings: dict[str, str]
+    """For each setting, the value for its parameter: “--anonymous”, or the limit. "" if it is unclear."""
+    setting_indexes: set[int]
+    has_unknown_flags: bool
+    has_leftover_words: bool
+
+
 def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
     """Makes a new poll need confirmation, unless its line can mean nothing else.
 
@@ -36,9 +58,11 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
     """
     if not isinstance(meaning, Intent) or meaning.command not in ("poll", "askgroup"):
         return meaning
+    # Nothing is in doubt if the sender has just confirmed the poll, or if it comes from a button or a form.
     if not meaning.is_certain or meaning.ends_proposal or meaning.args.pressed:
         return meaning
-    if meaning.args.fields or OPEN_FORM_FIELD in meaning.args.named:
+    is_from_form = bool(meaning.args.fields)
+    if is_from_form or OPEN_FORM_FIELD in meaning.args.named:
         return meaning
     values, _ = line.fitter.assign_words(line.ctx.commands[meaning.command], meaning.args)
     if "question" not in values:
@@ -46,6 +70,7 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
     if options := values.get("options"):
         is_clear = _list_quoted(line).issuperset([values["question"], *options.splitlines()])
     else:
+        # This accepts a yes-or-no question, “A or B?”, and a question with a list of short options.
         is_clear = is_unmistakable(line.ctx, values["question"])
     return replace(meaning, is_certain=is_clear)
 
@@ -53,7 +78,8 @@ def preview_doubtful_poll(meaning: ParseResult, line: Line) -> ParseResult:
 def _list_quoted(line: Line) -> set[str]:
     """Returns the passages in matched quotation marks.
 
-    A token keeps a mark that is not matched, so it equals what was typed and is left out.
+    `Args` only removes matched marks from a token. A token that still equals what was typed therefore has an
+    unmatched mark, and is left out.
     """
     args = Args.from_text(line.text)
     quoted_indexes = (index for index in range(len(args.tokens)) if args.is_quoted(index))
@@ -71,7 +97,8 @@ def read_poll_line(line: Line) -> Intent | None:
     text_intent = None if is_poll and line.has_quotes else read_introduced_text(line)
     if text_intent and text_intent.command == "poll":
         _, text = line.split_off_text()
-        return read_poll(Args.from_text(f"{text_intent.args.named.get('group', '')} {text}".strip()), line)
+        group = text_intent.args.named.get("group", "")
+        return read_poll(Args.from_text(f"{group} {text}".strip()), line)
     return read_poll(attempt.args, line) if attempt and is_poll else None
 
 
@@ -82,37 +109,68 @@ def read_poll(args: Args, line: Line) -> Intent | None:
     """
     if len(args.source) > MAX_OPTIONS_LENGTH:
         return None
+    poll = _split_poll(args, line)
+    # The poll counts as quoted if one of its options is in quotation marks. Without options, its question
+    # must be.
+    if poll.quoted.isdisjoint(poll.options or [poll.values.get("question")]):
+        return _read_unquoted_poll(poll, args, line)
+    return _read_quoted_poll(poll, args, line)
+
+
+def _split_poll(args: Args, line: Line) -> _TypedPoll:
+    """Takes out the settings and unknown flags, and assigns the other words to the poll's parameters."""
     command = line.ctx.commands["poll"]
     settings, setting_indexes = _find_settings(args, line)
-    flags = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - setting_indexes
-    rest = args.select(
-        (index for index in range(len(args.tokens)) if index not in setting_indexes and index not in flags),
-        {},
+    flag_indexes = set(list_unknown_flags(command, args, line.fitter.registry.keywords)) - setting_indexes
+    removed_indexes = setting_indexes | flag_indexes
+    kept_indexes = (index for index in range(len(args.tokens)) if index not in removed_indexes)
+    rest = args.select(kept_indexes, passages={})
+    values, leftover_words = line.fitter.assign_words(command, rest)
+    return _TypedPoll(
+        values=values,
+        options=values.get("options", "").splitlines(),
+        quoted={word for index, word in enumerate(rest.tokens) if rest.is_quoted(index)},
+        settings=settings,
+        setting_indexes=setting_indexes,
+        has_unknown_flags=bool(flag_indexes),
+        has_leftover_words=bool(leftover_words),
     )
-    values, leftover = line.fitter.assign_words(command, rest)
 
-    quoted = {word for index, word in enumerate(rest.tokens) if rest.is_quoted(index)}
-    options = values.get("options", "").splitlines()
-    # No option is quoted. If there are no options, the question is not quoted.
-    if quoted.isdisjoint(options or [values.get("question")]):
-        if not (settings or flags):
-            return None
-        is_set_off = not flags and _are_settings_delimited(args, setting_indexes, settings)
-        values_with_settings, _ = line.fitter.assign_words(command, args)  # “secret Santa” may be no setting
-        return _open_form((values if is_set_off else values_with_settings) | settings, line)
 
-    unquoted_options = [option for option in options if option not in quoted]
-    is_doubtful = unquoted_options or flags or leftover or not all(settings.values())
-    if _lacks_question(values, quoted):
-        question, *options = (option for option in options if option in quoted)
-        return _open_form(values | settings | {"question": question, "options": "\n".join(options)}, line)
-    if _is_in_question(args, setting_indexes, values, quoted):
-        question = line.fitter.assign_words(command, args)[0].get("question", "")
-        return _open_form(values | settings | {"question": question}, line)
-    if is_doubtful:
-        quoted_options = "\n".join(option for option in options if option in quoted)
-        return _open_form(values | settings | {"options": quoted_options}, line)
-    return Intent("poll", Args.from_names(values | settings), is_certain=True) if settings else None
+def _read_unquoted_poll(poll: _TypedPoll, args: Args, line: Line) -> Intent | None:
+    """Opens the form if there is a setting or an unknown flag, otherwise returns None.
+
+    A setting's word also stays in the question or options, unless punctuation sets it apart.
+    """
+    if not (poll.settings or poll.has_unknown_flags):
+        return None
+    are_delimited = _are_settings_delimited(args, poll.setting_indexes, poll.settings)
+    values_with_all_words = _assign_all_words(args, line)  # “secret Santa” may be no setting
+    values = poll.values if are_delimited and not poll.has_unknown_flags else values_with_all_words
+    return _open_form(values | poll.settings, line)
+
+
+def _read_quoted_poll(poll: _TypedPoll, args: Args, line: Line) -> Intent | None:
+    """Returns the poll if every word is clear. Otherwise opens the form, with the doubtful part corrected."""
+    values = poll.values | poll.settings
+    quoted_options = [option for option in poll.options if option in poll.quoted]
+    if _lacks_question(poll.values, poll.quoted):
+        question, *options = quoted_options
+        return _open_form(values | {"question": question, "options": "\n".join(options)}, line)
+    if _is_in_question(args, poll.setting_indexes, poll.values, poll.quoted):
+        whole_question = _assign_all_words(args, line).get("question", "")
+        return _open_form(values | {"question": whole_question}, line)
+    has_unquoted_option = len(quoted_options) < len(poll.options)
+    has_unclear_setting = not all(poll.settings.values())
+    if has_unquoted_option or has_unclear_setting or poll.has_unknown_flags or poll.has_leftover_words:
+        return _open_form(values | {"options": "\n".join(quoted_options)}, line)
+    return Intent("poll", Args.from_names(values), is_certain=True) if poll.settings else None
+
+
+def _assign_all_words(args: Args, line: Line) -> dict[str, str]:
+    """Returns the poll's values if no word is taken out as a setting."""
+    values, _ = line.fitter.assign_words(line.ctx.commands["poll"], args)
+    return values
 
 
 def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
@@ -123,22 +181,25 @@ def _find_settings(args: Args, line: Line) -> tuple[dict[str, str], set[int]]:
     settings = {}
     setting_indexes = set()
     for index, word in enumerate(args.tokens):
+        # A flag that Plenary knows, such as “--anonymous”, is left to the usual parser.
         is_declared_flag = word.startswith("--") and fold_text(word) in line.fitter.registry.keywords
-        bare, _, number = (
-            FLAG_PREFIX.sub("", word).strip(_SETTING_PUNCTUATION).replace(":", "=").partition("=")
-        )
-        name = None if args.is_quoted(index) or is_declared_flag else _find_setting_name(bare, line.ctx)
+        if args.is_quoted(index) or is_declared_flag:
+            continue
+        bare_word = FLAG_PREFIX.sub("", word).strip(_SETTING_PUNCTUATION)
+        typed_name, _, value = bare_word.replace(":", "=").partition("=")  # “limit=2”, “limit:2”
+        name = _find_setting_name(typed_name, line.ctx)
         if name is None:
             continue
         setting_indexes.add(index)
         if name != "limit":
-            settings[name] = "" if number else f"--{name}"  # “anonymous=no” needs the form
+            settings[name] = "" if value else f"--{name}"  # “anonymous=no” needs the form
             continue
-        following = "".join(args.tokens[index + 1 : index + 2]).strip(_SETTING_PUNCTUATION)
-        if not number and following.isdecimal() and not args.is_quoted(index + 1):
-            number = following
+        is_last = index + 1 == len(args.tokens)
+        next_word = "" if is_last else args.tokens[index + 1].strip(_SETTING_PUNCTUATION)
+        if not value and next_word.isdecimal() and not args.is_quoted(index + 1):  # “limit 2”
+            value = next_word
             setting_indexes.add(index + 1)
-        settings[name] = number
+        settings[name] = value
     return settings, setting_indexes
 
 
@@ -168,7 +229,7 @@ def _lacks_question(values: Mapping[str, str], quoted: set[str]) -> bool:
     question = values.get("question", "")
     if question in quoted or question.endswith("?"):
         return False
-    first_option = values["options"].partition("\n")[0]
+    first_option, _, _ = values["options"].partition("\n")
     return first_option.endswith("?") or (question.islower() and " " not in question)
 
 
@@ -177,9 +238,10 @@ def _is_in_question(
 ) -> bool:
     """Whether a setting's word may belong to an unquoted question: `poll Secret Santa? "Yes" "No"`."""
     first_quoted = next(index for index in range(len(args.tokens)) if args.is_quoted(index))
-    before = [index for index in setting_indexes if index < first_quoted]
-    is_asked = any("?" in args.tokens[index] for index in before)
-    return is_asked or (bool(before) and values.get("question") not in quoted)
+    early_settings = [args.tokens[index] for index in setting_indexes if index < first_quoted]
+    if not early_settings:
+        return False
+    return any("?" in word for word in early_settings) or values.get("question") not in quoted
 
 
 def _open_form(values: dict[str, str], line: Line) -> Intent:
@@ -187,4 +249,5 @@ def _open_form(values: dict[str, str], line: Line) -> Intent:
         question, options = split_question(line.ctx, values.get("question", ""))
         values = values | {"question": question, "options": "\n".join(options)}
     needs_group = line.ctx.request.conversation.personal  # nobody else could answer here
-    return read_as_form("askgroup" if needs_group else "poll", values, line.ctx.request.args.line)
+    command = "askgroup" if needs_group else "poll"
+    return read_as_form(command, values, typed=line.ctx.request.args.line)

@@ -37,32 +37,33 @@ def read_new_question(line: Line) -> Intent | None:
 
 def read_motion(args: Args, line: Line) -> Intent:
     """Opens the form of a new vote, with the group, the question and the settings in `args`."""
-    group_word_count = (
-        line.fitter.names[Takes.GROUP].count_name_words(args.tokens) if args.tokens[0].islower() else 0
-    )
+    group_word_count = 0
+    if args.tokens[0].islower():  # a capital letter begins the question, even if the word is a group's name
+        group_word_count = line.fitter.names[Takes.GROUP].count_name_words(args.tokens)
     values = _read_values(args.raw_text(range(group_word_count, len(args.tokens))), line)
     group = " ".join(args.tokens[:group_word_count]) or values.get("group") or _find_default_group(line)
-    if list_unknown_flags(line.ctx.commands["motion"], args, line.fitter.registry.keywords):
-        choices = read_flag_values(line.ctx.commands["motion"], args, line)
-        return read_as_form("motion", {**values, "group": group, **choices}, line.text)
-    return Intent(
-        "motion", Args.from_names({**values, "group": group, OPEN_FORM_FIELD: "yes"}), line.is_addressed
-    )
+    command = line.ctx.commands["motion"]
+    if list_unknown_flags(command, args, line.fitter.registry.keywords):
+        flag_values = read_flag_values(command, args, line)
+        return read_as_form("motion", {**values, "group": group, **flag_values}, line.text)
+    form_args = Args.from_names({**values, "group": group, OPEN_FORM_FIELD: "yes"})
+    return Intent("motion", form_args, is_certain=line.is_addressed)
 
 
 def _read_values(text: str, line: Line) -> dict[str, str]:
     """Returns the values for `motion` in a text that does not begin with the group."""
     text_intent = read_introduced_text(line)
-    if text_intent and "secret" in text_intent.args.named:
+    if text_intent and "secret" in text_intent.args.named:  # as in “vote secret: Buy a saw?”
         return dict(text_intent.args.named)
-    # The plenary fills the group parameter, so that a group's name at the beginning of the question stays
-    # part of the question.
+    # The plenary (the group of all members) fills the group parameter for now, so that a group's name at the
+    # beginning of the question stays part of the question.
     args = Args.from_text(f"{line.ctx.tx.groups.plenary.slug} {text}")
-    return {**line.fitter.assign_words(line.ctx.commands["motion"], args)[0], "group": ""}
+    values, _ = line.fitter.assign_words(line.ctx.commands["motion"], args)
+    return {**values, "group": ""}
 
 
 def _is_vote_command(word: str, line: Line) -> bool:
-    command = line.fitter.registry.resolve(word, Args())[0]
+    command, _ = line.fitter.registry.resolve(word, Args())
     return command is not None and command.name == "vote"
 
 
@@ -72,21 +73,24 @@ def _is_ballot(args: Args, line: Line) -> bool:
     A ballot may have a question mark in its ranking or its reason.
     """
     words = split_normalised(args.source)
-    if len(words) < 2 and not "".join(words).isalpha():
+    if not words or (len(words) == 1 and not words[0].isalpha()):  # “vote 12?”
         return True
     if len(words) == 1 and build_motion_reader(line.ctx).read(words[0], is_whole_answer=False).choice:
         return True  # also if no vote is open
     is_numbered = words[0].isdecimal()
-    if is_numbered and NO_OPINION in args.tokens[:-1]:
+    if is_numbered and NO_OPINION in args.tokens[:-1]:  # a ranking without an opinion on b: “12 a > c ? b”
         return True
-    choice = line.before_reason or line
-    return read_ballot(Line(choice.text.replace("?", "").replace("¿", ""), line.fitter)) is not None
+    choice_line = line.before_reason or line
+    without_question_marks = choice_line.text.replace("?", "").replace("¿", "")
+    return read_ballot(Line(without_question_marks, line.fitter)) is not None
 
 
 def _asks_about_vote(args: Args, line: Line) -> bool:
     """Whether the line only asks how a vote is going: “vote 12 still open?”."""
     words = split_normalised(args.source)
+    # These word classes have words such as “when”, “the”, “is”, “vote”, “closes” and “ok”.
     filler_words = line.vocabulary.words("asking", "small", "it", "vote", "deadline", "acknowledging")
+    # For each command, this has the word indexes of each keyword rule that matches the line.
     matches = match_wishes(line, line.vocabulary.command_patterns)
     keywords = {
         line.folded_words[index]

@@ -1,14 +1,17 @@
 """Parses a choice in a typed reply to the message of a vote or a poll, such as “yes” in its thread.
 
-A ballot is proposed for confirmation, but an answer to a poll counts at once. `find_unit_of` returns the unit
-(the organisation or person on the vote's roll) for which a member may vote. `format_stamped_number` returns a
-vote's number with a stamp, which tells it from an earlier vote with the same number.
+A ballot is proposed for confirmation, but an answer to a poll counts at once, because its `Intent` (the
+command with its arguments) `is_certain`.
+
+A member votes for a *unit*: an organisation, a seat or a person that takes part in the vote. A *motion* is a
+vote with the choices yes, no and abstain. A vote's *stamped* number has a check code, which tells it from an
+earlier vote with the same number.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from string import ascii_lowercase
 
 from bot.commands.context import Context
@@ -40,8 +43,13 @@ def find_answered_vote(ctx: Context) -> Vote | None:
 
 def is_ballot_pending(vote: Vote | None, ctx: Context) -> bool:
     """Whether the sender still has to vote. After they have voted, “yes” may answer another question."""
-    unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id) if vote else None
-    return bool(vote and unit_and_rank and find_silent_unit(ctx.tx, vote, unit_and_rank[0].id))
+    if vote is None:
+        return False
+    found = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    if found is None:
+        return False
+    unit, _ = found
+    return find_silent_unit(ctx.tx, vote, unit.id) is not None  # it has neither voted nor recused itself
 
 
 def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str = "") -> ParseResult:
@@ -50,37 +58,38 @@ def offer_ballots(choices: Sequence[tuple[Vote, str]], ctx: Context, reason: str
     If they cannot vote in any of these votes, it returns the command `vote`, whose refusal explains why.
     """
     castable_choices = [
-        (v, choice)
-        for v, choice in choices
-        if find_open_vote(ctx.tx, v.id) and ctx.tx.voters.find_unit_of(v, ctx.member.id)
+        (vote, choice)
+        for vote, choice in choices
+        if find_open_vote(ctx.tx, vote.id) and ctx.tx.voters.find_unit_of(vote, ctx.member.id)
     ]
     if castable_choices and not ctx.request.is_edit:
         return propose_ballots(ctx, castable_choices, reason)
     vote, choice = choices[0]
-    # An edit can change only the ballot that its own message has cast.
-    return Intent(
-        "vote", Args.from_button(format_stamped_number(vote), choice), is_certain=ctx.request.is_edit
-    )
+    args = Args.from_button(format_stamped_number(vote), choice)
+    # An edited message needs no confirmation, because the command `vote` refuses it unless this same message
+    # has cast the ballot that counts.
+    return Intent("vote", args, is_certain=ctx.request.is_edit)
 
 
 def read_vote_or_poll_reply(typed: str, ctx: Context) -> ParseResult | None:
     """Parses a reply to a vote or a poll. Returns None unless it is one choice and nothing else."""
-    (kind, number), text = find_replied_to_key(ctx), _THUMBS.get(typed.strip(), typed.strip())
+    kind, number = find_replied_to_key(ctx)
+    text = _THUMBS.get(typed.strip(), typed.strip())
     if kind == "poll":
         return _read_poll_answer(text, int(number), ctx)
     vote = find_answered_vote(ctx)
-    choice = read_lone_choice(text, vote, ctx) if vote and is_ballot_pending(vote, ctx) else ""
-    return offer_ballots([(vote, choice)], ctx) if vote and choice else None
+    if vote is None or not is_ballot_pending(vote, ctx):
+        return None
+    choice = read_lone_choice(text, vote, ctx)
+    return offer_ballots([(vote, choice)], ctx) if choice else None
 
 
 def read_comment(typed: str, ctx: Context) -> Intent | None:
     """Returns the text as a comment if it is written under a vote, otherwise None."""
     vote = find_discussed_vote(ctx)
-    return (
-        Intent("comment", Args.from_button(format_stamped_number(vote), typed), is_certain=True)
-        if vote
-        else None
-    )
+    if vote is None:
+        return None
+    return Intent("comment", Args.from_button(format_stamped_number(vote), typed), is_certain=True)
 
 
 def list_matching_choices(
@@ -93,38 +102,37 @@ def list_matching_choices(
     """
     if len(text) > MAX_PHRASE_LENGTH:
         return []
-    readers = ((vote, build_ballot_reader(ctx, vote.rule)) for vote in votes)
-    choices = (
-        (
-            vote,
-            reader.read(
-                text, is_whole_answer=False, must_be_plain=plain, correct_typos=correct_spelling
-            ).choice,
-        )
-        for vote, reader in readers
-    )
-    return [(vote, choice) for vote, choice in choices if choice]
+    choices = []
+    for vote in votes:
+        reader = build_ballot_reader(ctx, vote.rule)
+        parsed = reader.read(text, is_whole_answer=False, must_be_plain=plain, correct_typos=correct_spelling)
+        if parsed.choice:
+            choices.append((vote, parsed.choice))
+    return choices
 
 
 def read_lone_choice(text: str, vote: Vote, ctx: Context) -> str:
     """Returns the choice in this vote if the text is nothing but a choice, otherwise ""."""
-    reader, is_motion = build_ballot_reader(ctx, vote.rule), vote.rule.kind is Kind.MOTION
+    reader = build_ballot_reader(ctx, vote.rule)
+    if lettered := _LETTERED_CHOICE.fullmatch(text):
+        letter, option = lettered.groups()
+        choice_by_letter = reader.read(letter, correct_typos=False).choice
+        choice = reader.read(option, correct_typos=False).choice
+        names_two_options = choice_by_letter and choice_by_letter != choice
+        return "" if names_two_options else choice
+
     is_private = ctx.request.conversation.personal
-    if marked := _LETTERED_CHOICE.fullmatch(text):
-        letter, choice = (reader.read(part, correct_typos=False).choice for part in marked.groups())
-        # The letter must not name a different option.
-        return choice if letter in (choice, "") else ""
     if _FURTHER_CLAUSE.search(text) and not is_private:
         return ""  # “Yes, that is what Ana told me too” is said to the others
-    parsed_choice = reader.read(text, correct_typos=False, must_be_plain=is_private and is_motion)
-    if (
-        parsed_choice.choice
-        or parsed_choice.is_ambiguous
-        or is_motion
-        or vote.rule.kind.ballot_form is not BallotForm.ONE
-    ):
-        return parsed_choice.choice
-    return _pick_by_number(text, [option.key for option in vote.rule.options])
+    is_motion = vote.rule.kind is Kind.MOTION
+    # In a private chat, a yes or a no may answer something else. “we vote yes” is plain, “yes it is” is not.
+    parsed = reader.read(text, correct_typos=False, must_be_plain=is_private and is_motion)
+    if parsed.choice or parsed.is_ambiguous:
+        return parsed.choice
+
+    # The text names no option, but it may be an option's position: “2”.
+    picks_one_option = not is_motion and vote.rule.kind.ballot_form is BallotForm.ONE
+    return _pick_by_number(text, [option.key for option in vote.rule.options]) if picks_one_option else ""
 
 
 def _read_poll_answer(text: str, poll_id: int, ctx: Context) -> Intent | None:
@@ -132,17 +140,32 @@ def _read_poll_answer(text: str, poll_id: int, ctx: Context) -> Intent | None:
     poll = ctx.tx.quick_polls.get(poll_id)
     if poll is None or not poll.is_open(ctx.now):
         return None
-    if marked := _LETTERED_CHOICE.fullmatch(text):
-        text = marked[2]
+    if lettered := _LETTERED_CHOICE.fullmatch(text):
+        _, text = lettered.groups()
     numbers = [str(number) for number in range(1, len(poll.options) + 1)]
-    by_name = {fold_text(option): str(number) for number, option in poll.options_by_number.items()}
-    number = by_name.get(fold_text(text)) or _pick_by_number(text, numbers)
-    for key in ("yes", "no"):  # 👍 is a yes
-        if not number and fold_text(text) in (spellings := ctx.list_spellings("choice", key)):
-            number = next((option_number for name, option_number in by_name.items() if name in spellings), "")
+    numbers_by_name = {fold_text(option): str(number) for number, option in poll.options_by_number.items()}
+    number = (
+        numbers_by_name.get(fold_text(text))
+        or _pick_by_number(text, numbers)
+        or _pick_yes_or_no(text, numbers_by_name, ctx)
+    )
     if not number:
         return None
     return Intent("answer", Args.from_button(*poll.build_answer_args(int(number))), is_certain=True)
+
+
+def _pick_yes_or_no(text: str, numbers_by_name: Mapping[str, str], ctx: Context) -> str:
+    """Returns the number of the option that is another spelling of the typed yes or no, or "".
+
+    For example, 👍 picks the option “Yes”.
+    """
+    for key in ("yes", "no"):
+        spellings = ctx.list_spellings("choice", key)
+        if fold_text(text) in spellings:
+            for name, number in numbers_by_name.items():
+                if name in spellings:
+                    return number
+    return ""
 
 
 def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> list[Button]:
@@ -154,9 +177,18 @@ def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> 
     if len(letter) != 1 or letter not in ascii_lowercase:
         return []
     number = ascii_lowercase.index(letter) + 1
-    answers = (b for b in buttons if b.command == "answer" and b.args[1:2] == (str(number),))
-    polls = ((button, ctx.tx.quick_polls.get(int(button.args[0]))) for button in answers)
-    return [button for button, poll in polls if poll and number in poll.times_by_number]
+    return [button for button in buttons if _chooses_date(button, number, ctx)]
+
+
+def _chooses_date(button: Button, option_number: int, ctx: Context) -> bool:
+    """Whether the button answers a poll with this option, and that option is a date."""
+    if button.command != "answer" or len(button.args) < 2:
+        return False
+    poll_id, chosen_number, *_ = button.args
+    if chosen_number != str(option_number):
+        return False
+    poll = ctx.tx.quick_polls.get(int(poll_id))
+    return poll is not None and option_number in poll.times_by_number
 
 
 def _pick_by_number(text: str, keys: Sequence[str]) -> str:
