@@ -2,7 +2,8 @@
 
 The commands `call-election` and `elect` share this code. An election fills seats of a body, such as a board,
 or an office of a club, such as Treasurer. A `Profile` is a set of voting rules from the community file; those
-with `profile.election` are for elections. Its roll says who may vote.
+with `profile.election` are for elections. The voting group is the body itself or the plenary, as
+`profile.body` says.
 """
 
 from __future__ import annotations
@@ -54,8 +55,14 @@ def read_election_profile(ctx: Context) -> Profile:
 
 
 def _needs_meeting(profile: Profile) -> bool:
-    """Whether a vote of the plenary depends on a meeting, either for who may vote or for when it opens."""
-    return profile.body is Body.PLENARY and (profile.roll is not Roll.EVERYBODY or profile.from_meeting)
+    """Whether a vote under these rules depends on a meeting, either for who may vote or for when it opens.
+
+    Only a vote of the plenary can. Its voters are either everybody, or those who have signed up for the
+    meeting or are present at it.
+    """
+    has_roll_from_meeting = profile.roll is not Roll.EVERYBODY
+    opens_with_meeting = profile.from_meeting
+    return profile.body is Body.PLENARY and (has_roll_from_meeting or opens_with_meeting)
 
 
 def require_meeting_for_election(ctx: Context) -> None:
@@ -86,7 +93,8 @@ def find_needed_meeting(ctx: Context, profile: Profile, closes_at: datetime) -> 
 
 def add_election_item(ctx: Context, meeting: Meeting, office: str) -> Item:
     """Adds an accepted item for the election to the meeting's agenda, and returns it."""
-    # Add the usual items first, because an agenda that begins with a custom item does not get them.
+    # Add the usual items, such as the opening, first. Plenary would not add them to an agenda that has begun
+    # with a custom item.
     add_automatic_items(ctx.tx, meeting.id)
     title = ctx.localizers(ctx.tx.community.languages[0]).words("Election: {office}", office=office)
     minutes = DEFAULT_ITEM_MINUTES[SourceKind.VOTE]
@@ -143,36 +151,47 @@ def start_election(
     schedule_nomination_deadline(ctx.tx, election)
     _announce(ctx, election)
     ctx.log("election-called", Key.ELECTION.of(election.id), seats=",".join(seats), profile=profile.slug)
-    deadline_text = ctx.l10n.text("Nominations close {at}.", at=closes_at)
+    if office:
+        details = render_election_overview(ctx.tx, election, ctx.l10n)
+        receipt = ctx.l10n.text("The election has been called. Anyone can stand or nominate someone.")
+    else:
+        details = [ctx.l10n.text("Nominations close {at}.", at=closes_at)]
+        receipt = ctx.l10n.text(
+            "The election has been called. Any confirmed member can nominate a candidate until {at}.",
+            at=closes_at,
+        )
+    # This question is asked if the command was guessed, or if many people would be notified. Asking rolls
+    # back everything above.
     ctx.propose(
         ctx.l10n.words("Call an election?"),
         ctx.l10n.paragraph(*write_question(ctx.l10n)),
-        *(render_election_overview(ctx.tx, election, ctx.l10n) if office else [deadline_text]),
+        *details,
         yes=ctx.l10n.words("Call the election"),
     )
     return ctx.show(
         name_election(ctx.tx, election, ctx.l10n),
-        ctx.l10n.text("The election has been called. Anyone can stand or nominate someone.")
-        if office
-        else ctx.l10n.text(
-            "The election has been called. Any confirmed member can nominate a candidate until {at}.",
-            at=closes_at,
-        ),
+        receipt,
         *candidates.render_election_details(ctx.tx, election, ctx.member, ctx.l10n),
     )
 
 
 def _announce(ctx: Context, election: Election) -> None:
-    """Shows the election in the channels of its body and of the voting group, and notifies their people."""
+    """Shows the election in the channels of its body and of the voting group.
+
+    It also notifies the people of both groups.
+    """
     key = Key.ELECTION.of(election.id)
     group_ids = (election.group_id, find_voting_group(ctx.tx, election).id)
-    for conversation_id in {
-        c.id for group_id in group_ids for c in ctx.tx.conversations.list_followers(group_id)
-    }:
-        ctx.tx.slots.show(key, conversation_id)
-    recipient_ids = {
+    channel_ids = {
+        channel.id for group_id in group_ids for channel in ctx.tx.conversations.list_followers(group_id)
+    }
+    for channel_id in channel_ids:
+        # This queues a channel message, which the outbox renders from the key.
+        ctx.tx.slots.show(key, channel_id)
+    member_ids = {
         member_id for group_id in group_ids for member_id in list_group_member_ids(ctx.tx, group_id)
-    } - {ctx.member.id}
+    }
+    recipient_ids = member_ids - {ctx.member.id}
     ElectionCalled(election.id).send(
         ctx.tx, recipient_ids, key=join_key(key, "called"), deadline=election.closes_at
     )

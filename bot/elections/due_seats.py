@@ -2,7 +2,8 @@
 
 Seats are equal, or of the same kind, if they differ only in their number, as “Trustee 1” and “Trustee 2” do.
 A `SeatEntry` is a seat's definition, and a `Seat` is its current state. A seat is contested while an election
-for it is under way.
+for it is under way. A runner-up is a ranked candidate who won no seat, and may be offered one that falls
+vacant.
 """
 
 from __future__ import annotations
@@ -29,13 +30,16 @@ def group_equal_seats(tx: Transaction) -> list[list[Seat]]:
         return []
     contested = list_contested_seats(tx)
     busy_slugs = contested | _list_promised_seats(tx, seats)
-    # An office has one election at a time, even if that fills only some of its seats.
+    # A club's office, such as Treasurer, has one election at a time, even if that fills only some of its
+    # seats. For any other seat, `office` is empty.
     busy_offices = {entries[slug].office for slug in contested if slug in entries} - {""}
     seats_by_kind: dict[tuple[object, ...], list[Seat]] = {}
     for seat in seats:
         entry = entries[seat.slug]
         if seat.slug not in busy_slugs and entry.office not in busy_offices:
             name = name_office(entry, tx.community.languages[0])
+            # Equal seats agree in all this. `body` is their group, `constituency` limits who may stand, and
+            # `entry.kind` says whether the holder votes or only observes.
             kind = (entry.body, entry.constituency, entry.kind, entry.term_limit, entry.office, name)
             seats_by_kind.setdefault(kind, []).append(seat)
     return list(seats_by_kind.values())
@@ -43,16 +47,16 @@ def group_equal_seats(tx: Transaction) -> list[list[Seat]]:
 
 def _list_promised_seats(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
     """Returns the slugs of the seats that a winner is about to take, or that a runner-up has been offered."""
-    elections = {election.id: election for seat in seats if (election := find_last_election(tx, seat))}
+    last_elections = (find_last_election(tx, seat) for seat in seats)
+    elections = {election.id: election for election in last_elections if election}
     promised: set[str] = set()
     for election in elections.values():
         are_terms_pending = awaits_terms(tx, election)
-        candidates = tx.elections.list_candidates(election.id)
-        promised.update(
-            candidate.seat
-            for candidate in candidates
-            if are_terms_pending or candidate.consent is Consent.ASKED
-        )
+        # `candidate.seat` is the seat that they have won or been offered, and otherwise empty. The consent is
+        # `ASKED` while they have not answered an offer.
+        for candidate in tx.elections.list_candidates(election.id):
+            if are_terms_pending or candidate.consent is Consent.ASKED:
+                promised.add(candidate.seat)
     return promised
 
 

@@ -1,8 +1,11 @@
 """Finds or creates a club's office by its name, and chooses the seats that an election fills.
 
-A club is a community whose members are people. An office, such as Treasurer, has one seat for each holder.
-Its seats are either defined in the community file, or were created by an election for it. Only the latter
-have `SeatEntry.office` set, and only they can grow in number.
+A club is a community whose members are people. An office, such as Treasurer, has one seat for each holder. A
+`SeatEntry` is a seat's definition, and a `Seat` is its current state. A seat is contested while an election
+for it is under way.
+
+An office's seats are either defined in the community file, or were created by an election. Only seats that an
+election created have `SeatEntry.office` set, and only such an office can get more seats.
 """
 
 from __future__ import annotations
@@ -27,7 +30,10 @@ from bot.ports import Transaction
 
 def name_office(entry: SeatEntry, language: str) -> str:
     """Returns the name that the seats of an office share: “Trustee” for “Trustee 2”."""
-    return entry.office or _drop_number(dict(entry.names).get(language, entry.names[0][1]))
+    if entry.office:
+        return entry.office
+    _, first_name = entry.names[0]
+    return _drop_number(dict(entry.names).get(language, first_name))
 
 
 def _drop_number(name: str) -> str:
@@ -55,12 +61,13 @@ def choose_or_create_seats(tx: Transaction, office_name: str, winner_count: int)
     if list_contested_seats(tx) & {entry.slug for entry in entries}:
         refusal = Refusal("An election for {office} is already in progress.", office=name)
         raise refusal.offer("Elections", "election")
-    if not all(entry.office for entry in entries):
+    is_defined_in_file = any(not entry.office for entry in entries)
+    if is_defined_in_file:
         return _choose_from_file(tx, name, entries, winner_count)
-    for _ in range(len(entries), winner_count):
-        tx.seats.add_office_seat(
-            _make_slug(tx, name), entries[0].office if entries else name, tx.groups.plenary.id
-        )
+    office = entries[0].office if entries else name  # an existing office keeps its spelling
+    missing_count = winner_count - len(entries)
+    for _ in range(missing_count):
+        tx.seats.add_office_seat(_make_slug(tx, name), office, tx.groups.plenary.id)
     return _choose_seats(tx, name, list_office_seats(tx, name), winner_count)
 
 
@@ -68,7 +75,8 @@ def _make_slug(tx: Transaction, name: str) -> str:
     """Returns an unused slug for a new seat: "treasurer", then "treasurer-2", and so on."""
     stem = "-".join(re.findall("[a-z0-9]+", fold_text(name))) or "office"
     taken = {seat.slug for seat in tx.seats.all()}
-    return next(slug for slug in chain([stem], (f"{stem}-{n}" for n in count(2))) if slug not in taken)
+    numbered_slugs = (f"{stem}-{number}" for number in count(2))
+    return next(slug for slug in chain([stem], numbered_slugs) if slug not in taken)
 
 
 def _choose_seats(

@@ -1,11 +1,14 @@
 """Counts the ballots of an election without the candidates who have withdrawn (RULES §5).
 
-The ballots themselves never change. A step in the vote's history lists the option keys of the withdrawn
-candidates, and `calculate_figures` then leaves them out. Before there are winners, this is called striking
-them. Afterwards it is a recount, which only happens if it affects a seat.
+The ballots themselves never change. Instead, a step is added to the vote's history, and `calculate_figures`
+then leaves out the candidates that it lists. The step has their option keys in its field `unit`, which names
+a voter in other steps.
 
-`Contest` is the figures of a vote between candidates. The cap is the most seats that one organisation may
-hold.
+Before there are winners, this is called striking the candidates. Afterwards it is a recount, which only
+happens if it affects a seat.
+
+The figures are the outcome of a count. For a vote between candidates, they are a `Contest`. The cap is the
+most seats that one organisation may hold.
 """
 
 from __future__ import annotations
@@ -43,8 +46,9 @@ def _list_keys_to_strike(tx: Transaction, vote: Vote) -> list[str]:
     because a second outcome could reveal them.
     """
     withdrawn = list_withdrawn_option_keys(tx, vote)
-    if not 0 < len(withdrawn) < len(vote.rule.options):
+    if not withdrawn or len(withdrawn) >= len(vote.rule.options):
         return []
+    # The disclosure is less than `FULL` if the vote is secret and has few ballots.
     if vote_figures.find_disclosure(tx, vote) is not Disclosure.FULL:
         return []
     struck = vote_figures.find_withdrawals(tx, vote).keys
@@ -57,10 +61,12 @@ def update_count_after_withdrawal(tx: Transaction, election: Election, vote_id: 
     if not awaits_random_draw(vote):
         if not is_final(vote):
             recount(tx, election, vote)
-    elif strike_withdrawn(tx, vote):
+        return
+    # A tie awaits its random draw, so there are no winners yet.
+    if strike_withdrawn(tx, vote):
         figures = vote_figures.calculate_figures(tx, vote)
         if isinstance(figures, Contest) and not figures.needs_draw:
-            # The withdrawal has resolved the tie, so do not wait for the random draw.
+            # The withdrawal has resolved the tie, so make the timer of the random draw (the lot) fire now.
             tx.timers.ensure_due_by(Key.VOTE.of(vote.id, "lot"), TimerKind.VOTE_LOT, vote.id, tx.now)
 
 
@@ -73,20 +79,25 @@ def recount(tx: Transaction, election: Election, vote: Vote) -> bool:
     result = determine_result(vote.rule, vote_figures.calculate_figures(tx, vote))
     tx.votes.set_state(vote.id, vote.state, result)
     tx.log.append("vote-recounted", Key.VOTE.of(vote.id), {"without": ",".join(keys), "result": result.value})
-    send_result(tx, facts.read_vote(tx, vote.id))
+    recounted_vote = facts.read_vote(tx, vote.id)
+    send_result(tx, recounted_vote)
     return True
 
 
 def _affects_seat(tx: Transaction, election: Election, vote: Vote, keys: Sequence[str]) -> bool:
-    """Whether one of these candidates has won, is tied for a seat, or gets one because the cap
-    skips others.
+    """Whether one of the candidates with these option keys affects a seat.
+
+    A candidate does if they have won, are tied for a seat, or would get a seat because the cap excludes
+    somebody with a better place.
     """
     figures = vote_figures.calculate_figures(tx, vote)
     if not isinstance(figures, Contest):
         return False
     candidates = tx.elections.list_candidates(election.id)
     seated_keys = {candidate.key for candidate in candidates if candidate.seat}
+    # The ranking without those who have a seat already. Each place is a list, because candidates can be tied.
     places = [[key for key in place if key not in seated_keys] for place in list_places(figures.count)]
     unfilled_count = len(list_unfilled_seats(election, candidates))
-    filling = fill_seats(places, unfilled_count, build_cap(tx, election, candidates))
-    return not {*figures.count.winners, *filling.elected, *filling.tied}.isdisjoint(keys)
+    allocation = fill_seats(places, unfilled_count, build_cap(tx, election, candidates))
+    contenders = {*figures.count.winners, *allocation.elected, *allocation.tied}
+    return any(key in contenders for key in keys)

@@ -1,9 +1,16 @@
 """Applies the result of an election's vote: fills the seats, repeats the vote or opens a run-off.
 
-A vote either ranks several candidates, or is a motion that confirms one unopposed candidate. Candidates are
-identified by their option keys. A ranking is a list of places, best first, in which tied candidates share a
-place. Seats go to the best candidates within the cap, which is the most seats that one organisation may hold.
-An election is settled once all its votes are over.
+A vote either ranks several candidates, or is a yes/no vote (`Kind.MOTION`) that confirms one unopposed
+candidate. A vote without a result, for example for lack of a quorum, is repeated once. A run-off is a further
+vote between candidates who are tied for a seat. The current votes are the election's latest ones. An election
+is settled once all its votes are over.
+
+Candidates are identified by their option keys. A ranking is a list of places, best first, in which tied
+candidates share a place: `[("a",), ("b", "c")]`. `Candidate.place` is a number instead, which differs even
+for tied candidates. Seats go to the best candidates within the cap, which is the most seats that one
+organisation may hold.
+
+The figures are the outcome of a count. For a vote between candidates, they are a `Contest`.
 
 `bot.service.after_vote` calls this code when a vote ends. `seals` are the keys that encrypt secret ballots.
 """
@@ -52,10 +59,10 @@ from bot.votes.opening import open_vote, read_profile
 
 
 def store_secret_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
-    """Stores the winners of a secret vote that has so few ballots that its figures cannot be kept.
+    """Stores the winners' places after a secret vote with so few ballots that its figures could reveal them.
 
-    The losers are ranked too only if that reveals nothing: if there is just one, or if an earlier vote has
-    ranked them all.
+    The losers get places too only if that reveals nothing: if there is just one loser, or if an earlier vote
+    has already ranked all these candidates, as it has before a run-off.
     """
     election = tx.elections.of_vote(vote.id)
     if election is None:
@@ -64,31 +71,34 @@ def store_secret_winners(tx: Transaction, vote: Vote, contest: Contest) -> None:
     earlier_ranking = [candidate.key for candidate in list_ranked_candidates(tx, election, vote)]
     were_ranked = len(earlier_ranking) == len(option_keys)
     winners = contest.count.winners
-    losers = [key for key in (earlier_ranking if were_ranked else option_keys) if key not in winners]
+    ordered_keys = earlier_ranking if were_ranked else option_keys
+    losers = [key for key in ordered_keys if key not in winners]
     ranking = [*winners, *losers] if were_ranked or len(losers) == 1 else winners
     candidates = [c for c in tx.elections.list_candidates(election.id) if c.key in option_keys]
     _store_places(tx, election, candidates, [(key,) for key in ranking])
 
 
 def handle_no_result(tx: Transaction, vote: Vote, seals: Seals) -> bool:
-    """Repeats an election's vote that has no result. If it was already a repeat, the election may be settled.
+    """Repeats an election's vote that has ended without a result.
 
-    Returns False if the vote belongs to no election.
+    A vote that was itself a repeat is not repeated again. The election is then settled if its other votes are
+    over too. Returns False if the vote belongs to no election.
     """
     election = tx.elections.of_vote(vote.id)
     if election is None:
         return False
-    if tx.vote_history.find_original_id(vote.id) is None:
-        _repeat_vote(tx, vote, seals)
-    else:
+    is_repeat = tx.vote_history.find_original_id(vote.id) is not None
+    if is_repeat:
         _settle_if_over(tx, election, seals)
+    else:
+        _repeat_vote(tx, vote, seals)
     return True
 
 
 def _repeat_vote(tx: Transaction, vote: Vote, seals: Seals) -> None:
-    new_vote = _draft_follow_up_vote(
-        tx, vote, vote.rule.for_new_draft(), max(REPEAT_VOTING_PERIOD, read_profile(tx, vote).shortest)
-    )
+    rule = vote.rule.for_new_draft()
+    shortest_allowed_window = read_profile(tx, vote).shortest
+    new_vote = _draft_follow_up_vote(tx, vote, rule, max(REPEAT_VOTING_PERIOD, shortest_allowed_window))
     tx.vote_history.add_rerun(vote.id, new_vote.id)
     tx.vote_history.add_step(vote.id, StepKind.RUN_AGAIN)
     _try_to_open(tx, new_vote, seals)
@@ -99,14 +109,15 @@ def _draft_follow_up_vote(tx: Transaction, previous: Vote, rule: Rule, window: t
 
     `window` is how long it will be open.
     """
+    usual_window = read_profile(tx, previous).window
     vote = tx.votes.add_draft(
         previous.group_id,
         previous.mover_id,
         rule,
-        tx.now + window,
-        None,
-        previous.meeting_id,
-        chose_close=window != read_profile(tx, previous).window,
+        closes_at=tx.now + window,
+        opens_at=None,
+        meeting_id=previous.meeting_id,
+        chose_close=window != usual_window,  # whether its period differs from the profile's
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     if previous.item_id:
@@ -117,11 +128,12 @@ def _draft_follow_up_vote(tx: Transaction, previous: Vote, rule: Rule, window: t
 def _try_to_open(tx: Transaction, vote: Vote, seals: Seals) -> None:
     """Opens a draft. If that is refused, it notifies the secretariat instead."""
     try:
-        open_vote(tx, vote, seals, None)
+        open_vote(tx, vote, seals, actor_id=None)
     except Refusal:
-        # The earlier vote must close in any case. The new one stays a draft until the problem is solved, such
-        # as an empty list of voters.
-        key, election = Key.ELECTION.of("drafted", vote.id), expect(tx.elections.of_vote(vote.id))
+        # The refusal must not roll back the closing of the earlier vote. The new vote stays a draft until
+        # somebody solves the problem, such as an empty voter list.
+        key = Key.ELECTION.of("drafted", vote.id)
+        election = expect(tx.elections.of_vote(vote.id))
         ElectionDrafted(election.id).send(tx, list_secretary_ids(tx), key=key)
 
 
@@ -138,6 +150,7 @@ def apply_election_result(tx: Transaction, vote: Vote, seals: Seals) -> None:
     elif has_ranked_candidates(vote):
         unassign_withdrawn_winners(tx, election)
         recount(tx, election, vote)
+        # The vote is read again, because a recount may have changed its result.
         _fill_by_ranking(tx, election, read_vote(tx, vote.id), seals)
     _settle_if_over(tx, election, seals)
 
@@ -176,7 +189,8 @@ def seat_winners(tx: Transaction, election_id: int, seals: Seals) -> None:
     If replacing a winner needs a run-off, the election returns to voting instead.
     """
     election = expect(tx.elections.lock(election_id))
-    if not _replace_withdrawn_winners(tx, election, seals):
+    has_recounted = _replace_withdrawn_winners(tx, election, seals)
+    if not has_recounted:
         notify_secretariat_of_winners(tx, election)
         begin_terms(tx, election)
     elif has_finished_voting(tx, election):
@@ -200,21 +214,20 @@ def _fill_by_ranking(tx: Transaction, election: Election, vote: Vote, seals: Sea
     if not unfilled_count:
         return
     option_keys = {option.key for option in vote.rule.options}
-    candidates = {c.key: c for c in all_candidates if c.key in option_keys and not c.seat}
-    places = [
-        [key for key in place if key in candidates] for place in _read_ranking(tx, vote, candidates.values())
-    ]
-    _store_places(tx, election, candidates.values(), places)
-    withdrawn_keys = {key for key, candidate in candidates.items() if has_withdrawn(tx, candidate)}
+    # The candidates in this vote who have no seat yet.
+    unseated_by_key = {c.key: c for c in all_candidates if c.key in option_keys and not c.seat}
+    ranking = _read_ranking(tx, vote, unseated_by_key.values())
+    places = [[key for key in place if key in unseated_by_key] for place in ranking]
+    _store_places(tx, election, unseated_by_key.values(), places)
+    withdrawn_keys = {key for key, candidate in unseated_by_key.items() if has_withdrawn(tx, candidate)}
     remaining = [[key for key in place if key not in withdrawn_keys] for place in places]
     cap = build_cap(tx, election, all_candidates)
-    filling = fill_seats(remaining, unfilled_count, cap)
-    _log_seat_calculation(
-        tx, vote, unfilled_count, withdrawn_keys, option_keys - candidates.keys(), cap, filling
-    )
-    assign_seats(tx, election, [candidates[key] for key in filling.elected])
-    if filling.tied:
-        _open_run_off(tx, election, vote, filling.tied, seals)
+    allocation = fill_seats(remaining, unfilled_count, cap)
+    seated_keys = option_keys - unseated_by_key.keys()
+    _log_seat_calculation(tx, vote, unfilled_count, withdrawn_keys, seated_keys, cap, allocation)
+    assign_seats(tx, election, [unseated_by_key[key] for key in allocation.elected])
+    if allocation.tied:
+        _open_run_off(tx, election, vote, allocation.tied, seals)
 
 
 def _log_seat_calculation(
@@ -224,25 +237,28 @@ def _log_seat_calculation(
     withdrawn_keys: Collection[str],
     seated_keys: Collection[str],
     cap: SeatCap,
-    filling: SeatAllocation,
+    allocation: SeatAllocation,
 ) -> None:
     """Logs what anybody needs, besides the ranking, to repeat the calculation of who gets a seat."""
     details = {
+        # `find_withdrawals` returns the candidates whom the count has left out.
         "rule": "recount" if find_withdrawals(tx, vote).keys else "ranking",
         "seats": unfilled_count,
         "seated": ",".join(sorted(seated_keys)),
         "gone": ",".join(sorted(withdrawn_keys)),
-        # Each candidate's organisation, and then how many other seats each organisation holds.
+        # Each candidate's organisation ("a=o7" for the one with id 7), and then how many other seats each
+        # organisation holds ("o7=1").
         "units": ",".join(f"{key}=o{unit}" for key, unit in sorted(cap.unit_of.items())),
         "held": ",".join(f"o{unit}={number}" for unit, number in sorted(cap.seats_held.items())),
-        "elected": ",".join(filling.elected),
+        "elected": ",".join(allocation.elected),
     }
     tx.log.append("seats-filled", Key.VOTE.of(vote.id), details)
 
 
 def _read_ranking(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) -> TiedRanking:
-    """Returns the vote's ranking from its figures or, if these are secret, from the candidates' stored
-    places.
+    """Returns the vote's ranking from its figures.
+
+    If the figures are secret, it uses the candidates' stored places instead.
     """
     figures = find_shown_figures(tx, vote)
     if isinstance(figures, Contest):
@@ -254,11 +270,14 @@ def _read_ranking(tx: Transaction, vote: Vote, candidates: Iterable[Candidate]) 
 def _store_places(
     tx: Transaction, election: Election, candidates: Collection[Candidate], places: TiedRanking
 ) -> None:
-    """Stores each candidate's position in the ranking, or None if `places` does not include them.
+    """Stores each candidate's position in the ranking as `Candidate.place`.
+
+    It stores None for a candidate who is not in `places`.
 
     The numbers begin after those of the candidates who already have a seat. In a run-off, they begin at the
-    position of the tie.
+    position of the tie: candidates who were tied for places 3 and 4 get these two numbers in their new order.
     """
+    # In a run-off, the candidates already have places from the earlier count.
     best_place = min((c.place for c in candidates if c.place), default=1)
     last_seated_place = max(
         (c.place for c in tx.elections.list_candidates(election.id) if c.seat and c.place), default=0
@@ -273,13 +292,17 @@ def _store_places(
 def _open_run_off(
     tx: Transaction, election: Election, vote: Vote, tied_keys: Sequence[str], seals: Seals
 ) -> None:
-    """Opens a run-off between tied candidates. It uses Scottish STV, which settles a tie by random draw."""
+    """Opens a run-off between tied candidates.
+
+    It is counted by the Scottish rules for the single transferable vote (STV), which settle another tie by
+    random draw.
+    """
     all_candidates = tx.elections.list_candidates(election.id)
     unfilled_count = len(list_unfilled_seats(election, all_candidates))
+    cap = build_cap(tx, election, all_candidates)
     # The run-off is for as many seats as these candidates can fill within the cap.
-    seatable = fill_seats(
-        [(key,) for key in tied_keys], unfilled_count, build_cap(tx, election, all_candidates)
-    ).elected
+    ranking_without_ties = [(key,) for key in tied_keys]
+    seatable = fill_seats(ranking_without_ties, unfilled_count, cap).elected
     options = tuple(option for option in vote.rule.options if option.key in tied_keys)
     rule = replace(vote.rule.for_new_draft(), options=options, kind=Kind.STV_SCOTTISH, seats=len(seatable))
     window = min(read_profile(tx, vote).window, MAX_RUN_OFF_PERIOD)

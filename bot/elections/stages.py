@@ -1,8 +1,13 @@
 """Moves an election from nominations to voting, handles withdrawals, and lists the election timers.
 
-When nominations close, the candidates who stand (they have accepted, and have enough seconders) each get an
-option key for the ballot. If they cannot all get a seat, one vote ranks them. Otherwise they are declared
-elected, or each needs a vote of confirmation. The cap is the most seats that one organisation may hold.
+A candidate stands, or is qualified, if they have accepted their nomination (their `consent`) and have enough
+seconders. When nominations close, each candidate who stands gets an option key for the ballot. If they cannot
+all get a seat, one vote ranks them. Otherwise they are declared elected, or each needs a yes/no vote of
+confirmation. An election is settled once its winners are known.
+
+The cap is the most seats that one organisation may hold. An office, such as Treasurer, exists only in a club.
+The current votes are the election's latest ones, and its counted votes are those that have ranked the
+candidates.
 
 `seals` are the keys that encrypt secret ballots, which opening a vote needs.
 """
@@ -65,15 +70,17 @@ def close_nominations_if_due(tx: Transaction, election_id: int, localizers: Loca
     if tx.now < find_nomination_deadline(tx, election):
         schedule_nomination_deadline(tx, election)
         return
-    # The vote on an agenda item opens at once if Plenary runs meetings automatically. Without an item, only
-    # the vote for a club's office does.
-    should_open = tx.community.runs_itself if election.item_id else election.office is not None
+    # If the election has an agenda item, its vote opens at once only if Plenary runs meetings automatically
+    # (`runs_itself`). Without an item, it opens at once only if the election is for a club's office.
+    is_for_office = election.office is not None
+    should_open = tx.community.runs_itself if election.item_id else is_for_office
     end_nominations(tx, election, localizers, seals, should_open=should_open)
 
 
 def close_nominations_at_item(tx: Transaction, item: Item, localizers: Localizers, seals: Seals) -> None:
-    """Closes the nominations of the election whose agenda item the meeting has just reached, if
-    there is one.
+    """Closes the nominations of the election whose agenda item the meeting has just reached.
+
+    It does nothing if there is no such election.
     """
     for election in list_elections_on_agenda(tx, item.meeting_id):
         if election.item_id == item.id:
@@ -91,18 +98,19 @@ def end_nominations(
     tx.elections.set_deadline(election.id, min(election.closes_at, tx.now))
     tx.elections.set_state(election.id, ElectionState.VOTING)
     key = Key.ELECTION.of(election.id)
-    standing_ids = draft_votes_or_settle(tx, election, localizers, should_schedule=False)
+    qualified_ids = draft_votes_or_settle(tx, election, localizers, should_schedule=False)
     for candidate in tx.elections.list_candidates(election.id):
-        if candidate.consent is Consent.ACCEPTED and candidate.id not in standing_ids:
+        if candidate.consent is Consent.ACCEPTED and candidate.id not in qualified_ids:
             CandidateNotSeconded(candidate.id).send(
                 tx, [candidate.member_id], key=join_key(key, "not-standing")
             )
     if not should_open:
         return
     for vote in facts.list_current_votes(tx, election):
-        # If opening is refused, the vote stays a draft. The secretariat gets the message about that draft.
+        # If opening is refused, the vote stays a draft. `_draft_vote` has already asked the secretariat to
+        # open it.
         with suppress(Refusal):
-            open_vote(tx, with_meeting_deadline(tx, election, vote), seals, None)
+            open_vote(tx, with_meeting_deadline(tx, election, vote), seals, actor_id=None)
 
 
 def draft_votes_or_settle(
@@ -113,31 +121,26 @@ def draft_votes_or_settle(
     Returns the ids of the candidates who stand. With `should_schedule`, a vote that begins with a later
     meeting is scheduled to open then.
     """
-    standing = _assign_option_keys(tx, election)
+    qualified = _assign_option_keys(tx, election)
     candidates = tx.elections.list_candidates(election.id)
     cap = facts.build_cap(tx, election, candidates)
-    # Those who could all get a seat together, given the number of seats and the cap.
-    seatable = fill_seats([(c.key,) for c in standing], len(election.seats), cap).elected
-    match choose_seating_method(len(standing), len(seatable), election.rules):
+    # The candidates who could all get a seat together, given the number of seats and the cap. `fill_seats`
+    # needs a ranking, so each candidate gets a place of their own.
+    seatable = fill_seats([(c.key,) for c in qualified], len(election.seats), cap).elected
+    match choose_seating_method(len(qualified), len(seatable), election.rules):
         case SeatingMethod.VACANT:
             settle_election(tx, election)
         case SeatingMethod.DECLARED:
-            assign_seats(tx, election, standing)
+            assign_seats(tx, election, qualified)
             settle_election(tx, election)
         case SeatingMethod.CONFIRMED:
-            for candidate in standing:
-                _draft_vote(
-                    tx,
-                    election,
-                    _build_confirmation_rule(tx, election, candidate, localizers),
-                    should_schedule,
-                    candidate.id,
-                )
+            for candidate in qualified:
+                rule = _build_confirmation_rule(tx, election, candidate, localizers)
+                _draft_vote(tx, election, rule, should_schedule, candidate.id)
         case SeatingMethod.VOTE:
-            _draft_vote(
-                tx, election, _build_contest_rule(tx, election, standing, len(seatable)), should_schedule
-            )
-    return frozenset(c.id for c in standing)
+            rule = _build_contest_rule(tx, election, qualified, len(seatable))
+            _draft_vote(tx, election, rule, should_schedule)
+    return frozenset(c.id for c in qualified)
 
 
 def _assign_option_keys(tx: Transaction, election: Election) -> list[Candidate]:
@@ -146,14 +149,12 @@ def _assign_option_keys(tx: Transaction, election: Election) -> list[Candidate]:
     Returns those who stand, sorted by name.
     """
     candidates = tx.elections.list_candidates(election.id)
-    standing = list_qualified_candidates(
+    qualified = list_qualified_candidates(
         candidates, election.rules.seconders, facts.map_top_organisations(tx)
     )
-    names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in standing}
-    keyed_candidates = [
-        replace(c, key=build_option_key(index))
-        for index, c in enumerate(sorted(standing, key=lambda c: (names[c.id], c.id)))
-    ]
+    names = {c.id: fold_text(tx.people.member(c.member_id).name) for c in qualified}
+    sorted_by_name = sorted(qualified, key=lambda c: (names[c.id], c.id))
+    keyed_candidates = [replace(c, key=build_option_key(index)) for index, c in enumerate(sorted_by_name)]
     keys = {candidate.id: candidate.key for candidate in keyed_candidates}
     for candidate in candidates:
         tx.elections.change_candidate(candidate.id, key=keys.get(candidate.id, ""))
@@ -161,11 +162,14 @@ def _assign_option_keys(tx: Transaction, election: Election) -> list[Candidate]:
 
 
 def _build_contest_rule(
-    tx: Transaction, election: Election, standing: Sequence[Candidate], seat_count: int
+    tx: Transaction, election: Election, qualified: Sequence[Candidate], seat_count: int
 ) -> Rule:
-    """Returns the rule for a vote between candidates. Forms list them in a different order for each voter."""
+    """Returns the rule for a vote between candidates.
+
+    Its options are sorted by name, but forms list them in a different order for each voter.
+    """
     language = tx.community.languages[0]
-    options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in standing)
+    options = tuple(Option(c.key, ((language, _name_option(tx, c)),)) for c in qualified)
     rule = draft_rule(_read_profile(tx, election), election.question, options, seat_count)
     return replace(rule, cap=election.rules.cap)
 
@@ -190,7 +194,8 @@ def _build_confirmation_rule(
 
     question = render_in_each_language(tx.community.languages, localizers, write_question)
     options = build_yes_no_options(tx.community.languages, localizers)
-    return replace(draft_rule(_read_profile(tx, election), question, options, 1), kind=Kind.MOTION)
+    rule = draft_rule(_read_profile(tx, election), question, options, seats=1)
+    return replace(rule, kind=Kind.MOTION)
 
 
 def render_in_each_language(
@@ -226,10 +231,10 @@ def _draft_vote(
         facts.find_voting_group(tx, election).id,
         election.caller_id,
         rule,
-        (opens_at or tx.now) + profile.window,
-        opens_at,
-        election.meeting_id,
-        chose_close=False,
+        closes_at=(opens_at or tx.now) + profile.window,
+        opens_at=opens_at,
+        meeting_id=election.meeting_id,
+        chose_close=False,  # the deadline is the profile's usual one
     )
     tx.vote_history.add_step(vote.id, StepKind.DRAFTED)
     tx.elections.add_vote(election.id, vote.id, candidate_id)
@@ -239,7 +244,7 @@ def _draft_vote(
         add_automatic_items(tx, election.meeting_id)
     tx.log.append("motion-drafted", Key.VOTE.of(vote.id), {"election": election.id, "profile": profile.slug})
     if should_schedule and opens_at:
-        schedule_vote(tx, vote, None)
+        schedule_vote(tx, vote, actor_id=None)
     else:
         chairs = [member.id for member in tx.people.list_with_role("chair")]
         key = Key.ELECTION.of(election.id, "drafted", vote.id)
@@ -266,14 +271,14 @@ def withdraw_candidate(
     Returns whether their name is removed from the ballot, which is only possible until the vote opens.
     """
     can_leave_ballot = facts.can_candidates_still_change(tx, election)
-    key_change = {"key": ""} if can_leave_ballot else {}
+    key_change = {"key": ""} if can_leave_ballot else {}  # without an option key, they are not on the ballot
     tx.elections.change_candidate(candidate.id, consent=Consent.WITHDRAWN.value, seat="", **key_change)
     if election.state is ElectionState.VOTING:
         _redraft_without(tx, election, candidate, localizers)
         for vote in facts.list_current_votes(tx, election):
             update_count_after_withdrawal(tx, election, vote.id)
     elif facts.awaits_terms(tx, election):
-        trigger_terms_timer(tx, election)
+        trigger_terms_timer(tx, election)  # its handler replaces winners who have withdrawn
     report_candidate_answer(tx, election, candidate, Consent.WITHDRAWN)
     return can_leave_ballot
 
@@ -289,7 +294,10 @@ def report_candidate_answer(
     tx.log.append(
         consent.value, Key.ELECTION.of(election.id), {"candidate": candidate.id}, candidate.member_id
     )
-    recipient_ids = set() if candidate.seat else {candidate.nominator_id} - {candidate.member_id}
+    recipient_ids: set[int] = set()
+    is_self_nominated = candidate.nominator_id == candidate.member_id
+    if not candidate.seat and not is_self_nominated:
+        recipient_ids.add(candidate.nominator_id)
     if election.state is not ElectionState.NOMINATING:
         recipient_ids |= set(list_secretary_ids(tx))
     key = join_key("answer", candidate.id, consent.value, tx.now)
@@ -309,19 +317,20 @@ def withdraw_from_elections(tx: Transaction, member_id: int, localizers: Localiz
 def _redraft_without(
     tx: Transaction, election: Election, candidate: Candidate, localizers: Localizers
 ) -> None:
-    """Cancels the unopened votes that include a withdrawn candidate, and continues the election without them.
+    """Cancels the unopened votes that include a withdrawn candidate.
 
-    If the candidate has their own vote of confirmation, only that is cancelled.
+    The election then continues without that candidate.
+
+    If the candidate has their own vote of confirmation, only that vote is cancelled. A vote between several
+    candidates is drafted again, unless the remaining ones need no vote.
     """
     if facts.list_counted_votes(tx, election):
-        return  # a run-off keeps its options, even while it is a draft
+        # Any vote after a count is a run-off, which keeps its options even while it is a draft.
+        return
     votes = facts.list_current_votes(tx, election)
-    confirmation_votes = [
-        v
-        for v in votes
-        if (confirmed := tx.elections.find_candidate_to_confirm(v.id)) and confirmed.id == candidate.id
-    ]
-    drafts = [v for v in confirmation_votes or votes if v.state in UNOPENED_STATES]
+    confirmation_votes = [vote for vote in votes if _is_to_confirm(tx, vote, candidate)]
+    affected_votes = confirmation_votes or votes
+    drafts = [vote for vote in affected_votes if vote.state in UNOPENED_STATES]
     for vote in drafts:
         void_draft(tx, vote, candidate.member_id)
     if confirmation_votes:
@@ -330,6 +339,12 @@ def _redraft_without(
     elif drafts:
         should_schedule = any(vote.state is VoteState.SCHEDULED for vote in drafts)
         draft_votes_or_settle(tx, election, localizers, should_schedule=should_schedule)
+
+
+def _is_to_confirm(tx: Transaction, vote: Vote, candidate: Candidate) -> bool:
+    """Whether this is the vote that confirms this unopposed candidate."""
+    unopposed = tx.elections.find_candidate_to_confirm(vote.id)
+    return unopposed is not None and unopposed.id == candidate.id
 
 
 ELECTION_TIMERS: TimerHandlers = {

@@ -36,11 +36,10 @@ def schedule_nomination_deadline(tx: Transaction, election: Election) -> None:
     the agenda.
     """
     meeting = find_item_meeting(tx, election)
-    at = (
-        meeting.starts_at
-        if meeting and tx.now < meeting.starts_at
-        else find_nomination_deadline(tx, election)
-    )
+    if meeting and tx.now < meeting.starts_at:
+        at = meeting.starts_at
+    else:
+        at = find_nomination_deadline(tx, election)
     tx.timers.set(Key.ELECTION.of(election.id, "nominations"), TimerKind.NOMINATIONS_CLOSE, election.id, at)
 
 
@@ -53,34 +52,36 @@ def list_elections_on_agenda(tx: Transaction, meeting_id: int) -> list[Election]
 def reschedule_nominations(tx: Transaction, meeting: Meeting) -> None:
     """Adjusts the nomination deadlines of the elections on a meeting's agenda to the meeting's times."""
     for election in list_elections_on_agenda(tx, meeting.id):
-        schedule_nomination_deadline(tx, tx.elections.set_deadline(election.id, find_latest_end(meeting)))
+        # The latest end allows for a meeting that overruns.
+        updated_election = tx.elections.set_deadline(election.id, find_latest_end(meeting))
+        schedule_nomination_deadline(tx, updated_election)
 
 
 def with_meeting_deadline(tx: Transaction, election: Election, vote: Vote) -> Vote:
-    """Returns a copy of the vote that closes at the planned end of the meeting on whose agenda the election
-    is.
+    """Returns a copy of the vote that closes at the planned end of the election's meeting.
 
     The vote still gets the minimum time that its rules require. It is returned unchanged if the election has
-    no agenda item, if the rules do not allow so short a vote, or if the meeting is over.
+    no agenda item, if that minimum is too long for a vote in the room, or if the meeting is over.
     """
     meeting = find_item_meeting(tx, election)
     profile = tx.community.find_profile(election.profile)
-    if (
-        meeting is None
-        or profile is None
-        or profile.shortest > MAX_SHOW_OF_HANDS_WINDOW
-        or _has_missed_meeting(tx, election, meeting)
-    ):
+    if meeting is None or profile is None:
         return vote
-    return replace(vote, closes_at=max(meeting.ends_at, tx.now + profile.shortest), chose_close=True)
+    min_voting_period = profile.shortest
+    if min_voting_period > MAX_SHOW_OF_HANDS_WINDOW or _has_missed_meeting(tx, election, meeting):
+        return vote
+    closes_at = max(meeting.ends_at, tx.now + min_voting_period)
+    # `chose_close` says that the vote has a deadline of its own, instead of the profile's usual period.
+    return replace(vote, closes_at=closes_at, chose_close=True)
 
 
 def _has_missed_meeting(tx: Transaction, election: Election, meeting: Meeting) -> bool:
-    """Whether the meeting is over for this election.
+    """Whether it is too late to hold the election's vote in the meeting.
 
-    One that overruns still counts if it has reached the item.
+    That is so after the meeting's planned end, unless the meeting is still under way and has reached the
+    election's item.
     """
     if tx.now < meeting.ends_at:
         return False
-    item = tx.agenda.get(election.item_id or 0)
+    item = tx.agenda.get(election.item_id or 0)  # no item has the id 0
     return not (item and item.begun_at and is_under_way(meeting, tx.now))

@@ -1,8 +1,14 @@
 """Private messages about an election to voters, candidates, nominators and the secretariat.
 
 Once a sent message no longer applies, its `render` returns None, and it shows the card of `render_expired`
-instead. A candidate's `consent` is their answer, either to the nomination or to the later offer of a vacant
-seat. Their `key` is set once they are on the ballot.
+instead. With `Redraw.BUTTONS_ONLY`, its text stays as it was sent. With `ToDo.LISTED`, it is also on the
+reader's to-do list while it applies. `subject_id` is the election's id.
+
+A candidate's `consent` is their answer, either to the nomination or to the later offer of a vacant seat.
+Their `key` is set once they are on the ballot, and their `seat` once they have won one or been offered one.
+
+The voting group is the group that votes: the plenary, or the group that has the seats. An election is settled
+once its winners are known.
 """
 
 from __future__ import annotations
@@ -59,18 +65,18 @@ def _render_card_with_headline(
 
 
 def _list_urgent_readers(tx: Transaction, election_id: int) -> Collection[int]:
-    """Returns the ids of the voting group's people if the election cannot wait for their working hours.
+    """Returns the ids of the members who get the election's message even outside their working hours.
 
-    That applies to an election that is held straight away, and to one whose agenda item has been reached.
+    These are the voting group's people, if a club's election for an office is held straight away, or if a
+    meeting has reached the election's agenda item. Otherwise there are none. The planner asks for them
+    through `list_awake`.
     """
     election = expect(tx.elections.get(election_id))
     is_immediate = election.office and election.closes_at <= election.called_at + IMMEDIATE_NOMINATION_PERIOD
     is_item_reached = election.item_id and election.closes_at <= tx.now
-    return (
-        set(list_group_member_ids(tx, facts.find_voting_group(tx, election).id))
-        if is_immediate or is_item_reached
-        else ()
-    )
+    if is_immediate or is_item_reached:
+        return set(list_group_member_ids(tx, facts.find_voting_group(tx, election).id))
+    return ()
 
 
 class ElectionNotice(Notification):
@@ -97,9 +103,8 @@ class CandidateNotice(Notification):
 
     def render_expired(self, ctx: RenderContext) -> Card:
         tx = ctx.tx
-        return render_election(
-            tx, _read_election(tx, tx.elections.get_candidate(self.candidate_id)), ctx.l10n
-        )
+        candidate = tx.elections.get_candidate(self.candidate_id)
+        return render_election(tx, _read_election(tx, candidate), ctx.l10n)
 
 
 class ElectionCalled(Notification):
@@ -107,6 +112,7 @@ class ElectionCalled(Notification):
 
     name = "election-called"
     timing = Timing.IN_WORKING_HOURS
+    # People with neither chat nor email get no message, because the web pages show them the same.
     audience = Audience(skips_web_only=True)
 
     election_id: int
@@ -129,21 +135,24 @@ class ElectionCalled(Notification):
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
         election = expect(ctx.tx.elections.get(self.election_id))
-        ending = (
-            l10n.text("This election has been cancelled.")
-            if election.state is ElectionState.CANCELLED
-            else l10n.text(
+        if election.state is ElectionState.CANCELLED:
+            ending = l10n.text("This election has been cancelled.")
+        else:
+            ending = l10n.text(
                 "Nominations for election {number} are closed. The deadline was {at}.",
                 number=election.id,
                 at=election.closes_at,
             )
-        )
         return l10n.card(
             format_election_headline(ctx.tx, election, l10n), ending, view_election_button(election, l10n)
         )
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> tuple[int, ...]:
+        """Returns the groups whose channels show the election.
+
+        People in these channels get no private message.
+        """
         election = tx.elections.get(subject_id)
         return (election.group_id, facts.find_voting_group(tx, election).id) if election else ()
 
@@ -212,8 +221,9 @@ declined.
 
 
 def _render_ending(tx: Transaction, candidate: Candidate, ending: Text, l10n: Localizer) -> Card:
-    """Renders the card that replaces a question to a candidate: `ending`, or that the election is
-    cancelled.
+    """Renders the card that replaces a question to a candidate.
+
+    The card shows `ending`, or says that the election is cancelled.
     """
     election = _read_election(tx, candidate)
     is_cancelled = election.state is ElectionState.CANCELLED
@@ -328,19 +338,16 @@ class CandidateOutcome(CandidateNotice):
             return _render_card_with_headline(
                 outcome, tx, election, l10n, permissions_note, view_election_button(election, l10n)
             )
-        runner_up_note = l10n.text(
-            "You are runner-up no. {number}. "
-            "If a seat becomes vacant within six months, it will be offered to the runners-up in order.",
-            number=runner_up_position or 0,
-        )
+        runner_up_note = None
+        if runner_up_position:
+            runner_up_note = l10n.text(
+                "You are runner-up no. {number}. "
+                "If a seat becomes vacant within six months, it will be offered to the runners-up in order.",
+                number=runner_up_position,
+            )
         outcome = l10n.text("You were not elected.")
         return _render_card_with_headline(
-            outcome,
-            tx,
-            election,
-            l10n,
-            runner_up_note if runner_up_position else None,
-            view_election_button(election, l10n),
+            outcome, tx, election, l10n, runner_up_note, view_election_button(election, l10n)
         )
 
 
@@ -358,15 +365,19 @@ class ElectionDrafted(ElectionNotice):
         votes = [vote for vote in facts.list_current_votes(tx, election) if vote.state is VoteState.DRAFT]
         if not votes:
             return None
+        if len(votes) == 1:
+            request = l10n.text(
+                "A vote has been drafted for this election. Review the draft, then open the vote."
+            )
+        else:
+            request = l10n.text(
+                "{number} votes have been drafted for this election. Review the drafts, then open the votes.",
+                number=len(votes),
+            )
         return l10n.card(
             l10n.words("Voting in the election can now be opened"),
             _render_election_name(tx, election, l10n),
-            l10n.text("A vote has been drafted for this election. Review the draft, then open the vote.")
-            if len(votes) == 1
-            else l10n.text(
-                "{number} votes have been drafted for this election. Review the drafts, then open the votes.",
-                number=len(votes),
-            ),
+            request,
             *render_election_overview(tx, election, l10n),
             l10n.button("View draft", "election", str(election.id), style=Style.PRIMARY),
         )
@@ -416,6 +427,7 @@ class ElectionSettled(ElectionNotice):
             body.append(
                 l10n.text("Still vacant: {seats}.", Style.NOTICE, seats=name_seats(tx, unfilled_slugs, l10n))
             )
+            # The note explains that there were too few secret ballots to rank any runners-up.
             if facts.has_secret_ranking(tx, election):
                 body.append(l10n.text(SECRET_RANKING_NOTE))
         if uncontested_slugs := _list_seats_for_new_election(tx, election, unfilled_slugs):
@@ -429,7 +441,7 @@ class ElectionSettled(ElectionNotice):
 def _list_seats_for_new_election(
     tx: Transaction, election: Election, unfilled_slugs: Collection[str]
 ) -> list[str]:
-    """Returns those of the election's unfilled seats that no later election is about."""
+    """Returns those of the election's unfilled seats for which no later election is under way or settled."""
     uncontested_slugs = {*unfilled_slugs} - facts.list_contested_seats(tx)
     seats = (seat for seat in tx.seats.all() if seat.slug in uncontested_slugs)
     return [seat.slug for seat in seats if facts.find_last_election(tx, seat) in (None, election)]

@@ -1,4 +1,8 @@
-"""The secretariat's tasks about seats: one for each kind of seat that needs an election."""
+"""The secretariat's tasks about seats: one for each kind of seat that needs an election.
+
+Seats are of one kind if they differ only in their number, as “Trustee 1” and “Trustee 2” do. A seat's `until`
+is the end of its holder's term.
+"""
 
 from __future__ import annotations
 
@@ -26,33 +30,29 @@ def list_seat_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     An older vacancy is not a task, because it may be intended.
     """
     # One list for each kind of seat, with those that are vacant or whose term is about to end.
-    due_groups = [
-        due_seats for seats in group_equal_seats(tx) if (due_seats := list_due_seats(seats, tx.now))
-    ]
-    vacated_slugs = _list_recently_vacated(
-        tx, [seat for due_seats in due_groups for seat in due_seats if seat.holder_id is None]
-    )
-    for due_seats in due_groups:
+    due_by_kind = [list_due_seats(seats, tx.now) for seats in group_equal_seats(tx)]
+    vacant = [seat for due_seats in due_by_kind for seat in due_seats if seat.holder_id is None]
+    vacated_slugs = _list_recently_vacated(tx, vacant)
+    for due_seats in due_by_kind:
+        if not due_seats:
+            continue
         body_title = (tx.groups.get(due_seats[0].group_id).title_in(l10n.language),)
         if occupied := [seat for seat in due_seats if seat.holder_id is not None]:
             until = min(expect(seat.until) for seat in occupied)
             buttons = build_call_election_buttons(tx, due_seats, l10n.words("Call an election"))
-            yield Task(
-                TaskKind.ROLES, format_ending_terms_title(tx, occupied, l10n), body_title, until, buttons
-            )
+            title = format_ending_terms_title(tx, occupied, l10n)
+            yield Task(TaskKind.ROLES, title, about=body_title, until=until, buttons=buttons)
         elif any(seat.slug in vacated_slugs for seat in due_seats):
-            title = l10n.words(
-                "Vacant: {seat}", seat=summarise_seats(tx, [seat.slug for seat in due_seats], l10n)
-            )
-            yield Task(
-                TaskKind.ROLES,
-                title,
-                body_title,
-                buttons=build_vacancy_buttons(tx, due_seats[0], due_seats, l10n),
-            )
+            names = summarise_seats(tx, [seat.slug for seat in due_seats], l10n)
+            title = l10n.words("Vacant: {seat}", seat=names)
+            buttons = build_vacancy_buttons(tx, due_seats[0], due_seats, l10n)
+            yield Task(TaskKind.ROLES, title, about=body_title, buttons=buttons)
 
 
 def _list_recently_vacated(tx: Transaction, seats: Sequence[Seat]) -> set[str]:
-    """Returns the slugs of the seats in these seats' groups on which a term has ended recently."""
+    """Returns the slugs of the seats on which a term has ended within the last `TERM_END_MARGIN`.
+
+    It looks at all seats of the groups to which `seats` belong.
+    """
     terms = (term for group_id in {seat.group_id for seat in seats} for term in tx.seats.terms(group_id))
     return {term.seat for term in terms if term.ended_at and tx.now < term.ended_at + TERM_END_MARGIN}

@@ -2,12 +2,12 @@
 
 A club is a community whose members are people, not organisations (`is_club`). Its offices, such as
 Treasurer, need not be in the community file: `elect` creates their seats. Other communities use
-`call-election`.
+`call-election`. A profile is a set of voting rules from that file.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.command import Param, Takes
@@ -15,7 +15,7 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_other_form
 from bot.commands.referrals import refer_to_secretariat
 from bot.commands.registry import Router
-from bot.domain.elections.candidates import Consent
+from bot.domain.elections.candidates import Candidate, Consent
 from bot.domain.elections.elections import IMMEDIATE_NOMINATION_PERIOD, ElectionState
 from bot.domain.elections.seats import MAX_OFFICE_HOLDERS
 from bot.domain.instants import to_local
@@ -69,16 +69,11 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not ctx.tx.community.is_club:
         return open_other_form(ctx, "call-election", {"seats": values.get("office", "")})
     meeting = None if find_current_meeting(ctx.tx) else ctx.tx.meetings.current_or_next()
-    profile = next(
-        (candidate_profile for candidate_profile in ctx.tx.community.profiles if candidate_profile.election),
-        None,
-    )
-    is_secret = profile and profile.secrecy is not Secrecy.OPEN
-    hint = (
-        gettext_noop("Anyone can stand or nominate someone until voting starts. The vote is secret.")
-        if is_secret
-        else gettext_noop("Anyone can stand or nominate someone until voting starts.")
-    )
+    default_profile = next((profile for profile in ctx.tx.community.profiles if profile.election), None)
+    if default_profile and default_profile.secrecy is not Secrecy.OPEN:
+        hint = gettext_noop("Anyone can stand or nominate someone until voting starts. The vote is secret.")
+    else:
+        hint = gettext_noop("Anyone can stand or nominate someone until voting starts.")
     office_param, people_param, when_param = ctx.command.params
     params = (office_param, replace(people_param, optional=False), replace(when_param, hint=hint))
     defaults = {"people": "1", "when": str(meeting.id) if meeting else NOW_OPTION}
@@ -89,6 +84,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 @router.command(
     "elect",
     Action.ADMINISTER,
+    # For a sender who is not a secretary, this makes the refusal refer them to the secretariat.
     helps=refer_to_secretariat,
     hidden=True,
     summary="Elect somebody to an office",
@@ -108,15 +104,23 @@ def elect(ctx: Context) -> Reply:
         )
     profile = read_election_profile(ctx)
     winner_count = _read_winner_count(ctx)
-    meeting = _read_meeting(ctx)
+    chosen_meeting = _read_meeting(ctx)
     with blame_parameter("office"):
+        # The entries are the definitions of the seats to fill. An entry's `body` is the slug of the seat's
+        # group.
         entries = choose_or_create_seats(ctx.tx, _read_office(ctx), winner_count)
     office = name_office(entries[0], ctx.tx.community.languages[0])
     group = next(group for group in ctx.tx.groups.all() if group.slug == entries[0].body)
-    item = add_election_item(ctx, meeting, office) if meeting else None
-    # With an agenda item, this is only the latest time: nominations close when the meeting reaches the item.
-    closes_at = find_latest_end(meeting) if meeting else ctx.now + IMMEDIATE_NOMINATION_PERIOD
-    meeting = meeting or find_current_meeting(ctx.tx) or find_needed_meeting(ctx, profile, closes_at)
+    if chosen_meeting:
+        item = add_election_item(ctx, chosen_meeting, office)
+        # This is only the latest time: nominations close when the meeting reaches the item.
+        closes_at = find_latest_end(chosen_meeting)
+    else:
+        item = None
+        closes_at = ctx.now + IMMEDIATE_NOMINATION_PERIOD
+    # An election that is held now belongs to the meeting that is under way, or else to a later one if its
+    # rules need a meeting.
+    meeting = chosen_meeting or find_current_meeting(ctx.tx) or find_needed_meeting(ctx, profile, closes_at)
     seats = [entry.slug for entry in entries]
     return start_election(ctx, group, seats, profile, closes_at, meeting, office=office, item=item)
 
@@ -124,7 +128,7 @@ def elect(ctx: Context) -> Reply:
 def _read_office(ctx: Context) -> str:
     """Returns the office's name, capitalised and without an article: “the treasurer” becomes “Treasurer”."""
     first, _, rest = ctx.text("office").strip().partition(" ")
-    # These two entries of the vocabulary have the articles, such as “a” and “the”.
+    # The vocabulary's entries "single" and "it" have the language's articles, such as “a” and “the”.
     has_article = rest and fold_text(first) in ctx.l10n.vocabulary.words("single", "it")
     name = rest.strip() if has_article else f"{first} {rest}".strip()
     return f"{name[:1].upper()}{name[1:]}"
@@ -141,6 +145,7 @@ def _read_winner_count(ctx: Context) -> int:
 @blame_parameter("when")
 def _read_meeting(ctx: Context) -> Meeting | None:
     """Returns the meeting at which the election is held, or None if it is held now."""
+    # The translations of “now” are in the gettext context "item step".
     if ctx.find_choice("item step", (NOW_OPTION,), ctx.text("when")):
         return None
     meeting = next(
@@ -174,33 +179,38 @@ def _require_can_close_early(ctx: Context) -> None:
     requires=_require_can_close_early,
 )
 def close_nominations(ctx: Context) -> Reply:
-    """Closes nominations now and opens the vote. If they are already closed, it only shows the election.
-
-    It asks first if there are no candidates, or if some nominees have not answered.
-    """
+    """Closes nominations now and opens the vote. If they are already closed, it only shows the election."""
     election = require_election(ctx, lock=True)
     if election.state is ElectionState.NOMINATING:
         candidates = ctx.tx.elections.list_candidates(election.id)
         end_nominations(ctx.tx, election, ctx.localizers, ctx.seals, should_open=True)
         ctx.log("nominations-ended", Key.ELECTION.of(election.id))
-        title = ctx.l10n.words("Close nominations now?")
-        confirm_label = ctx.l10n.words("Close nominations")
-        if not any(candidate.consent is Consent.ACCEPTED for candidate in candidates):
-            ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=confirm_label)
-        if unanswered_names := [
-            name_candidate(ctx.tx, nominee) for nominee in candidates if nominee.consent is Consent.ASKED
-        ]:
-            ctx.confirm(
-                title,
-                ctx.l10n.text(
-                    "These nominees have not accepted yet, so they cannot be elected: {names}.",
-                    names=", ".join(unanswered_names),
-                ),
-                yes=confirm_label,
-            )
-        ctx.propose(title, yes=confirm_label)
-        election = require_election(ctx)
+        _confirm_closing(ctx, candidates)
+        election = require_election(ctx)  # with its new state
     return ctx.show(
         name_election(ctx.tx, election, ctx.l10n),
         *render_election_details(ctx.tx, election, ctx.member, ctx.l10n),
     )
+
+
+def _confirm_closing(ctx: Context, candidates: Sequence[Candidate]) -> None:
+    """Asks the secretary if there are no candidates, or if some nominees have not answered.
+
+    Asking rolls back the closing, and the question's button runs the command again.
+    """
+    title = ctx.l10n.words("Close nominations now?")
+    confirm_label = ctx.l10n.words("Close nominations")
+    if not any(candidate.consent is Consent.ACCEPTED for candidate in candidates):
+        ctx.confirm(title, ctx.l10n.text("There are no candidates yet."), yes=confirm_label)
+    unanswered_names = [
+        name_candidate(ctx.tx, nominee) for nominee in candidates if nominee.consent is Consent.ASKED
+    ]
+    if unanswered_names:
+        warning = ctx.l10n.text(
+            "These nominees have not accepted yet, so they cannot be elected: {names}.",
+            names=", ".join(unanswered_names),
+        )
+        ctx.confirm(title, warning, yes=confirm_label)
+    # In all other cases, the question is only asked if the command was guessed, or if many people would be
+    # notified.
+    ctx.propose(title, yes=confirm_label)
