@@ -1,7 +1,7 @@
 """Notifies the people who got an announcement by email that it was edited or withdrawn.
 
 A sent email cannot be edited. After a change, Plenary therefore offers to send a correction to the members
-whose latest email about the announcement is out of date.
+whose latest email about the announcement is out of date. An announcement is stored as a kind of `Update`.
 """
 
 from __future__ import annotations
@@ -81,6 +81,7 @@ def list_correction_recipients(ctx: Context, update: Update) -> set[int]:
     email_times = tx.messages.map_last_email_times(
         (AnnouncementPosted.name, AnnouncementCorrected.name), update.id
     )
+    # Many emails have the same time, so each time is checked only once.
     outdated_times = {at for at in set(email_times.values()) if _has_changed_since(tx, update, at)}
     readers = {reader for reader, at in email_times.items() if at in outdated_times}
     uncorrected = readers - _list_already_notified(tx, update) - {ctx.member.id}
@@ -93,7 +94,8 @@ def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
     """Whether the announcement has been withdrawn since `at`, or had a different text at that time."""
     if update.withdrawn_at is not None:
         return update.withdrawn_at >= at
-    # The first version that lasted until `at` or later is the one that was current then.
+    # The earlier versions come oldest first, and `until` is when each was replaced. The first that lasted
+    # until `at` or later was current at `at`. If there is none, the present text was.
     earlier_texts = (
         wording.text for wording in tx.updates.list_earlier_texts(update.id) if wording.until >= at
     )
@@ -101,9 +103,9 @@ def _has_changed_since(tx: Transaction, update: Update, at: datetime) -> bool:
 
 
 def _list_already_notified(tx: Transaction, update: Update) -> set[int | None]:
-    """Returns the recipients of the current correction, and of earlier ones that are still pending.
+    """Returns the ids of those with a correction for the current version, or with any pending correction.
 
-    A pending correction counts, because it will show the current text when it is sent.
+    A pending correction (`PromptState.NEW`) counts, because it will show the current text when it is sent.
     """
     current = _build_correction(update)
     return {

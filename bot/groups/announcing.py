@@ -73,19 +73,24 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
     """
     tx = ctx.tx
     tx.groups.lock(group.id)
-    for latest in tx.updates.list_by_author(ctx.member.id, 1):
-        is_same = latest.is_announcement and (latest.group_id, latest.text) == (group.id, text)
-        if is_same and ctx.can_be_duplicate(latest.via) and latest.posted_at > ctx.now - DUPLICATE_WINDOW:
-            attach_offered_files(ctx, Key.UPDATE.of(latest.id))
-            if is_urgent:  # queue the pending messages again, this time as urgent
-                tx.deliveries.delete_untried(AnnouncementPosted.name, latest.id)
-                _send_privately(tx, latest, is_urgent=True)
-            return latest
-    # Each row needs an organisation, but a secretary may have none. Any will do, because it is never shown or
-    # counted.
+    if duplicate := _find_duplicate(ctx, group, text):
+        # The "offered" files are those that the sender has supplied with this request.
+        attach_offered_files(ctx, Key.UPDATE.of(duplicate.id))
+        if is_urgent:  # queue the pending messages again, this time as urgent
+            tx.deliveries.delete_untried(AnnouncementPosted.name, duplicate.id)
+            _send_privately(tx, duplicate, is_urgent=True)
+        return duplicate
+    # Every stored update needs an organisation, but a secretary may have none. Any will do, because an
+    # announcement's organisation is never shown or counted.
     organisation_id = ctx.member.organisation_id or tx.organisations.all_listed()[0].id
     update = tx.updates.add(
-        group.id, ctx.member.id, organisation_id, text, None, is_announcement=True, via=ctx.token_name
+        group.id,
+        ctx.member.id,
+        organisation_id,
+        text,
+        meeting_id=None,
+        is_announcement=True,
+        via=ctx.token_name,
     )
     key = Key.UPDATE.of(update.id)
     attach_offered_files(ctx, key)
@@ -93,6 +98,17 @@ def post_announcement(ctx: Context, group: Group, text: str, *, is_urgent: bool 
     show_in_channels(tx, key, group.id)
     _send_privately(tx, update, is_urgent=is_urgent)
     return update
+
+
+def _find_duplicate(ctx: Context, group: Group, text: str) -> Update | None:
+    """Returns the sender's latest post if it is the same announcement and was sent just now."""
+    latest = next(iter(ctx.tx.updates.list_by_author(ctx.member.id, limit=1)), None)
+    # `via` names the API token that made a post. Posts by a token never count as duplicates.
+    if latest is None or not ctx.can_be_duplicate(earlier_token_name=latest.via):
+        return None
+    is_same = latest.is_announcement and latest.group_id == group.id and latest.text == text
+    is_recent = latest.posted_at > ctx.now - DUPLICATE_WINDOW
+    return latest if is_same and is_recent else None
 
 
 def _send_privately(tx: Transaction, update: Update, *, is_urgent: bool) -> None:

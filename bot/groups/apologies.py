@@ -22,7 +22,8 @@ from bot.views import Card
 class CallAnswer(CallNotification):
     """The base class of messages to the hosts about whether a member attends.
 
-    Its deadline is the start of the call, so a different start shows that the call has been moved.
+    A message's deadline is the call's start at the time of queuing. If the two differ later, the call has
+    been moved, and the message is out of date.
     """
 
     timing = Timing.IN_WORKING_HOURS
@@ -46,21 +47,24 @@ class CallAnswer(CallNotification):
 
     def _is_new_to_host(self, ctx: RenderContext, call: Call) -> bool:
         """Whether this is the member's latest answer, and differs from the last one that the host got."""
-        # Has the member changed their mind since this message was queued?
-        if isinstance(self, CallDeclined) != (self.member_id in ctx.tx.calls.list_absent(call)):
+        says_absent = isinstance(self, CallDeclined)
+        is_absent = self.member_id in ctx.tx.calls.list_absent(call)
+        if says_absent != is_absent:  # the member has changed their mind since this message was queued
             return False
         messages = _list_messages(ctx.tx, call, self.member_id)
         to_host = [message for message in messages if message.prompt.member_id == ctx.reader.id]
-        # Does a later message supersede this one?
-        if any(message.prompt.key == ctx.key for message in to_host[:-1]):
+        # `ctx.key` is the outbox key of this message. It is superseded if the host has a later one.
+        is_superseded = any(message.prompt.key == ctx.key for message in to_host[:-1])
+        if is_superseded:
             return False
-        sent_prompts = [
-            message.prompt
+        received_kinds = [
+            message.prompt.kind
             for message in to_host
             if message.state is PromptState.SENT and message.prompt.key != ctx.key
         ]
         # A host who has received nothing yet assumes that the member is coming.
-        return self.name != (sent_prompts[-1].kind if sent_prompts else CallRejoined.name)
+        last_received_kind = received_kinds[-1] if received_kinds else CallRejoined.name
+        return self.name != last_received_kind
 
 
 class CallDeclined(CallAnswer):

@@ -1,7 +1,8 @@
 """Handles the effects of adding or changing a call: log entries, timers and messages.
 
-A call is a group's own meeting, online or in person. Its timers lead to `advance_call`, which announces the
-start. A series is a recurring call, and has the id of its first call.
+A call is a group's own appointment, online or in person. Its timers lead to `advance_call`, which announces
+the start. A series is a recurring call, and has the id of its first call. The actor is the member who makes a
+change, or None if Plenary makes it.
 """
 
 from __future__ import annotations
@@ -44,12 +45,13 @@ def _release_cancellations(tx: Transaction, group_id: int) -> None:
     """
     for call in tx.calls.list_ending_after([group_id], tx.now):
         if call.cancelled_at and call.cancelled_at > tx.now - CORRECTION_WINDOW:
-            # Holding the messages until now ends their delay.
-            tx.deliveries.reschedule_untried(CallChanged.name, call.id, tx.now)
-            tx.deliveries.make_due_by_data(call.uid, tx.now + CORRECTION_WINDOW)  # its calendar emails
+            tx.deliveries.reschedule_untried(CallChanged.name, call.id, due_at=tx.now)
+            # Do the same for the emails that update people's calendars. Their data in the outbox begins with
+            # the call's `uid`, which identifies it in a calendar.
+            tx.deliveries.make_due_by_data(call.uid, until=tx.now + CORRECTION_WINDOW)
             series = tx.calls.get_series(call.series_id)
             if series and series.ended_at:
-                tx.deliveries.reschedule_untried(CallSeriesChanged.name, series.id, tx.now)
+                tx.deliveries.reschedule_untried(CallSeriesChanged.name, series.id, due_at=tx.now)
 
 
 def store_call_change(tx: Transaction, before: Call, wanted: Call, actor_id: int | None) -> Call:
@@ -60,6 +62,7 @@ def store_call_change(tx: Transaction, before: Call, wanted: Call, actor_id: int
     kind = "call-cancelled" if call.cancelled_at else "call-changed"
     tx.log.append(kind, Key.CALL.of(call.id), {"at": call.starts_at.isoformat()}, actor_id)
     if not call.cancelled_at:
+        # The calls of a series share one channel message.
         show_in_channels(tx, Key.CALL.of(call.series_id or call.id), call.group_id)
     _set_timers(tx, call)
     return call
@@ -68,12 +71,14 @@ def store_call_change(tx: Transaction, before: Call, wanted: Call, actor_id: int
 def notify_call_changed(tx: Transaction, before: Call, call: Call, actor_id: int | None) -> None:
     """Notifies the group's members of what differs between `before` and `call`.
 
-    It skips the actor, and the members who have not yet been sent the first message about the call.
+    It compares their "facts", the details such as time and link. It skips the actor, and the members who have
+    not yet been sent the first message about the call.
     """
     unaware = list_not_yet_notified(tx, call.series_id or call.id)
     readers = (
         member_id for member_id in list_group_member_ids(tx, call.group_id) - unaware if member_id != actor_id
     )
+    # The earlier of the two starts limits how long the message may wait.
     starts_at = min(before.starts_at, call.starts_at)
     CallChanged.send_change(tx, call.id, build_call_facts(before), build_call_facts(call), readers, starts_at)
 
@@ -89,14 +94,19 @@ def list_not_yet_notified(tx: Transaction, call_id: int) -> set[int | None]:
 
 def _set_timers(tx: Transaction, call: Call) -> None:
     """Sets the timers for the moment from which people can join the call, and for its end."""
+    # A timer fires only once per key. Each change increases `revision`, so a changed call gets new timers.
     for step, at in (("live", call.starts_at - EARLY_JOIN_WINDOW), ("over", call.ends_at)):
         tx.timers.set(Key.CALL.of(call.id, call.revision, step), TimerKind.CALL_STEP, call.id, at)
 
 
 def advance_call(tx: Transaction, call: Call) -> None:
-    """Does what is due when people can join a call, when it begins, and when it is over.
+    """Does what is due when one of a call's timers fires.
 
-    When people can join, it sets another timer for shortly before the start. That one announces the start.
+    Every timer has the reminders planned again. An online call has three timers:
+
+    - The first fires when people can join (`is_live`), and sets the second.
+    - The second fires shortly before the start (`is_beginning`), and announces the start.
+    - The third fires at the end, and does nothing more.
     """
     replan_prompts(tx)  # no data has changed, only the time, so the planner must be asked
     if call.is_in_person:
@@ -125,5 +135,11 @@ def has_missed_call_start(tx: Transaction, key: str) -> bool:
     message.
     """
     kind, call_id = split_key(key)
-    call = tx.calls.get(int(call_id)) if kind == Key.CALL_START else None
-    return call is not None and not (key == build_start_key(call) and call.is_beginning(tx.now))
+    if kind != Key.CALL_START:
+        return False
+    call = tx.calls.get(int(call_id))
+    if call is None:
+        return False
+    # The key contains the start time that the call had when the message was queued.
+    has_moved = key != build_start_key(call)
+    return has_moved or not call.is_beginning(tx.now)

@@ -1,7 +1,16 @@
 """The private messages about a group's call: the reminder, the notice that it begins, and the follow-up.
 
-A call is a group's own meeting, online or in person. A member is "expected" at it unless they have declined
-it or muted the group's call reminders.
+A call is a group's own appointment, online or in person. A member is "expected" at it unless they have
+declined it or muted the group's call reminders. The deadline of a `CallReminder` is the call's start at the
+time of planning. If the two differ later, the call has been moved.
+
+The classes set these options:
+
+- `Audience` leaves out people who are away and, with `is_optional`, those who want fewer messages.
+- `whom` is the value that the rule in the community file must have. `recipients` selects the readers.
+- `asks_nothing` keeps the message off the reader's to-do list.
+- `has_start` lets the rule send the message when the period of its `Deadline` begins.
+- `list_channel_groups` names the groups whose channels show the same. People in them get no private message.
 """
 
 from __future__ import annotations
@@ -49,6 +58,7 @@ class CallReminder(cards.CallNotification, Reminder):
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         for call in tx.calls.list_upcoming([group.id for group in tx.groups.all()]):
             if call.starts_at > tx.now:
+                # The two times are the period in which reminders can be sent.
                 yield Deadline(call.id, BEGINNING_OF_TIME, call.starts_at)
 
     @classmethod
@@ -68,10 +78,12 @@ class CallReminder(cards.CallNotification, Reminder):
         is_regular = series is not None and not series.has_moved(call)
         if is_regular:
             people -= {member.id for member in list_reachable_at_start(tx, call, people)}
-            # Leave out the members who have already had a reminder of this call.
+            # `ctx.history` is keyed by the members who have already had a reminder of this call.
             people -= ctx.history.keys()
+        # For a regular online call, members who see it in a channel need no private message.
+        despite_channel = call.is_in_person or not is_regular
         for member in tx.people.list_by_ids(people):
-            yield Recipient(member, despite_channel=call.is_in_person or not is_regular)
+            yield Recipient(member, despite_channel=despite_channel)
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
@@ -104,11 +116,8 @@ class CallReminder(cards.CallNotification, Reminder):
 
 def _render_reminder(ctx: RenderContext, call: Call) -> Card:
     card = cards.render_call(ctx.tx, call, ctx.l10n, reader=ctx.reader)
-    wording = (
-        call_titles.LIVE_TITLE
-        if call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at
-        else call_titles.REMINDER_TITLE
-    )
+    was_live_when_sent = call.starts_at - EARLY_JOIN_WINDOW <= ctx.sent_at
+    wording = call_titles.LIVE_TITLE if was_live_when_sent else call_titles.REMINDER_TITLE
     return replace(card, title=format_call_title(ctx.tx, call, wording, ctx.l10n))
 
 
@@ -153,12 +162,18 @@ class CallFollowUp(cards.CallNotification, Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         """Yields the leads, unless one has posted an update since the call began and a next call exists."""
         tx = ctx.tx
-        if call := tx.calls.get(ctx.deadline.subject_id):
-            leads = list_lead_ids(tx, call.group_id)
-            updates = tx.updates.list_since(call.starts_at, [call.group_id])
-            authors = {update.member_id for update in updates if not update.is_publication}
-            if leads.isdisjoint(authors) or not tx.calls.get_next(call.group_id):
-                yield from (Recipient(tx.people.member(lead)) for lead in sorted(leads))
+        call = tx.calls.get(ctx.deadline.subject_id)
+        if call is None:
+            return
+        leads = list_lead_ids(tx, call.group_id)
+        updates = tx.updates.list_since(call.starts_at, [call.group_id])
+        # A publication is the automatic update that announces an output.
+        authors = {update.member_id for update in updates if not update.is_publication}
+        has_lead_posted = not leads.isdisjoint(authors)
+        if has_lead_posted and tx.calls.get_next(call.group_id):
+            return
+        for lead in sorted(leads):
+            yield Recipient(tx.people.member(lead))
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -173,20 +188,24 @@ class CallFollowUp(cards.CallNotification, Reminder):
             return None
         can_repeat = tx.calls.get_next(group.id) is None and call.suggested_next_at > tx.now
         # Nothing is left to ask if there is no next call to suggest and a lead has posted an update.
-        if not (can_repeat or leads.isdisjoint(tx.updates.list_author_ids(group.id, call.starts_at))):
+        if not can_repeat and leads.intersection(tx.updates.list_author_ids(group.id, call.starts_at)):
             return None
         question = _render_outcome_question(ctx, call)
+        suggestion = None
+        repeat_button = None
+        if can_repeat:
+            suggestion = l10n.text("Suggested time for the next call: {at}.", at=call.suggested_next_at)
+            repeat_button = l10n.button("Repeat in 4 weeks", "repeat call", str(call.id))
         card = l10n.card(
             question.title,
             *question.body,
-            l10n.text("Suggested time for the next call: {at}.", at=call.suggested_next_at)
-            if can_repeat
-            else None,
+            suggestion,
             l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY, form=True),
-            l10n.button("Repeat in 4 weeks", "repeat call", str(call.id)) if can_repeat else None,
+            repeat_button,
             l10n.button("Assign action item", "action", form=True),
         )
-        answer = TextAnswer("preview-update", "text", (("group", group.slug),))
+        # A typed answer is previewed as an update for the group.
+        answer = TextAnswer("preview-update", field="text", args=(("group", group.slug),))
         return replace(card, asks=Asks(text=answer))
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -229,7 +248,7 @@ def list_reachable_at_start(tx: Transaction, call: Call, member_ids: Collection[
 def _list_invited_by_email(tx: Transaction, call: Call, member_ids: set[int]) -> set[int]:
     """Returns those of the members who use email and have or will get the call's calendar invitation."""
     readers = tx.people.list_by_ids(member_ids.intersection(tx.mailboxes.list_email_readers()))
-    # `wants_invitations` is None by default, which means yes for a member without a chat account.
+    # Email readers have no chat account. For them, the default of `wants_invitations`, None, means yes.
     return {
         member.id
         for member in readers
@@ -240,16 +259,18 @@ def _list_invited_by_email(tx: Transaction, call: Call, member_ids: set[int]) ->
 def _has_calendar_entry(tx: Transaction, member: Member, call: Call) -> bool:
     """Whether the member's calendar has the call at its current start time."""
     entries = tx.calendar_entries.list_current([call.uid], member.id)
-    # An entry without a digest is not in the calendar.
+    # An entry records what was last sent to the calendar. Its `digest` is empty if the event is not in the
+    # calendar.
     return any(
         entry.digest and (entry.uid, entry.starts_at) == (call.uid, call.starts_at) for entry in entries
     )
 
 
 def _list_recently_notified(tx: Transaction, call: Call) -> set[int | None]:
-    """Returns the ids of the members who get a message about the call shortly before its start.
+    """Returns the ids of the members who are told of the call within `RECENT_NOTICE_WINDOW` before it.
 
-    The member who scheduled the call within that time is included.
+    The message is about its scheduling or a change, and is sent or still pending. The member who scheduled
+    the call within that time is included.
     """
     since = call.starts_at - RECENT_NOTICE_WINDOW
     if call.changed_at < since:
@@ -263,7 +284,9 @@ def _list_recently_notified(tx: Transaction, call: Call) -> set[int | None]:
         for message in recent_messages
         if message.state in (PromptState.NEW, PromptState.SENT)
     }
-    return notified_ids | {call.member_id} if call.planned_at > since else notified_ids
+    if call.planned_at > since:
+        notified_ids.add(call.member_id)
+    return notified_ids
 
 
 def _needs_follow_up(tx: Transaction, call: Call) -> bool:

@@ -1,8 +1,8 @@
 """Helpers for the commands about calls: finding the call, reading its details and rendering the reply.
 
-Only the next few calls of a series are stored. A later call has the id `UNPLANNED_CALL_ID`, and is identified
-by its series and day. Commands can name such a call too; `store_upcoming_call` then stores the series up to
-that call.
+Only the next few calls of a series are stored. The others are its "later calls". They all have the id
+`UNPLANNED_CALL_ID`, so the reference to one is its series and day, such as “7/2027-05-14”. Commands can name
+a later call too; `store_upcoming_call` then stores the series up to that call.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ from bot.groups.cards.call_series import render_pattern
 from bot.groups.cards.call_titles import format_call_title
 from bot.groups.later_calls import find_call_by_reference, format_call_reference, list_later_calls
 from bot.requests import Args, Reply
-from bot.views import Actions, Button, Form
+from bot.views import Actions, Button, Element, Form
 
 _Subject = TypeVar("_Subject", Call, Series)
 
@@ -59,7 +59,8 @@ def list_changeable_calls(ctx: Context) -> Sequence[Call]:
     """Returns the upcoming calls that the sender may change, the earliest first."""
     group_ids = _list_managed_group_ids(ctx)
     stored_calls = ctx.tx.calls.list_upcoming(group_ids)
-    later_calls = list_later_calls(ctx.tx, group_ids)[: max(MAX_CALL_OPTIONS - len(stored_calls), 0)]
+    free_option_count = max(MAX_CALL_OPTIONS - len(stored_calls), 0)
+    later_calls = list_later_calls(ctx.tx, group_ids)[:free_option_count]
     return sorted((*stored_calls, *later_calls), key=lambda call: call.starts_at)
 
 
@@ -68,9 +69,9 @@ CALL_PARAM = Param(
     Takes.NUMBER,
     "Call",
     options=lambda ctx: build_call_options(ctx, list_changeable_calls(ctx)),
-    key=True,
+    key=True,  # once the call is known, a form carries it as a hidden field
     can_name_by_day=True,
-    comes_from="call",
+    comes_from="call",  # the command to suggest if there is no call to choose
 )
 
 
@@ -84,8 +85,8 @@ def _find_call_of_day(ctx: Context) -> Call | None:
     group_ids = _list_managed_group_ids(ctx) or list_call_group_ids(ctx.tx, ctx.member)
     upcoming_calls = (*ctx.tx.calls.list_upcoming(group_ids), *list_later_calls(ctx.tx, group_ids))
     calls = [call for call in upcoming_calls if str(to_local(call.starts_at, ctx.member.zone).date()) in days]
-    if len(calls) < 2:
-        return next(iter(calls), None)
+    if len(calls) <= 1:
+        return calls[0] if calls else None
     refusal = Refusal(
         "“{words}” matches more than one call.", words=ctx.text("call"), remedy="Which one do you mean?"
     )
@@ -96,14 +97,14 @@ def _find_call_of_day(ctx: Context) -> Call | None:
 
 
 def resolve_call(ctx: Context) -> Call:
-    """Returns the call that the `call` parameter names by its id or its day, or raises `Refusal`.
+    """Returns the call that the `call` parameter names by its reference or its day, or raises `Refusal`.
 
-    It may be a later call of a series that is not stored yet. The value is pinned in `ctx`, so that the
-    button of a confirmation question refers to the same call.
+    It may be a later call of a series that is not stored yet. The reference is added to `ctx.pinned_values`,
+    which the button of a confirmation question sends instead of the typed words. That button therefore means
+    the same call even if the sender typed “tomorrow”.
     """
-    call = find_call_by_reference(
-        ctx.tx, ctx.pinned_values.get("call", ctx.text("call"))
-    ) or _find_call_of_day(ctx)
+    reference = ctx.pinned_values.get("call", ctx.text("call"))
+    call = find_call_by_reference(ctx.tx, reference) or _find_call_of_day(ctx)
     if call is None:
         refusal = Refusal("Call {word} was not found.", word=ctx.text("call")).offer("See calls", "calls")
         vote = ctx.tx.votes.get(ctx.number("call"))
@@ -126,7 +127,7 @@ def resolve_upcoming_call(ctx: Context) -> Call:
 def require_changeable_call(ctx: Context) -> None:
     """Refuses unless the sender may run the call's group, and the call is neither over nor cancelled."""
     ctx.authorise(Action.RUN_GROUP, Target(group_id=resolve_call(ctx).group_id))
-    resolve_upcoming_call(ctx)
+    resolve_upcoming_call(ctx)  # called only for its refusal
 
 
 def lock_upcoming_call(ctx: Context) -> Call:
@@ -173,7 +174,9 @@ def read_call_details(ctx: Context, stored: CallDetails) -> CallDetails:
     A form can clear a value by sending an empty field. A typed command keeps the values that it does not
     name.
     """
-    given_names = {*ctx.raw_values, *ctx.request.args.fields}
+    form_fields = ctx.request.args.fields
+    # The names of the arguments that were given, and of all the form's fields, even empty ones.
+    given_names = {*ctx.raw_values, *form_fields}
     with blame_parameter("link"):
         link = check_link(ctx.text("link") if "link" in given_names else stored.link)
     with blame_parameter("place"):
@@ -192,9 +195,9 @@ def build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
     call = resolve_call(ctx)
     name = cards.name_call_with_time(ctx.tx, call, ctx.member.zone, ctx.l10n)
     params, initial_values = prepare_call_inputs(ctx, values, call)
-    return build_form(
-        ctx, replace(ctx.command, params=tuple(params)), initial_values, (ctx.l10n.paragraph(name),)
-    )
+    command = replace(ctx.command, params=tuple(params))
+    intro = (ctx.l10n.paragraph(name),)
+    return build_form(ctx, command, initial_values, intro)
 
 
 def render_scheduled_call(
@@ -206,26 +209,26 @@ def render_scheduled_call(
     call is the same as before, for a change to its series.
     """
     series = ctx.tx.calls.get_series(call.series_id)
-    previous_start = (before or call).starts_at
-    old_facts = find_differences(build_call_facts(before or call), build_call_facts(call))
+    previous = before or call
+    # The earlier value of each detail that has changed, such as the link.
+    old_facts = find_differences(build_call_facts(previous), build_call_facts(call))
+    # Of the call's usual buttons, the reply has only the first, which adds it to a calendar or joins it.
     buttons = (*cards.list_call_buttons(call, ctx.now, ctx.l10n)[:1], *list_call_edit_buttons(ctx, call))
-    wording = (
-        call_titles.CHANGED_TITLE
-        if is_changed or (before and before != call)
-        else call_titles.SCHEDULED_TITLE
-    )
-    return ctx.show(
-        format_call_title(ctx.tx, call, wording, ctx.l10n),
-        cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n),
-        ctx.muted("Previously scheduled for {was}.", was=previous_start)
-        if previous_start != call.starts_at
-        else None,
-        *describe_changes(old_facts, call, ctx.l10n),
-        None if call.link or call.place else ctx.muted("This call does not have a link yet."),
-        Actions(buttons),
-        render_pattern(series, ctx.l10n) if series else None,
-        *(list_series_edit_buttons(ctx, call) if series else ()),
-    )
+    wording = call_titles.CHANGED_TITLE if is_changed or previous != call else call_titles.SCHEDULED_TITLE
+    title = format_call_title(ctx.tx, call, wording, ctx.l10n)
+    body: list[Element | Button | None] = [
+        cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n)
+    ]
+    if previous.starts_at != call.starts_at:
+        body.append(ctx.muted("Previously scheduled for {was}.", was=previous.starts_at))
+    body += describe_changes(old_facts, call, ctx.l10n)
+    if not (call.link or call.place):
+        body.append(ctx.muted("This call does not have a link yet."))
+    body.append(Actions(buttons))
+    if series:
+        body.append(render_pattern(series, ctx.l10n))
+        body += list_series_edit_buttons(ctx, call)
+    return ctx.show(title, *body)
 
 
 def list_call_edit_buttons(ctx: Context, call: Call) -> list[Button]:

@@ -1,8 +1,12 @@
 """Manages recurring calls: stores the next ones, and changes or cancels the remaining ones.
 
 A `Series` is a template with a rhythm, such as weekly, and has the id of its first call. Only its next few
-calls are stored ("planned"), as ordinary calls that can be moved or cancelled one by one. Whenever a call's
-timer fires, `top_up_series` stores more as needed.
+calls are stored ("planned"), as ordinary calls that can be moved or cancelled one by one. `planned_until` is
+the latest start time that has been dealt with. Whenever a call's timer fires, `top_up_series` stores more as
+needed.
+
+The `Facts` of a series are its details as texts, by name. A message about a change compares the old and the
+new facts.
 """
 
 from __future__ import annotations
@@ -68,16 +72,16 @@ def top_up_series(tx: Transaction, series_id: int | None, until: datetime | None
     if series is None:
         return
     calls_by_start = {call.starts_at: call for call in tx.calls.list_upcoming([series.group_id])}
-    missing_count = STORED_CALLS_AHEAD - sum(call.series_id == series.id for call in calls_by_start.values())
     unplanned_starts = list_unplanned_starts(tx, series)
-    starts = (
-        [start for start in unplanned_starts if start <= until]
-        if until
-        else unplanned_starts[: max(missing_count, 0)]
-    )
+    if until:
+        starts = [start for start in unplanned_starts if start <= until]
+    else:
+        stored_count = sum(call.series_id == series.id for call in calls_by_start.values())
+        missing_count = max(STORED_CALLS_AHEAD - stored_count, 0)
+        starts = unplanned_starts[:missing_count]
     for start in starts:
         if start not in calls_by_start:
-            record_call(tx, _add_call(tx, series, start), None)
+            record_call(tx, _add_call(tx, series, start), actor_id=None)
         elif calls_by_start[start].series_id is None:
             # The group already has a single call at this time, which becomes part of the series.
             tx.calls.set_series(calls_by_start[start], series.id)
@@ -141,48 +145,62 @@ def sync_series_with_group(tx: Transaction, group_id: int) -> None:
     has_ended = tx.groups.get(group_id).state in ENDED_STATES
     for series in tx.calls.list_series([group_id]):
         if has_ended:
-            cancel_remaining_calls(tx, series, tx.now, None)
+            cancel_remaining_calls(tx, series, since=tx.now, actor_id=None)
         else:
             top_up_series(tx, series.id)
 
 
 def change_remaining_calls(tx: Transaction, first: Call, wanted: Series, actor_id: int) -> None:
-    """Applies the changes in `wanted` to the call `first` and all later ones, and notifies the group once.
+    """Changes a series to `wanted`, from the call `first` on, and notifies the group.
 
-    The calls keep their ids, and so their entries in calendars. If `first` is a single call, it becomes a
-    series.
+    The calls keep their ids, and therefore their entries in calendars. If `first` is a single call, it
+    becomes a series.
     """
     stored_series = tx.calls.get_series(first.series_id)
-    series = stored_series or build_series(first, wanted.rhythm)
-    if stored_series is None:
+    was_single_call = stored_series is None
+    old_series = stored_series or build_series(first, wanted.rhythm)
+    if was_single_call:
         first = tx.calls.set_series(first, first.id)
-    elif stored_series.ended_at and not wanted.ended_at:
+    elif old_series.ended_at and not wanted.ended_at:
         # An ended series is being resumed.
-        _detach_cancelled_calls(tx, stored_series)
-    remaining_calls = [call for call in list_upcoming_calls(tx, series) if call.starts_at >= first.starts_at]
-    starts = [call.starts_at for call in remaining_calls]
-    # If the timing changes, the remaining calls move to the first start times of the new schedule.
-    if (wanted.rhythm, wanted.starts_at, wanted.ended_at) != (
-        series.rhythm,
-        series.starts_at,
-        series.ended_at,
-    ):
-        later_starts = _iterate_free_starts(tx, wanted, wanted.starts_at)
-        starts = [*islice(chain([wanted.starts_at], later_starts), len(remaining_calls))]
-        wanted = replace(wanted, planned_until=starts[-1])
-    tx.calls.save_series(wanted)
-    changed_calls = [
-        store_call_change(tx, call, _adapt_call(call, start, series, wanted), actor_id)
-        for call, start in zip(remaining_calls, starts, strict=True)
+        _detach_cancelled_calls(tx, old_series)
+
+    old_calls = [call for call in list_upcoming_calls(tx, old_series) if call.starts_at >= first.starts_at]
+    new_series, starts = _choose_starts(tx, old_calls, old_series, wanted)
+    tx.calls.save_series(new_series)
+    new_calls = [
+        store_call_change(tx, call, _adapt_call(call, start, old_series, new_series), actor_id)
+        for call, start in zip(old_calls, starts, strict=True)
     ]
-    top_up_series(tx, series.id)
-    # What the members knew before. A call that was single had no pattern of repetition.
-    old_facts = {**build_series_facts(series), **({} if stored_series else {"pattern": ""})}
-    # The series is unchanged, but a moved call may have gone back to its usual time.
-    if old_facts == build_series_facts(wanted):
-        for before, call in zip(remaining_calls, changed_calls, strict=True):
+    top_up_series(tx, old_series.id)
+
+    old_facts = build_series_facts(old_series)  # what the members knew before
+    if was_single_call:
+        old_facts = {**old_facts, "pattern": ""}  # it had no pattern of repetition
+    if old_facts == build_series_facts(new_series):
+        # The series itself is unchanged, so `_notify_series_changed` below sends nothing. But a call that was
+        # moved on its own may have gone back to its usual time, which needs a message about that call.
+        for before, call in zip(old_calls, new_calls, strict=True):
             notify_call_changed(tx, before, call, actor_id)
-    _notify_series_changed(tx, old_facts, wanted, min(first.starts_at, starts[0]), actor_id)
+    earliest_start = min(first.starts_at, starts[0])
+    _notify_series_changed(tx, old_facts, new_series, earliest_start, actor_id)
+
+
+def _choose_starts(
+    tx: Transaction, calls: list[Call], before: Series, wanted: Series
+) -> tuple[Series, list[datetime]]:
+    """Returns the series to save, and a start time for each of its remaining `calls`.
+
+    If the timing changes, the calls move to the first start times of the new schedule. Otherwise they stay.
+    """
+    old_timing = (before.rhythm, before.starts_at, before.ended_at)
+    new_timing = (wanted.rhythm, wanted.starts_at, wanted.ended_at)
+    if new_timing == old_timing:
+        return wanted, [call.starts_at for call in calls]
+    later_starts = _iterate_free_starts(tx, wanted, after=wanted.starts_at)
+    all_starts = chain([wanted.starts_at], later_starts)
+    starts = list(islice(all_starts, len(calls)))
+    return replace(wanted, planned_until=starts[-1]), starts
 
 
 def _detach_cancelled_calls(tx: Transaction, series: Series) -> None:
@@ -225,9 +243,10 @@ def cancel_remaining_calls(tx: Transaction, series: Series, since: datetime, act
 def _notify_series_changed(
     tx: Transaction, old_facts: Facts, series: Series, starts_at: datetime, actor_id: int | None
 ) -> None:
-    """Notifies the group of how the series differs from `old_facts`.
+    """Notifies the group of how the series differs from `old_facts`, if it does.
 
     It skips the actor, and the members who have not yet been sent the first message about the series.
+    `starts_at` is the start of the earliest affected call, which limits how long the message may wait.
     """
     informed_ids = list_group_member_ids(tx, series.group_id) - list_not_yet_notified(tx, series.id)
     readers = (member_id for member_id in informed_ids if member_id != actor_id)

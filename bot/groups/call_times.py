@@ -1,10 +1,16 @@
 """Parses when a call takes place and how it repeats, and prepares these fields of its form.
 
-A `Rhythm` is a frequency, such as weekly. A `Repetition` is the parsed form of a text such as “every
-Tuesday”: the rhythms that it can mean, and perhaps a weekday.
+A `Rhythm` is a frequency: every 1, 2 or 4 weeks, or monthly on a weekday such as the second or the last
+Tuesday. `fit_rhythm` adjusts a monthly rhythm to the first day: a fifth Monday makes it “the last Monday”.
+
+A `Repetition` is the parsed form of a text such as “every Tuesday”. It has the `rhythms` that the text can
+mean, and perhaps a `weekday` and an `ordinal` (which such weekday of the month). “Every second Tuesday” can
+be fortnightly or monthly, so its `is_clear` is False. `find_first_day` returns the first day, from a given
+one on, that fits the text.
 
 If the input is ambiguous, the `ask_…` functions raise a `Refusal` with a button for each meaning, which runs
-the command again with clear arguments. Otherwise they just return.
+the command again with clear arguments. Otherwise they just return. These buttons carry `ctx.raw_values`, the
+arguments as they were typed.
 """
 
 from __future__ import annotations
@@ -60,6 +66,7 @@ def _list_rhythm_options(ctx: Context, first: date | None = None) -> list[tuple[
     return [(rhythm.value, label_rhythm(rhythm, first, ctx.l10n)) for rhythm in fitting]
 
 
+# A period is a start with an optional end. `is_new_time` marks a value that can move a scheduled call.
 DATE_PARAM = Param("date", Takes.PERIOD, "When", optional=True, hint="In your time zone", is_new_time=True)
 LINK_PARAM = Param("link", Takes.LINK, "Link to join", optional=True)
 PLACE_PARAM = Param(
@@ -69,7 +76,7 @@ PLACE_PARAM = Param(
     optional=True,
     keyword="place",
     hint="Leave this blank if you are only meeting online.",
-    is_topic_word=True,
+    is_topic_word=True,  # “place” can also be a word of the topic: “Our meeting place”
 )
 TOPIC_PARAM = Param("topic", Takes.LINE, "Topic", optional=True)
 DURATION_PARAM = Param(
@@ -108,7 +115,8 @@ def read_call_time(ctx: Context, before: Call | None) -> CallTime:
         repetition = _read_repetition(ctx)
     if repetition is None:
         return _read_time(ctx, before)
-    time = _read_time(ctx.with_values(date=_complete_date_text(ctx, repetition, before)), before)
+    date_text = _complete_date_text(ctx, repetition, before)
+    time = _read_time(ctx.with_values(date=date_text), before)
     local_start = to_local(time.starts_at, time.zone)
     day = repetition.find_first_day(local_start.date())
     rhythm = fit_rhythm(repetition.rhythms[0], day)
@@ -158,7 +166,8 @@ def _add_rhythm_buttons(ctx: Context, refusal: Refusal, repetition: Repetition) 
     for rhythm in repetition.rhythms:
         day = replace(repetition, rhythms=(rhythm,)).find_first_day(ctx.now.date())
         # The label gets a day only if the text names a week of the month, as in “the second Tuesday”.
-        label = label_rhythm(rhythm, None if repetition.ordinal is None else day, ctx.l10n)
+        label_day = None if repetition.ordinal is None else day
+        label = label_rhythm(rhythm, label_day, ctx.l10n)
         _add_repeat_button(ctx, refusal, label, repetition.format_button_value(rhythm))
     return refusal
 
@@ -174,50 +183,71 @@ def ask_about_topic(ctx: Context) -> None:
     args = ctx.request.args
     topic = ctx.text("topic")
     is_quoted = any(token == topic and args.is_quoted(index) for index, token in enumerate(args.tokens))
-    if args.line and not is_quoted and not ctx.text("repeat"):
+    is_typed = bool(args.line)
+    if is_typed and not is_quoted and not ctx.text("repeat"):
         _ask_whether_repeated(ctx, topic)
 
 
 def _ask_whether_repeated(ctx: Context, topic: str) -> None:
+    """Asks whether the call repeats, if the topic names a rhythm or begins with a word such as “every”."""
     vocabulary = ctx.l10n.vocabulary
     rhythm_text = " ".join(topic[span.start : span.stop] for span in find_rhythm_spans(topic, vocabulary))
-    # The words of a matching phrase are replaced with None, so the second test is whether the topic begins
-    # with a word such as “every”.
-    if rhythm_text or vocabulary.mask_phrases("rhythm every", split_normalised(topic))[:1] == [None]:
-        refusal = Refusal(
-            "Is this a recurring call? Its topic contains the words “{words}”.", words=rhythm_text or topic
-        )
-        _add_repeat_button(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
-        repetition = parse_repetition(rhythm_text, vocabulary)
-        raise (
-            _add_rhythm_buttons(ctx, refusal, repetition)
-            if repetition.rhythms
-            else _add_form_button(ctx, refusal)
-        )
+    if not (rhythm_text or _begins_with_every(ctx, topic)):
+        return
+    refusal = Refusal(
+        "Is this a recurring call? Its topic contains the words “{words}”.", words=rhythm_text or topic
+    )
+    _add_repeat_button(ctx, refusal, ctx.l10n.words("Once"), NO_REPETITION)
+    repetition = parse_repetition(rhythm_text, vocabulary)
+    if repetition.rhythms:
+        raise _add_rhythm_buttons(ctx, refusal, repetition)
+    raise _add_form_button(ctx, refusal)
+
+
+def _begins_with_every(ctx: Context, topic: str) -> bool:
+    # `mask_phrases` replaces the words of each matching phrase with None.
+    masked_words = ctx.l10n.vocabulary.mask_phrases("rhythm every", split_normalised(topic))
+    return bool(masked_words) and masked_words[0] is None
 
 
 def _complete_date_text(ctx: Context, repetition: Repetition, before: Call | None) -> str:
-    """Returns the text of the `date` parameter.
+    """Returns the `date` parameter, with a day put in front if it is only a time of day.
 
-    A bare time of day gets the repetition's next day in front.
+    That is the next day that fits the repetition: for “every Tuesday”, “15:00” gets next Tuesday's date.
     """
     date_text = ctx.text("date")
     zone = ctx.member.zone
-
-    def find_times(day: date) -> tuple[str, ...]:
-        line = f"{day} {split_period(date_text).start}"
-        return find_dates(line, ctx.now, zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
-
-    day = repetition.find_first_day(to_local(before.starts_at if before else ctx.now, zone).date())
-    # Try the text after two different days. If it names a day itself, it cannot match both. The trial days
-    # are over a week ahead, so that no hour is in the past. `time[:10]` is the date of an ISO timestamp.
-    for trial_day in (day + 8 * _DAY, day + 9 * _DAY):
-        if not date_text or {time[:10] for time in find_times(trial_day)} != {str(trial_day)}:
-            return date_text
-    # If the hour has already passed on that day, take the next day that fits.
-    if all(parse_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in find_times(day)):
+    since = before.starts_at if before else ctx.now
+    day = repetition.find_first_day(to_local(since, zone).date())
+    if not date_text or not _is_bare_time_of_day(ctx, date_text, day):
+        return date_text
+    # Parsing from `BEGINNING_OF_TIME` accepts a time that is in the past.
+    has_hour_passed = all(
+        parse_instant(time, BEGINNING_OF_TIME, zone) <= ctx.now for time in _read_on_day(ctx, date_text, day)
+    )
+    if has_hour_passed:
         day = repetition.find_first_day(day + _DAY)
     return f"{day} {date_text}"
+
+
+def _is_bare_time_of_day(ctx: Context, date_text: str, first_day: date) -> bool:
+    """Whether the text is a time of day that names no day, such as “15:00”.
+
+    It tries the text after two different days. If the text names a day itself, it cannot match both. The
+    trial days are over a week after `first_day`, so that no hour is in the past.
+    """
+    for trial_day in (first_day + 8 * _DAY, first_day + 9 * _DAY):
+        # The first ten characters of an ISO timestamp are its date.
+        found_days = {time[:10] for time in _read_on_day(ctx, date_text, trial_day)}
+        if found_days != {str(trial_day)}:
+            return False
+    return True
+
+
+def _read_on_day(ctx: Context, date_text: str, day: date) -> tuple[str, ...]:
+    """Returns the ISO timestamps that the text's start time can mean, with `day` written in front of it."""
+    line = f"{day} {split_period(date_text).start}"
+    return find_dates(line, ctx.now, ctx.member.zone, ctx.l10n.vocabulary, ctx.l10n.zones_of)
 
 
 def _read_time(ctx: Context, before: Call | None) -> CallTime:
@@ -229,16 +259,17 @@ def _read_time(ctx: Context, before: Call | None) -> CallTime:
     if before and ctx.text("date") in ("", format_period(before.starts_at, before.ends_at, zone)):
         return CallTime(before.starts_at, duration, before.zone)
     with blame_parameter("date"):
-        period = read_period(ctx, "date", before.starts_at if before else None, zone)
+        old_start = before.starts_at if before else None
+        period = read_period(ctx, "date", old_start, zone)
         if period.length == timedelta(0):
             raise Refusal("The start and end times of the call are the same.", remedy="Choose a later time.")
-        starts_at = (
-            _read_changed_start(ctx, period.start, before) if before else _read_start(ctx, period.start)
-        )
+        if before:
+            starts_at = _read_changed_start(ctx, period.start, before)
+        else:
+            starts_at = _read_start(ctx, period.start)
+    named_zone = _find_named_zone(period.start, zone)
     default_zone = before.zone if before and before.starts_at == starts_at else zone
-    return CallTime(
-        starts_at, period.length or duration, _find_named_zone(period.start, zone) or default_zone
-    )
+    return CallTime(starts_at, period.length or duration, named_zone or default_zone)
 
 
 def _find_named_zone(date_text: str, sender_zone: str) -> str:
@@ -246,19 +277,21 @@ def _find_named_zone(date_text: str, sender_zone: str) -> str:
 
     An ambiguous abbreviation means `sender_zone` if that fits.
     """
-    name = date_text.rpartition(" ")[2]
-    return next(iter(find_abbreviated_zones(name, sender_zone)), name if is_iana_zone(name) else "")
+    _, _, last_word = date_text.rpartition(" ")
+    abbreviated_zones = find_abbreviated_zones(last_word, sender_zone)  # for “EST”
+    full_name = last_word if is_iana_zone(last_word) else ""  # for “America/New_York”
+    return abbreviated_zones[0] if abbreviated_zones else full_name
 
 
 def _read_start(ctx: Context, text: str) -> datetime:
     """Returns the start of a new call. Refuses a text that is no date or has no hour."""
     if not is_exact_time(text):
-        if ctx.request.args.line:
+        is_typed = bool(ctx.request.args.line)
+        is_from_form = bool(ctx.request.args.fields)
+        if is_typed:
             _ask_about_monthly_day(ctx)
             _ask_about_trailing_topic(ctx)
-        remedy = (
-            None if ctx.request.args.fields else phrase("If you include a topic, put it in quotation marks.")
-        )
+        remedy = None if is_from_form else phrase("If you include a topic, put it in quotation marks.")
         refusal = Refusal("“{words}” is not a valid date or time.", words=text, remedy=remedy)
         raise refusal.offer("Schedule a call", "call", *_build_form_args(ctx))
     if not _HOUR_PATTERN.search(text):
@@ -283,31 +316,27 @@ def _ask_about_monthly_day(ctx: Context) -> None:
         return
     repetition, hour = parts
     day = repetition.find_first_day(to_local(ctx.now, ctx.member.zone).date() + _DAY)
-    if _is_time(ctx, f"{day} {hour}"):
-        dated_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": f"{day} {hour}"})
-        refusal = _add_rhythm_buttons(
-            dated_ctx, Refusal("What do you mean by “{words}”?", words=date_text), repetition
-        )
-        _add_repeat_button(
-            dated_ctx, refusal, ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day)), NO_REPETITION
-        )
-        raise refusal
+    first_start = f"{day} {hour}"
+    if not _is_time(ctx, first_start):
+        return
+    # The buttons carry the date of the first call in place of the typed words.
+    dated_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": first_start})
+    refusal = Refusal("What do you mean by “{words}”?", words=date_text)
+    _add_rhythm_buttons(dated_ctx, refusal, repetition)
+    once_label = ctx.l10n.words("Only on {day}", day=ctx.l10n.weekday(day))
+    _add_repeat_button(dated_ctx, refusal, once_label, NO_REPETITION)
+    raise refusal
 
 
 def _ask_about_trailing_topic(ctx: Context) -> None:
     """Asks whether the words after a time are the topic: “Thursday 12:00 Budget”."""
-    words = [] if ctx.text("topic") else ctx.raw_values.get("date", "").split()
-    # Find the longest run of leading words that is a time, and leave at least one word for the topic.
-    lengths = range(min(len(words) - 1, _MAX_TIME_WORDS), 0, -1)
-    length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
-    if length is None:
+    if ctx.text("topic"):
         return
-    filler_words = ctx.l10n.vocabulary.words("small")
-    # Move trailing filler words to the topic, such as “in the” in “19:30 in the back room”.
-    while length > 1 and words[length - 1] in filler_words:
-        length -= 1
-    topic = " ".join(words[length:])
-    split_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": " ".join(words[:length]), "topic": topic})
+    parts = _split_time_and_topic(ctx, ctx.raw_values.get("date", ""))
+    if parts is None:
+        return
+    time_text, topic = parts
+    split_ctx = replace(ctx, raw_values={**ctx.raw_values, "date": time_text, "topic": topic})
     if not ctx.text("repeat"):
         _ask_whether_repeated(split_ctx, topic)
     refusal = Refusal(
@@ -322,6 +351,22 @@ def _ask_about_trailing_topic(ctx: Context) -> None:
     raise refusal.offer("Schedule a call", "call", *_build_form_args(split_ctx))
 
 
+def _split_time_and_topic(ctx: Context, text: str) -> tuple[str, str] | None:
+    """Splits the text after the longest run of leading words that is a time. None if there is no such run."""
+    words = text.split()
+    max_length = min(len(words) - 1, _MAX_TIME_WORDS)  # at least one word is left for the topic
+    lengths = range(max_length, 0, -1)
+    length = next((count for count in lengths if _is_time(ctx, " ".join(words[:count]))), None)
+    if length is None:
+        return None
+    # The vocabulary has named lists of words, and "small" is the list of filler words.
+    filler_words = ctx.l10n.vocabulary.words("small")
+    # Move trailing filler words to the topic, such as “in the” in “19:30 in the back room”.
+    while length > 1 and words[length - 1] in filler_words:
+        length -= 1
+    return " ".join(words[:length]), " ".join(words[length:])
+
+
 def _read_changed_start(ctx: Context, text: str, before: Call) -> datetime:
     """Returns the new start of an existing call.
 
@@ -330,24 +375,25 @@ def _read_changed_start(ctx: Context, text: str, before: Call) -> datetime:
     zone = ctx.member.zone
     if text == format_local_time(before.starts_at, zone):
         return before.starts_at
-    return parse_new_time(text, before.starts_at, ctx.now, zone, to_local(before.starts_at, zone).time())
+    old_time_of_day = to_local(before.starts_at, zone).time()
+    return parse_new_time(text, before.starts_at, ctx.now, zone, default_time=old_time_of_day)
 
 
 def pin_call_time(ctx: Context, call: Call, rhythm: Rhythm | None = None, *, has_zone: bool = False) -> None:
     """Pins the call's absolute time and its rhythm as the values that a confirmation button will send.
 
     “Tomorrow” then still means the same day if the button is pressed later. The time is written in the
-    sender's zone, except that a future call keeps its own zone if it repeats or `has_zone` is set.
+    sender's zone, except that a future call keeps `call.zone` if it repeats or `has_zone` is set. `has_zone`
+    says that `call.zone` is the zone in which the time was requested.
     """
     if rhythm and ctx.text("repeat"):
         ctx.pinned_values["repeat"] = rhythm.value
-    if (
-        (rhythm or (has_zone and ctx.text("date")))
-        and call.zone != ctx.member.zone
-        and call.starts_at > ctx.now
-    ):
+    if not (rhythm or ctx.text("date")):
+        return
+    may_keep_zone = bool(rhythm) or has_zone
+    if may_keep_zone and call.zone != ctx.member.zone and call.starts_at > ctx.now:
         ctx.pinned_values["date"] = f"{format_period(call.starts_at, call.ends_at, call.zone)} {call.zone}"
-    elif rhythm or ctx.text("date"):
+    else:
         ctx.pinned_values["date"] = format_period(call.starts_at, call.ends_at, ctx.member.zone)
 
 
@@ -362,36 +408,71 @@ def prepare_call_inputs(
     """
     initial_values = {name: complete_url(text) if name == "link" else text for name, text in values.items()}
     repetition = parse_repetition(values.get("repeat", ""), ctx.l10n.vocabulary)
-    is_readable = bool(repetition.rhythms) and repetition.is_clear
-    if is_readable and repetition.weekday is None:
-        initial_values["repeat"] = repetition.rhythms[0].value
-    # Even if the rhythm is unclear, a weekday that it names still sets the day of the first call.
-    weekday_only = "" if repetition.weekday is None else repetition.format_button_value(Rhythm.WEEKLY)
-    time_values = {"date": values.get("date", ""), "lasts": values.get("lasts", "")}
-    typed_ctx = ctx.with_values(**time_values, repeat=values["repeat"] if is_readable else weekday_only)
+    time = _try_reading_time(ctx, values, repetition, before)
     first_day = None
-    with suppress(Refusal):
-        if time_values["date"]:
-            time = read_call_time(replace(typed_ctx, raw_values=values), before)
-            length = time.length or (before.length if before else DEFAULT_CALL_LENGTH)
-            initial_values["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
-            initial_values.pop("lasts", None)
-            first_day = to_local(time.starts_at, time.zone).date()
-            if time.rhythm and is_readable:
-                initial_values["repeat"] = time.rhythm.value
+    if time:
+        length = time.length or (before.length if before else DEFAULT_CALL_LENGTH)
+        initial_values["date"] = format_period(time.starts_at, time.starts_at + length, ctx.member.zone)
+        initial_values.pop("lasts", None)  # the date now includes the end
+        first_day = to_local(time.starts_at, time.zone).date()
+    if rhythm := _choose_initial_rhythm(repetition, time):
+        initial_values["repeat"] = rhythm.value
+
     options = _list_rhythm_options(ctx, first_day)
     if offers_once:
         options.insert(0, (NO_REPETITION, ctx.l10n.words("Once")))
         initial_values["repeat"] = initial_values.get("repeat") or NO_REPETITION
     # A frequency that is not among the options becomes an option itself, so that it is not lost.
-    if (repeat_text := initial_values.get("repeat")) and repeat_text not in dict(options):
+    repeat_text = initial_values.get("repeat")
+    if repeat_text and repeat_text not in dict(options):
         options.insert(0, (repeat_text, repeat_text))
+    return _list_form_params(ctx, options), initial_values
+
+
+def _has_clear_rhythm(repetition: Repetition) -> bool:
+    return bool(repetition.rhythms) and repetition.is_clear
+
+
+def _try_reading_time(
+    ctx: Context, values: Mapping[str, str], repetition: Repetition, before: Call | None
+) -> CallTime | None:
+    """Returns the time in `values`, or None if they have no date or cannot be parsed."""
+    date_text = values.get("date", "")
+    if not date_text:
+        return None
+    if _has_clear_rhythm(repetition):
+        repeat_text = values["repeat"]
+    elif repetition.weekday is not None:
+        # Even if the rhythm is unclear, a weekday that it names still sets the day of the first call.
+        repeat_text = repetition.format_button_value(Rhythm.WEEKLY)
+    else:
+        repeat_text = ""
+    # `read_call_time` reads its arguments from a context, so it gets a copy with these values.
+    typed_ctx = ctx.with_values(date=date_text, lasts=values.get("lasts", ""), repeat=repeat_text)
+    with suppress(Refusal):
+        return read_call_time(replace(typed_ctx, raw_values=values), before)
+    return None
+
+
+def _choose_initial_rhythm(repetition: Repetition, time: CallTime | None) -> Rhythm | None:
+    """Returns the rhythm that the form selects, or None if the typed text has to stay."""
+    if not _has_clear_rhythm(repetition):
+        return None
+    if time and time.rhythm:
+        return time.rhythm
+    # Without a date, a bare rhythm would lose the weekday of “every Tuesday”.
+    return repetition.rhythms[0] if repetition.weekday is None else None
+
+
+def _list_form_params(ctx: Context, rhythm_options: list[tuple[str, str]]) -> list[Param]:
+    """Returns the command's parameters for its form, in which `date` and `repeat` are required.
+
+    A parameter that is `typed_only` stays as it is. The form shows it only if the sender has typed a value.
+    """
     required_params = {
         "date": replace(DATE_PARAM, optional=False),
-        "repeat": replace(REPEAT_PARAM, optional=False, options=lambda _: options),
+        "repeat": replace(REPEAT_PARAM, optional=False, options=lambda _: rhythm_options),
     }
-    params = [
-        required_params[param.name] if param.name in required_params and not param.typed_only else param
-        for param in ctx.command.params
+    return [
+        param if param.typed_only else required_params.get(param.name, param) for param in ctx.command.params
     ]
-    return params, initial_values

@@ -78,7 +78,12 @@ class ChannelRequested(ChannelNotification):
         asker = self.find_asker(tx, ctx.deadline)
         if channel is None or asker is None or channel.follows == group.id:
             return None
-        current_group = tx.groups.get(channel.follows) if channel.follows else None
+        unlinking_note = None
+        if channel.follows:
+            current_group = tx.groups.get(channel.follows)
+            unlinking_note = l10n.text(
+                "{group} would no longer be linked to the channel.", group=current_group
+            )
         return l10n.card(
             l10n.words(
                 "Link {group} to {channel}?", group=group, channel=self._describe_channel(channel, l10n)
@@ -88,15 +93,15 @@ class ChannelRequested(ChannelNotification):
                 "Everyone in the channel would be able to read the group’s updates, calls and votes.",
                 person=asker.name,
             ),
-            l10n.text("{group} would no longer be linked to the channel.", group=current_group)
-            if current_group
-            else None,
+            unlinking_note,
             l10n.button("Link to channel", "allow-channel", group.slug, str(channel.id), style=Style.PRIMARY),
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
-        return ChannelAllowed(self.group_id, self.request).render(ctx) or l10n.card(
+        if confirmation := ChannelAllowed(self.group_id, self.request).render(ctx):
+            return confirmation
+        return l10n.card(
             l10n.words("Request to link channel"), l10n.text("There is no pending request for this channel.")
         )
 
@@ -155,9 +160,10 @@ def find_open_request(tx: Transaction, group_id: int, channel_id: int) -> Prompt
     """Returns an outbox row that holds an open request to link this group and channel, or None."""
     for planned in tx.deliveries.list_about(ChannelRequested.list_names(), group_id):
         notification = ChannelRequested.from_prompt(planned.prompt)
-        if notification.request.channel_id == channel_id and notification.find_asker(
-            tx, planned.prompt.deadline
-        ):
+        if notification.request.channel_id != channel_id:
+            continue
+        is_open = notification.find_asker(tx, planned.prompt.deadline) is not None
+        if is_open:
             return planned.prompt
     return None
 
@@ -168,9 +174,11 @@ def send_channel_request(tx: Transaction, group_id: int, request: ChannelRequest
     If a request for this group and channel is still open, it is reused, so only new readers get a message.
     """
     open_prompt = find_open_request(tx, group_id, request.channel_id)
-    deadline = open_prompt.deadline if open_prompt else tx.now + CHANNEL_REQUEST_LIFETIME
+    if open_prompt:
+        notification = ChannelRequested.from_prompt(open_prompt)
+        deadline = open_prompt.deadline
+    else:
+        notification = ChannelRequested(group_id, request)
+        deadline = tx.now + CHANNEL_REQUEST_LIFETIME
     key = join_key(ChannelRequested.name, group_id, request.channel_id, deadline)
-    notification = (
-        ChannelRequested.from_prompt(open_prompt) if open_prompt else ChannelRequested(group_id, request)
-    )
     notification.send(tx, readers, key=key, deadline=deadline)

@@ -48,8 +48,8 @@ def plan_file_deletion(tx: Transaction, update_id: int) -> None:
 def delete_withdrawn_update_files(tx: Transaction, update_id: int) -> None:
     """Deletes the files of an update whose chat message was deleted, when the timer fires.
 
-    It deletes nothing if the author has undone the deletion. If they then deleted the message again, a later
-    timer follows.
+    It deletes nothing if the author has restored the message. If they have deleted it again since, the files
+    are left for the timer of that second deletion.
     """
     tx.updates.lock(update_id)
     update = tx.updates.get(update_id)
@@ -78,6 +78,7 @@ class UpdateSuggested(Notification):
         own_groups = list_postable_groups(tx, reader)
         if not (draft and draft.text and own_groups):
             return None
+        # Offer only the suggested group if the author can post there, and otherwise all of their groups.
         groups = [group for group in own_groups if group.id == self.group_id] or own_groups
         person = tx.people.member(self.asker_id).name
         note = l10n.text("{person} suggests posting your message as an update.", Style.MUTED, person=person)
@@ -127,13 +128,13 @@ class UpdateDeleted(Notification):
         group = tx.groups.get(update.group_id)
         if update.withdrawn_at is None:
             return l10n.card(l10n.words("Your update in {group} has been restored", group=group))
-        has_files = bool(tx.files.list_attached(Key.UPDATE.of(update.id)))
+        files_note = None
+        if tx.files.list_attached(Key.UPDATE.of(update.id)):
+            files_note = l10n.text("The update’s attachments will be deleted after one day.", Style.MUTED)
         return l10n.card(
             l10n.words("Your update in {group} has been withdrawn", group=group),
             l10n.text("You deleted the original message."),
-            l10n.text("The update’s attachments will be deleted after one day.", Style.MUTED)
-            if has_files
-            else None,
+            files_note,
             write_update_button(tx, reader, group, l10n),
         )
 

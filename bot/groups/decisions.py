@@ -60,16 +60,22 @@ def find_named_vote(ctx: Context, reference: str) -> Vote | None:
     It refuses if no vote has that number.
     """
     match = _VOTE_REFERENCE.fullmatch(reference)
-    if match is None or fold_text(match[1]) not in ctx.list_spellings("decision", "vote"):
+    if match is None:
         return None
-    vote = ctx.tx.votes.get(int(match[2]))
+    words, number = match.groups()
+    if fold_text(words) not in ctx.list_spellings("decision", "vote"):  # “vote” in any of the languages
+        return None
+    vote = ctx.tx.votes.get(int(number))
     if vote is None:
-        raise Refusal("Vote {word} was not found.", word=match[2])
+        raise Refusal("Vote {word} was not found.", word=number)
     return vote
 
 
 def _require_valid_vote(ctx: Context, group: Group, vote: Vote) -> None:
-    """Refuses unless the vote can decide about the group, has passed, is final and is no straw poll."""
+    """Refuses unless the vote can decide about the group, has passed, is final and is no straw poll.
+
+    A vote is final once its result can no longer change.
+    """
     voting_group = ctx.tx.groups.get(vote.group_id)
     if voting_group.id != group.id and voting_group.kind not in DECIDING_GROUP_KINDS:
         refusal = Refusal(
@@ -82,12 +88,12 @@ def _require_valid_vote(ctx: Context, group: Group, vote: Vote) -> None:
                 body=ctx.tx.groups.plenary,
             ),
         )
-    elif vote.rule.straw or vote.result not in (Result.PASSED, Result.AGREED) or not is_final(vote):
+        raise add_vote_button(ctx, refusal, vote)
+    has_passed = vote.result in (Result.PASSED, Result.AGREED)
+    if vote.rule.straw or not has_passed or not is_final(vote):
         refusal = Refusal(
             "Vote {number} cannot be used as the basis for this decision.",
             number=vote.id,
             remedy="Enter the number of a vote that has passed and is final.",
         )
-    else:
-        return
-    raise add_vote_button(ctx, refusal, vote)
+        raise add_vote_button(ctx, refusal, vote)

@@ -61,17 +61,21 @@ def require_postable_group(ctx: Context, group: Group) -> None:
 
 
 def list_addressed_groups(ctx: Context, text: str) -> list[Group]:
-    """Returns the sender's groups that a text names, or else the named groups that they could join.
+    """Returns the groups for which a text seems to be meant, judging by the group names in it.
 
-    If the sender has a group and the text names just one other, that name is only the text's topic, and the
-    result is empty: “Procurement of tents is done”.
+    These are the sender's own groups that it names, or else the named groups that they could join. There is
+    one exception. If the sender has a group and the text names just one other group, that name counts as the
+    text's topic, and the result is empty. “Procurement of tents is done” is then not meant for Procurement.
     """
     own_groups = list_sender_groups(ctx)
     named_groups = list_named_groups(ctx, text)
     joinable_groups = [group for group in named_groups if must_join(ctx, group)]
-    return [group for group in named_groups if group in own_groups] or (
-        joinable_groups if len(joinable_groups) > 1 or not own_groups else []
-    )
+    named_own_groups = [group for group in named_groups if group in own_groups]
+    if named_own_groups:
+        return named_own_groups
+    if own_groups and len(joinable_groups) == 1:
+        return []
+    return joinable_groups
 
 
 def find_channel_group(ctx: Context) -> Group | None:
@@ -88,19 +92,20 @@ def find_usual_group(ctx: Context) -> Group | None:
     if channel_group := find_channel_group(ctx):
         return channel_group
     own_groups = list_sender_groups(ctx)
-    candidates = (
-        own_groups
-        if len(own_groups) == 1
-        else [group for group in _list_asked_groups(ctx) if group in own_groups]
-    )
-    return candidates[0] if len(candidates) == 1 else None
+    if len(own_groups) == 1:
+        return own_groups[0]
+    asked_groups = [group for group in _list_asked_groups(ctx) if group in own_groups]
+    return asked_groups[0] if len(asked_groups) == 1 else None
 
 
 def _list_asked_groups(ctx: Context) -> Sequence[Group]:
-    """Returns the groups whose request for an update or a report the sender has not answered yet."""
+    """Returns the groups for which the sender has recently been asked for an update and has not answered.
+
+    If there is none, it returns the group of their latest report reminder, if that is recent and still open.
+    """
     if awaiting_groups := list_groups_asking_for_update(ctx.tx, ctx.member):
         return awaiting_groups
-    requests = ctx.tx.messages.list_sent_to(ctx.member.id, 1, [ReportReminder.name])
+    requests = ctx.tx.messages.list_sent_to(ctx.member.id, limit=1, kinds=[ReportReminder.name])
     groups = (
         ctx.tx.groups.get(prompt.subject_id)
         for prompt, sent_at in requests
@@ -115,7 +120,11 @@ def require_destination(ctx: Context) -> None:
     A request with an API token never joins a group, so its sender must be in the group already.
     """
     group = ctx.optional_group()
-    if group and ctx.request.token:
+    if group is None:
+        return
+    if ctx.request.token:
         require_postable_group(ctx, group)
-    elif group and ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
-        list_destinations(ctx, group)
+    # Two requests post nothing and need no check. A sender who is not confirmed for an organisation lacks
+    # `TAKE_PART`, so their text only becomes a draft. An edited chat message only changes an earlier text.
+    elif ctx.is_allowed(Action.TAKE_PART) and not ctx.request.is_edit:
+        list_destinations(ctx, group)  # called only for its refusal

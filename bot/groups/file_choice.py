@@ -2,6 +2,9 @@
 
 An output is a group's published work, and each of its versions has at most one file. The question comes
 before anything is published. Its buttons run the same command again with the chosen file's id.
+
+The "offered" files are those that the sender has supplied: with their message, or as ids in the pressed
+button.
 """
 
 from __future__ import annotations
@@ -44,16 +47,18 @@ def ask_which_file(ctx: Context, title: str, link: str) -> Reply | None:
 
 
 def _list_usable_files(ctx: Context) -> list[StoredFile]:
-    """Returns the files that can become the version's file. After a choice, that is only the chosen one."""
+    """Returns the request's files that can become the version's file: they are stored or still downloading.
+
+    After a choice, it returns only the chosen one.
+    """
     usable_files = [file for file in list_offered_files(ctx) if file.is_kept_or_waiting]
     choice = ctx.request.args.by_name.get(CHOSEN_FILE_FIELD)
     if choice is None:
         return usable_files
     chosen = [file for file in usable_files if file.id == read_number(choice)]
     if not chosen:
-        raise Refusal("This file is no longer available.", remedy="Send the file again.").offer(
-            "Outputs", "outputs"
-        )
+        refusal = Refusal("This file is no longer available.", remedy="Send the file again.")
+        raise refusal.offer("Outputs", "outputs")
     return chosen
 
 
@@ -62,11 +67,14 @@ def _publish_file_button(ctx: Context, file: StoredFile, title: str, link: str) 
 
     If the message has no title, the output is named after the file.
     """
-    written = ctx.request.written
-    is_untitled = written is not None and ctx.text("title") not in written.line
+    message = ctx.request.written
+    # If the argument `title` does not appear in the sender's chat message, they have not typed it.
+    is_untitled = message is not None and ctx.text("title") not in message.line
+    if is_untitled and file.name:
+        title, _ = split_extension(file.name)
     values = {
         "group": ctx.group().slug,
-        "title": split_extension(file.name)[0] if is_untitled and file.name else title,
+        "title": title,
         "link": link,
         CHOSEN_FILE_FIELD: str(file.id),
         # All buttons of the question share this value, so that a second press does nothing more.
@@ -79,8 +87,8 @@ def _publish_file_button(ctx: Context, file: StoredFile, title: str, link: str) 
 def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]:
     """Attaches the one usable file to the version, and deletes the others unless they are attached elsewhere.
 
-    Returns a note about the deleted files, or an empty list. If no file is usable, all of them are attached,
-    and remain mere links.
+    `subject` identifies the output and its version. Returns a note about the deleted files, or an empty list.
+    If no file is usable, all of them are attached, and remain mere links.
     """
     offered_files = list_offered_files(ctx)
     files_to_attach = _list_usable_files(ctx) or offered_files
@@ -88,6 +96,7 @@ def attach_version_file(ctx: Context, subject: EndorsementSubject) -> list[Text]
     surplus_files = [
         file
         for file in offered_files
+        # A file's subjects are the things to which it is attached.
         if file not in files_to_attach and not ctx.tx.files.list_subjects(file.id)
     ]
     for file in surplus_files:

@@ -50,6 +50,7 @@ def build_group_form(
 
     `title` and `submit` must be translated already, and replace those of the command.
     """
+    # A parameter with `key` set is carried as a hidden field, so the form does not ask for a known group.
     form_params = tuple(
         replace(param, key=bool(group), optional=False) if param.name == "group" else param
         for param in params

@@ -29,7 +29,8 @@ def join_group(
 
     `actor_id` is the member who makes the change, by default the one who joins.
     """
-    # Founders may vote at once, without the waiting period for newcomers.
+    # People who join soon after the group was founded are founders. They may vote at once, without the
+    # waiting period for newcomers.
     is_founder = tx.now - group.founded_at <= tx.community.founding_period
     tx.memberships.join(group.id, member_id, organisation_id, role, founder=is_founder)
     details = {"member": member_id, "organisation": organisation_id, "role": role.value}
@@ -44,8 +45,10 @@ def grant_join_wishes(tx: Transaction, member: Member) -> bool:
     wishes = tx.join_wishes.of_member(member.id)
     for group_id, role in wishes.items():
         tx.join_wishes.delete(member.id, group_id)
-        if can_be_joined(group := tx.groups.get(group_id)):
+        group = tx.groups.get(group_id)
+        if can_be_joined(group):
             join_group(tx, group, member.id, member.organisation_id, role)
+        # If the group cannot be joined, this message says so instead of welcoming the member.
         GroupJoined(group_id).send(tx, [member.id], key=join_key("joined", group_id, tx.now))
     return bool(wishes)
 
@@ -62,10 +65,14 @@ def require_confirmed(person: Member) -> int:
 
 
 def make_leads_representatives(tx: Transaction, group: Group) -> None:
-    """Makes a lead the representative of their organisation if it has none in the group."""
+    """Makes a lead the representative of their organisation if it has none in the group.
+
+    A representative is an ordinary member of the group. A lead can have that role too.
+    """
     if group.kind not in JOINABLE_KINDS or group.state in ENDED_STATES:
         return
-    for lead in (officer for officer in tx.memberships.list_officers(group.id) if officer.role in LEAD_ROLES):
+    leads = (officer for officer in tx.memberships.list_officers(group.id) if officer.role in LEAD_ROLES)
+    for lead in leads:
         if not tx.memberships.list_representatives(group.id, lead.organisation_id):
             join_group(tx, group, lead.member_id, lead.organisation_id, Role.REPRESENTATIVE)
 
@@ -79,11 +86,12 @@ def leave_group(tx: Transaction, group: Group, member_id: int) -> tuple[Membersh
 def settle_group(tx: Transaction, group: Group) -> tuple[Membership, ...]:
     """Handles the consequences of a change of roles in the group.
 
-    Returns the last representative's membership for each organisation that has just lost its last one. Such
-    an organisation gets a grace period before it leaves the group.
+    An organisation that has just lost its last representative gets a grace period before it leaves the group.
+    The result has the ended membership of each such representative.
     """
     make_leads_representatives(tx, group)
     last_memberships = start_grace_periods(tx, group)
+    # Set the timer for the group's next automatic change of state.
     plan_next_step(tx, tx.groups.get(group.id))
     return last_memberships
 

@@ -1,8 +1,11 @@
 """Changes a group's state, such as from approved to active, and makes the automatic changes when due.
 
-A step (`GroupStep`) is one change of state. `bot/domain/groups/lifecycle.py` calculates which step is due and
-when to check again; this module stores the step and handles its effects. `GROUP_TIMERS` has the handlers of
-all timers about groups.
+A step (`GroupStep`) is one change of state. Its `member_id` is the member who took it, or None for an
+automatic step. `read_group_lifecycle` returns an object that calculates which step is due and when to check
+again; this module stores the step and handles its effects. Only working and information groups
+(`JOINABLE_KINDS`) have such a lifecycle. A dormant group is paused.
+
+`GROUP_TIMERS` has the handlers of all timers about groups.
 """
 
 from __future__ import annotations
@@ -32,17 +35,22 @@ def change_group_state(
     """Changes the group's state and notifies its members. `notice` replaces the usual message."""
     before = tx.groups.get(group_id)
     tx.groups.add_step(group_id, step)
-    # The text is stored where it can be erased, and the log gets only its digest.
+    # `step.decision` is free text that names the decision behind the step. That text is stored where it can
+    # be erased, and the log gets only its digest.
     decision = tx.log.store_quote(step.decision, step.member_id) if step.member_id else ""
     tx.log.append(f"group-{step.state.value}", Key.GROUP.of(group_id), {"decision": decision}, step.member_id)
     recipient_ids = list_member_ids(tx, group_id)
     if before.state is GroupState.PROPOSED:
         # The member who proposed the group is notified too.
-        recipient_ids |= {
-            first_step.member_id for first_step in tx.groups.list_steps(group_id)[:1] if first_step.member_id
-        }
-    send_group_notice(tx, notice or NOTICE_BY_STATE[step.state](group_id), recipient_ids - {step.member_id})
+        first_step = next(iter(tx.groups.list_steps(group_id)), None)
+        if first_step and first_step.member_id:
+            recipient_ids |= {first_step.member_id}
+    if notice is None:
+        notice_class = NOTICE_BY_STATE[step.state]
+        notice = notice_class(group_id)
+    send_group_notice(tx, notice, recipient_ids - {step.member_id})
     plan_next_step(tx, tx.groups.get(group_id))
+    # The state also affects the group's recurring calls, and whether it gets an item on the agendas.
     sync_series_with_group(tx, group_id)
     fill_upcoming_agendas(tx)
 
@@ -58,7 +66,8 @@ def end_group_if_ready(tx: Transaction, group_id: int) -> None:
 
     It locks the group first. If two votes close together, the second then sees that the first is closed.
     """
-    final_state = FINAL_STATE_AFTER.get(tx.groups.lock(group_id).state)
+    group = tx.groups.lock(group_id)
+    final_state = FINAL_STATE_AFTER.get(group.state)
     if final_state and not tx.votes.list_live_in_group(group_id):
         change_group_state(tx, group_id, GroupStep(final_state, tx.now))
 
@@ -68,7 +77,8 @@ def activate_if_ready(tx: Transaction, group: Group) -> None:
     if group.state is not GroupState.APPROVED:
         return
     mandate = tx.mandates.get_current(group.id)
-    if tx.memberships.count_organisations(group.id) >= (mandate.charter.minimum_units if mandate else 1):
+    min_organisations = mandate.charter.minimum_units if mandate else 1
+    if tx.memberships.count_organisations(group.id) >= min_organisations:
         change_group_state(tx, group.id, GroupStep(GroupState.ACTIVE, tx.now))
 
 
@@ -76,9 +86,8 @@ def reactivate_group(tx: Transaction, group_id: int) -> None:
     """Reactivates the group if it is dormant."""
     group = tx.groups.lock(group_id)
     if group.state is GroupState.DORMANT:
-        change_group_state(
-            tx, group_id, GroupStep(read_group_lifecycle(tx, group).state_when_reactivated(tx.now), tx.now)
-        )
+        state = read_group_lifecycle(tx, group).state_when_reactivated(tx.now)
+        change_group_state(tx, group_id, GroupStep(state, tx.now))
 
 
 def advance_group(tx: Transaction, group_id: int) -> None:
@@ -89,10 +98,9 @@ def advance_group(tx: Transaction, group_id: int) -> None:
         group = tx.groups.get(group_id)
     if dormancy := read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now):
         recipient_ids = list_focal_point_ids(tx, group_id) | set(list_secretary_ids(tx))
-        # The key contains the time since which dormancy is proposed, so each proposal is sent once.
-        GroupDormancyProposed(group_id).send(
-            tx, recipient_ids, key=join_key("group-rest", group_id, dormancy[1])
-        )
+        _reason, proposed_since = dormancy
+        key = join_key("group-rest", group_id, proposed_since)  # so that each proposal is sent once
+        GroupDormancyProposed(group_id).send(tx, recipient_ids, key=key)
     plan_next_step(tx, group)
 
 

@@ -64,14 +64,10 @@ def find_group_with_name(tx: Transaction, name: str) -> Group | None:
     Spaces are ignored, because people type names with or without them.
     """
     normalised_name = _normalise_name(name)
-    return next(
-        (
-            group
-            for group in tx.groups.all()
-            if normalised_name in map(_normalise_name, group.entry.list_names())
-        ),
-        None,
-    )
+    for group in tx.groups.all():
+        if normalised_name in map(_normalise_name, group.entry.list_names()):
+            return group
+    return None
 
 
 def _normalise_name(name: str) -> str:
@@ -86,7 +82,9 @@ def check_names(tx: Transaction, names: Names, renamed_group: Group | None = Non
     """
     if not names:
         raise Refusal("Enter a name for the group.")
-    for _, name in (pair for pair in names if renamed_group is None or pair not in renamed_group.names):
+    for language, name in names:
+        if renamed_group and (language, name) in renamed_group.names:
+            continue
         _check_name(name)
         other = find_group_with_name(tx, name)
         if other and other != renamed_group:
@@ -126,7 +124,9 @@ def check_purpose(purpose: Names) -> Names:
 
 def make_slug(tx: Transaction, names: Names) -> str:
     """Returns a unique slug made from the name in the first language, with a number added if necessary."""
-    letters = "-".join(re.findall("[a-z0-9]+", fold_text(names[0][1])))[:MAX_SLUG_LENGTH].strip("-0123456789")
-    stem = letters or "group"
+    _language, name = names[0]
+    words = re.findall("[a-z0-9]+", fold_text(name))
+    # “Water & Sanitation 2030” becomes "water-sanitation".
+    stem = "-".join(words)[:MAX_SLUG_LENGTH].strip("-0123456789") or "group"
     slugs = chain([stem], (f"{stem}-{number}" for number in count(2)))
     return next(slug for slug in slugs if find_group_with_name(tx, slug) is None)

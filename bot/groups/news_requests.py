@@ -34,15 +34,16 @@ class UpdateRequestAudience:
 def find_request_audience(tx: Transaction, group: Group, asker_id: int) -> UpdateRequestAudience:
     people = frozenset(list_member_ids(tx, group.id) - {asker_id})
     requests = tx.deliveries.list_about((UPDATE_REQUEST_KIND,), group.id)
+    # By member id, when they can be asked again. The interval counts from when the request was queued.
     cooldown_ends = {
         request.prompt.member_id: (request.planned_at or request.prompt.due_at) + MIN_UPDATE_REQUEST_INTERVAL
         for request in requests
     }
     running_cooldowns = {member_id: at for member_id, at in cooldown_ends.items() if at > tx.now}
+    recent_author_ids = tx.updates.list_author_ids(group.id, tx.now - SILENCE_THRESHOLD)
+    askable_times = (at for member_id, at in running_cooldowns.items() if member_id in people)
     return UpdateRequestAudience(
-        people.difference(running_cooldowns),
-        people
-        - tx.updates.list_author_ids(group.id, tx.now - SILENCE_THRESHOLD)
-        - list_lead_ids(tx, group.id),
-        min((at for member_id, at in running_cooldowns.items() if member_id in people), default=None),
+        askable=people.difference(running_cooldowns),
+        silent=people - recent_author_ids - list_lead_ids(tx, group.id),
+        next_askable_at=min(askable_times, default=None),
     )

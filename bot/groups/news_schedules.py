@@ -1,7 +1,8 @@
 """Plans the recurring update requests that leads have scheduled for their groups.
 
-The planner calls `list_scheduled_requests`, and queues the prompts that are due soon. Each member is asked at
-the scheduled time in their own time zone.
+An update request asks a member “Any news?”, and a `NewsSchedule` says when a group sends them. The planner
+calls `list_scheduled_requests`, and queues the prompts that are due soon. Each member is asked at the
+scheduled time in their own time zone.
 """
 
 from __future__ import annotations
@@ -41,21 +42,21 @@ def _list_requests(tx: Transaction, schedule: NewsSchedule, after: datetime) -> 
     group_id = schedule.group_id
     joined_at = {membership.member_id: membership.since for membership in tx.memberships.of_group(group_id)}
     people = list_recipients(tx, joined_at.keys() - tx.news_schedules.list_muted_member_ids(group_id))
+    # By member id, when they recently got a request: a scheduled one, or one that a lead sent by hand.
     recent_request_times = tx.messages.map_times_since(
         (ScheduledUpdateRequest.name, UPDATE_REQUEST_KIND), group_id, tx.now - RECENT_POST_WINDOW
     )
-    find_time = cache(partial(schedule.find_next, after))
-    for recipient, route in choose_audience(tx, ScheduledUpdateRequest, people):
+    # The due time depends only on the time zone, so it is calculated once per zone.
+    find_due_time = cache(partial(schedule.find_next, after))
+    for recipient, reachability in choose_audience(tx, ScheduledUpdateRequest, people):
         member = recipient.member
-        due_at = find_time(member.zone)
+        due_at = find_due_time(member.zone)
         cooldown_ends = (sent_at + RECENT_POST_WINDOW for sent_at in recent_request_times.get(member.id, ()))
         # Skip a request that is due before the member joined, while they have snoozed reminders, or soon
         # after another request.
         earliest = max(joined_at[member.id], member.snoozed_until or due_at, *cooldown_ends)
-        if route.is_reachable and due_at >= earliest:
-            key = join_key(
-                ScheduledUpdateRequest.name, group_id, f"{to_local(due_at, member.zone):%F}", member.id
-            )
-            yield ScheduledUpdateRequest(group_id).to_prompt(
-                key, member.id, due_at, due_at + SCHEDULED_REQUEST_LIFETIME
-            )
+        if reachability.is_reachable and due_at >= earliest:
+            local_day = f"{to_local(due_at, member.zone):%F}"  # such as "2027-05-14"
+            key = join_key(ScheduledUpdateRequest.name, group_id, local_day, member.id)
+            deadline = due_at + SCHEDULED_REQUEST_LIFETIME
+            yield ScheduledUpdateRequest(group_id).to_prompt(key, member.id, due_at, deadline)

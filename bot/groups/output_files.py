@@ -37,9 +37,13 @@ def offer_version_file(tx: Transaction, actor: Actor, output: Output, l10n: Loca
 
 
 def offer_replacement_file(ctx: Context, files: Iterable[StoredFile]) -> Iterator[Button]:
-    """Yields an *Add a file* button for each version that has no file because one of `files` was
-    not stored.
-    """
-    keys = {key for file in files if file.problem for key in ctx.tx.files.list_subjects(file.id)}
-    for subject in (EndorsementSubject.parse(key) for key in sorted(keys) if split_key(key)[0] == Key.OUTPUT):
-        yield from offer_subject_file(ctx.tx, ctx.actor, subject, ctx.l10n)
+    """Yields an *Add a file* button for each version whose file is among `files` and was not stored."""
+    failed_files = (file for file in files if file.problem)
+    # A file's subjects are the things to which it is attached, such as an update or an output's version.
+    subject_keys = {key for file in failed_files for key in ctx.tx.files.list_subjects(file.id)}
+    for key in sorted(subject_keys):
+        kind, _ = split_key(key)
+        if kind == Key.OUTPUT:
+            # An `EndorsementSubject` identifies one version of an output, by a key such as "output:3:2".
+            version = EndorsementSubject.parse(key)
+            yield from offer_subject_file(ctx.tx, ctx.actor, version, ctx.l10n)

@@ -39,38 +39,41 @@ from bot.views import Asks, Button, Card, Style, Text, TextAnswer
 
 
 def choose_group(ctx: Context, text: str) -> Group | None:
-    """Returns the group to propose for a text, or None if the sender has to choose."""
+    """Returns the group to propose for a text, or None if the sender has to choose.
+
+    The command's `group` argument comes first, then a group that the text names, then the sender's usual one.
+    """
     named_group = next(iter(list_addressed_groups(ctx, text)), None)
     return ctx.optional_group() or named_group or find_usual_group(ctx)
 
 
 def preview_text(ctx: Context, content: UpdateContent) -> Reply:
-    """Stores a text as a draft and returns its preview, or a reply that says what the sender must
-    do first.
-    """
+    """Stores a text as a draft. Returns its preview, or a reply that says what the sender must do first."""
     group = choose_group(ctx, content.text)
     if group:
+        # An update may refer to one of the numbered objectives in the group's mandate.
         check_objective(content.objective, find_objectives(ctx.tx, group, ctx.now).keys())
+    # A sender lacks this permission until they are confirmed for an organisation.
     if not ctx.is_allowed(Action.TAKE_PART):
         return _render_awaiting_confirmation(ctx, _save_draft(ctx, content))
-    # Called only for its refusal. That must come before the draft is stored, because the dry run of a button
-    # stops at the first write.
+    # This call refuses if the sender cannot post to the group. It must come before the draft is stored,
+    # because the dry run of a button stops at the first write and would miss a later refusal.
     list_destinations(ctx, group)
-    if awaiting_groups := [
+    asking_groups = [
         candidate
         for candidate in list_groups_asking_for_update(ctx.tx, ctx.member)
-        if group in (None, candidate)
-    ]:
-        return _preview_answer(
-            ctx, content, group, update_previews.no_update_button(awaiting_groups, ctx.l10n)
-        )
+        if group is None or candidate == group
+    ]
+    if asking_groups:
+        no_news_button = update_previews.no_update_button(asking_groups, ctx.l10n)
+        return _preview_answer(ctx, content, group, no_news_button)
     draft = _save_draft(ctx, content)
     return show_draft(ctx, draft, group, *_offer_without_name(ctx, group, content.text))
 
 
 def _save_draft(ctx: Context, content: UpdateContent) -> UpdateDraft:
     checked = replace(content, text=check_text(content.text))
-    return ctx.tx.update_drafts.add(ctx.member.id, checked, ctx.request.origin or None)
+    return ctx.tx.update_drafts.add(ctx.member.id, checked, origin=ctx.request.origin or None)
 
 
 def _preview_answer(
@@ -81,15 +84,21 @@ def _preview_answer(
     A typed statement is appended to the sender's earlier unposted answer, if there is one. A question, a form
     or a button starts a new draft.
     """
-    may_continue = not (ctx.request.args.fields or ctx.request.args.pressed or content.text.endswith("?"))
+    args = ctx.request.args
+    is_from_form_or_button = bool(args.fields) or args.pressed
+    may_continue = not is_from_form_or_button and not content.text.endswith("?")
     extended_draft = continue_answer(ctx.tx, ctx.member, content) if may_continue else None
     draft = extended_draft or _save_draft(ctx, content)
-    other_uses = "" if extended_draft else ctx.request.args.by_name.get(OTHER_USES_FIELD, "")
+    # The parser lists other commands that the text may mean, such as `attend`. If the sender runs one of
+    # them, the reminder is cancelled.
+    other_uses = "" if extended_draft else args.by_name.get(OTHER_USES_FIELD, "")
     plan_unposted_reminder(ctx.tx, draft, other_uses)
     without_name_buttons = _offer_without_name(ctx, group, draft.text)
     card = _render_draft(ctx, draft, group, (*without_name_buttons, no_news_button))
-    text_answer = TextAnswer("preview-update", "text", (("group", group.slug),) if group else ())
-    card = replace(card, asks=Asks(update_previews.discard_draft_button(draft), text_answer))
+    # A typed “no” discards the draft, and any further text is previewed for the same group.
+    group_args = (("group", group.slug),) if group else ()
+    text_answer = TextAnswer("preview-update", field="text", args=group_args)
+    card = replace(card, asks=Asks(no=update_previews.discard_draft_button(draft), text=text_answer))
     return Reply(card, is_question=True, file_ids=draft.content.file_ids)
 
 
@@ -100,15 +109,20 @@ def _render_awaiting_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    step = explain_second_account(ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email)
-    text, button = step or (
-        l10n.paragraph(*l10n.phrase(reason)),
-        choose_organisation_button(ctx.tx, ctx.member, l10n),
+    # A Teams user who seems to have another account is told how to link the two.
+    linking_advice = explain_second_account(
+        ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email
     )
+    button: Button | None
+    if linking_advice:
+        explanation, button = linking_advice
+    else:
+        explanation = l10n.paragraph(*l10n.phrase(reason))
+        button = choose_organisation_button(ctx.tx, ctx.member, l10n)
     card = l10n.card(
         l10n.words("You can post this update once your membership has been confirmed"),
         l10n.prose(draft.text),
-        text,
+        explanation,
         ctx.muted(
             "Your latest text has been saved. "
             "Once your membership is confirmed, you will be asked whether you want to post it."
@@ -125,9 +139,8 @@ def offer_shortened_post(ctx: Context, opening: str, rest: str, group: str) -> t
     """
     if not 0 < len(rest) <= MAX_BUTTON_ARGUMENT_LENGTH:
         return ()
-    args = Args.from_names(
-        {"group": group, "text": rest, **build_file_id_args(list_offered_ids(ctx))}
-    ).to_button()
+    values = {"group": group, "text": rest, **build_file_id_args(list_offered_ids(ctx))}
+    args = Args.from_names(values).to_button()
     return (ctx.button("Post without “{word}”", "update", *args, word=opening),)
 
 
@@ -161,19 +174,20 @@ def _render_draft(
     # The request has an author if the text was taken from an existing chat message.
     is_copy = ctx.request.author is not None
     has_other_groups = any(own_group not in groups for own_group in list_sender_groups(ctx))
-    return update_previews.render_preview(
-        draft,
-        groups,
-        ctx.l10n,
-        _render_reader_count(ctx, groups[0]) if len(groups) == 1 and draft.is_question else None,
-        _render_next_group_note(ctx, draft, group),
-        ctx.muted("A copy will be posted. Editing the original message will not change the copy.")
-        if is_copy
-        else None,
-        *extra_buttons,
-        ctx.button("Choose another group", "post-update", str(draft.id)) if has_other_groups else None,
-        is_joining=must_join(ctx, groups[0]),
-    )
+    extras: list[Text | Button | None] = []
+    if len(groups) == 1 and draft.is_question:
+        extras.append(_render_reader_count(ctx, groups[0]))
+    extras.append(_render_next_group_note(ctx, draft, group))
+    if is_copy:
+        extras.append(
+            ctx.muted("A copy will be posted. Editing the original message will not change the copy.")
+        )
+    extras += extra_buttons
+    if has_other_groups:
+        extras.append(ctx.button("Choose another group", "post-update", str(draft.id)))
+    # The sender is either in all of the `groups` or in none, so the first one decides.
+    is_joining = must_join(ctx, groups[0])
+    return update_previews.render_preview(draft, groups, ctx.l10n, *extras, is_joining=is_joining)
 
 
 def _render_reader_count(ctx: Context, group: Group) -> Text | None:
@@ -192,11 +206,9 @@ def _render_reader_count(ctx: Context, group: Group) -> Text | None:
 
 def _render_next_group_note(ctx: Context, draft: UpdateDraft, group: Group | None) -> Text | None:
     further_groups = list_further_groups(ctx, draft.text, group)
-    return (
-        ctx.muted("Afterwards, you can also post this update to {group}.", group=further_groups[0])
-        if further_groups
-        else None
-    )
+    if not further_groups:
+        return None
+    return ctx.muted("Afterwards, you can also post this update to {group}.", group=further_groups[0])
 
 
 def list_further_groups(ctx: Context, text: str, group: Group | None) -> list[Group]:
@@ -206,8 +218,6 @@ def list_further_groups(ctx: Context, text: str, group: Group | None) -> list[Gr
     """
     own_groups = list_sender_groups(ctx)
     named_groups = list_named_groups(ctx, text)
-    return (
-        [other for other in named_groups if other != group and other in own_groups]
-        if group in named_groups
-        else []
-    )
+    if group not in named_groups:
+        return []
+    return [other for other in named_groups if other != group and other in own_groups]

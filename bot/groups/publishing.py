@@ -31,20 +31,22 @@ def post_update(ctx: Context, group: Group, content: UpdateContent, origin: str 
 
     `origin` identifies the chat message in which the text was typed.
     """
-    if latest := next(iter(ctx.tx.updates.list_latest(group.id, 1)), None):
-        is_own = latest.member_id == ctx.member.id and ctx.can_be_duplicate(latest.via)
-        is_same = is_own and _has_same_content(latest, content)
-        has_all_files = set(content.file_ids) <= set(list_attached_ids(ctx.tx, Key.UPDATE.of(latest.id)))
-        if (
-            is_same
-            and has_all_files
-            and latest.posted_at > ctx.now - DUPLICATE_WINDOW
-            and latest.withdrawn_at is None
-        ):
-            return latest
+    latest = next(iter(ctx.tx.updates.list_latest(group.id, limit=1)), None)
+    if latest and _is_duplicate(ctx, content, latest):
+        return latest
     update = add_update(ctx, group, content, origin)
     announce_update(ctx, update)
     return update
+
+
+def _is_duplicate(ctx: Context, content: UpdateContent, latest: Update) -> bool:
+    """Whether `content` only repeats `latest`, which the sender has just posted and not withdrawn."""
+    # `via` names the API token that made a post. Posts by a token never count as duplicates.
+    is_own = latest.member_id == ctx.member.id and ctx.can_be_duplicate(earlier_token_name=latest.via)
+    is_same = is_own and _has_same_content(latest, content)
+    has_all_files = set(content.file_ids) <= set(list_attached_ids(ctx.tx, Key.UPDATE.of(latest.id)))
+    is_recent = latest.posted_at > ctx.now - DUPLICATE_WINDOW
+    return is_same and has_all_files and is_recent and latest.withdrawn_at is None
 
 
 def _has_same_content(update: Update, content: UpdateContent) -> bool:
@@ -72,18 +74,19 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
 
 
 def post_publication(ctx: Context, output: Output) -> None:
-    """Posts an update that announces the latest version of an output.
+    """Posts an update that announces the latest version of an output, which is a group's published work.
 
     The update also stores a text, because earlier releases of Plenary show that.
     """
     tx = ctx.tx
-    headline = name_publication(tx, output, output.latest.number, ctx.localizers(tx.community.languages[0]))
+    main_l10n = ctx.localizers(tx.community.languages[0])
+    headline = name_publication(tx, output, output.latest.number, main_l10n)
     text = escape_plain_text(f"{headline}\n{output.latest.url}".strip())
-    # Each row needs an organisation, but a secretary may have none. Any will do, because it is never shown or
-    # counted.
-    organisation_id = ctx.member.organisation_id or next(
-        (organisation.id for organisation in tx.organisations.all_listed()), None
-    )
+    # Every stored update needs an organisation, but a secretary may have none. Any will do, because the
+    # organisation of this kind of update is never shown or counted.
+    organisation_id = ctx.member.organisation_id
+    if not organisation_id:
+        organisation_id = next((organisation.id for organisation in tx.organisations.all_listed()), None)
     if organisation_id is not None:  # without any organisation, the group has no members to inform
         update = tx.updates.add_publication(output, organisation_id, text)
         show_in_channels(tx, Key.UPDATE.of(update.id), update.group_id)
@@ -102,19 +105,21 @@ def edit_update(ctx: Context, update: Update, content: UpdateContent) -> Update:
 def withdraw_update(ctx: Context, update: Update, hidden_reason: str | None = None) -> None:
     """Withdraws an update, or hides it if `hidden_reason` is given.
 
-    If it was the group's report, the group will be asked for one again. If the cause is the deletion of its
-    chat message, which the author can undo, its files are deleted only after a delay.
+    If the update was the group's report, the group will be asked for one again. If the author has deleted the
+    update's chat message, they can undo that, so the files are deleted only after a delay.
     """
-    ctx.tx.updates.withdraw(update.id, hidden_reason, is_deleted=ctx.request.is_deleted)
+    is_message_deleted = ctx.request.is_deleted
+    ctx.tx.updates.withdraw(update.id, hidden_reason, is_deleted=is_message_deleted)
     ctx.log(name_removal_event(update, hidden_reason), Key.UPDATE.of(update.id))
-    if ctx.request.is_deleted:
+    if is_message_deleted:
         key = join_key(UpdateDeleted.name, update.id, ctx.now)
         UpdateDeleted(update.id).send(ctx.tx, [update.member_id], key=key)
         plan_file_deletion(ctx.tx, update.id)
     else:
         ctx.tx.files.delete_attached(Key.UPDATE.of(update.id))
     if not update.is_report:
-        _notify_of_copies(ctx.tx, expect(ctx.tx.updates.get(update.id)))
+        withdrawn_update = expect(ctx.tx.updates.get(update.id))  # `update` still has the state from before
+        _notify_of_copies(ctx.tx, withdrawn_update)
 
 
 def make_withdrawal_final(ctx: Context, update: Update, hidden_reason: str | None = None) -> None:
@@ -142,9 +147,8 @@ def _notify_of_copies(tx: Transaction, withdrawn_update: Update) -> None:
     """
     if has_copying_draft(tx, withdrawn_update) or list_copying_reports(tx, withdrawn_update):
         readers = list_lead_ids(tx, withdrawn_update.group_id) or list_secretary_ids(tx)
-        UpdateCopied(withdrawn_update.id).send(
-            tx, readers, key=join_key("update-copied", withdrawn_update.id)
-        )
+        key = join_key("update-copied", withdrawn_update.id)
+        UpdateCopied(withdrawn_update.id).send(tx, readers, key=key)
 
 
 def announce_update(ctx: Context, update: Update) -> None:

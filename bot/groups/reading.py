@@ -1,8 +1,12 @@
 """Parser rules that recognise typed text as a reply to an update, or as a schedule of update requests.
 
 The parser calls these functions. Each `read_…` function returns an `Intent`, the command that the text may
-mean, or None if its rule does not apply. The sender must confirm an intent unless it `is_certain`.
+mean, or None if its rule does not apply. The sender must confirm an intent unless it `is_certain`, and can
+choose one of its `alternatives` instead.
+
 `ctx.last_question` holds the ways in which text can answer Plenary's last message, or the one that is quoted.
+Its `text` is a `TextAnswer`: the command that receives free text, the `field` for that text, and further
+`args`.
 """
 
 from __future__ import annotations
@@ -42,22 +46,22 @@ def read_schedule_line(line: Line) -> Intent | None:
 
     The ordinary parsing fails on it, because it takes the rhythm for the group's name.
     """
-    attempt = line.attempt
+    attempt = line.attempt  # the ordinary parsing, as the command with which the line begins
     if attempt is None or attempt.fits or attempt.command.name != "ask for news":
         return None
-    if split_schedule(attempt.args.source, line.vocabulary) is None:
+    text_after_command = attempt.args.source
+    if split_schedule(text_after_command, line.vocabulary) is None:
         return None
-    return Intent(attempt.command.name, Args.from_names({"text": attempt.args.source}), is_certain=True)
+    return Intent(attempt.command.name, Args.from_names({"text": text_after_command}), is_certain=True)
 
 
 def read_reply_in_thread(text: str, ctx: Context) -> Intent | None:
     """Reads the text as a reply if it mentions Plenary in an update's thread and is no command."""
+    # The key of the thing in whose thread the text was written, such as "update:12".
     kind, update_id = split_key(find_discussed_subject(ctx))
-    return (
-        Intent(REPLY_COMMAND, Args.from_button(update_id, text), is_certain=True)
-        if kind == Key.UPDATE
-        else None
-    )
+    if kind != Key.UPDATE:
+        return None
+    return Intent(REPLY_COMMAND, Args.from_button(update_id, text), is_certain=True)
 
 
 def read_reply_to_notice(text: str, ctx: Context) -> Intent | None:
@@ -65,29 +69,36 @@ def read_reply_to_notice(text: str, ctx: Context) -> Intent | None:
 
     This applies to any text, because even “Thanks” is then meant for that person and not for Plenary.
     """
-    # `answers` identifies the quoted message. `is_addressed` means that the text follows `/wg` or a mention.
-    text_answer = ctx.last_question.text if ctx.request.answers and not ctx.request.is_addressed else None
-    if (
-        text_answer is None
-        or text_answer.command != REPLY_COMMAND
-        or not ctx.tx.messages.find_by_reference(ctx.request.answers, ctx.member.id)
-    ):
+    quoted_reference = ctx.request.answers
+    # `is_addressed` means that the text follows `/wg` or a mention.
+    if not quoted_reference or ctx.request.is_addressed:
         return None
+    text_answer = ctx.last_question.text
+    if text_answer is None or text_answer.command != REPLY_COMMAND:
+        return None
+    if not ctx.tx.messages.find_by_reference(quoted_reference, ctx.member.id):
+        return None  # Plenary has not sent the quoted message to this member
     return Intent(REPLY_COMMAND, Args.from_names({**dict(text_answer.args), text_answer.field: text}))
 
 
 def limit_awaited_reply(question: Question, ctx: Context) -> Question:
-    """Returns the question, changed if need be so that text no longer counts as a reply to an announcement.
+    """Stops free text from counting as a reply to an announcement, where that no longer fits.
 
-    That is the case if the announcement is old or withdrawn, or if the text follows `/wg` or a mention.
+    `question` holds the ways to answer Plenary's last message. It is returned without its `text` if that
+    message is an announcement that is old or withdrawn, or if the sender's text follows `/wg` or a mention.
+    Otherwise it is returned unchanged.
     """
     if question.text is None or question.text.command != REPLY_COMMAND:
         return question
-    latest = ctx.tx.messages.list_sent_to(ctx.member.id, 1, (AnnouncementPosted.name, UpdateReplied.name))
-    # `latest` has at most one pair of a prompt and the time when it was sent.
-    if not latest or latest[0][0].kind != AnnouncementPosted.name:
+    # Both kinds of message accept a typed reply. Find out which came last, because the limits apply only to
+    # an announcement.
+    kinds = (AnnouncementPosted.name, UpdateReplied.name)
+    latest = ctx.tx.messages.list_sent_to(ctx.member.id, limit=1, kinds=kinds)
+    if not latest:
         return question
-    ((prompt, sent_at),) = latest
+    prompt, sent_at = latest[0]
+    if prompt.kind != AnnouncementPosted.name:
+        return question
     is_withdrawn = expect(ctx.tx.updates.get(prompt.subject_id)).withdrawn_at is not None
     is_over = is_withdrawn or ctx.now - sent_at > ANNOUNCEMENT_REPLY_WINDOW
     return replace(question, text=None) if is_over or ctx.request.is_addressed else question
@@ -113,35 +124,36 @@ def offer_as_reply(intent: Intent, ctx: Context) -> Intent:
 
 
 def note_other_uses(intent: Intent) -> Intent:
-    """Passes the attendance commands that the text may also mean to the preview of an update.
+    """Tells the preview of an update which attendance commands are offered as alternatives to it.
 
-    If the sender then chooses one of them, such as signing up, they are not reminded to post the text.
+    These commands say whether the sender attends a meeting or call. If the sender chooses one of them, they
+    are not reminded to post the text. Any other intent is returned unchanged.
     """
     commands = ATTENDANCE_COMMANDS.intersection(button.command for button in intent.alternatives)
-    if intent.command != "preview-update" or not (commands and intent.args.named):
+    if intent.command != "preview-update" or not commands or not intent.args.named:
         return intent
-    return replace(
-        intent, args=Args.from_names({**intent.args.named, OTHER_USES_FIELD: ",".join(sorted(commands))})
-    )
+    values = {**intent.args.named, OTHER_USES_FIELD: ",".join(sorted(commands))}
+    return replace(intent, args=Args.from_names(values))
 
 
 def _list_answerable_updates(ctx: Context) -> list[Update]:
     """Returns other members' updates in the message that the text quotes, or else in the latest message."""
+    # The message has a reply button for each update, whose first argument is the update's id.
     update_ids = (
         button.args[0]
         for button in ctx.last_question.buttons
         if button.command == REPLY_COMMAND and button.args
     )
     updates = filter(None, (ctx.tx.updates.get(read_number(update_id)) for update_id in update_ids))
-    return [
+    answerable = [
         update for update in updates if update.member_id != ctx.member.id and update.withdrawn_at is None
-    ][:UPDATES_PER_PAGE]
+    ]
+    return answerable[:UPDATES_PER_PAGE]
 
 
 def _format_reply_label(ctx: Context, update: Update, updates: list[Update]) -> str:
     """Returns the label of a reply button: the author's name, or the first words if they wrote several."""
     if sum(other.member_id == update.member_id for other in updates) > 1:
-        return ctx.l10n.words(
-            "Reply to “{words}”", words=shorten_update(update, _LABEL_EXCERPT_LENGTH, ctx.l10n)
-        )
+        excerpt = shorten_update(update, _LABEL_EXCERPT_LENGTH, ctx.l10n)
+        return ctx.l10n.words("Reply to “{words}”", words=excerpt)
     return ctx.l10n.words("Reply to {person}", person=ctx.tx.people.member(update.member_id).name)

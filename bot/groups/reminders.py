@@ -6,8 +6,9 @@ If the leads do not answer, a reminder escalates to the roles that its rule in t
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from bot.domain.groups.groups import ACTIVE_STATES, Group, Role
 from bot.domain.people.people import Member
@@ -34,46 +35,69 @@ class GroupLeadReminder(Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
         """Yields the leads. After two unanswered reminders, each further one also goes to one more role.
 
-        A role is skipped if nobody holds it or all its holders are away. If that leaves the secretariat
-        first, or no role at all, nobody is reminded.
+        With `then: [co-lead, secretary]`, the third reminder also goes to the co-leads, and the fourth to the
+        secretaries too.
+
+        A role is skipped if nobody holds it or all its holders are away, so the first level need not be the
+        leads. If it is the secretariat, or there is no level at all, nobody is reminded.
         """
-        roles = (Role.LEAD.value, *ctx.rule.then)
-        levels = (
-            (role, holders)
-            for role in roles
-            if (holders := _list_holders(ctx.tx, ctx.deadline.subject_id, role))
-        )
-        first_role, first_holders = next(levels, (SECRETARY_ROLE, []))
-        if first_role == SECRETARY_ROLE:
+        levels = _iterate_levels(ctx)
+        first_level = next(levels, None)
+        if first_level is None or first_level.role == SECRETARY_ROLE:
             return
-        yield from map(Recipient, first_holders)
-        # The history of the lead who has had the most reminders.
-        reminder_times = max((ctx.history.get(member.id, ()) for member in first_holders), key=len)
-        if len(reminder_times) < MAX_UNANSWERED_REMINDERS:
-            return
-        last_sent_at = reminder_times[MAX_UNANSWERED_REMINDERS - 1]
-        times = [time.at for time in list_send_times(ctx.rule, ctx.deadline)]
-        # The second reminder may have been sent off schedule, and then replaces those planned soon after it.
-        covered_until = max(
-            (at for at in times if at <= last_sent_at + REMINDER_MERGE_WINDOW), default=last_sent_at
-        )
-        escalation_times = (covered_until, *(at for at in times if at > covered_until))
-        # Each remaining role gets only the reminders that are due after its escalation time.
-        for escalation_time, (_, members) in zip(escalation_times, levels, strict=False):
-            yield from (Recipient(member, since=escalation_time + timedelta(minutes=1)) for member in members)
+        yield from map(Recipient, first_level.holders)
+        escalation_times = _list_escalation_times(ctx, first_level.holders)
+        # `next` has consumed the first level, so `zip` begins with the second. A level gets only the
+        # reminders that are due from `since` on, which excludes the one at its escalation time.
+        for escalation_time, level in zip(escalation_times, levels, strict=False):
+            for member in level.holders:
+                yield Recipient(member, since=escalation_time + timedelta(minutes=1))
+
+
+class _Level(NamedTuple):
+    """One step of the escalation: a role, and those of its holders who are not away."""
+
+    role: str
+    holders: list[Member]
+
+
+def _iterate_levels(ctx: PlanningContext) -> Iterator[_Level]:
+    """Yields the leads and then the rule's further roles, but skips a role that has no holder available."""
+    group_id = ctx.deadline.subject_id
+    for role in (Role.LEAD.value, *ctx.rule.then):
+        if holders := _list_holders(ctx.tx, group_id, role):
+            yield _Level(role, holders)
+
+
+def _list_escalation_times(ctx: PlanningContext, first_holders: list[Member]) -> list[datetime]:
+    """Returns the times of the second reminder and each later one. After each, one more role is reminded.
+
+    The list is empty until one of `first_holders` has had two reminders.
+    """
+    # `ctx.history` has each member's past reminders, oldest first. Take the holder who has had the most.
+    sent_times = max((ctx.history.get(member.id, ()) for member in first_holders), key=len)
+    if len(sent_times) < MAX_UNANSWERED_REMINDERS:
+        return []
+    second_sent_at = sent_times[MAX_UNANSWERED_REMINDERS - 1]
+    planned_times = [time.at for time in list_send_times(ctx.rule, ctx.deadline)]
+    # If the second reminder was sent off schedule, it replaces the reminders that are planned soon after it.
+    # `covered_until` is the last planned time that it stands for.
+    covered_times = (at for at in planned_times if at <= second_sent_at + REMINDER_MERGE_WINDOW)
+    covered_until = max(covered_times, default=second_sent_at)
+    later_times = [at for at in planned_times if at > covered_until]
+    return [covered_until, *later_times]
 
 
 def _list_holders(tx: Transaction, group_id: int, role: str) -> list[Member]:
     """Returns the holders of a role in a group, or the secretaries, except those who are away."""
     if role == SECRETARY_ROLE:
         return [member for member in tx.people.list_with_role(role) if not member.find_absence_end(tx.now)]
-    list_memberships = (
-        tx.memberships.of_group if role == Role.REPRESENTATIVE else tx.memberships.list_officers
-    )
+    if role == Role.REPRESENTATIVE:
+        memberships = tx.memberships.of_group(group_id)
+    else:
+        memberships = tx.memberships.list_officers(group_id)
     holders = (
-        tx.people.member(membership.member_id)
-        for membership in list_memberships(group_id)
-        if membership.role == role
+        tx.people.member(membership.member_id) for membership in memberships if membership.role == role
     )
     return [member for member in holders if not member.find_absence_end(tx.now)]
 

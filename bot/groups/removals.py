@@ -1,7 +1,8 @@
-"""Removes texts and files again that a restored backup has brought back.
+"""After a backup is restored, removes the texts and files that it has brought back.
 
-Plenary keeps a list of everything that was hidden or withdrawn outside the database, so the list survives a
-restore. It holds only the kind and id of each item, so the original reasons for hiding are lost.
+Plenary keeps a second list of hidden and withdrawn items. That list is outside the database, so it survives a
+restore. It has each item's kind and id and whether it was hidden, but not the reason for hiding it. A remark
+is a comment on a vote or a reply to an update.
 """
 
 from __future__ import annotations

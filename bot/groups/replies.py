@@ -25,9 +25,10 @@ REPLY_MERGE_WINDOW = timedelta(minutes=10)
 
 
 def build_reply_target(ctx: Context) -> Target:
-    """Returns the target for the permission check of a reply.
+    """Returns the `Target` against which the permission to reply is checked.
 
-    It lists the sender as a voter, because every member may reply, even from outside the group.
+    Every member may reply, even from outside the group, so the target always lists the sender among its
+    `voters`.
     """
     return Target(voters=frozenset({ctx.member.id}))
 
@@ -40,22 +41,29 @@ def add_reply(ctx: Context, update: Update, text: str) -> Remark:
     tx = ctx.tx
     tx.groups.lock(update.group_id)  # simultaneous replies must see each other's notification
     place = remarks.find_place_under(ctx, Key.UPDATE.of(update.id))
-    if place and (existing_reply := tx.remarks.find_by_message(place)):
+    existing_reply = tx.remarks.find_by_message(place) if place else None
+    if existing_reply:
         return remarks.reword_remark(tx, existing_reply, text)
     earlier_replies = tx.remarks.of_update(update.id)
-    if place is None and (
-        duplicate := remarks.find_repeated_remark(ctx, earlier_replies, RemarkKind.COMMENT, text)
-    ):
-        return duplicate
+    if place is None:
+        duplicate = remarks.find_repeated_remark(ctx, earlier_replies, RemarkKind.COMMENT, text)
+        if duplicate:
+            return duplicate
     reply = expect(tx.remarks.add_reply(update.id, ctx.member.id, ctx.member.organisation_id, text, place))
     _show_sharing_note(tx, update)
+    # Show the reply in the threads, except the one in which it was written, and log it as "replied".
     remarks.publish_remark(tx, reply, "replied")
     _notify_of_reply(tx, update, reply, earlier_replies)
     return reply
 
 
 def _show_sharing_note(tx: Transaction, update: Update) -> None:
-    """Posts the note that replies are shared in each of the update's threads that does not have it yet."""
+    """Posts a note in each of the update's threads, once, to say that its replies are shared.
+
+    An update has one thread for each channel that shows it, and a reply appears in all of them.
+    """
+    # A slot is a channel message, identified by its key and its conversation. `Key.THREAD` is the key of the
+    # note, and `Key.UPDATE` that of the update itself.
     key = Key.THREAD.of(update.id)
     conversations_with_note = tx.slots.conversations_showing(key)
     for conversation in tx.slots.conversations_showing(Key.UPDATE.of(update.id)):
@@ -72,8 +80,11 @@ def _notify_of_reply(
     readers = _list_readers(tx, update, earlier_replies) - pending_ids - {reply.member_id}
     due_at = tx.now + REPLY_MERGE_WINDOW
     notification = UpdateReplied(update.id, reply.id)
-    keys = {reader: join_key(notification.name, reply.id, reader) for reader in sorted(readers)}
-    tx.deliveries.plan([notification.to_prompt(key, reader, due_at, due_at) for reader, key in keys.items()])
+    prompts = [
+        notification.to_prompt(join_key(notification.name, reply.id, reader), reader, due_at, deadline=due_at)
+        for reader in sorted(readers)
+    ]
+    tx.deliveries.plan(prompts)
 
 
 def _list_readers(tx: Transaction, update: Update, replies: Sequence[Remark]) -> set[int]:

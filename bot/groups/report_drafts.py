@@ -46,8 +46,9 @@ def read_sent_report(tx: Transaction, report: Update) -> SavedReport:
 def list_copied_updates(tx: Transaction, group_id: int, saved: SavedReport) -> list[Update]:
     """Returns the updates whose text a report repeats, including hidden and withdrawn ones.
 
-    It searches the updates from the start of the previous meeting until the report was saved. Earlier
-    releases of Plenary copied updates into drafts.
+    It searches the updates from the start of the previous meeting until the report was saved. Authors may
+    reuse their own update, so `is_copied` does not count that, unless the update is hidden or the report has
+    an item that Plenary copied. Earlier releases of Plenary copied updates into drafts.
     """
     if not saved.content.text:
         return []
@@ -71,7 +72,8 @@ def _list_wordings(tx: Transaction, update: Update) -> list[str]:
 def repeats_withdrawn_update(tx: Transaction, report: Update, wording: TextVersion) -> bool:
     """Whether an earlier version of a report repeats an update that is hidden or withdrawn."""
     content = replace(report.content, text=wording.text)
-    # Member 0 is nobody, so that the updates of the report's own author count as copied too.
+    # The author is given as 0, which is no member's id, so that the real author's updates count as copied
+    # too. `wording.until` is when this version was replaced.
     saved = SavedReport(content, 0, wording.until, is_draft=False)
     return any(update.withdrawn_at for update in list_copied_updates(tx, report.group_id, saved))
 

@@ -38,11 +38,11 @@ def save_report_draft(
     `known` lists the versions that the sender has seen, which are replaced without a question.
     """
     ctx.tx.groups.lock(group.id)
-    if lost_reports := [
-        saved for saved in _list_lost_reports(ctx, group, meeting, content, known) if saved.is_draft
-    ]:
+    lost_reports = _list_lost_reports(ctx, group, meeting, content, known)
+    lost_drafts = [saved for saved in lost_reports if saved.is_draft]
+    if lost_drafts:
         title = ctx.l10n.words("Replace the draft of {group}’s report?", group=group)
-        _confirm_loss(ctx, group, lost_reports, content, title, ctx.l10n.words("Replace draft"))
+        _confirm_loss(ctx, group, lost_drafts, content, title, ctx.l10n.words("Replace draft"))
     ctx.tx.report_drafts.save(group.id, meeting.id, content, ctx.member.id)
     ctx.tx.report_drafts.add_files(group.id, meeting.id, list_offered_ids(ctx))
 
@@ -63,7 +63,8 @@ def _confirm_sending(
     ctx: Context, group: Group, lost_reports: Sequence[SavedReport], content: ReportContent
 ) -> None:
     l10n = ctx.l10n
-    if not all(saved.is_draft for saved in lost_reports):
+    replaces_sent_report = any(not saved.is_draft for saved in lost_reports)
+    if replaces_sent_report:
         title = l10n.words("Replace {group}’s report?", group=group)
         confirm_label = l10n.words("Replace report")
     elif not content.is_nothing_to_report:
@@ -85,15 +86,18 @@ def _confirm_loss(
 ) -> None:
     """Asks the sender to confirm the replacement, and shows the old texts and the new one.
 
-    A confirmation counts only for the texts that the question showed. If they have changed since, it refuses.
+    The question stops the command, and its button runs the command again. On that second run, this function
+    returns normally. A confirmation counts only for the old texts that the question showed, so it refuses if
+    they have changed since.
     """
     digest = hash_text(repr([saved.content for saved in lost_reports]))[:8]
-    if ctx.has_confirmed and ctx.request.args.by_name.get(_REPLACED_DIGEST_FIELD, digest) != digest:
+    confirmed_digest = ctx.request.args.by_name.get(_REPLACED_DIGEST_FIELD, digest)
+    if ctx.has_confirmed and confirmed_digest != digest:
         refusal = Refusal(
             "Someone has changed the report in the meantime.", remedy="Nothing has been sent yet."
         )
         raise refusal.offer("Finish report", "report", group.slug)
-    ctx.pinned_values[_REPLACED_DIGEST_FIELD] = digest
+    ctx.pinned_values[_REPLACED_DIGEST_FIELD] = digest  # the question's button sends it back
     ctx.confirm(
         title,
         *(part for saved in lost_reports for part in render_saved_report(ctx.tx, saved, ctx.l10n)),
@@ -120,10 +124,11 @@ def send_report(
     tx = ctx.tx
     tx.groups.lock(group.id)  # two leads may send at the same time
     _refuse_hidden_text(ctx, group, content)
-    if lost_reports := _list_lost_reports(
-        ctx, group, meeting, content, () if content.is_nothing_to_report else known
-    ):
+    replaceable_unasked = () if content.is_nothing_to_report else known
+    if lost_reports := _list_lost_reports(ctx, group, meeting, content, replaceable_unasked):
         _confirm_sending(ctx, group, lost_reports, content)
+    # This question is asked only if the command was guessed or would notify many people. The writes below
+    # are then rolled back.
     ctx.propose(
         ctx.l10n.words("Send {group}’s report?", group=group),
         *render_report_content(content, ctx.l10n),
@@ -138,19 +143,12 @@ def send_report(
     if existing_report and existing_report.content == content:
         attach_files(tx, Key.UPDATE.of(existing_report.id), file_ids)
         return existing_report
-    # A sender who is neither a lead nor a focal point is a secretary, who enters it on the group's behalf.
-    is_in_charge = not OFFICE_ROLES.isdisjoint(list_acting_roles(tx, group, ctx.member))
-    organisation_id = ctx.own_organisation().id if is_in_charge else _find_reporting_organisation(ctx, group)
-    update = existing_report or tx.updates.add(
-        group.id, ctx.member.id, organisation_id, content.text, meeting.id
-    )
-    if update.markdown != content.text:
-        tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
-    kind = UpdateKind.REPORT if is_in_charge else UpdateKind.ENTERED
-    report = tx.updates.make_report(update.id, content, kind, ctx.member.id, organisation_id)
+    report = _store_report(ctx, group, meeting, content, existing_report)
     attach_files(tx, Key.UPDATE.of(report.id), file_ids)
     announce_update(ctx, report)
+    # The report may give the group an item on the meeting's agenda.
     add_automatic_items(tx, meeting.id)
+    # The report says that the group needs help or has stalled.
     if report.state in TROUBLED_STATES:
         focal_point_ids = list_focal_point_ids(tx, group.id)
         key = join_key("report", report.id, report.state)
@@ -159,11 +157,30 @@ def send_report(
     return report
 
 
+def _store_report(
+    ctx: Context, group: Group, meeting: Meeting, content: ReportContent, existing_report: Update | None
+) -> Update:
+    """Stores the text in a new update or in `existing_report`, and then makes that update the report."""
+    tx = ctx.tx
+    is_lead_or_focal_point = not OFFICE_ROLES.isdisjoint(list_acting_roles(tx, group, ctx.member))
+    if is_lead_or_focal_point:
+        kind = UpdateKind.REPORT
+        organisation_id = ctx.own_organisation().id
+    else:  # a secretary enters it on the group's behalf
+        kind = UpdateKind.ENTERED
+        organisation_id = _find_reporting_organisation(ctx, group)
+    update = existing_report
+    if update is None:
+        update = tx.updates.add(group.id, ctx.member.id, organisation_id, content.text, meeting.id)
+    if update.markdown != content.text:
+        tx.updates.edit(update.id, content.text, update.objective, ctx.member.id)
+    return tx.updates.make_report(update.id, content, kind, ctx.member.id, organisation_id)
+
+
 def _refuse_hidden_text(ctx: Context, group: Group, content: ReportContent) -> None:
     """Refuses a report that repeats the text of a hidden update."""
-    copied_updates = list_copied_updates(
-        ctx.tx, group.id, SavedReport(content, ctx.member.id, ctx.now, is_draft=False)
-    )
+    report = SavedReport(content, ctx.member.id, ctx.now, is_draft=False)
+    copied_updates = list_copied_updates(ctx.tx, group.id, report)
     if any(update.hidden for update in copied_updates):
         with blame_parameter("text"):
             raise Refusal("The summary contains text from a hidden or withdrawn update. Remove that text.")
@@ -178,10 +195,9 @@ def _find_reporting_organisation(ctx: Context, group: Group) -> int:
     member_organisation_ids = (
         membership.organisation_id for membership in ctx.tx.memberships.of_group(group.id)
     )
+    lead_organisation_id = lead.organisation_id if lead else None
     organisation_id = (
-        (lead.organisation_id if lead else None)
-        or ctx.member.organisation_id
-        or next(member_organisation_ids, None)
+        lead_organisation_id or ctx.member.organisation_id or next(member_organisation_ids, None)
     )
     if organisation_id is None:
         raise Refusal("{group} has no members yet.", group=group)
@@ -198,7 +214,8 @@ def find_meeting_awaiting_report(ctx: Context, group: Group) -> Meeting | None:
     meeting = find_coming_meeting(ctx.tx)
     if not roles or meeting is None or group not in list_groups_without_report(ctx.tx, meeting):
         return None
-    if roles & OFFICE_ROLES and have_reminders_begun(ctx.tx, meeting, ReportReminder.name):
+    is_lead_or_focal_point = bool(roles & OFFICE_ROLES)
+    if is_lead_or_focal_point and have_reminders_begun(ctx.tx, meeting, ReportReminder.name):
         return meeting
     reminder_times = ctx.tx.messages.map_times_for_deadline(
         ReportReminder.list_names(), group.id, meeting.starts_at

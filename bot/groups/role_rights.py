@@ -2,6 +2,9 @@
 
 A right is a pair of an `Action` and its `Target`, as `is_allowed` takes them. `Role.REPRESENTATIVE` is the
 role of an ordinary member of the group, and is labelled “Member”.
+
+A person can have several roles in a group (`Roles`), and the highest is their main role. Choosing another
+role ends the main role, except that a representative can keep theirs.
 """
 
 from __future__ import annotations
@@ -58,10 +61,12 @@ def list_required_rights(
 ) -> list[tuple[Action, Target]]:
     """Returns the rights that are needed to change a person's roles from `before` to `after`.
 
-    The right to assign a role includes making its holder a member of the group.
+    If the person gains or loses `Role.REPRESENTATIVE` along with another role and is in the group afterwards,
+    the right for that other role is enough.
     """
-    changed = before ^ after
-    if after and len(changed) > 1:
+    changed = before ^ after  # the roles that are added or ended
+    stays_in_group = bool(after)
+    if stays_in_group and len(changed) > 1:
         changed -= {Role.REPRESENTATIVE}
     return [find_required_right(tx, group, role) for role in ROLES_BY_RANK if role in changed]
 
@@ -72,15 +77,13 @@ def list_role_choices(tx: Transaction, actor: Actor, group: Group, current_roles
     if not (uses_focal_points(tx) or Role.FOCAL_POINT in current_roles):
         excluded.add(Role.FOCAL_POINT)
     if not current_roles:
-        excluded |= {None} if can_be_joined(group) else {None, Role.REPRESENTATIVE}
-    return [
-        role
-        for role in ROLE_CHOICES
-        if role not in excluded
-        if all(
-            is_allowed(actor, *right)
-            for right in list_required_rights(
-                tx, group, current_roles, replace_main_role(current_roles, role)
-            )
-        )
-    ]
+        excluded.add(None)  # a person who is not in the group cannot be removed from it
+        if not can_be_joined(group):
+            excluded.add(Role.REPRESENTATIVE)
+
+    def may_choose(role: Role | None) -> bool:
+        new_roles = replace_main_role(current_roles, role)
+        rights = list_required_rights(tx, group, current_roles, new_roles)
+        return all(is_allowed(actor, action, target) for action, target in rights)
+
+    return [role for role in ROLE_CHOICES if role not in excluded and may_choose(role)]

@@ -1,6 +1,7 @@
 """Changes the roles of people in a group, logs the changes and notifies the people concerned.
 
-The caller checks that the actor may make the changes.
+The caller checks that the actor may make the changes. A representative is an ordinary member of the group,
+and the `OFFICE_ROLES` are lead, co-lead and focal point.
 """
 
 from __future__ import annotations
@@ -43,9 +44,11 @@ def change_roles(
             role = find_main_role(change.after)
             key = join_key("role", group.id, role or NO_ROLE, tx.now)
             GroupRoleChanged(group.id, role).send(tx, [change.person.id], key=key)
-    # Skip `settle_group`, which reads the whole group, because many people may join at the same time.
+    # A plain join only makes somebody a representative, and ends no role. It skips `settle_group`, which
+    # reads the whole group, because many people may join at the same time.
     if all(change.is_plain_join for change in changes):
         return ()
+    # This starts a grace period for each organisation that no longer has a representative in the group.
     last_memberships = settle_group(tx, group)
     _notify_delegates(tx, group, last_memberships, actor_id)
     return last_memberships
@@ -65,11 +68,14 @@ def _end_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int)
 
 def _give_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int) -> None:
     person = change.person
-    for role in (role for role in ROLES_BY_RANK if role in change.added):
+    added_roles = [role for role in ROLES_BY_RANK if role in change.added]
+    for role in added_roles:
         organisation_id = require_confirmed(person)
         if role is Role.REPRESENTATIVE and group.kind not in JOINABLE_KINDS:
             continue  # the members of such a group are appointed or elected
-        if role is Role.REPRESENTATIVE or (role is Role.OBSERVER and person.id == actor_id):
+        counts_as_joining = role is Role.REPRESENTATIVE or (role is Role.OBSERVER and person.id == actor_id)
+        if counts_as_joining:
+            # Read the group again, because an earlier change may have activated it.
             join_group(tx, tx.groups.get(group.id), person.id, organisation_id, role, actor_id)
             continue
         membership = tx.memberships.join(group.id, person.id, organisation_id, role)
@@ -77,9 +83,8 @@ def _give_roles(tx: Transaction, group: Group, change: RoleChange, actor_id: int
             "role-given", Key.GROUP.of(group.id), {"member": person.id, "role": role.value}, actor_id
         )
         if role in OFFICE_ROLES:
-            GroupHandedOver(group.id).send(
-                tx, [person.id], key=join_key("handover", "membership", membership.id)
-            )
+            key = join_key("handover", "membership", membership.id)
+            GroupHandedOver(group.id).send(tx, [person.id], key=key)
 
 
 def _notify_delegates(
@@ -91,6 +96,5 @@ def _notify_delegates(
             delegation.member_id for delegation in tx.delegations.of_organisation(membership.organisation_id)
         }
         key = join_key("unrepresented", membership.id)
-        OrganisationUnrepresented(group.id, membership.organisation_id).send(
-            tx, delegates - {actor_id}, key=key
-        )
+        notice = OrganisationUnrepresented(group.id, membership.organisation_id)
+        notice.send(tx, delegates - {actor_id}, key=key)

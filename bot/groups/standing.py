@@ -1,8 +1,11 @@
 """Warns organisations that take too little part in a group, and makes them inactive after a meeting.
 
 An organisation's standing in a group is active, at risk or inactive, and an inactive one has no vote there.
-The standing is calculated from an `Engagement`, the organisation's history of activity in that group. Each
-meeting has two timers: one before it for the warnings, and one at its end for the changes.
+The standing is calculated from an `Engagement`, the organisation's history of activity in that group. Its
+lapse time is when it will have done too little, if it does nothing more. A `StandingStep` records a warning
+or a change of standing.
+
+Each meeting has two timers: one before it for the warnings, and one at its end for the changes.
 """
 
 from __future__ import annotations
@@ -45,15 +48,14 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
     rule = tx.community.standing
     if meeting is None or meeting.dropped_at:
         return
-    if not meeting.starts_at - rule.warning <= tx.now < meeting.starts_at:
+    is_warning_due = meeting.starts_at - rule.warning <= tx.now < meeting.starts_at
+    if not is_warning_due:
         return
     for group, engagement in _list_engagements(tx):
-        is_at_risk = find_standing(tx, engagement) is Standing.AT_RISK
-        if (
-            is_at_risk
-            and find_lapse_time(engagement, rule) <= meeting.ends_at
-            and not is_warned(engagement, meeting)
-        ):
+        if find_standing(tx, engagement) is not Standing.AT_RISK:
+            continue
+        would_become_inactive = find_lapse_time(engagement, rule) <= meeting.ends_at
+        if would_become_inactive and not is_warned(engagement, meeting):
             step = StandingStep(engagement.organisation_id, Standing.AT_RISK, tx.now, meeting.id)
             _record_step(tx, group, step)
             key = join_key("standing-risk", group.id, step.organisation_id, meeting.id)
@@ -63,9 +65,10 @@ def warn_organisations(tx: Transaction, meeting_id: int) -> None:
 
 
 def settle_standings(tx: Transaction, meeting_id: int) -> None:
-    """Makes the organisations inactive that were warned and have done nothing since.
+    """Makes the organisations inactive that were warned before this meeting and are still at risk.
 
-    If another meeting is under way, this is postponed until that one ends.
+    It does nothing if the meeting was cancelled or has not ended. If another meeting is under way, it sets a
+    timer to run again when that one ends.
     """
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or meeting.dropped_at or tx.now < meeting.ends_at:

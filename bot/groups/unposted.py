@@ -1,10 +1,11 @@
 """Reminds a member of a draft update that they have written but not posted.
 
 There are two cases. If the draft answers an update request (“Any news?”), its writer is reminded the next
-day. If they wrote it before they were confirmed for an organisation, they are reminded once they are.
+day. If they wrote it before they were confirmed for an organisation, they are reminded after the
+confirmation.
 
-An answer may also say whether its writer attends a meeting or call. Those commands are then offered next to
-the preview as the text's "other uses", and running one of them cancels the reminder.
+An answer may instead say whether its writer attends a meeting or call. The commands for that are then offered
+next to the preview, as the text's "other uses". Running one of them cancels the reminder.
 """
 
 from __future__ import annotations
@@ -47,9 +48,13 @@ OTHER_USES_FIELD = "other-uses"
 def list_groups_asking_for_update(tx: Transaction, member: Member) -> Sequence[Group]:
     """Returns the groups for which the member has not yet answered their latest update request."""
     kinds = (UpdateReminder.name, UpdateRequested.name, ScheduledUpdateRequest.name)
-    prompt, sent_at = next(iter(tx.messages.list_sent_to(member.id, 1, kinds)), (None, tx.now))
-    if prompt is None or sent_at < tx.now - REQUEST_ANSWER_WINDOW:
+    latest = tx.messages.list_sent_to(member.id, limit=1, kinds=kinds)
+    if not latest:
         return ()
+    prompt, sent_at = latest[0]
+    if sent_at < tx.now - REQUEST_ANSWER_WINDOW:
+        return ()
+    # The reminder before a meeting can be about several groups. The other kinds come from one group.
     if prompt.kind == UpdateReminder.name:
         meeting = find_meeting_at(tx, prompt.deadline)
         return list_groups_awaiting_update(tx, member, meeting) if meeting else ()
@@ -60,8 +65,9 @@ def list_groups_asking_for_update(tx: Transaction, member: Member) -> Sequence[G
 def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> UpdateDraft | None:
     """Appends a text to the member's unposted answer of the last day, and returns that as a new draft.
 
-    Returns None if there is no such answer, if the text already contains it, or if the result would be too
-    long. The earlier draft stays, because its button must post what its message shows.
+    Returns None if there is no such answer, if the new text already contains that answer, or if the result
+    would be too long. The earlier draft is kept, because the *Post* button of its preview must post the text
+    shown there.
     """
     earlier_draft = tx.update_drafts.find_latest(member.id)
     if earlier_draft is None or not earlier_draft.text or earlier_draft.text in content.text:
@@ -69,21 +75,19 @@ def continue_answer(tx: Transaction, member: Member, content: UpdateContent) -> 
     reminders = tx.deliveries.list_about(UpdateUnposted.list_names(), earlier_draft.id)
     combined_text = f"{earlier_draft.text}\n\n{content.text}"
     # Only an answer of the last day has a reminder that is not due yet.
-    if len(combined_text) > MAX_TEXT_LENGTH or not any(
-        reminder.prompt.due_at > tx.now for reminder in reminders
-    ):
+    is_recent_answer = any(reminder.prompt.due_at > tx.now for reminder in reminders)
+    if not is_recent_answer or len(combined_text) > MAX_TEXT_LENGTH:
         return None
     objective = content.objective or earlier_draft.content.objective
     file_ids = (*earlier_draft.content.file_ids, *content.file_ids)
-    return tx.update_drafts.add(member.id, UpdateContent(combined_text, objective, file_ids), None)
+    return tx.update_drafts.add(member.id, UpdateContent(combined_text, objective, file_ids), origin=None)
 
 
 def plan_unposted_reminder(tx: Transaction, draft: UpdateDraft, other_uses: str = "") -> None:
     """Queues tomorrow's reminder to post the draft. `other_uses` is the value of `OTHER_USES_FIELD`."""
     commands = tuple(sorted(ATTENDANCE_COMMANDS.intersection(other_uses.split(","))))
-    _queue_reminder(
-        tx, UpdateUnposted(draft.id, other_uses=commands), draft.member_id, tx.now + UNPOSTED_REMINDER_DELAY
-    )
+    reminder = UpdateUnposted(draft.id, other_uses=commands)
+    _queue_reminder(tx, reminder, draft.member_id, tx.now + UNPOSTED_REMINDER_DELAY)
 
 
 def cancel_unposted_reminder(tx: Transaction, member: Member, command: str) -> None:
@@ -158,12 +162,13 @@ class UpdateUnposted(Notification):
         """
         draft = tx.update_drafts.get(subject_id)
         links = tx.log.list_since(tx.now - _RECENT_LINK_WINDOW, "accounts-linked")
-        return [draft.member_id] if draft and any(link.actor_id == draft.member_id for link in links) else ()
+        if draft and any(link.actor_id == draft.member_id for link in links):
+            return [draft.member_id]
+        return ()
 
     def dump(self) -> tuple[int, str]:
-        return self.draft_id, _CONFIRMED_MARKER if self.has_awaited_confirmation else ",".join(
-            self.other_uses
-        )
+        data = _CONFIRMED_MARKER if self.has_awaited_confirmation else ",".join(self.other_uses)
+        return self.draft_id, data
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:

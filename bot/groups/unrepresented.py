@@ -37,7 +37,8 @@ def start_grace_periods(tx: Transaction, group: Group) -> tuple[Membership, ...]
 def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
     """Logs the departure of the organisations whose grace period ends at `at` without a new representative.
 
-    It also notifies their delegates and the group's leads.
+    It also notifies their delegates and the group's leads. Nothing has to be deleted, because the end of the
+    grace period is calculated from when the last representative's membership ended (`until`).
     """
     grace_start = at - UNREPRESENTED_GRACE_PERIOD
     memberships = [*tx.memberships.of_group(group_id), *tx.memberships.list_ended(group_id, grace_start)]
@@ -46,21 +47,11 @@ def remove_unrepresented(tx: Transaction, group_id: int, at: datetime) -> None:
         for membership in memberships
         if membership.role in LEAD_ROLES and membership.until is None
     }
-    for last_membership in (
-        membership
-        for membership in find_last_representatives(memberships, grace_start)
-        if membership.until == grace_start
-    ):
-        delegates = {
-            delegation.member_id
-            for delegation in tx.delegations.of_organisation(last_membership.organisation_id)
-        }
+    for last_membership in find_last_representatives(memberships, grace_start):
+        if last_membership.until != grace_start:
+            continue  # this organisation's grace period ends at another time
+        organisation_id = last_membership.organisation_id
+        delegates = {delegation.member_id for delegation in tx.delegations.of_organisation(organisation_id)}
         key = join_key("left-group", last_membership.id)
-        OrganisationUnrepresented(group_id, last_membership.organisation_id).send(
-            tx, leads | delegates, key=key
-        )
-        tx.log.append(
-            "organisation-left-group",
-            Key.GROUP.of(group_id),
-            {"organisation": last_membership.organisation_id},
-        )
+        OrganisationUnrepresented(group_id, organisation_id).send(tx, leads | delegates, key=key)
+        tx.log.append("organisation-left-group", Key.GROUP.of(group_id), {"organisation": organisation_id})

@@ -19,20 +19,25 @@ def render_new_group(tx: Transaction, group: Group, l10n: Localizer) -> Card:
     if not can_be_joined(group):
         return l10n.card(name_with_state(group, l10n), l10n.button("View group", "show", group.slug))
     purpose = group.purpose_in(l10n.language)
-    full_stop = "." if purpose[-1:].isalnum() else ""
+    if purpose and purpose[-1].isalnum():
+        purpose += "."
     lead = find_lead(tx, group)
     description = join_sentences(
-        (purpose + full_stop,) if purpose else (),
+        (purpose,) if purpose else (),
         l10n.say("{person} leads this group.", person=build_mention(tx, lead.id)) if lead else (),
     )
     member_count = len(list_member_ids(tx, group.id))
+    if member_count:
+        size_line = l10n.count_text(
+            "{count} person has joined", "{count} people have joined", member_count, Style.MUTED
+        )
+    else:
+        size_line = l10n.text("No members yet", Style.MUTED)
     return l10n.card(
         l10n.words("{group} is a new working group", group=group),
         l10n.paragraph(*description) if description else None,
         Actions((l10n.button("Join {group}", "join", group.slug, group=group, style=Style.PRIMARY),)),
-        l10n.count_text("{count} person has joined", "{count} people have joined", member_count, Style.MUTED)
-        if member_count
-        else l10n.text("No members yet", Style.MUTED),
+        size_line,
     )
 
 

@@ -37,8 +37,8 @@ def describe_expected_count(tx: Transaction, call: Call, l10n: Localizer) -> str
 def render_expected_people(tx: Transaction, call: Call, l10n: Localizer, *, is_host: bool) -> Element:
     """Lists the names of the people who are expected, and of those who cannot attend.
 
-    `is_host` is whether the reader runs the group. Apologies go to those who run it, so only they see the
-    names.
+    `is_host` is whether the reader runs the group, as a lead or a secretary. Only they see the names, because
+    a member who cannot come tells only those who run the group.
     """
     if not is_host:
         return l10n.text("Only the leads and the secretariat can see who cannot attend.", Style.MUTED)

@@ -4,7 +4,8 @@ A change is described with `Facts`: a mapping such as {"start": …, "minutes": 
 the facts that its reader knew before, and compares them with the current ones when it is rendered. In this
 file, `outdated` holds the old values of the facts that differ.
 
-A series has the id of its first call, so one id can stand for either.
+A series has the id of its first call, so one id can stand for either. A sent message expires once `render`
+returns None, and then shows `render_expired`.
 """
 
 from __future__ import annotations
@@ -66,15 +67,20 @@ class CallPlanned(calls.CallNotification):
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, subject_id: int) -> list[int]:
+        """Returns the call's group. People in its channels see the call there, and get no private message."""
         return calls.list_group_ids(tx, subject_id)
 
 
 class CallChangeNotice(ChangeNotice):
     """The base class of messages about a change to a call or a series.
 
-    People in a channel get them too, because an edited message there notifies nobody.
+    It inherits two fields: `subject_id` is the id of the call or series, and `previous_facts` has the values
+    that the reader knew before.
+
+    People in a channel get these messages too, because an edited message there notifies nobody.
     """
 
+    # If several cards are sent as one message, this one comes first.
     position = Position.FIRST
 
     def name_topic(self, ctx: RenderContext) -> str:
@@ -88,17 +94,21 @@ class CallChangeNotice(ChangeNotice):
 
         The sent message must then expire, because rendering it again would mix the two changes.
         """
-        subjects = {(self.name, self.subject_id), (CallSeriesChanged.name, series_id)}
+        # The (kind, subject id) of messages about a change to this message's subject, or to its series.
+        related = {(self.name, self.subject_id), (CallSeriesChanged.name, series_id)}
         kinds = (CallChanged.name, CallSeriesChanged.name)
         recent_messages = ctx.tx.messages.list_sent_to(ctx.reader.id, _MAX_COMPARED_MESSAGES, kinds)
         sent_at_by_key = {
-            one.key: at for one, at in recent_messages if (one.kind, one.subject_id) in subjects
+            message.key: sent_at
+            for message, sent_at in recent_messages
+            if (message.kind, message.subject_id) in related
         }
-        if ctx.key not in sent_at_by_key:
+        if ctx.key not in sent_at_by_key:  # `ctx.key` is the key of this message
             return False
-        pending_prompts = (one.prompt for one in ctx.tx.deliveries.list_pending_for(ctx.reader.id))
-        has_pending_change = any((one.kind, one.subject_id) in subjects for one in pending_prompts)
-        return has_pending_change or sent_at_by_key[ctx.key] < max(sent_at_by_key.values())
+        pending_prompts = (delivery.prompt for delivery in ctx.tx.deliveries.list_pending_for(ctx.reader.id))
+        has_pending_change = any((prompt.kind, prompt.subject_id) in related for prompt in pending_prompts)
+        has_sent_later_change = sent_at_by_key[ctx.key] < max(sent_at_by_key.values())
+        return has_pending_change or has_sent_later_change
 
 
 class CallChanged(CallChangeNotice):
@@ -129,19 +139,24 @@ class CallSeriesChanged(CallChangeNotice):
         tx = ctx.tx
         l10n = ctx.l10n
         series = tx.calls.get_series(self.subject_id)
-        outdated = find_outdated_facts(self.previous_facts, build_series_facts(series)) if series else {}
-        if series is None or not outdated or self._is_superseded(ctx, series.id):
+        if series is None:
             return None
+        outdated = find_outdated_facts(self.previous_facts, build_series_facts(series))
+        if not outdated or self._is_superseded(ctx, series.id):
+            return None
+        # A series that a lead has ended may still have calls left. If it has, and the reader already knew of
+        # the end, the card shows the change to those calls. Otherwise it announces the end.
         if series.ended_at and ("ended" in outdated or not call_series.list_upcoming_calls(tx, series)):
             return _render_series_end(tx, series, outdated, l10n)
         has_new_times = "pattern" in outdated
+        has_new_place = "place" in outdated
         return l10n.card(
             l10n.words("Changed: {name}", name=call_series.name_series(tx, series, l10n)),
             l10n.text("The new schedule starts on {at}.", at=series.starts_at) if has_new_times else None,
-            l10n.paragraph(series.place) if series.place and "place" not in outdated else None,
+            l10n.paragraph(series.place) if series.place and not has_new_place else None,
             _describe_earlier_times(outdated.get("pattern", ""), series, l10n),
             *describe_changes(outdated, series, l10n),
-            _describe_new_place_start(tx, series, l10n) if "place" in outdated else None,
+            _describe_new_place_start(tx, series, l10n) if has_new_place else None,
             call_series.see_calls_button(tx, series, l10n),
             calls.join_call_button(series, l10n, Style.NORMAL),
         )
@@ -207,7 +222,7 @@ def _find_replacement(tx: Transaction, cancelled_call: Call) -> Call | None:
 
 
 def _describe_replacement(tx: Transaction, call: Call | None, l10n: Localizer) -> Text | None:
-    """Says when the call or series takes place that replaces a cancelled one. None if `call` is None."""
+    """Says when the new `call`, or its series, takes place. None if `call` is None."""
     if call is None:
         return None
     if series := tx.calls.get_series(call.series_id):
@@ -224,19 +239,20 @@ def _render_changed_call(ctx: RenderContext, call: Call, outdated: Facts) -> Car
     tx = ctx.tx
     l10n = ctx.l10n
     replacement = _find_replacement(tx, call)
-    if replacement and replacement.starts_at.isoformat() == outdated.get("start", call.starts_at.isoformat()):
+    known_start = outdated.get("start", call.starts_at.isoformat())
+    if replacement and replacement.starts_at.isoformat() == known_start:
         return None
-    lines = [] if call.cancelled_at else describe_changes(outdated, call, l10n)
+    lines: list[Text | None] = []
     if old_start := outdated.get("start"):
-        lines.insert(
-            0,
-            l10n.text("Previously scheduled for {was}.", Style.MUTED, was=datetime.fromisoformat(old_start)),
-        )
-    card = calls.render_call(
-        tx, call, l10n, *lines, _describe_replacement(tx, replacement, l10n), reader=ctx.reader
-    )
-    title = format_call_title(tx, call, call_titles.CHANGED_TITLE, l10n)
-    return card if call.cancelled_at else replace(card, title=title)
+        old_time = datetime.fromisoformat(old_start)
+        lines.append(l10n.text("Previously scheduled for {was}.", Style.MUTED, was=old_time))
+    if not call.cancelled_at:
+        lines += describe_changes(outdated, call, l10n)
+    lines.append(_describe_replacement(tx, replacement, l10n))
+    card = calls.render_call(tx, call, l10n, *lines, reader=ctx.reader)
+    changed_title = format_call_title(tx, call, call_titles.CHANGED_TITLE, l10n)
+    # The card of a cancelled call already has the title “Cancelled: …”.
+    return card if call.cancelled_at else replace(card, title=changed_title)
 
 
 def _render_series_end(tx: Transaction, series: Series, outdated: Facts, l10n: Localizer) -> Card | None:
@@ -254,7 +270,7 @@ def _render_series_end(tx: Transaction, series: Series, outdated: Facts, l10n: L
     if (
         new_series
         and new_series.pattern.to_text() == known_pattern
-        and new_series.starts_at <= cancelled_calls[0].starts_at
+        and new_series.starts_at <= cancelled_calls[0].starts_at  # so no call is skipped
     ):
         return None
     earlier_times = _describe_earlier_times(known_pattern, series, l10n)
@@ -277,8 +293,10 @@ def _describe_earlier_times(old_pattern: str, series: Series, l10n: Localizer) -
     `old_pattern` is a serialised `SeriesPattern`. Returns None if it is empty, or reads the same as the
     current one.
     """
-    old_times = call_series.format_pattern(SeriesPattern.from_text(old_pattern), l10n) if old_pattern else ""
-    if old_times in ("", call_series.format_pattern(series.pattern, l10n)):
+    if not old_pattern:
+        return None
+    old_times = call_series.format_pattern(SeriesPattern.from_text(old_pattern), l10n)
+    if old_times == call_series.format_pattern(series.pattern, l10n):
         return None
     return l10n.text("Previously: {times}", Style.MUTED, times=old_times)
 
@@ -302,6 +320,7 @@ def _render_expired_message(ctx: RenderContext, call_id: int) -> Card | None:
 
 def _list_coming_events(ctx: RenderContext, call_id: int) -> list[Event]:
     """Returns the calendar event of a single call, or those of the remaining calls of a series."""
+    # This list is empty for a single call. It includes the cancelled calls of a series.
     if remaining_calls := ctx.tx.calls.list_remaining_in_series(call_id):
         return [calls.build_calendar_event(ctx.tx, call, ctx.l10n, ctx.url) for call in remaining_calls]
     return calls.list_call_events(ctx, call_id)

@@ -1,7 +1,11 @@
 """Renders a series of recurring calls, and describes when they take place.
 
-A `Rhythm` is a frequency, such as weekly. A `SeriesPattern` adds the weekday, the hour and the time zone. A
-series has one message for all its calls, which shows the next one.
+A `Rhythm` is a frequency, such as weekly. A `SeriesPattern` adds the time zone, and a sample start
+(`example`) that gives the weekday and the hour. A series has one message for all its calls, which shows the
+next one.
+
+Only the next few calls of a series are stored. `ended_at` is when somebody stopped the series, which may
+still have calls left after that.
 """
 
 from __future__ import annotations
@@ -107,44 +111,49 @@ def render_cancelled_series(
 
 def _describe_exceptions(tx: Transaction, series: Series, l10n: Localizer) -> Iterator[Text]:
     """Yields a line for each call after the next one that has been moved or cancelled by itself."""
-    # Skip the cancelled calls at the start, and then the next call itself.
-    later_calls = [*dropwhile(lambda call: call.cancelled_at, tx.calls.list_remaining_in_series(series.id))][
-        1:
-    ]
-    for call in later_calls:
+    remaining_calls = tx.calls.list_remaining_in_series(series.id)
+    from_next_call = list(dropwhile(lambda call: call.cancelled_at, remaining_calls))
+    for call in from_next_call[1:]:
         if call.cancelled_at is None:
             if series.has_moved(call):
                 yield l10n.text("One call has been moved to {at}", Style.MUTED, at=call.starts_at)
-        elif call.cancelled_at != series.ended_at:
+        elif call.cancelled_at != series.ended_at:  # it was not cancelled by ending the series
             yield l10n.text("No call on {at}", Style.MUTED, at=call.starts_at)
 
 
 def render_series(tx: Transaction, series: Series, reader: Member | None, l10n: Localizer) -> Card:
     """Renders a series with its next call. `reader` is None for a channel.
 
-    Only a private message lists the later exceptions, and has more than two buttons.
+    Only a private message lists the later calls that were moved or cancelled, and has more than two buttons.
     """
-    call = next(iter(list_upcoming_calls(tx, series)), None)
-    if call is None:
+    upcoming_calls = list_upcoming_calls(tx, series)
+    if not upcoming_calls:
         return l10n.card(format_call_title(tx, series, call_titles.SERIES_ENDED_TITLE, l10n))
-    next_call_line = l10n.say(
-        gettext_noop("Current call: {at}") if call.is_live(tx.now) else gettext_noop("Next call: {at}"),
-        at=call.starts_at,
-    )
+    call = upcoming_calls[0]
+    # A call is live from shortly before its start until its end.
+    if call.is_live(tx.now):
+        next_call_line = l10n.say("Current call: {at}", at=call.starts_at)
+    else:
+        next_call_line = l10n.say("Next call: {at}", at=call.starts_at)
     # The title of a series for all members already has the topic, so repeat it only if it differs.
     shown_call = calls.drop_topic_if_in_title(tx, call) if call.topic == series.topic else call
-    buttons = calls.list_call_buttons(call, tx.now, l10n, calls.choose_absence_button(tx, call, reader, l10n))
+    absence_button = calls.choose_absence_button(tx, call, reader, l10n)
+    buttons = calls.list_call_buttons(call, tx.now, l10n, absence_button)
+    further_buttons = [replace(button, style=Style.MUTED) for button in buttons[2:]] if reader else []
+    title = name_series(tx, series, l10n)
+    exceptions = list(_describe_exceptions(tx, series, l10n)) if reader else []
     return l10n.card(
-        name_series(tx, series, l10n),
+        title,
         l10n.paragraph(*join_facts(next_call_line, *calls.format_topic_and_place(shown_call))),
-        *(_describe_exceptions(tx, series, l10n) if reader else ()),
+        *exceptions,
         describe_last_call(tx, series, l10n),
         *buttons[:2],
-        *(replace(button, style=Style.MUTED) for button in buttons[2:] if reader),
+        *further_buttons,
     )
 
 
 def render_channel_message(tx: Transaction, call: Call, l10n: Localizer) -> Card:
     """Renders a call's message in a channel. For the first call of a series, it shows the whole series."""
-    series = tx.calls.get_series(call.id)
-    return render_series(tx, series, None, l10n) if series else calls.render_call(tx, call, l10n)
+    if series := tx.calls.get_series(call.id):  # a series has the id of its first call
+        return render_series(tx, series, reader=None, l10n=l10n)
+    return calls.render_call(tx, call, l10n)

@@ -67,11 +67,12 @@ def format_start_title(
     It uses the readers' time zone if they all share one, and otherwise the call's.
     """
     zones = _list_zones(tx, call.group_id, reader)
-    zone = min(zones) if len(zones) == 1 else call.zone
+    zone = zones.pop() if len(zones) == 1 else call.zone
     start = to_local(call.starts_at, zone)
     hour = l10n.hour(start, zone)
     if call.starts_at <= sent_at:
         return format_call_title(tx, call, call_titles.STARTED_TITLE, l10n, hour=hour)
+    # If the call was already live, the title needs no day.
     if call.starts_at - EARLY_JOIN_WINDOW <= sent_at:
         return format_call_title(tx, call, call_titles.STARTS_TITLE, l10n, hour=hour)
     day = l10n.weekday(start.date())
@@ -91,7 +92,9 @@ def drop_topic_if_in_title(tx: Transaction, call: Call) -> Call:
 
 def format_topic_and_place(call: Call) -> tuple[Spans, Spans]:
     """Returns the topic in bold, and the location. Each is empty if the call has none."""
-    return (Strong(call.topic),) if call.topic else (), (call.place,) if call.place else ()
+    topic = (Strong(call.topic),) if call.topic else ()
+    place = (call.place,) if call.place else ()
+    return topic, place
 
 
 def format_duration(length: timedelta, l10n: Localizer) -> Spans:
@@ -132,11 +135,12 @@ def describe_proposed_call(call: Call, zone: str, reader: Member, l10n: Localize
         place=l10n.place(zone),
     )
     summary = l10n.paragraph(*join_facts(hours, *format_topic_and_place(call), _format_link(call)))
-    day_prefix = "" if reader_start.date() == start.date() else f"{l10n.weekday(reader_start.date())}, "
-    reader_time_note = l10n.text(
-        "The call starts at {hour} in your time zone.", Style.MUTED, hour=f"{day_prefix}{reader_start:%H:%M}"
-    )
-    return [summary] if zone == reader.zone else [summary, reader_time_note]
+    if zone == reader.zone:
+        return [summary]
+    reader_hour = f"{reader_start:%H:%M}"
+    if reader_start.date() != start.date():
+        reader_hour = f"{l10n.weekday(reader_start.date())}, {reader_hour}"
+    return [summary, l10n.text("The call starts at {hour} in your time zone.", Style.MUTED, hour=reader_hour)]
 
 
 def render_channel_count(tx: Transaction, call: Call, l10n: Localizer) -> Text | None:
@@ -181,7 +185,9 @@ def with_reply_in_place(button: Button) -> Button:
 
     The button's first argument must be the call's id.
     """
-    return replace(button, args=Args.from_names({"call": button.args[0], IN_PLACE_FIELD: "yes"}).to_button())
+    call_id = button.args[0]
+    args = Args.from_names({"call": call_id, IN_PLACE_FIELD: "yes"})
+    return replace(button, args=args.to_button())
 
 
 def list_call_buttons(
@@ -191,6 +197,7 @@ def list_call_buttons(
 
     `absence` is the button from `choose_absence_button`. It is shown only until the call is live.
     """
+    # A call `is_ahead` until it is over or cancelled, so also while it is live.
     if not call.is_ahead(now):
         return []
     if call.is_live(now):
@@ -221,8 +228,8 @@ def choose_absence_button(
     """
     if reader is None:
         return absence_button(call, l10n)
-    is_expected = call.group_id in list_call_group_ids(tx, reader)
-    if not (is_expected and list_host_ids(tx, call, reader.id)):
+    is_invited = call.group_id in list_call_group_ids(tx, reader)
+    if not is_invited or not list_host_ids(tx, call, reader.id):
         return None
     return absence_button(call, l10n, is_absent=reader.id in tx.calls.list_absent(call))
 
@@ -256,16 +263,17 @@ def render_call_start(
 ) -> Card:
     """Renders the message that a call is starting or under way.
 
-    Once the call is no longer live, the card has no buttons, and says that it has ended, or was cancelled or
-    rescheduled.
+    Once the call is no longer live, `mark_outdated` adds a line which says that it has ended, or was
+    cancelled or rescheduled. The card then has no buttons.
     """
     title = format_start_title(tx, call, reader, sent_at, l10n)
-    topic_and_place = " · ".join(filter(None, (drop_topic_if_in_title(tx, call).topic, call.place)))
+    topic = drop_topic_if_in_title(tx, call).topic
+    topic_and_place = " · ".join(filter(None, (topic, call.place)))
     details = l10n.paragraph(topic_and_place) if topic_and_place else None
     if not call.is_live(tx.now):
-        return mark_outdated(
-            l10n.card(title, details), describe_call_outcome(call, tx.now, l10n, has_moved=True)
-        )
+        # The call was live when this message was sent. If it is neither over nor cancelled, it has moved.
+        outcome = describe_call_outcome(call, tx.now, l10n, has_moved=True)
+        return mark_outdated(l10n.card(title, details), outcome)
     is_present = reader is not None and tx.calls.is_present(call.id, reader.id)
     check_in_button = l10n.button("I am here", "in call", str(call.id))
     candidates = [join_call_button(call, l10n)]
@@ -292,7 +300,8 @@ def render_start_in_channel(tx: Transaction, call: Call, key: str, l10n: Localiz
     """
     if key != build_start_key(call):
         return l10n.card(format_call_title(tx, call, call_titles.RESCHEDULED_TITLE, l10n))
-    return render_call_start(tx, call, None, call.starts_at - START_NOTICE_WINDOW, l10n)
+    # The message is due `START_NOTICE_WINDOW` before the start, so its title is worded for that moment.
+    return render_call_start(tx, call, reader=None, sent_at=call.starts_at - START_NOTICE_WINDOW, l10n=l10n)
 
 
 def describe_call_outcome(call: Call, now: datetime, l10n: Localizer, *, has_moved: bool) -> Spans:
@@ -309,17 +318,18 @@ def describe_call_outcome(call: Call, now: datetime, l10n: Localizer, *, has_mov
 
 def build_calendar_event(tx: Transaction, call: Call, l10n: Localizer, url: str) -> Event:
     name = name_call(tx, call, l10n)
+    topic = drop_topic_if_in_title(tx, call).topic
     return Event(
-        call.uid,
-        call.revision,
-        call.changed_at,
-        l10n.words(": ").join(filter(None, (name, drop_topic_if_in_title(tx, call).topic))),
-        call.starts_at,
-        call.ends_at,
-        call.place or call.link,
-        l10n.words("Join online: {link}", link=call.link) if call.link else "",
-        f"{url}/calls/{call.id}",
-        call.cancelled_at is not None,
+        uid=call.uid,
+        revision=call.revision,
+        changed_at=call.changed_at,
+        title=l10n.words(": ").join(filter(None, (name, topic))),
+        starts_at=call.starts_at,
+        ends_at=call.ends_at,
+        place=call.place or call.link,
+        description=l10n.words("Join online: {link}", link=call.link) if call.link else "",
+        url=f"{url}/calls/{call.id}",
+        cancelled=call.cancelled_at is not None,
     )
 
 
@@ -336,7 +346,10 @@ def render_expired_call(ctx: RenderContext, call_id: int) -> Card | None:
 
 
 def name_call_topic(ctx: RenderContext, call_id: int) -> str:
-    """Returns the `name_topic` of a notification about a call, which is the call's name."""
+    """Returns the call's name, as the title of a private message that has nothing else left to show.
+
+    This is the “topic” of a notification, and not the field `Call.topic`.
+    """
     call = ctx.tx.calls.get(call_id)
     return name_call(ctx.tx, call, ctx.l10n) if call else ctx.l10n.words("Notification")
 

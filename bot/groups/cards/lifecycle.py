@@ -1,7 +1,11 @@
 """Renders a group's state, its warnings and its history, and notifies people of a new state.
 
 A group goes through states such as proposed, active, dormant and closed. A step is one stored change of
-state. `GroupLife` calculates what is due for a group, such as the review or renewal of its mandate.
+state. `GroupLife` calculates what is due for a group, such as the review or renewal of its mandate. The
+mandate's `charter` is its content, including its dates.
+
+A group ends as completed or as closed. While it still has open votes, it is first completing or closing
+(`WINDING_UP_STATES`). `ENDED_STATES` are all four of these.
 """
 
 from __future__ import annotations
@@ -67,6 +71,7 @@ def _list_mandate_warnings(tx: Transaction, life: GroupLife, l10n: Localizer) ->
             "{count} deliverable is overdue.", "{count} deliverables are overdue.", overdue_count
         )
     organisation_count = tx.memberships.count_organisations(life.group.id)
+    # `minimum_units` is how many organisations the group needs to remain viable.
     if organisation_count < charter.minimum_units:
         yield l10n.count(
             "{count} organisation is represented, but the mandate requires at least {least}.",
@@ -137,12 +142,14 @@ def name_with_state(group: Group, l10n: Localizer) -> str:
 
 def render_last_step(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """Explains the group's state, with the decision and review outcome of its last step, and any warnings."""
-    body: list[Element] = (
-        [] if group.state in WARNING_STATES else [l10n.paragraph(*_explain_state(tx, group, l10n))]
-    )
-    step = next(reversed(tx.groups.list_steps(group.id)), None)
+    body: list[Element] = []
+    if group.state not in WARNING_STATES:  # otherwise the warnings begin with the explanation
+        body.append(l10n.paragraph(*_explain_state(tx, group, l10n)))
+    steps = tx.groups.list_steps(group.id)
+    step = steps[-1] if steps else None
     if step and step.decision:
         body.append(render_decision(step.at, step.decision, l10n))
+    # Unless a step ends the group, its `report` is the outcome of a review.
     if step and step.report:
         body.append(l10n.text("Outcome of the review: {outcome}", outcome=step.report))
     return [*body, *render_group_warnings(tx, group, l10n)]
@@ -152,16 +159,14 @@ def render_history(tx: Transaction, group: Group, l10n: Localizer) -> list[Eleme
     steps = tx.groups.list_steps(group.id)[-MAX_HISTORY_STEPS:]
     if not steps:
         return []
-    lines = (
-        join_facts(
-            l10n.say("{at}", at=step.at),
-            (l10n.name("group state", step.state.value),),
-            (tx.people.member(step.member_id).name if step.member_id else l10n.words("automatically"),),
-            tuple(filter(None, (step.decision or step.reason,))),
-        )
-        for step in steps
-    )
-    return [l10n.text("Group history", Style.HEADING), *(l10n.paragraph(*line) for line in lines)]
+    body: list[Element] = [l10n.text("Group history", Style.HEADING)]
+    for step in steps:
+        state = l10n.name("group state", step.state.value)
+        author = tx.people.member(step.member_id).name if step.member_id else l10n.words("automatically")
+        grounds = step.decision or step.reason
+        line = join_facts(l10n.say("{at}", at=step.at), (state,), (author,), (grounds,) if grounds else ())
+        body.append(l10n.paragraph(*line))
+    return body
 
 
 class GroupDormancyProposed(GroupNotice):
@@ -169,20 +174,22 @@ class GroupDormancyProposed(GroupNotice):
 
     name = "group-rest"
     timing = Timing.IN_WORKING_HOURS
+    # `REST_GROUP` is the right to make a group dormant. A reader who is away gets the message on their
+    # return.
     audience = Audience(right=Action.REST_GROUP, if_away=IfAway.HOLD)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         l10n = ctx.l10n
         group = tx.groups.get(self.group_id)
-        reason_and_time = read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now)
-        if reason_and_time is None:
+        reason_and_since = read_group_lifecycle(tx, group).find_dormancy_proposal(tx.now)
+        if reason_and_since is None:
             return None
-        explanation = (
-            l10n.text("There have been no updates, votes or meetings for six months.")
-            if reason_and_time[0] is DormancyReason.IDLE
-            else l10n.text("The group has had no lead for four weeks.")
-        )
+        reason, _since = reason_and_since
+        if reason is DormancyReason.IDLE:
+            explanation = l10n.text("There have been no updates, votes or meetings for six months.")
+        else:
+            explanation = l10n.text("The group has had no lead for four weeks.")
         return l10n.card(
             l10n.words("Is {group} still active?", group=group),
             explanation,

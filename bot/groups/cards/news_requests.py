@@ -1,8 +1,11 @@
 """The private messages that ask a group's members for an update.
 
-`UpdateReminder` is sent automatically before a meeting, and `UpdateRequested` when a lead asks. Text that the
-reader types in reply becomes the preview of an update. Members are called silent if there has been no update
-from them, or from their organisation, in the period concerned.
+`UpdateReminder` is sent automatically before a meeting, and `UpdateRequested` when a lead asks. Members are
+called silent if there has been no update from them, or from their organisation, in the period concerned.
+
+`ctx.due_at` is when a request was due to be sent, and `ctx.deadline` is the last time to answer it. For the
+reminder, that is the start of the meeting. A reader who is away gets the request on their return
+(`IfAway.HOLD`). A sent request expires once `render` returns None, and then shows `render_expired`.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from zoneinfo import ZoneInfo
 
 from bot.commands.proposals import OPEN_FORM_FIELD
 from bot.domain.groups.groups import Group
+from bot.domain.groups.updates import Update
 from bot.domain.people.people import Member
 from bot.domain.prompts.prompts import MAX_ADVANCE, Deadline, list_send_times
 from bot.facts import reports
@@ -46,6 +50,8 @@ class UpdateReminder(Reminder):
         "since the last meeting."
     )
     audience = Audience(if_away=IfAway.HOLD)
+    # `whom` is the value that this reminder's rule must have in the community file. `label` names the
+    # reminder on a meeting's page.
     whom = "members"
     label = gettext_noop("Update request")
 
@@ -60,19 +66,19 @@ class UpdateReminder(Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
         """Returns the representatives whose organisation has not posted in one of their groups.
 
-        Returns nobody once the rule's last send time is too long ago.
+        `ctx.rule` is the rule in the community file that has the send times. Once the last of them is more
+        than `MAX_ADVANCE` (some days) ago, this returns nobody.
         """
         tx = ctx.tx
-        if tx.now > list_send_times(ctx.rule, ctx.deadline)[-1].at + MAX_ADVANCE:
+        last_send_time = list_send_times(ctx.rule, ctx.deadline)[-1].at
+        if tx.now > last_send_time + MAX_ADVANCE:
             return ()
         meeting = read_meeting(tx, ctx.deadline.subject_id)
-        silent_ids = {
-            membership.member_id
-            for group in reports.list_groups_collecting_updates(tx, meeting)
-            for membership in reports.list_silent_representatives(
-                tx, group, reports.find_period_start(tx, group, meeting)
-            )
-        }
+        silent_ids: set[int] = set()
+        for group in reports.list_groups_collecting_updates(tx, meeting):
+            period_start = reports.find_period_start(tx, group, meeting)
+            memberships = reports.list_silent_representatives(tx, group, period_start)
+            silent_ids.update(membership.member_id for membership in memberships)
         return list_recipients(tx, silent_ids)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -84,11 +90,11 @@ class UpdateReminder(Reminder):
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
         groups = reports.list_groups_awaiting_update_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
-        return render_expired_request(
-            ctx, _render_update_request(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None
-        )
+        request = _render_update_request(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None
+        return render_expired_request(ctx, request)
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
+        """Returns when the update is due: together with the groups' reports, before the meeting."""
         return find_report_due_time(tx, deadline)
 
 
@@ -101,26 +107,28 @@ class UpdateRequested(GroupNotice):
     audience = Audience(if_away=IfAway.HOLD)
 
     sentence_digest: str
-    """The digest of the lead's own sentence, or "" if they added none.
+    """The hash of the sentence that the lead added to the request, or "" if they added none.
 
-    The sentence itself is in `tx.record`, where it can be erased.
+    `tx.record.quotes` finds the sentence by this hash. It is stored separately, so that it can be erased.
     """
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
         group = tx.groups.get(self.group_id)
-        if tx.now >= ctx.deadline or not reports.has_not_posted_since(tx, group, ctx.reader, ctx.due_at):
+        if tx.now >= ctx.deadline:
             return None
-        return self._render_request(ctx)
+        is_silent = reports.has_not_posted_since(tx, group, ctx.reader, ctx.due_at)
+        return self._render_request(ctx) if is_silent else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_expired_request(ctx, self._render_request(ctx))
 
     def _render_request(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
-        quotes = tx.record.quotes([self.sentence_digest]).values() if self.sentence_digest else ()
-        sentence = (ctx.l10n.prose(quote.text) for quote in quotes)
-        return _render_update_request(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, *sentence)
+        quotes = tx.record.quotes([self.sentence_digest]) if self.sentence_digest else {}
+        quote = quotes.get(self.sentence_digest)  # also None if the sentence has been erased
+        lead_sentence = ctx.l10n.prose(quote.text) if quote else None
+        return _render_update_request(tx, [tx.groups.get(self.group_id)], ctx.reader, ctx.l10n, lead_sentence)
 
 
 def describe_silent_count(count: int, l10n: Localizer) -> Text:
@@ -141,30 +149,37 @@ def request_updates_button(group: Group, l10n: Localizer) -> Button:
 
 
 def render_expired_request(ctx: RenderContext, request: Card | None) -> Card:
-    """Returns the expired form of an update request, which says who has answered or that nobody needs to.
+    """Returns an expired update request, with a line that says who has answered or that nobody needs to.
 
-    `request` is the original card, or None if its reader has left.
+    `request` is the original card. It is None if that cannot be rendered again, because the reader has left
+    their groups or their organisation.
     """
     card = request or ctx.l10n.card(ctx.l10n.words("Update request"))
-    return mark_outdated(
-        card, _explain_end(ctx).spans, write_update_button(ctx.tx, ctx.reader, None, ctx.l10n)
-    )
+    outcome = _explain_end(ctx).spans
+    return mark_outdated(card, outcome, write_update_button(ctx.tx, ctx.reader, group=None, l10n=ctx.l10n))
 
 
-def _explain_end(ctx: RenderContext) -> Text:
-    """Says why a request is over. It names the reader's own update in preference to a colleague's."""
-    tx = ctx.tx
-    l10n = ctx.l10n
-    group_ids = tx.memberships.list_group_ids(ctx.reader.id)
-    organisation_updates = tx.updates.of_organisation(ctx.reader.organisation_id or 0, ctx.due_at)
+def _find_answer(ctx: RenderContext) -> Update | None:
+    """Returns the first update that answered the request in time: the reader's own, or else a colleague's."""
+    group_ids = ctx.tx.memberships.list_group_ids(ctx.reader.id)
+    organisation_id = ctx.reader.organisation_id or 0  # no organisation has the id 0
+    organisation_updates = ctx.tx.updates.of_organisation(organisation_id, since=ctx.due_at)
     answers = [
         update
         for update in organisation_updates
         if update.group_id in group_ids and update.posted_at <= ctx.deadline
     ]
-    answer = next(
-        (update for update in answers if update.member_id == ctx.reader.id), answers[0] if answers else None
-    )
+    for answer in answers:
+        if answer.member_id == ctx.reader.id:
+            return answer
+    return answers[0] if answers else None
+
+
+def _explain_end(ctx: RenderContext) -> Text:
+    """Says why a request is over."""
+    tx = ctx.tx
+    l10n = ctx.l10n
+    answer = _find_answer(ctx)
     if answer is None and tx.now < ctx.deadline:
         return l10n.text("You no longer need to reply.")
     if answer is None:
@@ -185,7 +200,11 @@ def describe_how_to_answer(tx: Transaction, member: Member, l10n: Localizer) -> 
 
 
 def _render_update_request(
-    tx: Transaction, groups: Sequence[Group], member: Member, l10n: Localizer, *lead_sentences: Prose
+    tx: Transaction,
+    groups: Sequence[Group],
+    member: Member,
+    l10n: Localizer,
+    lead_sentence: Prose | None = None,
 ) -> Card | None:
     """Renders the request for these groups, or returns None if the member has no organisation."""
     if member.organisation_id is None:
@@ -193,18 +212,29 @@ def _render_update_request(
     organisation = tx.organisations.get(member.organisation_id).name
     group_names = ", ".join(group.name_in(l10n.language) for group in groups)
     # The buttons name a group, and the text names its lead, only if there is exactly one group.
-    group_args, lead = ((groups[0].slug,), find_lead(tx, groups[0])) if len(groups) == 1 else ((), None)
-    writer = build_mention(tx, lead.id) if lead and lead.id != member.id and find_coming_meeting(tx) else None
-    writer_note = l10n.say("{person} is writing the group’s report.", person=writer) if writer else ()
-    nothing_button = l10n.button("Nothing to report", "no-news", *group_args)
+    has_one_group = len(groups) == 1
+    group_args = (groups[0].slug,) if has_one_group else ()
+    writer_note = _describe_report_writer(tx, groups[0], member, l10n) if has_one_group else ()
     card = l10n.card(
         l10n.words(
             "Any updates from {organisation} for {group}?", organisation=organisation, group=group_names
         ),
-        *lead_sentences,
+        lead_sentence,
         l10n.paragraph(*join_sentences(writer_note, describe_how_to_answer(tx, member, l10n))),
         l10n.button("Write an update", "update", *group_args),
-        nothing_button,
+        l10n.button("Nothing to report", "no-news", *group_args),
     )
-    answer = TextAnswer("preview-update", "text", tuple(("group", name) for name in group_args))
-    return replace(card, asks=Asks(text=answer))
+    # Text that the reader types in reply goes to the command `preview-update`, which previews it as an
+    # update.
+    typed_answer = TextAnswer(
+        "preview-update", field="text", args=tuple(("group", slug) for slug in group_args)
+    )
+    return replace(card, asks=Asks(text=typed_answer))
+
+
+def _describe_report_writer(tx: Transaction, group: Group, reader: Member, l10n: Localizer) -> Spans:
+    """Says that the lead is writing the report. Empty for the lead, and if no meeting is coming."""
+    lead = find_lead(tx, group)
+    if lead and lead.id != reader.id and find_coming_meeting(tx):
+        return l10n.say("{person} is writing the group’s report.", person=build_mention(tx, lead.id))
+    return ()

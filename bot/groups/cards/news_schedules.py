@@ -1,7 +1,10 @@
 """Renders a group's recurring update request: the message to a member, and the schedule itself.
 
-A lead sets a `NewsSchedule`, such as every Monday at 9:00, with an optional question. Each member can mute
-the requests for themselves.
+A lead sets a `NewsSchedule`, with an optional question. Its `rhythm` is a frequency, such as weekly, and
+`begins` is the day and hour of the first request. Together they give “every Monday at 9:00”. Each member can
+mute the requests for themselves.
+
+In the names of classes and commands, “news” means updates.
 """
 
 from __future__ import annotations
@@ -40,6 +43,11 @@ class ScheduledUpdateRequest(Notification):
     group_id: int
 
     def render(self, ctx: RenderContext) -> Card | None:
+        """Returns None if the reader need not answer. A sent message then shows `render_expired`.
+
+        `ctx.due_at` is the time of this request in the schedule, and `ctx.deadline` is the last time to
+        answer it.
+        """
         tx = ctx.tx
         reader = ctx.reader
         group = tx.groups.get(self.group_id)
@@ -48,13 +56,13 @@ class ScheduledUpdateRequest(Notification):
             return None
         if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
             return None
-        if not has_not_posted_since(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW):
-            return None
-        return _render_request(ctx, schedule)
+        is_silent = has_not_posted_since(tx, group, reader, ctx.due_at - RECENT_POST_WINDOW)
+        return _render_request(ctx, schedule) if is_silent else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
-        """Shows the default question if the lead has withdrawn theirs by replacing or stopping the
-        schedule.
+        """Shows the request, and why it is over.
+
+        If the lead has replaced or stopped the schedule since, a default question replaces theirs.
         """
         schedule = ctx.tx.news_schedules.get(self.group_id)
         if schedule and schedule.set_at <= ctx.sent_at:
@@ -73,19 +81,27 @@ def _render_request(ctx: RenderContext, schedule: NewsSchedule) -> Card:
     tx = ctx.tx
     l10n = ctx.l10n
     group = tx.groups.get(schedule.group_id)
+    # If the question's first line is short and plain, it becomes the title, and `question` is the rest.
     title, question = l10n.prose(schedule.question).split_title()
     reply_hint = l10n.say("Just reply here.") if reads_in_chat(tx, ctx.reader) else ()
+    note = join_sentences(_describe_requester(tx, schedule, l10n), reply_hint)
     card = l10n.card(
         title or l10n.words("Any updates for {group}?", group=group),
         question,
-        l10n.paragraph(
-            *join_sentences(_describe_requester(tx, schedule, l10n), reply_hint), style=Style.MUTED
-        ),
+        l10n.paragraph(*note, style=Style.MUTED),
         l10n.button("Write an update", "update", group.slug, style=Style.PRIMARY),
         l10n.button("Nothing to report", "no-news", group.slug),
         l10n.button("Stop asking me", "mute-news", group.slug),
     )
-    return replace(card, asks=Asks(text=TextAnswer("preview-update", "text", (("group", group.slug),))))
+    # Text that the reader types in reply becomes the preview of an update.
+    typed_answer = TextAnswer("preview-update", field="text", args=(("group", group.slug),))
+    return replace(card, asks=Asks(text=typed_answer))
+
+
+def _may_request_updates(tx: Transaction, member: Member, group: Group) -> bool:
+    """Whether the member has the right `REPORT`, which includes asking the group for updates."""
+    # `admitted=True` assumes that the member's Slack workspace or Teams tenant is connected.
+    return is_allowed(MemberActor(tx, member, admitted=True), Action.REPORT, Target(group_id=group.id))
 
 
 def _describe_requester(tx: Transaction, schedule: NewsSchedule, l10n: Localizer) -> Spans:
@@ -96,7 +112,7 @@ def _describe_requester(tx: Transaction, schedule: NewsSchedule, l10n: Localizer
     group = tx.groups.get(schedule.group_id)
     days = describe_days(schedule.rhythm, schedule.begins.date(), l10n)
     person = tx.people.member(schedule.member_id)
-    may_ask = is_allowed(MemberActor(tx, person, admitted=True), Action.REPORT, Target(group_id=group.id))
+    may_ask = _may_request_updates(tx, person, group)
     if not may_ask or group.id not in tx.memberships.list_group_ids(person.id):
         return l10n.say("{group} receives an update request {days}.", group=group, days=days)
     return l10n.say("{person} asks {group} for updates {days}.", person=person.name, group=group, days=days)
@@ -146,11 +162,12 @@ def render_group_schedule(tx: Transaction, group: Group, reader: Member, l10n: L
     if schedule is None or group.state not in ACTIVE_STATES:
         return []
     buttons: list[Button] = []
-    if is_allowed(MemberActor(tx, reader, admitted=True), Action.REPORT, Target(group_id=group.id)):
+    may_manage = _may_request_updates(tx, reader, group)
+    if may_manage:
         buttons += manage_schedule_buttons(group, l10n)
     if reader.id in tx.news_schedules.list_muted_member_ids(group.id):
         buttons.append(l10n.button("Resume update requests", "unmute-news", group.slug))
-    elif not buttons and group.id in tx.memberships.list_group_ids(reader.id):
+    elif not may_manage and group.id in tx.memberships.list_group_ids(reader.id):
         buttons.append(l10n.button("Stop asking me", "mute-news", group.slug))
     lines = render_schedule(schedule, l10n)
     return [*lines, Actions(tuple(buttons))] if buttons else lines

@@ -1,7 +1,8 @@
 """Renders the sections of a group's overview: its mandate, people, links and outputs.
 
-An output is a document that the group has published. The people in charge of a group are its leads, co-leads
-and focal point.
+An output is a document that the group has published. A mandate's `charter` is its content. The people in
+charge of a group (its officers, with `OFFICE_ROLES`) are its leads, co-leads and focal point. A `Membership`
+is one role of one person, so a person can have several in a group.
 """
 
 from __future__ import annotations
@@ -27,8 +28,10 @@ MAX_SUMMARY_GOALS = 2
 """How many lines of purpose and objectives the summary shows, so that it fits a phone."""
 
 
-MAX_SHOWN_PEOPLE, MAX_SHOWN_OUTPUTS = 40, 3
-"""How many people and outputs the overview shows."""
+MAX_SHOWN_PEOPLE = 40
+"""How many people the overview shows."""
+MAX_SHOWN_OUTPUTS = 3
+"""How many outputs the overview shows."""
 
 
 def name_group_kind(group: Group, l10n: Localizer) -> str:
@@ -88,28 +91,27 @@ def render_group_summary(
     With `shows_names`, it adds the people in charge, and the organisations that have lost their last
     representative.
     """
-    memberships, mandate = tx.memberships.of_group(group.id), tx.mandates.get_current(group.id)
+    memberships = tx.memberships.of_group(group.id)
+    mandate = tx.mandates.get_current(group.id)
     officers = ", ".join(
         _describe_officer(tx, membership, l10n)
         for membership in memberships
         if membership.role in OFFICE_ROLES
     )
-    charter = mandate.charter if mandate else None
-    goal_texts = [*(entry.texts for entry in charter.objectives), charter.purpose] if charter else []
-    goal_lines = [
-        *render_purpose(group, l10n),
-        *(l10n.paragraph(*choose_translation(t, l10n)) for t in goal_texts),
-    ]
-    return [
+    goal_lines = render_purpose(group, l10n)
+    if mandate:
+        goals = [objective.texts for objective in mandate.charter.objectives]
+        goals.append(mandate.charter.purpose)
+        goal_lines += [l10n.paragraph(*choose_translation(goal, l10n)) for goal in goals]
+    body: list[Element] = [
         *goal_lines[:MAX_SUMMARY_GOALS],
         l10n.fields(_list_facts(group, memberships, l10n)),
-        *([l10n.paragraph(officers)] if officers and shows_names else []),
-        *(
-            render_unrepresented_warnings(tx, list_last_representatives(tx, group), l10n)
-            if shows_names
-            else ()
-        ),
     ]
+    if shows_names:
+        if officers:
+            body.append(l10n.paragraph(officers))
+        body += render_unrepresented_warnings(tx, list_last_representatives(tx, group), l10n)
+    return body
 
 
 def _describe_officer(tx: Transaction, membership: Membership, l10n: Localizer) -> str:
@@ -121,17 +123,15 @@ def _describe_officer(tx: Transaction, membership: Membership, l10n: Localizer) 
 
 def render_people(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """Renders a table with one row per person and all their roles. The people in charge come first."""
+    memberships = tx.memberships.of_group(group.id)
     memberships_by_member: dict[int, list[Membership]] = {}
-    for membership in sorted(
-        tx.memberships.of_group(group.id), key=lambda membership: membership.role not in OFFICE_ROLES
-    ):
+    for membership in sorted(memberships, key=lambda membership: membership.role not in OFFICE_ROLES):
         memberships_by_member.setdefault(membership.member_id, []).append(membership)
-    body: list[Element] = (
-        [_build_table(tx, list(memberships_by_member.values())[:MAX_SHOWN_PEOPLE], l10n)]
-        if memberships_by_member
-        else []
-    )
-    body += l10n.count_more(len(memberships_by_member) - MAX_SHOWN_PEOPLE)
+    people = list(memberships_by_member.values())
+    body: list[Element] = []
+    if people:
+        body.append(_build_table(tx, people[:MAX_SHOWN_PEOPLE], l10n))
+    body += l10n.count_more(len(people) - MAX_SHOWN_PEOPLE)
     return [*body, *render_unrepresented_warnings(tx, list_last_representatives(tx, group), l10n)]
 
 
@@ -158,16 +158,18 @@ def render_unrepresented_warnings(
 
 def _build_table(tx: Transaction, people: Iterable[Sequence[Membership]], l10n: Localizer) -> Table:
     """Builds the table of people. Each item of `people` holds all the memberships of one person."""
-    organisation_header = (l10n.words("Organisation"),) if has_organisations(tx) else ()
-    header = (l10n.words("Person"), *organisation_header, l10n.words("Role"))
-    rows = tuple(
-        (
-            tx.people.member(memberships[0].member_id).name,
-            *([name_organisation(tx, memberships[0].organisation_id)] if organisation_header else ()),
-            ", ".join(l10n.name("role", membership.role.value) for membership in memberships),
-        )
-        for memberships in people
-    )
+    shows_organisations = has_organisations(tx)
+    header = [l10n.words("Person")]
+    if shows_organisations:
+        header.append(l10n.words("Organisation"))
+    header.append(l10n.words("Role"))
+    rows = []
+    for memberships in people:
+        row = [tx.people.member(memberships[0].member_id).name]
+        if shows_organisations:
+            row.append(name_organisation(tx, memberships[0].organisation_id))
+        row.append(", ".join(l10n.name("role", membership.role.value) for membership in memberships))
+        rows.append(row)
     return l10n.table(header, rows)
 
 

@@ -1,8 +1,8 @@
 """Renders the chart and the tables of what organisations did in their groups in each period between meetings.
 
-An organisation's `Engagement` is its history in one group. This includes its acts, of which there are four
-kinds (“deeds”): updates, ballots, calls and attendance at meetings. The last column of a table is the
-standing that follows from it: active, at risk or inactive.
+An organisation's `Engagement` is its history in one group, which includes its acts. A “deed” is a kind of act
+(`ActKind`), of which there are four: updates, ballots, calls and attendance at meetings. The last column of a
+table is the standing that follows from the acts: active, at risk or inactive.
 """
 
 from __future__ import annotations
@@ -44,7 +44,10 @@ def render_group_chart(
     periods = list_periods(tx)
     engagements = find_group_engagements(tx, group.id)
     organisations = tx.organisations.by_id()
-    rows = sorted((organisations[organisation_id].name, e) for organisation_id, e in engagements.items())
+    rows = sorted(
+        (organisations[organisation_id].name, engagement)
+        for organisation_id, engagement in engagements.items()
+    )
     if not rows:
         return [l10n.text("Nobody is in this group yet.")]
     title = l10n.words("Participating organisations in the period before each meeting")
@@ -60,11 +63,10 @@ def render_group_chart(
 def render_organisation_chart(
     tx: Transaction, organisation: Organisation, member: Member, l10n: Localizer, *, brief: bool
 ) -> list[Element]:
-    """Renders a table like that of `render_group_chart`, with one row for each of an organisation's
-    groups.
-    """
+    """Renders a table like that of `render_group_chart`, with a row for each of an organisation's groups."""
     periods = list_periods(tx)
-    rows = [(group.name_in(l10n.language), e) for group, e in find_own_engagements(tx, organisation).items()]
+    engagements = find_own_engagements(tx, organisation)
+    rows = [(group.name_in(l10n.language), engagement) for group, engagement in engagements.items()]
     if not rows:
         return [l10n.text("{organisation} is not represented in any group.", organisation=organisation.name)]
     header = l10n.words("Group")
@@ -86,9 +88,13 @@ def _count_active(
 ) -> tuple[tuple[str, int], ...]:
     """Returns each period's name with the number of organisations that did anything in it."""
     period_ends = [period.ends_at for period in periods]
-    deeds_by_organisation = [list_act_kinds_by_period(e.acts, period_ends) for e in engagements]
-    counts = (len([row for row in deeds_by_organisation if row[index]]) for index in range(len(periods)))
-    return tuple((_name_period(period, l10n), count) for period, count in zip(periods, counts, strict=True))
+    # One row for each organisation, with its deeds in each period.
+    rows = [list_act_kinds_by_period(engagement.acts, period_ends) for engagement in engagements]
+    counts = []
+    for index, period in enumerate(periods):
+        active_count = sum(1 for row in rows if row[index])
+        counts.append((_name_period(period, l10n), active_count))
+    return tuple(counts)
 
 
 def _build_table(
@@ -106,39 +112,37 @@ def _build_table(
     Each of `rows` is a name and an engagement. `header` is the heading above the names.
     """
     period_ends = [period.ends_at for period in periods]
-    disclosed_vote_ids = list_disclosed_votes(tx, (e for _, e in rows))
+    # A secretary sees all ballots, and a member those of their own organisation. Other ballots are visible
+    # only in these votes, whose results show who voted.
+    disclosed_vote_ids = list_disclosed_votes(tx, (engagement for _, engagement in rows))
     meeting = tx.meetings.current_or_next()
     headers = (header, *(_name_period(period, l10n) for period in periods), l10n.words("Participation"))
-    return l10n.table(
-        headers,
-        (
-            (
-                name,
-                *(
-                    (_name_deeds(deeds, l10n, brief=brief),)
-                    for deeds in list_act_kinds_by_period(
-                        select_visible_acts(member, e, disclosed_vote_ids), period_ends
-                    )
-                ),
-                name_standing(calculate_standing(e, tx.community.standing, meeting, tx.now), l10n),
-            )
-            for name, e in rows
-        ),
-    )
+    table_rows = []
+    for name, engagement in rows:
+        visible_acts = select_visible_acts(member, engagement, disclosed_vote_ids)
+        deeds_by_period = list_act_kinds_by_period(visible_acts, period_ends)
+        period_cells = [_name_deeds(deeds, l10n, brief=brief) for deeds in deeds_by_period]
+        standing = calculate_standing(engagement, tx.community.standing, meeting, tx.now)
+        table_rows.append((name, *period_cells, name_standing(standing, l10n)))
+    return l10n.table(headers, table_rows)
 
 
 def _name_deeds(deeds: frozenset[ActKind], l10n: Localizer, *, brief: bool) -> str:
+    """Returns the text of one cell: the names of the deeds or, with `brief`, their short marks."""
+    # `l10n.name` looks up a value's label in the translation context with this name.
     context = "deed mark" if brief else "deed"
-    return (" " if brief else ", ").join(l10n.name(context, d.value) for d in ActKind if d in deeds) or "—"
+    separator = " " if brief else ", "
+    names = [l10n.name(context, kind.value) for kind in ActKind if kind in deeds]
+    return separator.join(names) or "—"
 
 
 def _render_legend(l10n: Localizer, *, brief: bool) -> list[Element]:
+    visibility_note = l10n.text(
+        "In a public vote, you can see whether others voted once the result is available. "
+        "The secretariat can see all participation.",
+        Style.MUTED,
+    )
+    if not brief:
+        return [visibility_note]
     marks = ", ".join(f"{l10n.name('deed mark', d.value)}: {l10n.name('deed', d.value)}" for d in ActKind)
-    return [
-        *((l10n.text("{marks}. A dash (—) means no activity.", Style.MUTED, marks=marks),) if brief else ()),
-        l10n.text(
-            "In a public vote, you can see whether others voted once the result is available. "
-            "The secretariat can see all participation.",
-            Style.MUTED,
-        ),
-    ]
+    return [l10n.text("{marks}. A dash (—) means no activity.", Style.MUTED, marks=marks), visibility_note]

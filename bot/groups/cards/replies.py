@@ -2,6 +2,8 @@
 
 A reply is stored as a `Remark`, like a comment on a vote or the reason for a ballot. Members reply with a
 form, or in the chat thread under the update's message, from where Plenary shares the reply with all members.
+
+An output is a group's document. A publication is the update that announces a new version of it.
 """
 
 from __future__ import annotations
@@ -54,8 +56,13 @@ def reply_button(update: Update, l10n: Localizer) -> Button:
 
 
 def accept_typed_reply(card: Card, update: Update) -> Card:
-    """Returns the private message's card, set up so that text typed after it is proposed as a reply."""
-    return replace(card, asks=Asks(text=TextAnswer(REPLY_COMMAND, "text", (("update", str(update.id)),))))
+    """Returns the card, changed so that it accepts a typed reply.
+
+    Text that the reader types after the card goes to the command `reply update`. Plenary then asks the reader
+    whether to post that text as a reply.
+    """
+    typed_answer = TextAnswer(REPLY_COMMAND, field="text", args=(("update", str(update.id)),))
+    return replace(card, asks=Asks(text=typed_answer))
 
 
 def show_replies_button(update: Update, count: int, l10n: Localizer) -> Button:
@@ -91,7 +98,8 @@ def render_about_line(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     group = tx.groups.get(update.group_id)
     if update.is_report:
         return l10n.text("About {group}’s report", Style.MUTED, group=group)
-    if output := tx.outputs.get(update.output_id) if update.output_id else None:
+    output = tx.outputs.get(update.output_id) if update.output_id else None
+    if output:
         version = expect(update.output_version)
         return l10n.text(
             "About “{title}”, version {version}", Style.MUTED, title=output.title, version=version
@@ -105,7 +113,8 @@ def render_about_line(tx: Transaction, update: Update, l10n: Localizer) -> Text:
 def quote_update(tx: Transaction, update: Update, l10n: Localizer) -> Text:
     """Quotes the beginning of an update.
 
-    It only names an update that has no text (as a report may), is withdrawn, or announces a published output.
+    Returns the line of `render_about_line` instead if the update is withdrawn, is a publication, or has no
+    text (as a report may).
     """
     is_quoted = not (update.withdrawn_at or update.is_publication)
     excerpt = l10n.prose(update.markdown).excerpt(QUOTE_LENGTH) if is_quoted else ""
@@ -118,10 +127,9 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
     if update and update.withdrawn_at:
         return render_unavailable_reply(l10n)
     card = render_remark(tx, remark, l10n)
-    if update is None:
-        return l10n.card(
-            card.title, *card.body, l10n.button("Read comments", "comments", str(remark.vote_id))
-        )
+    if update is None:  # the remark is about a vote
+        comments_button = l10n.button("Read comments", "comments", str(remark.vote_id))
+        return l10n.card(card.title, *card.body, comments_button)
     rows = render_remark_buttons(remark, l10n, author, update.group_id) if remark.is_visible else ()
     buttons = (button for row in rows for button in row.buttons)
     read_button = l10n.button("Read replies", "replies", str(update.id))
@@ -131,10 +139,12 @@ def render_own_remark(tx: Transaction, remark: Remark, author: Actor, l10n: Loca
 def build_reply_form(tx: Transaction, update: Update, l10n: Localizer, initial_text: str = "") -> Form:
     hint = l10n.words("All members will see your reply and your name.")
     limit = MAX_REMARK_LENGTH[RemarkKind.COMMENT]
+    # `shaped` means that the text is Markdown.
     field = Paragraph("text", l10n.words("Your reply"), initial_text, hint, limit=limit, shaped=True)
     args = (("update", str(update.id)),)
-    # `dict.fromkeys` drops the second line if there is nothing to quote, because both are then equal.
-    intro = tuple(dict.fromkeys((render_about_line(tx, update, l10n), quote_update(tx, update, l10n))))
+    about_line = render_about_line(tx, update, l10n)
+    quote = quote_update(tx, update, l10n)  # the same line again if there is nothing to quote
+    intro = (about_line,) if quote == about_line else (about_line, quote)
     submit = l10n.words("Post reply")
     return Form(l10n.words("Reply"), REPLY_COMMAND, (field,), submit, l10n.language, args, intro)
 
@@ -184,14 +194,13 @@ class UpdateReplied(Notification):
             if len(author_ids) > 1:
                 body.append(l10n.paragraph(*_format_author(tx, reply)))
             body.append(render_remark_text(reply, l10n))
+        left_out_count = len(replies) - MAX_REPLIES_PER_MESSAGE
         card = l10n.card(
             _format_replied_title(tx, update, replies, reader, l10n),
             *body,
-            *l10n.count_more(len(replies) - MAX_REPLIES_PER_MESSAGE),
+            *l10n.count_more(left_out_count),
             reply_button(update, l10n),
-            l10n.button("Read replies", "replies", str(update.id))
-            if len(replies) > MAX_REPLIES_PER_MESSAGE
-            else None,
+            l10n.button("Read replies", "replies", str(update.id)) if left_out_count > 0 else None,
         )
         return accept_typed_reply(card, update)
 
@@ -201,13 +210,18 @@ class UpdateReplied(Notification):
 
 def list_author_ids(tx: Transaction, update: Update) -> set[int]:
     """Returns the person who posted the update and, for a report or an output, all leads of the group."""
-    is_by_group = update.is_report or update.is_publication
-    return {update.member_id, *(list_lead_ids(tx, update.group_id) if is_by_group else ())}
+    if update.is_report or update.is_publication:
+        return {update.member_id, *list_lead_ids(tx, update.group_id)}
+    return {update.member_id}
 
 
 def _format_replied_title(
     tx: Transaction, update: Update, replies: Sequence[Remark], reader: Member, l10n: Localizer
 ) -> str:
+    """Returns a title such as “Pia Novak and 2 more replied to your update”.
+
+    The singular and the plural are the same in English, but a translation can tell them apart.
+    """
     count = len({reply.member_id for reply in replies})
     names = l10n.join_some([tx.people.member(replies[0].member_id).name], count)
     if update.is_publication or reader.id not in list_author_ids(tx, update):
@@ -238,6 +252,7 @@ class ReplyHidden(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         reply = tx.remarks.get(self.reply_id)
+        # `hidden` is the reason why the reply was hidden, or "" if it is not hidden.
         if reply is None or not reply.hidden or reply.withdrawn_at:
             return None
         update = expect(tx.updates.get(self.update_id))
@@ -254,7 +269,7 @@ class ReplyNotShared(Notification):
 
     name = "reply-unconfirmed"
     topic = gettext_noop("Your reply is only visible in the thread where you posted it")
-    audience = Audience(right=Action.HELP)
+    audience = Audience(right=Action.HELP)  # everybody has this right, even before they are confirmed
 
     update_id: int
 
@@ -271,13 +286,20 @@ class ReplyNotShared(Notification):
 
 
 class RemarkCut(Notification):
-    """Tells the writer of a long message in a thread that only its beginning was shared."""
+    """Tells the writer of a long message in a thread that only its beginning was shared.
+
+    With `Redraw.BUTTONS_ONLY`, the notification's text stays as it was sent.
+    """
 
     name = "remark-cut"
     redraw = Redraw.BUTTONS_ONLY
 
     limit: int
-    """The limit in characters. As the first field, it is stored in place of a subject's id."""
+    """How many characters were shared.
+
+    A notification's first field is usually the id of the thing that it is about. This kind stores the limit
+    there.
+    """
 
     def render(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(

@@ -2,7 +2,12 @@
 
 A group sends one report for each meeting, which is stored as an `Update`. It is due some time before the
 meeting, but late reports are accepted until the meeting starts. The reminder's `ctx.deadline` is therefore
-the start of the meeting, and `find_report_deadline` returns the earlier due date.
+the start of the meeting, and `find_report_deadline` returns the earlier due date. A meeting with `dropped_at`
+is cancelled.
+
+A sent message expires once `render` returns None, and then shows `render_expired`. `mark_outdated` adds a
+line to a card that says what has happened since, and replaces its buttons. A person's acting roles are those
+in which they act for the group: lead, co-lead, focal point or secretary.
 """
 
 from __future__ import annotations
@@ -51,13 +56,20 @@ from bot.votes.cards import endorsements
 
 
 class ReportReminder(GroupLeadReminder):
-    """Asks a group's leads for the report that is missing before a meeting."""
+    """Asks a group's leads for the report that is missing before a meeting.
+
+    After two unanswered reminders, the base class also asks people in other roles.
+    """
 
     name = "update"
     label = gettext_noop("Reports due")
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """Yields one deadline for each coming meeting and reporting group.
+
+        Its `subject_id` is the group's id.
+        """
         for meeting in list_coming_meetings(tx):
             deadline = build_deadline(tx, meeting, cls.name)
             yield from (replace(deadline, subject_id=group.id) for group in list_reporting_groups(tx))
@@ -65,12 +77,14 @@ class ReportReminder(GroupLeadReminder):
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
         meeting = find_meeting_at(ctx.tx, ctx.deadline.at)
-        if meeting is None or ctx.tx.updates.find_report(ctx.deadline.subject_id, meeting.id):
+        group_id = ctx.deadline.subject_id
+        if meeting is None or ctx.tx.updates.find_report(group_id, meeting.id):
             return ()
         return super().recipients(ctx)
 
     @classmethod
     def can_nudge(cls, tx: Transaction, deadline: Deadline) -> bool:
+        """The secretariat can send an extra reminder only for the next meeting."""
         return is_for_next_meeting(tx, deadline)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -79,14 +93,11 @@ class ReportReminder(GroupLeadReminder):
         meeting = find_meeting_at(tx, ctx.deadline)
         group = tx.groups.get(self.group_id)
         reader_roles = list_acting_roles(tx, group, ctx.reader)
-        if (
-            meeting is None
-            or not reader_roles
-            or group not in reports.list_groups_without_report(tx, meeting)
-        ):
+        if meeting is None or not reader_roles or not _owes_report(tx, group, meeting):
             return None
-        nothing_button = nothing_to_report_button(group, l10n)
-        can_ask = bool(find_request_audience(tx, group, ctx.reader.id).askable)
+        # `askable` are the group's other members, except those who have recently been asked for an update.
+        has_people_to_ask = bool(find_request_audience(tx, group, ctx.reader.id).askable)
+        request_button = replace(request_updates_button(group, l10n), label=l10n.words("Request updates"))
         card = l10n.card(
             _format_due_title(ctx, group, meeting),
             _describe_report_progress(tx, group, meeting, ctx.sent_at, l10n),
@@ -94,13 +105,12 @@ class ReportReminder(GroupLeadReminder):
             *self._explain_escalation(ctx, reader_roles),
             _render_late_note(ctx, meeting),
             l10n.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True),
-            replace(request_updates_button(group, l10n), label=l10n.words("Request updates"))
-            if can_ask
-            else None,
-            nothing_button,
+            request_button if has_people_to_ask else None,
+            nothing_to_report_button(group, l10n),
         )
-        answer = TextAnswer("preview-report", "text", (("group", group.slug),))
-        return replace(card, asks=Asks(text=answer))
+        # Text that the reader types in reply becomes the preview of a report.
+        typed_answer = TextAnswer("preview-report", field="text", args=(("group", group.slug),))
+        return replace(card, asks=Asks(text=typed_answer))
 
     def render_expired(self, ctx: RenderContext) -> Card:
         """Shows the report in place of the request, or says why it is no longer needed."""
@@ -126,9 +136,8 @@ class ReportReminder(GroupLeadReminder):
             )
         if meeting.starts_at <= tx.now:
             return mark_outdated(card, l10n.say("This report was not submitted before the meeting started."))
-        if list_acting_roles(tx, group, ctx.reader) and group in reports.list_groups_without_report(
-            tx, meeting
-        ):
+        if list_acting_roles(tx, group, ctx.reader) and _owes_report(tx, group, meeting):
+            # The report is still needed, so the reminder has expired only because the meeting has moved.
             rescheduled_note = l10n.say(
                 "{meeting} has been rescheduled and now starts on {at}.",
                 meeting=meeting,
@@ -152,9 +161,7 @@ class ReportReminder(GroupLeadReminder):
         return find_report_due_time(tx, deadline)
 
     def _explain_escalation(self, ctx: RenderContext, reader_roles: frozenset[str]) -> tuple[Text, ...]:
-        """Explains why a reader who is not the lead is asked, if earlier reminders to others went
-        unanswered.
-        """
+        """Tells a reader who is not the lead that they are asked because others have not answered."""
         if Role.LEAD in reader_roles:
             return ()
         send_times_by_member = ctx.tx.messages.map_times_for_deadline(
@@ -170,6 +177,10 @@ class ReportReminder(GroupLeadReminder):
         return (ctx.l10n.text("You are being asked because nobody else has responded yet.", Style.NOTICE),)
 
 
+def _owes_report(tx: Transaction, group: Group, meeting: Meeting) -> bool:
+    return group in reports.list_groups_without_report(tx, meeting)
+
+
 def _format_due_title(ctx: RenderContext, group: Group, meeting: Meeting) -> str:
     """Returns a title that says when the report is due, or that it was late when the message was sent."""
     l10n = ctx.l10n
@@ -182,7 +193,9 @@ def _format_due_title(ctx: RenderContext, group: Group, meeting: Meeting) -> str
 
 def _render_late_note(ctx: RenderContext, meeting: Meeting) -> Text | None:
     """Says that the report's due date has passed since the message was sent. Otherwise returns None."""
-    if not ctx.sent_at <= find_report_deadline(ctx.tx, meeting) < ctx.tx.now:
+    due = find_report_deadline(ctx.tx, meeting)
+    has_passed_since_sending = ctx.sent_at <= due < ctx.tx.now
+    if not has_passed_since_sending:
         return None
     return ctx.l10n.text(
         "The deadline has passed. Late reports are accepted until the meeting begins.", Style.MUTED
@@ -219,27 +232,26 @@ def _describe_report_progress(
     if tx.report_drafts.get(group.id, meeting.id):
         return l10n.text("Your draft has not been sent yet.")
     facts = reports.collect_group_activity(tx, group, meeting)
-    month = name_start_month(tx, facts, l10n)
+    start_month = name_start_month(tx, facts, l10n)
+    sending_month = l10n.month(to_local(sent_at, tx.community.zone))
     updates = reports.list_attachable_updates(tx, group, meeting)
-    if not updates and month == l10n.month(to_local(sent_at, tx.community.zone)):
+    if not updates and start_month == sending_month:
         return l10n.text("There are no updates for this report yet. The report only needs a couple of lines.")
     if not updates:
         return l10n.text(
             "Nobody has posted an update since {month}. Your report only needs to be a couple of lines.",
-            month=month,
+            month=start_month,
         )
     figures = join_facts(*describe_activity_counts(len(updates), facts, l10n))
     return l10n.text(
         "Activity since {month}: {figures}. You only need to say how the group is doing.",
-        month=month,
+        month=start_month,
         figures=figures,
     )
 
 
 def render_report_preview(draft: UpdateDraft, group: Group, l10n: Localizer, *, can_post: bool) -> Card:
-    """Previews the text that a lead has typed in reply to the reminder, and offers to use it as the
-    report.
-    """
+    """Previews the text that a lead has typed in reply to the reminder, and offers it as the report."""
     draft_id = str(draft.id)
     card = l10n.card(
         l10n.words("Use this text for {group}’s report?", group=group),
@@ -247,7 +259,10 @@ def render_report_preview(draft: UpdateDraft, group: Group, l10n: Localizer, *, 
         l10n.button("Finish report", "report-from", group.slug, draft_id, style=Style.PRIMARY, form=True),
         l10n.button("Post as update", "post-update", draft_id, group.slug) if can_post else None,
     )
-    return replace(card, asks=Asks(no=Button("", "drop-preview", (draft_id,))), is_step=True)
+    # Typing “no” presses this unlabelled button, which discards the draft. With `is_step`, the reply to any
+    # of the card's buttons replaces the card.
+    discard_button = Button("", "drop-preview", (draft_id,))
+    return replace(card, asks=Asks(no=discard_button), is_step=True)
 
 
 def _find_reminder_meeting(ctx: RenderContext) -> Meeting | None:
@@ -255,7 +270,9 @@ def _find_reminder_meeting(ctx: RenderContext) -> Meeting | None:
 
     The reminder stores only the meeting's start. If several meetings match, one that is not cancelled wins.
     """
+    # A move is a change of a meeting's start. The search begins some days before the reminder was due.
     moves = ctx.tx.meetings.list_moves_since(ctx.due_at - MAX_ADVANCE)
+    # `move.was` is the meeting's start before that move.
     moved_ids = {move.meeting_id for move in moves if move.was == ctx.deadline}
     candidates = (
         meeting
@@ -276,15 +293,15 @@ class TroubleReported(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
-        return self.render_expired(ctx) if report and report.state in TROUBLED_STATES else None
+        if report is None or report.state not in TROUBLED_STATES:
+            return None
+        return self.render_expired(ctx)  # the card is the same before and after the message expires
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
         report = ctx.tx.updates.get(self.report_id)
-        return (
-            render_report_card(ctx.tx, report, ctx.l10n, ctx.url)
-            if report and report.withdrawn_at is None
-            else None
-        )
+        if report is None or report.withdrawn_at is not None:
+            return None
+        return render_report_card(ctx.tx, report, ctx.l10n, ctx.url)
 
     def name_topic(self, ctx: RenderContext) -> str:
         report = expect(ctx.tx.updates.get(self.report_id))
@@ -292,7 +309,10 @@ class TroubleReported(Notification):
 
 
 class UpdateCopied(Notification):
-    """Tells the leads that a report or its draft repeats an update that is hidden or withdrawn."""
+    """Tells the leads that a report or its draft repeats an update that is hidden or withdrawn.
+
+    The copy keeps the removed text readable.
+    """
 
     name = "update-copied"
     audience = Audience(if_away=IfAway.HOLD)
@@ -304,7 +324,7 @@ class UpdateCopied(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         update = tx.updates.get(self.update_id)
-        if update is None or update.withdrawn_at is None:
+        if update is None or update.withdrawn_at is None:  # a hidden update counts as withdrawn
             return None
         copying_reports = list_copying_reports(tx, update)
         next_meeting = find_coming_meeting(tx)
@@ -313,23 +333,23 @@ class UpdateCopied(Notification):
             for report in copying_reports
             if next_meeting is None or report.meeting_id != next_meeting.id
         ]
+        is_in_next_report = len(past_reports) < len(copying_reports)
         # Only a draft, or the report for the next meeting, can still be edited.
-        is_editable = len(past_reports) < len(copying_reports) or has_copying_draft(tx, update)
-        if not (is_editable or past_reports):
+        is_editable = is_in_next_report or has_copying_draft(tx, update)
+        if not is_editable and not past_reports:
             return None
         group = tx.groups.get(update.group_id)
         title = l10n.words(
             "{group}’s report contains text from update {number}", group=group, number=update.id
         )
-        explanation = (
-            l10n.text(
+        if update.hidden:
+            explanation = l10n.text(
                 "That update has been hidden, but its text still appears in the report or the draft report."
             )
-            if update.hidden
-            else l10n.text(
+        else:
+            explanation = l10n.text(
                 "The update has been withdrawn, but its text still appears in the report or the draft report."
             )
-        )
         if is_editable:
             edit_button = l10n.button("Edit report", "report", group.slug, style=Style.PRIMARY, form=True)
             may_edit = list_acting_roles(tx, group, ctx.reader) and group.state not in FINAL_GROUP_STATES

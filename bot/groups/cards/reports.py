@@ -1,9 +1,11 @@
 """Renders a group's report for a meeting, with the updates and facts that Plenary adds to it.
 
-A report is stored as an `Update`. The lead writes a summary (labelled “In short”), a state such as “On
-track”, a request to the meeting, and links. If all of these are empty, it means “Nothing to report”. Plenary
-attaches the group's updates since the previous meeting, and adds the facts: the calls, outputs, decisions and
-so on of that period.
+A report is stored as an `Update`. The lead writes a summary (`text`, labelled “In short”), a state such as
+“On track”, a request to the meeting, and links. If all of these are empty, it means “Nothing to report”.
+
+Plenary attaches the group's updates since the previous meeting, and adds the facts (a `GroupActivity`): the
+calls, outputs, decisions and so on of that period. The figures are one line that only counts them. An output
+is a document that the group has published.
 """
 
 from __future__ import annotations
@@ -75,14 +77,14 @@ def render_report_card(tx: Transaction, report: Update, l10n: Localizer, url: st
     reply = reply_button(report, l10n)
     files = render_update_files(tx, report, l10n, url)
     if report.is_nothing_to_report:
-        return l10n.card(
-            title, render_text_or_nothing("", l10n), *files, *render_secretariat_note(report, l10n), reply
-        )
+        nothing_line = l10n.text("Nothing to report.")
+        return l10n.card(title, nothing_line, *files, *render_secretariat_note(report, l10n), reply)
+    summary = None
+    if report.text:
+        summary = l10n.prose(report.markdown).cut(lines=MAX_CHANNEL_LINES, characters=MAX_CHANNEL_CHARACTERS)
     return l10n.card(
         title,
-        l10n.prose(report.markdown).cut(lines=MAX_CHANNEL_LINES, characters=MAX_CHANNEL_CHARACTERS)
-        if report.text
-        else None,
+        summary,
         *render_figures(tx, report, l10n),
         *render_request_to_meeting(report, l10n),
         *files,
@@ -102,14 +104,15 @@ def render_whole_report(tx: Transaction, report: Update, l10n: Localizer, url: s
     """Renders the full report below its name and author, including its facts and attached updates."""
     meeting = find_reported_meeting(tx, report)
     attached_updates = list_attached_updates(tx, report)
-    heading = l10n.count_text("{count} update", "{count} updates", len(attached_updates), Style.HEADING)
-    return [
-        *render_text_and_links(report, l10n),
-        *render_update_files(tx, report, l10n, url),
-        *(render_facts(tx, tx.groups.get(report.group_id), meeting, l10n, url) if meeting else ()),
-        *([heading] if attached_updates else []),
-        *render_attached_updates(tx, attached_updates, l10n, url),
-    ]
+    body = [*render_text_and_links(report, l10n), *render_update_files(tx, report, l10n, url)]
+    if meeting:
+        body += render_facts(tx, tx.groups.get(report.group_id), meeting, l10n, url)
+    if attached_updates:
+        body.append(
+            l10n.count_text("{count} update", "{count} updates", len(attached_updates), Style.HEADING)
+        )
+    body += render_attached_updates(tx, attached_updates, l10n, url)
+    return body
 
 
 def render_attached_updates(
@@ -133,6 +136,7 @@ def format_posting_day(tx: Transaction, update: Update, l10n: Localizer) -> str:
 def name_author(tx: Transaction, update: Update, l10n: Localizer) -> str:
     """Returns the author and their organisation, such as “Pia Novak, Fraser Aid”, or the name alone."""
     name = name_in_document(tx.people.member(update.member_id), l10n)
+    # `via` is the name of the API token that posted the update, if one did.
     names = (add_via(name, update.via, l10n), name_organisation(tx, update.organisation_id))
     return ", ".join(filter(None, names))
 
@@ -165,9 +169,8 @@ def describe_activity_counts(update_count: int, facts: GroupActivity, l10n: Loca
 
 def render_text_and_links(update: Update, l10n: Localizer) -> list[Element]:
     """Renders an update's text. A report may have no text, and also has its request and its links."""
-    text = (
-        [render_text_or_nothing(update.markdown, l10n)] if update.text or update.is_nothing_to_report else []
-    )
+    has_text_line = update.text or update.is_nothing_to_report
+    text = [render_text_or_nothing(update.markdown, l10n)] if has_text_line else []
     links = (l10n.paragraph(Link(link, link)) for link in update.links)
     return [*text, *render_request_to_meeting(update, l10n), *links, *render_secretariat_note(update, l10n)]
 
@@ -176,7 +179,7 @@ def render_report_content(content: ReportContent, l10n: Localizer) -> list[Eleme
     """Renders a report's content for a confirmation, with only the beginning of a long summary."""
     state = [l10n.paragraph(Strong(name_report_state(content.state, l10n)))] if content.state else []
     text = [l10n.prose(content.text).cut(characters=PREVIEW_LENGTH)] if content.text else []
-    nothing = [render_text_or_nothing("", l10n)] if content.is_nothing_to_report else []
+    nothing = [l10n.text("Nothing to report.")] if content.is_nothing_to_report else []
     links = (l10n.paragraph(Link(link, link)) for link in content.links)
     return [*state, *text, *nothing, *render_request_to_meeting(content, l10n), *links]
 
@@ -192,7 +195,11 @@ def render_saved_report(tx: Transaction, saved: SavedReport, l10n: Localizer) ->
 
 
 def render_copy_warning(copied_updates: Sequence[Update], l10n: Localizer) -> list[Text]:
-    """Warns that a report's summary repeats text from these updates. Empty if there are none."""
+    """Warns that a report's summary repeats text from these updates. Empty if there are none.
+
+    A copy matters because it would stay readable if the update is hidden or withdrawn. A hidden update also
+    has `withdrawn_at`.
+    """
     if any(update.withdrawn_at for update in copied_updates):
         return [
             l10n.text(
@@ -215,12 +222,9 @@ def render_request_to_meeting(report: Update | ReportContent, l10n: Localizer) -
 
 def render_secretariat_note(report: Update, l10n: Localizer) -> list[Text]:
     """Notes that the secretariat entered the report for the group. Empty for any other report."""
-    is_entered = report.kind is UpdateKind.ENTERED
-    return (
-        [l10n.text("The secretariat entered this report on behalf of the group.", Style.MUTED)]
-        if is_entered
-        else []
-    )
+    if report.kind is not UpdateKind.ENTERED:
+        return []
+    return [l10n.text("The secretariat entered this report on behalf of the group.", Style.MUTED)]
 
 
 def render_facts(tx: Transaction, group: Group, meeting: Meeting, l10n: Localizer, url: str) -> list[Text]:
@@ -240,12 +244,12 @@ def describe_facts(tx: Transaction, facts: GroupActivity, l10n: Localizer, url: 
     """Yields one line for each thing that the group has done, and for each overdue deliverable."""
     for output in facts.outputs:
         reading_url = find_reading_url(tx, EndorsementSubject.of_output(output), url)
-        yield l10n.say(
-            "Published: {title}", title=Link(output.title, reading_url) if reading_url else output.title
-        )
+        title = Link(output.title, reading_url) if reading_url else output.title
+        yield l10n.say("Published: {title}", title=title)
     for vote in facts.decisions:
         question = Link(name_question(vote.rule, l10n), f"{url}/votes/{vote.id}")
         yield (*l10n.say("Decided: {question}", question=question), " · ", *describe_outcome(tx, vote, l10n))
+    # `joined` counts the organisations that are new in this period, and `taking_part` all in the group.
     if facts.joined and facts.joined == facts.taking_part:
         yield l10n.count(
             "{count} participating organisation", "{count} participating organisations", facts.joined

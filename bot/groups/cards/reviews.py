@@ -1,4 +1,12 @@
-"""The reminders that ask a group's leads to review or renew its mandate."""
+"""The reminders that ask a group's leads to review or renew its mandate.
+
+A mandate's `charter` is its content, including its last day (`end`) and the time between reviews (`review`).
+`read_group_lifecycle` calculates what is due for a group. A `Deadline` is the period in which reminders are
+sent, from `runs_from` until `at`.
+
+A sent reminder expires once `render` returns None, and then shows `render_expired`. A person's acting roles
+are those in which they act for the group: lead, co-lead, focal point or secretary.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +34,7 @@ class GroupMandateReminder(GroupLeadReminder):
     """The base class of the reminders to review or renew a mandate."""
 
     def render_without_buttons(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
-        """Renders the reminder's title and text without buttons, for both the current and the
-        expired card.
-        """
+        """Renders the title and the text, which the current and the expired card share."""
         raise NotImplementedError
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
@@ -65,8 +71,11 @@ class MandateReviewReminder(GroupMandateReminder):
         for group in list_active_groups(tx):
             mandate = mandates_by_group.get(group.id)
             if mandate and group.state is not GroupState.UNDER_REVIEW:
+                # The steps are the group's earlier changes of state.
                 due = find_review_date(mandate.since, tx.groups.list_steps(group.id), mandate.charter.review)
-                yield Deadline(group.id, due, due + REVIEW_PERIOD, unchanged_since=due)
+                # A review can still be done after `at`. Setting `unchanged_since` tells the planner that `at`
+                # is no real deadline, and only determines when the reminders are sent.
+                yield Deadline(group.id, runs_from=due, at=due + REVIEW_PERIOD, unchanged_since=due)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -102,9 +111,11 @@ class MandateRenewalReminder(GroupMandateReminder):
         mandates_by_group = tx.mandates.map_current()
         for group in list_active_groups(tx):
             mandate = mandates_by_group.get(group.id)
-            ends_at = find_mandate_end(mandate.charter, tx.community.zone) if mandate else tx.now
+            if mandate is None:
+                continue
+            ends_at = find_mandate_end(mandate.charter, tx.community.zone)
             if ends_at > tx.now:
-                yield Deadline(group.id, BEGINNING_OF_TIME, ends_at)
+                yield Deadline(group.id, runs_from=BEGINNING_OF_TIME, at=ends_at)
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
@@ -119,11 +130,10 @@ class MandateRenewalReminder(GroupMandateReminder):
     def render_without_buttons(self, ctx: RenderContext, group: Group, mandate: Mandate) -> Card:
         l10n = ctx.l10n
         day = Strong(l10n.day(mandate.charter.end))
-        headline = (
-            l10n.text("The mandate of {group} ended on {day}.", group=group, day=day)
-            if find_mandate_end(mandate.charter, ctx.tx.community.zone) <= ctx.sent_at
-            else l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
-        )
+        if find_mandate_end(mandate.charter, ctx.tx.community.zone) <= ctx.sent_at:
+            headline = l10n.text("The mandate of {group} ended on {day}.", group=group, day=day)
+        else:
+            headline = l10n.text("The mandate of {group} ends on {day}.", group=group, day=day)
         consequence = l10n.text(
             "Unless the mandate is renewed, extended or marked as completed, the group is placed under "
             "review when the mandate ends and becomes dormant 90 days later."
@@ -134,8 +144,10 @@ class MandateRenewalReminder(GroupMandateReminder):
 def _list_renewal_buttons(tx: Transaction, group: Group, member: Member, l10n: Localizer) -> list[Button]:
     roles = list_acting_roles(tx, group, member)
     buttons = [l10n.button("View mandate", "mandate", group.slug)]
-    if roles - {Role.FOCAL_POINT}:
+    may_draft = bool(roles - {Role.FOCAL_POINT})
+    if may_draft:
         buttons.insert(0, l10n.button("Draft a new version", "amend", group.slug, style=Style.PRIMARY))
+    # Both buttons appear only if the group's state allows it to be marked as completed.
     if "secretary" in roles and can_make_move(GroupMove.COMPLETE, group.state):
         buttons += [
             l10n.button("Extend mandate", "group", group.slug, "extend"),

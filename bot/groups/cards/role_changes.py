@@ -1,8 +1,12 @@
 """Renders changes of roles in a group: the choices, the effect on voting, and the notification.
 
 A member can have several roles in a group, of which the highest in rank is their main role. An ordinary
-member has the role of representative, because they represent their organisation. A role of None means that
-the person is not in the group.
+member has the role of representative, because they represent their organisation. An office is the role of
+lead, co-lead or focal point. A role of None means that the person is not in the group, and forms and the
+outbox write it as `NO_ROLE`.
+
+A `RoleChange` has one person's roles `before` and `after` a change, and the difference as `added` and
+`ended`.
 """
 
 from __future__ import annotations
@@ -27,7 +31,9 @@ MAX_SHOWN_HOLDERS = 10
 
 
 def name_role(role: Role | None, l10n: Localizer) -> str:
-    return l10n.name("role", MEMBER_ROLE_NAME if role is Role.REPRESENTATIVE else role or NO_ROLE)
+    if role is Role.REPRESENTATIVE:
+        return l10n.name("role", MEMBER_ROLE_NAME)
+    return l10n.name("role", role or NO_ROLE)
 
 
 def label_role_option(role: Role | None, l10n: Localizer) -> str:
@@ -46,10 +52,10 @@ def _join_roles(roles: Roles, l10n: Localizer) -> str:
 
 def render_role_holders(tx: Transaction, group: Group, l10n: Localizer) -> list[Element]:
     """Lists the people who have a role other than representative, highest rank first."""
-    officers = sorted(
+    memberships = sorted(
         tx.memberships.list_officers(group.id), key=lambda membership: ROLES_BY_RANK.index(membership.role)
     )
-    holders = list(collect_roles(officers).items())
+    holders = list(collect_roles(memberships).items())
     lines = [
         l10n.paragraph(Strong(tx.people.member(member_id).name), f" · {_join_roles(roles, l10n)}")
         for member_id, roles in holders[:MAX_SHOWN_HOLDERS]
@@ -73,6 +79,7 @@ def render_role_change(group: Group, change: RoleChange, reader_id: int, l10n: L
         "person": Strong(change.person.name),
         "group": Strong(group.name_in(l10n.language)),
     }
+    # Name a role that the change has added, even if the person keeps a higher one.
     role = find_main_role(change.added or change.after)
     if role is None:
         return l10n.text("{person} is no longer in {group}.", Style.NORMAL, **names)
@@ -86,9 +93,11 @@ def render_voting_effects(
     tx: Transaction, group: Group, changes: Sequence[RoleChange], l10n: Localizer
 ) -> list[Text]:
     """Explains how the changes affect voting in the group. They must have been stored already."""
+    # A change `concerns_vote` if it adds or ends the role of representative, observer or guest.
     relevant_changes = [change for change in changes if change.concerns_vote]
     if not relevant_changes:
         return []
+    # The kinds of group that people cannot join are the plenary and the advisory group.
     if group.kind not in JOINABLE_KINDS:
         return [l10n.text("Roles do not affect who can vote in {group}.", group=group)]
     lines = [line for change in relevant_changes for line in _explain_vote(tx, group, change, l10n)]
@@ -98,13 +107,16 @@ def render_voting_effects(
 
 def _explain_vote(tx: Transaction, group: Group, change: RoleChange, l10n: Localizer) -> Iterator[Text]:
     """Yields lines that say whether the person, or their organisation, can vote after the change."""
-    name, organisation_id = change.person.name, change.person.organisation_id
-    if change.after & NON_VOTING_ROLES:
+    name = change.person.name
+    organisation_id = change.person.organisation_id
+    new_roles = change.after
+    if new_roles & NON_VOTING_ROLES:
         yield l10n.text("{person} cannot vote in {group}.", person=name, group=group)
-    elif not has_organisations(tx) and change.after:
-        yield l10n.text("{person} can take part in the group’s future votes.", person=name)
-    elif not has_organisations(tx):
-        yield l10n.text("{person} cannot take part in the group’s future votes.", person=name)
+    elif not has_organisations(tx):  # in a community of people, everybody votes for themselves
+        if new_roles:
+            yield l10n.text("{person} can take part in the group’s future votes.", person=name)
+        else:
+            yield l10n.text("{person} cannot take part in the group’s future votes.", person=name)
     if has_organisations(tx) and organisation_id is not None:
         yield _explain_organisation(tx, group, organisation_id, l10n)
 
@@ -156,17 +168,17 @@ class GroupRoleChanged(GroupNotice):
         if role != self.role:
             return None
         card = render_own_role(ctx, self.group_id)
-        return (
-            card
-            if role
-            else replace(card, title=ctx.l10n.words("You were removed from {group}", group=group))
-        )
+        if role is None:
+            return replace(card, title=ctx.l10n.words("You were removed from {group}", group=group))
+        return card
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_own_role(ctx, self.group_id)
 
     def dump(self) -> tuple[int, str]:
-        return self.group_id, self.role.value if self.role else NO_ROLE
+        """Returns the two values that the outbox stores for this message. `load` is the opposite."""
+        role_name = self.role.value if self.role else NO_ROLE
+        return self.group_id, role_name
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
@@ -185,7 +197,9 @@ def render_own_role(ctx: RenderContext, group_id: int) -> Card:
             l10n.words("You are no longer a member of {community}", community=group), view_button
         )
     title = l10n.words("Your role in {group}: {role}", group=group, role=name_role(role, l10n))
-    if roles.isdisjoint(NON_VOTING_ROLES) or group.kind not in JOINABLE_KINDS:
+    # Roles affect who can vote only in the kinds of group that people join.
+    role_prevents_voting = bool(roles & NON_VOTING_ROLES) and group.kind in JOINABLE_KINDS
+    if not role_prevents_voting:
         return l10n.card(title, view_button)
     return l10n.card(
         title,

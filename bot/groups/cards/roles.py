@@ -1,14 +1,16 @@
 """The private messages about a vacant role, an unrepresented organisation, and a new role in charge.
 
-The people in charge of a group are its leads, co-leads and focal point. Somebody who is new in such a role is
-offered the handover sheet, an overview of the group that the command `handover` shows.
+The people in charge of a group are its leads, co-leads and focal point (`OFFICE_ROLES`). Somebody who is new
+in such a role is offered the handover sheet, an overview of the group that the command `handover` shows.
+
+A sent message expires once `render` returns None, and then shows `render_expired`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.domain.groups.groups import ENDED_STATES, OFFICE_ROLES, Group, Role
 from bot.domain.groups.memberships import find_represented_organisations
@@ -36,7 +38,9 @@ class VacantRoleReminder(Reminder):
     name = "role-vacant"
     reason = SECRETARY_REASON
     audience = Audience(right=Action.ADMINISTER, if_away=IfAway.SKIP)
+    # The reminder is on the reader's to-do list, unless their desk already shows the same task.
     to_do = ToDo.ON_DESK
+    # The value that this reminder's rule must have in the community file. `recipients` selects the readers.
     whom = "secretary"
 
     group_id: int
@@ -48,6 +52,8 @@ class VacantRoleReminder(Reminder):
             deadline = build_deadline(tx, meeting)
             for group in groups_with_vacancy:
                 changed_at = tx.memberships.find_last_change(group.id, (Role.LEAD, Role.FOCAL_POINT))
+                # The role can still be filled after the meeting. Setting `unchanged_since` tells the planner
+                # that the meeting is no real deadline, and only determines when the reminders are sent.
                 yield replace(deadline, subject_id=group.id, unchanged_since=changed_at or BEGINNING_OF_TIME)
 
     @classmethod
@@ -101,23 +107,12 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         organisation = tx.organisations.get(self.organisation_id)
         if organisation.id in find_represented_organisations(tx.memberships.of_group(group.id)):
             return None
-        last_memberships = [
-            m for m in list_last_representatives(tx, group) if m.organisation_id == organisation.id
-        ]
+        removal_at = _find_removal_time(tx, group, organisation.id)
         names = {"organisation": organisation.name, "group": group.name_in(l10n.language)}
         buttons = [l10n.button("View {group}", "show", group.slug, group=group)]
         if ctx.reader.organisation_id == organisation.id:
-            buttons.insert(
-                0, l10n.button("Represent this organisation", "join", group.slug, style=Style.PRIMARY)
-            )
-        removal_at = next(
-            (
-                membership.unrepresented_until
-                for membership in last_memberships
-                if membership.unrepresented_until
-            ),
-            None,
-        )
+            join_button = l10n.button("Represent this organisation", "join", group.slug, style=Style.PRIMARY)
+            buttons.insert(0, join_button)
         if removal_at is None:
             title = l10n.words(
                 "{organisation} has been removed from {group} because nobody represented it for 4 weeks.",
@@ -139,6 +134,16 @@ class OrganisationUnrepresented(GroupOrganisationNotice):
         return l10n.card(title, l10n.button("View {group}", "show", group.slug, group=group))
 
 
+def _find_removal_time(tx: Transaction, group: Group, organisation_id: int) -> datetime | None:
+    """Returns when an unrepresented organisation will be removed from the group, or None if it has been."""
+    # These are ended memberships. An organisation stays in the group for some weeks after its last
+    # representative has left, until `unrepresented_until`.
+    for membership in list_last_representatives(tx, group):
+        if membership.organisation_id == organisation_id and membership.unrepresented_until:
+            return membership.unrepresented_until
+    return None
+
+
 NEW_IN_ROLE_PERIOD = timedelta(weeks=4)
 """How long somebody counts as new in a role. After that, the handover sheet is only sent on request."""
 
@@ -151,9 +156,11 @@ class GroupHandedOver(GroupNotice):
     def render(self, ctx: RenderContext) -> Card | None:
         """Returns None if the reader is no longer new in the role, or no longer has it."""
         roles = list_held_roles(ctx.tx, self.group_id, ctx.reader.id)
-        if ctx.tx.now > ctx.deadline + NEW_IN_ROLE_PERIOD or OFFICE_ROLES.isdisjoint(roles):
+        # This message is sent without a deadline, so `ctx.deadline` is when it was queued.
+        appointed_at = ctx.deadline
+        if ctx.tx.now > appointed_at + NEW_IN_ROLE_PERIOD or OFFICE_ROLES.isdisjoint(roles):
             return None
-        return self.render_expired(ctx)
+        return self.render_expired(ctx)  # the card is the same before and after the message expires
 
     def render_expired(self, ctx: RenderContext) -> Card:
         """Shows the reader's role, with a button for the sheet as long as they are in charge."""

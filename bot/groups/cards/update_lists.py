@@ -37,6 +37,8 @@ def weigh_in_chat(content: Iterable[Element]) -> int:
     weight = 0
     for part in content:
         if isinstance(part, Prose):
+            # `Prose` is a member's formatted text. A run is a piece of it with one style or link. A line has
+            # one cell, unless it is a row of a table.
             runs = (run for line in part.lines for cell in line.cells for run in cell)
             weight += sum(MARKUP_WEIGHT + len(run.text) + len(run.url) for run in runs)
         elif isinstance(part, Text):
@@ -55,7 +57,10 @@ def fit_content(content: list[Element], budget: int, weigh: WeightFunction) -> l
 
 
 def is_shortened_in_list(tx: Transaction, update: Update, l10n: Localizer, url: str) -> bool:
-    """Whether a list shows only part of this update, even with its whole budget. A report always counts."""
+    """Whether a list shows only part of this update, even with its whole budget.
+
+    This is always true for a report, because a list never shows a whole report.
+    """
     return (
         update.is_report
         or weigh_in_chat(render_list_entry(tx, update, l10n, url)) > MAX_LIST_WEIGHT - UPDATE_OVERHEAD_WEIGHT
@@ -89,35 +94,41 @@ def render_update_list(
     for index, update in enumerate(updates[:UPDATES_PER_PAGE]):
         content = render_list_entry(tx, update, l10n, url)
         budget -= UPDATE_OVERHEAD_WEIGHT
-        if index and weigh_in_chat(content) > budget:
+        is_first = index == 0
+        if not is_first and weigh_in_chat(content) > budget:
             return body, updates[index:]
         fitted_content = fit_content(content, budget, weigh_in_chat)
+        # Subtract the uncut weight. After a cut update the budget is then negative, so the list ends.
         budget -= weigh_in_chat(content)
         author = render_author(tx, update, l10n, shows_group=group is None, is_dated=is_dated)
-        body += [
-            replace(author, spans=(f"{update.id}. ", *author.spans)) if is_numbered else author,
-            *fitted_content,
-        ]
+        if is_numbered:
+            author = replace(author, spans=(f"{update.id}. ", *author.spans))
+        body += [author, *fitted_content]
         if update.withdrawn_at is None:
-            read_more_buttons = (
-                [read_more_button(update, l10n)] if fitted_content != content or update.is_report else []
-            )
-            reply_buttons = discussion_buttons(update, reply_counts[update.id], l10n)
-            if not counts_replies:
-                # The first button is *Reply*. The second, if there is one, has the count in its label.
-                reply_buttons[1:] = [
-                    replace(button, label=l10n.words("Read replies")) for button in reply_buttons[1:]
-                ]
-            body.append(Actions((*reply_buttons, *read_more_buttons, *extra_buttons(update))))
+            buttons = _list_reply_buttons(update, reply_counts[update.id], l10n, shows_count=counts_replies)
+            is_cut = fitted_content != content
+            if is_cut or update.is_report:  # a list never shows a whole report
+                buttons.append(read_more_button(update, l10n))
+            body.append(Actions((*buttons, *extra_buttons(update))))
     return body, updates[UPDATES_PER_PAGE:]
+
+
+def _list_reply_buttons(
+    update: Update, reply_count: int, l10n: Localizer, *, shows_count: bool
+) -> list[Button]:
+    """Returns the `discussion_buttons`. Without `shows_count`, “2 replies” becomes “Read replies”."""
+    if shows_count or not reply_count:
+        return discussion_buttons(update, reply_count, l10n)
+    write_button, read_button = discussion_buttons(update, reply_count, l10n)
+    return [write_button, replace(read_button, label=l10n.words("Read replies"))]
 
 
 def discussion_buttons(update: Update, reply_count: int, l10n: Localizer) -> list[Button]:
     """Returns *Reply* and, if the update has replies, the button that shows them."""
-    return [
-        reply_button(update, l10n),
-        *([show_replies_button(update, reply_count, l10n)] if reply_count else []),
-    ]
+    buttons = [reply_button(update, l10n)]
+    if reply_count:
+        buttons.append(show_replies_button(update, reply_count, l10n))
+    return buttons
 
 
 def render_digest_updates(
@@ -128,10 +139,10 @@ def render_digest_updates(
     budget: int,
     group: Group | None = None,
 ) -> list[Element]:
-    """Renders the updates of a period or, with `group`, those of that group's weekly digest.
+    """Renders a digest: the updates of a period or, with `group`, that group's weekly digest.
 
-    Updates that do not fit are behind *Read more*. The weekly digest goes to many people, so it has no count
-    of replies, which would change with every reply.
+    Updates that do not fit are behind *Read more*. The weekly digest has no count of replies, because it goes
+    to many people, and every reply would cause an edit of each of their messages.
     """
     is_weekly_digest = group is not None
     body, rest = render_update_list(
@@ -152,4 +163,5 @@ def render_digest_updates(
 
 def build_list_start_args(update: Update, group: Group | None = None) -> tuple[str, ...]:
     """Returns the arguments that make the command `updates` begin its list at this update."""
-    return (*([group.slug] if group else []), "before", str(update.id + 1))
+    start_args = ("before", str(update.id + 1))  # the list then has only lower ids, newest first
+    return (group.slug, *start_args) if group else start_args

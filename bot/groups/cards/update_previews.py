@@ -1,7 +1,7 @@
 """Renders the preview of an update, which asks the writer whether to post it, and to which group.
 
-Until it is posted, the text is an `UpdateDraft`. `bot/groups/commands/update_previews.py` handles the
-preview's buttons.
+Until it is posted, the text is an `UpdateDraft`. A draft `is_question` if its text ends with a question mark.
+`bot/groups/commands/update_previews.py` handles the preview's buttons.
 """
 
 from __future__ import annotations
@@ -43,7 +43,9 @@ def render_preview(
         menu_label = l10n.words("Choose a group") if len(groups) > MAX_GROUP_BUTTONS else ""
         notes = [part for part in extras if isinstance(part, Text)]
         other_buttons = [part for part in extras if isinstance(part, Button)]
-        card = l10n.card(title, text, *notes, Actions(tuple(buttons), menu_label), *other_buttons)
+        card = l10n.card(title, text, *notes, Actions(tuple(buttons), menu=menu_label), *other_buttons)
+    # `asks` lets the writer answer by typing: “no” discards the draft, and “yes” presses the highlighted
+    # button.
     return replace(card, asks=Asks(no=discard_draft_button(draft)))
 
 
@@ -53,12 +55,10 @@ def _name_preview(draft: UpdateDraft, groups: Sequence[Group], l10n: Localizer, 
         return l10n.words("Join a group and post this update?")
     if is_joining:
         return l10n.words("Join {group} and post this message?", group=group)
+    if draft.is_question and others:
+        return l10n.words("Which group should receive your question?")
     if draft.is_question:
-        return (
-            l10n.words("Which group should receive your question?")
-            if others
-            else l10n.words("Post this question to {group}?", group=group)
-        )
+        return l10n.words("Post this question to {group}?", group=group)
     if others:
         return l10n.words("Which group do you want to post this update to?")
     return l10n.words("Post this to {group}?", group=group)
@@ -71,4 +71,5 @@ def discard_draft_button(draft: UpdateDraft) -> Button:
 
 def no_update_button(groups: Sequence[Group], l10n: Localizer) -> Button:
     """Returns the button *Nothing to report*, which names the group only if there is exactly one."""
-    return l10n.button("Nothing to report", "no-news", *([groups[0].slug] if len(groups) == 1 else ()))
+    group_args = (groups[0].slug,) if len(groups) == 1 else ()
+    return l10n.button("Nothing to report", "no-news", *group_args)

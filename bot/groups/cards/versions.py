@@ -37,6 +37,7 @@ def name_publication(tx: Transaction, output: Output, version: int, l10n: Locali
 def render_publication_card(tx: Transaction, update: Update, l10n: Localizer, url: str) -> Card:
     """Renders a publication as a message in a channel."""
     output, subject = read_published_version(tx, update)
+    # The publisher's name follows the status in the same line, so the status loses its full stop.
     status = _drop_full_stop(_describe_endorsement_status(tx, subject, l10n, url))
     byline = join_facts(status, (tx.people.member(update.member_id).name,))
     return l10n.card(
@@ -71,9 +72,10 @@ def _render_file_and_link(
 def _describe_endorsement_status(
     tx: Transaction, subject: EndorsementSubject, l10n: Localizer, url: str
 ) -> Spans:
-    """Says whether the version is endorsed. Empty in a community that endorses nothing.
+    """Describes the version's endorsement, or says “Shared, not endorsed”.
 
-    The text changes when the version is endorsed, but not with each step of a vote.
+    The result is empty in a community that endorses nothing. The text changes when the version is endorsed,
+    but not with each step of a vote.
     """
     endorsement = find_endorsement(tx, subject)
     if endorsement.is_endorsed:
@@ -82,6 +84,7 @@ def _describe_endorsement_status(
 
 
 def _drop_full_stop(spans: Spans) -> Spans:
+    """Removes the full stop at the end of the last span, and drops empty strings."""
     match spans:
         case (*start, str() as end):
             return tuple(filter(None, (*start, end.removesuffix("."))))

@@ -1,7 +1,8 @@
 """The command that sends a correction to the people who got an announcement by email.
 
-An email does not change when its announcement is edited, withdrawn or hidden. The replies to those commands
-therefore include `render_correction_offer`, whose button runs this one.
+An announcement is stored as an `Update`. Its emails do not change when it is edited, withdrawn or hidden. The
+replies to those three commands therefore include `render_correction_offer`, whose button runs
+`send-correction`.
 """
 
 from __future__ import annotations
@@ -81,12 +82,12 @@ def correct_announcement(ctx: Context) -> Reply:
     """
     l10n = ctx.l10n
     update = require_update(ctx)
-    subject_line = render_about_line(ctx.tx, update, l10n)
+    announcement_line = render_about_line(ctx.tx, update, l10n)
     read_button = ctx.button("Read updates", "updates", ctx.tx.groups.get(update.group_id).slug)
     readers = list_correction_recipients(ctx, update)
     if not readers:
         return ctx.show(
-            l10n.words("There is no one left to notify about the correction"), subject_line, read_button
+            l10n.words("There is no one left to notify about the correction"), announcement_line, read_button
         )
     reach = _find_reach(ctx, readers, is_urgent=ctx.has_chosen_variant)
     delivery_note = render_reach(reach, l10n, ctx.member.zone)
@@ -94,18 +95,23 @@ def correct_announcement(ctx: Context) -> Reply:
         title = l10n.words("Send the correction?")
         ctx.confirm(
             title,
-            subject_line,
+            announcement_line,
             delivery_note,
             yes=l10n.words("Send"),
             variant=l10n.words("Send to everyone now"),
         )
     send_correction(ctx.tx, update, readers, is_urgent=ctx.has_chosen_variant)
-    return ctx.show(l10n.words("The correction is on its way"), subject_line, delivery_note, read_button)
+    return ctx.show(l10n.words("The correction is on its way"), announcement_line, delivery_note, read_button)
 
 
 def _find_reach(ctx: Context, readers: set[int], *, is_urgent: bool) -> Reach:
     """Works out which of the readers would get the correction, and when."""
     deadline = choose_delivery_deadline(ctx.now, is_urgent=is_urgent)
     return find_reach(
-        ctx.tx, AnnouncementCorrected, readers, None, deadline=deadline, can_send_email=ctx.can_send_email
+        ctx.tx,
+        AnnouncementCorrected,
+        readers,
+        group_id=None,
+        deadline=deadline,
+        can_send_email=ctx.can_send_email,
     )

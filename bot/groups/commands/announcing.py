@@ -74,14 +74,20 @@ def _find_audience(ctx: Context, heading: str) -> Group | None:
 
 def _split_audience(ctx: Context) -> tuple[Group | None, str]:
     """Returns the audience that the sender has named (or None), and the announcement's text without it."""
+    named_group = ctx.optional_group()
+    full_text = ctx.text("text")
+    heading, _, rest = full_text.partition(":")
+    if named_group or not rest.strip():
+        return named_group, full_text
+    # Only a typed line can begin with an audience, and not if its text is marked as free text by quotation
+    # marks or by a colon after the command's name: “announce: To all: We meet at ten”.
     args = ctx.request.args
-    heading, _, rest = ctx.text("text").partition(":")
-    # Only a typed line can begin with an audience, and only if it names no group in the usual way, has no
-    # colon right after the command's name, and is not quoted.
-    is_all_text = ctx.optional_group() or args.by_name or args.follows_colon or not rest.strip()
-    if is_all_text or args.is_quoted(0) or (audience := _find_audience(ctx, heading)) is None:
-        return ctx.optional_group(), ctx.text("text")
-    return audience, rest.strip()
+    is_from_form_or_parser = bool(args.by_name)
+    if is_from_form_or_parser or args.follows_colon or args.is_quoted(0):
+        return None, full_text
+    if audience := _find_audience(ctx, heading):
+        return audience, rest.strip()
+    return None, full_text
 
 
 def authorise_announcing(ctx: Context, group: Group) -> None:
@@ -102,16 +108,17 @@ def _choose_audience(ctx: Context) -> Group:
     """
     allowed_groups = _list_audience_groups(ctx)
     channel_group = ctx.implied_group()
-    default_group = (
-        channel_group
-        if channel_group and channel_group in allowed_groups
-        else next(iter(allowed_groups), ctx.tx.groups.plenary)
-    )
+    if channel_group and channel_group in allowed_groups:
+        default_group = channel_group
+    else:
+        # If no group is allowed, `authorise_announcing` refuses the plenary below.
+        default_group = next(iter(allowed_groups), ctx.tx.groups.plenary)
     named_group, _ = _split_audience(ctx)
     group = named_group or default_group
     authorise_announcing(ctx, group)
     if group.state in FINAL_GROUP_STATES:
         raise Refusal("{group} is closed.", group=group).offer("See groups", "groups")
+    # In a new community, the sender may have no organisation and none may be listed yet.
     if not (ctx.member.organisation_id or ctx.tx.organisations.all_listed()):
         raise Refusal("{group} has no members yet.", group=group)
     return group
@@ -135,8 +142,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     title="Make an announcement",
     submit="Preview",
     form=_build_form,
-    # A preview opens no write transaction, so that no ballot has to wait for it.
+    # Only a confirmed request needs a write transaction. The preview only reads, so no ballot has to wait for
+    # it.
     writes_if=lambda ctx: ctx.has_confirmed,
+    # Tells the parser that the words before a colon, such as “to Training”, are not free text.
     is_heading=lambda ctx, words: _find_audience(ctx, words) is not None,
     requires=_choose_audience,
     takes_files=True,
@@ -144,9 +153,10 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def announce(ctx: Context) -> Reply:
     group = _choose_audience(ctx)
     _, text = _split_audience(ctx)
-    if not ctx.agrees_to_recipients:
+    if not ctx.agrees_to_recipients:  # a person agrees by confirming the preview; an API token always does
         _confirm_announcement(ctx, group, text)
-    return show_posted_update(ctx, post_announcement(ctx, group, text, is_urgent=ctx.has_chosen_variant))
+    is_urgent = ctx.has_chosen_variant  # the preview's second button, *Send to everyone now*
+    return show_posted_update(ctx, post_announcement(ctx, group, text, is_urgent=is_urgent))
 
 
 def _confirm_announcement(ctx: Context, group: Group, text: str) -> None:
@@ -167,6 +177,7 @@ def _confirm_announcement(ctx: Context, group: Group, text: str) -> None:
         )
     # The question's buttons carry the chosen group and the text, instead of the typed words.
     ctx.pinned_values |= {"group": group.slug, "text": text}
+    # The second button (`variant`) is only needed if some messages would wait for working hours.
     ctx.confirm(
         title,
         l10n.prose(text),

@@ -14,7 +14,7 @@ from bot.commands.command import Effect, Param, Takes
 from bot.commands.context import Context
 from bot.commands.params import GROUP_PARAM, list_own_group_ids
 from bot.commands.registry import Router
-from bot.domain.groups.call_series import keep_next_of_series
+from bot.domain.groups.call_series import Series, keep_next_of_series
 from bot.domain.groups.calls import Call
 from bot.domain.groups.groups import Group
 from bot.domain.policy import Action
@@ -40,7 +40,7 @@ from bot.groups.forms import list_managed_group_options
 from bot.groups.joining import build_outsider_refusal
 from bot.phrases import gettext_noop
 from bot.requests import Reply
-from bot.views import Actions, Element, Style
+from bot.views import Actions, Button, Element, Style
 
 router = Router()
 
@@ -72,31 +72,39 @@ def list_calls(ctx: Context) -> Reply:
     The list for one named group has all calls of a series. The list for several groups has only the next one.
     """
     group = ctx.optional_group()
-    # A sender who is in no group sees the calls of all groups.
-    group_ids = list_own_group_ids(ctx) or {listable_calls.id for listable_calls in ctx.tx.groups.all()}
-    upcoming_calls = ctx.tx.calls.list_upcoming(
-        [group.id] if group else {*group_ids, ctx.tx.groups.plenary.id}
-    )
-    can_plan = ctx.may_run_group(group.id) if group else list_managed_group_options(ctx)
-    schedule_button = (
-        ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
-        if can_plan
-        else None
-    )
+    upcoming_calls = _list_upcoming_calls(ctx, group)
+    schedule_button = _schedule_call_button(ctx, group)
     schedule_for_all_button = None if group else call_for_everybody_button(ctx)
     if not upcoming_calls:
         return ctx.show(ctx.l10n.words("No calls are scheduled"), schedule_button, schedule_for_all_button)
     listable_calls = upcoming_calls if group else keep_next_of_series(upcoming_calls)
-    calls = listable_calls[: MAX_CALLS_IN_CHAT if ctx.in_chat else None]
+    calls = listable_calls[:MAX_CALLS_IN_CHAT] if ctx.in_chat else listable_calls
     more_note = ctx.l10n.count_more(len(listable_calls) - len(calls))
     if EXPECTED_ATTENDEES_FLAG.name in ctx.values:
         return _show_expected_attendees(ctx, calls, *more_note)
     title = cards.format_start_title(ctx.tx, calls[0], ctx.member, ctx.now, ctx.l10n)
-    reminders_button = (
-        cards.toggle_reminders_button(ctx.tx, group.id, ctx.member, ctx.l10n) if group else None
-    )
+    reminders_button = None
+    if group:
+        reminders_button = cards.toggle_reminders_button(ctx.tx, group.id, ctx.member, ctx.l10n)
     body = _render_calls(ctx, calls, is_single_group=group is not None)
     return ctx.show(title, *body, *more_note, schedule_button, schedule_for_all_button, reminders_button)
+
+
+def _list_upcoming_calls(ctx: Context, group: Group | None) -> Sequence[Call]:
+    """Returns the calls of `group`, or else those of the sender's groups and those for all members."""
+    # A sender who is in no group sees the calls of all groups.
+    group_ids = list_own_group_ids(ctx) or {other.id for other in ctx.tx.groups.all()}
+    if group:
+        return ctx.tx.calls.list_upcoming([group.id])
+    return ctx.tx.calls.list_upcoming({*group_ids, ctx.tx.groups.plenary.id})
+
+
+def _schedule_call_button(ctx: Context, group: Group | None) -> Button | None:
+    """Returns the button if the sender manages `group` or, without one, any group."""
+    can_schedule = ctx.may_run_group(group.id) if group else bool(list_managed_group_options(ctx))
+    if not can_schedule:
+        return None
+    return ctx.button("Schedule a call", "call", *([group.slug] if group else []), form=True)
 
 
 def _show_expected_attendees(ctx: Context, calls: Sequence[Call], *more_note: Element) -> Reply:
@@ -117,51 +125,55 @@ def _render_calls(ctx: Context, calls: Sequence[Call], *, is_single_group: bool)
     """Yields each call with its buttons. The first listed call of a series also says how it repeats."""
     l10n = ctx.l10n
     own_group_ids = list_call_group_ids(ctx.tx, ctx.member)
-    missed_ids = ctx.tx.calls.list_declined_by(ctx.member.id, calls)
-    unshown_series = {
-        series.id: series for series in ctx.tx.calls.list_series({call.group_id for call in calls})
-    }
+    declined_call_ids = ctx.tx.calls.list_declined_by(ctx.member.id, calls)
+    group_ids = {call.group_id for call in calls}
+    unshown_series = {series.id: series for series in ctx.tx.calls.list_series(group_ids)}
     for call in calls:
-        # The first call needs no heading, because the card's title announces it.
-        if call is calls[0]:
-            yield cards.describe_call_without_time(cards.drop_topic_if_in_title(ctx.tx, call), l10n)
-        else:
-            yield l10n.paragraph(cards.name_call(ctx.tx, call, l10n), style=Style.HEADING)
-            yield cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), l10n)
-        has_hosts = call.group_id in own_group_ids and cards.list_host_ids(ctx.tx, call, ctx.member.id)
-        apology_button = (
-            cards.absence_button(call, l10n, is_absent=call.id in missed_ids) if has_hosts else None
-        )
-        yield Actions(
-            (
-                *cards.list_call_buttons(call, ctx.now, l10n, apology_button),
-                *list_call_edit_buttons(ctx, call),
-            )
-        )
-        is_muted = not is_single_group and ctx.tx.calls.is_muted(call.group_id, ctx.member.id)
-        if is_muted and (
-            unmute_button := cards.toggle_reminders_button(ctx.tx, call.group_id, ctx.member, l10n)
-        ):
-            yield Actions((unmute_button,))
-        if series := unshown_series.pop(call.series_id or 0, None):
-            yield render_pattern(series, l10n)
-            dates_buttons = () if is_single_group else (see_calls_button(ctx.tx, series, l10n),)
-            if buttons := (*dates_buttons, *list_series_edit_buttons(ctx, call)):
-                yield Actions(buttons)
+        yield from _render_call_description(ctx, call, is_first=call is calls[0])
+        apology_button = None
+        if call.group_id in own_group_ids and cards.list_host_ids(ctx.tx, call, ctx.member.id):
+            apology_button = cards.absence_button(call, l10n, is_absent=call.id in declined_call_ids)
+        attendee_buttons = cards.list_call_buttons(call, ctx.now, l10n, apology_button)
+        yield Actions((*attendee_buttons, *list_call_edit_buttons(ctx, call)))
+        # The list for a single group has one button for its reminders at the end instead.
+        if not is_single_group and ctx.tx.calls.is_muted(call.group_id, ctx.member.id):
+            unmute_button = cards.toggle_reminders_button(ctx.tx, call.group_id, ctx.member, l10n)
+            if unmute_button:
+                yield Actions((unmute_button,))
+        if call.series_id and call.series_id in unshown_series:
+            series = unshown_series.pop(call.series_id)
+            yield from _render_series(ctx, series, call, is_single_group=is_single_group)
+
+
+def _render_call_description(ctx: Context, call: Call, *, is_first: bool) -> Iterator[Element]:
+    """Yields a call's heading and details. The card's title already has the first call's name and time."""
+    if is_first:
+        yield cards.describe_call_without_time(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n)
+    else:
+        yield ctx.l10n.paragraph(cards.name_call(ctx.tx, call, ctx.l10n), style=Style.HEADING)
+        yield cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n)
+
+
+def _render_series(ctx: Context, series: Series, call: Call, *, is_single_group: bool) -> Iterator[Element]:
+    """Yields how the call's series repeats, and the buttons for that series."""
+    yield render_pattern(series, ctx.l10n)
+    dates_buttons = () if is_single_group else (see_calls_button(ctx.tx, series, ctx.l10n),)
+    if buttons := (*dates_buttons, *list_series_edit_buttons(ctx, call)):
+        yield Actions(buttons)
 
 
 def _store_absence(ctx: Context, call: Call, *, is_absent: bool) -> None:
     """Stores whether the sender will miss the call, and notifies the hosts if that has changed."""
     tx = ctx.tx
     member_id = ctx.member.id
-    if is_absent == (member_id in tx.calls.list_absent(call)):
+    was_absent = member_id in tx.calls.list_absent(call)
+    if is_absent == was_absent:
         return
     tx.calls.set_absence(call, member_id, is_absent=is_absent)
     notification_class = apologies.CallDeclined if is_absent else apologies.CallRejoined
     key = apologies.build_attendance_key(tx, call, member_id)
-    notification_class(call.id, member_id).send(
-        tx, cards.list_host_ids(tx, call, member_id), key=key, deadline=call.starts_at
-    )
+    host_ids = cards.list_host_ids(tx, call, member_id)
+    notification_class(call.id, member_id).send(tx, host_ids, key=key, deadline=call.starts_at)
 
 
 def _require_live_call(ctx: Context) -> None:
@@ -204,14 +216,15 @@ def _require_host_to_notify(ctx: Context) -> None:
     _require_membership(ctx, group)
     if cards.list_host_ids(ctx.tx, call, ctx.member.id):
         return
-    refusal = Refusal(
-        "{group} has no other lead to send your apologies to.",
-        group=group,
-        remedy="You can reschedule or cancel the call.",
-    )
     if is_for_everybody(ctx.tx, group.id):
         refusal = Refusal(
             "You are the organiser of this call.", remedy="You can reschedule or cancel the call."
+        )
+    else:
+        refusal = Refusal(
+            "{group} has no other lead to send your apologies to.",
+            group=group,
+            remedy="You can reschedule or cancel the call.",
         )
     raise refusal.offer("See calls", "calls", group.slug)
 
@@ -233,20 +246,21 @@ def send_apologies(ctx: Context) -> Reply:
 
     If the call is rescheduled, the sender is expected again.
     """
-    call = store_upcoming_call(ctx)
+    call = store_upcoming_call(ctx)  # a later call of a series may not be stored yet
     hosts = cards.list_host_ids(ctx.tx, call, ctx.member.id)
     _store_absence(ctx, call, is_absent=True)
     details = cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n)
     title = format_call_title(ctx.tx, call, call_titles.CONFIRM_ABSENCE_TITLE, ctx.l10n)
     is_group_call = not is_for_everybody(ctx.tx, call.group_id)
-    ctx.propose(
-        title, details, yes=ctx.l10n.words("Notify lead") if is_group_call else ctx.l10n.words("I can’t come")
-    )
+    yes_label = ctx.l10n.words("Notify lead") if is_group_call else ctx.l10n.words("I can’t come")
+    # The sender sees this question only if the command was guessed. The absence is then rolled back.
+    ctx.propose(title, details, yes=yes_label)
     names = ", ".join(ctx.tx.people.member(host).name for host in sorted(hosts))
     return ctx.show(
         format_call_title(ctx.tx, call, call_titles.NOT_COMING_TITLE, ctx.l10n),
         details,
         ctx.muted("{names} will be notified.", names=names),
+        # The button to come after all. The reply to a press replaces this message.
         cards.with_reply_in_place(cards.absence_button(call, ctx.l10n, is_absent=True)),
     )
 
@@ -277,12 +291,12 @@ def withdraw_apologies(ctx: Context) -> Reply:
     call = store_upcoming_call(ctx)
     _store_absence(ctx, call, is_absent=False)
     apology_button = cards.choose_absence_button(ctx.tx, call, ctx.member, ctx.l10n)
+    if apology_button:
+        apology_button = cards.with_reply_in_place(apology_button)
     return ctx.show(
         format_call_title(ctx.tx, call, call_titles.COMING_TITLE, ctx.l10n),
         cards.describe_call(cards.drop_topic_if_in_title(ctx.tx, call), ctx.l10n),
-        *cards.list_call_buttons(
-            call, ctx.now, ctx.l10n, apology_button and cards.with_reply_in_place(apology_button)
-        ),
+        *cards.list_call_buttons(call, ctx.now, ctx.l10n, apology_button),
         *list_call_edit_buttons(ctx, call),
     )
 
@@ -319,17 +333,19 @@ def switch_reminders(ctx: Context) -> Reply:
     is_muted = ctx.command.name == "call-reminders-off"
     ctx.tx.calls.set_muted(group.id, ctx.member.id, is_muted=is_muted)
     switch_button = cards.toggle_reminders_button(ctx.tx, group.id, ctx.member, ctx.l10n)
-    off_title = ctx.l10n.words("You will no longer receive reminders for {group} calls", group=group)
-    on_title = ctx.l10n.words("You will receive reminders for {group} calls again", group=group)
     if is_for_everybody(ctx.tx, group.id):
         off_title = ctx.l10n.words("You will no longer receive reminders about calls for all members")
         on_title = ctx.l10n.words("You will receive reminders about calls for all members again")
+    else:
+        off_title = ctx.l10n.words("You will no longer receive reminders for {group} calls", group=group)
+        on_title = ctx.l10n.words("You will receive reminders for {group} calls again", group=group)
     if is_muted:
         return ctx.show(
             off_title,
             ctx.l10n.text("You will still be notified when a call is scheduled, changed or cancelled."),
             switch_button,
         )
+    # The sender has asked for fewer messages in general, so they would still get no reminders.
     if ctx.member.wants_fewer:
         return ctx.show(
             ctx.l10n.words("You will receive fewer messages"),

@@ -85,6 +85,7 @@ def _skip_to_upcoming_call(ctx: Context) -> None:
 
 
 def _require_coming_calls(ctx: Context) -> None:
+    """Refuses unless the sender may change the named call or, if that is over or cancelled, the next one."""
     _skip_to_upcoming_call(ctx)
     require_changeable_call(ctx)
 
@@ -123,8 +124,9 @@ def _read_saved_series(ctx: Context) -> StoredValues:
 def edit_series(ctx: Context) -> Reply:
     _skip_to_upcoming_call(ctx)
     first_call = lock_upcoming_call(ctx)
-    # Open the form if the request changes nothing, or if it gives no rhythm for a call without a series.
-    if ctx.raw_values.keys() == {"call"} or not (first_call.series_id or ctx.text("repeat")):
+    names_only_call = ctx.raw_values.keys() == {"call"}
+    lacks_rhythm = not first_call.series_id and not ctx.text("repeat")
+    if names_only_call or lacks_rhythm:
         return Reply(open_form(ctx, ctx.raw_values))
     return change_series(ctx, first_call, read_call_time(ctx, first_call))
 
@@ -132,22 +134,25 @@ def edit_series(ctx: Context) -> Reply:
 def change_series(ctx: Context, first_call: Call, time: CallTime, *, restarts: bool = False) -> Reply:
     """Changes a call and all later ones, or turns a single call into a series. It asks for confirmation.
 
-    With `restarts`, a series that was ended continues, and an empty link, location or topic keeps its stored
-    value.
+    `restarts` is set if somebody schedules a repeating call at a time at which the group already has
+    `first_call`. A series that was ended then continues, and an empty link, location or topic keeps its
+    stored value.
     """
     stored_series = ctx.tx.calls.get_series(first_call.series_id)
-    series = stored_series or build_series(first_call, expect(time.rhythm))
-    details = read_call_details(ctx, CallDetails.of(series))
-    new_series = details.apply_to(series)
+    old_series = stored_series or build_series(first_call, expect(time.rhythm))
+    old_details = CallDetails.of(old_series)
+    details = read_call_details(ctx, old_details)
     if restarts:
-        new_series = replace(details.fill_from(CallDetails.of(series)).apply_to(series), ended_at=None)
-    new_series = _apply_time(
-        new_series, first_call, time, is_restarted=new_series.ended_at != series.ended_at
-    )
+        details = details.fill_from(old_details)
+    is_restarted = restarts and old_series.ended_at is not None
+    new_series = _apply_time(details.apply_to(old_series), first_call, time, is_restarted=is_restarted)
+    if is_restarted:
+        new_series = replace(new_series, ended_at=None)
     if new_series == stored_series:
         return render_scheduled_call(ctx, first_call)
     change_remaining_calls(ctx.tx, first_call, new_series, ctx.member.id)
     call = expect(ctx.tx.calls.get(first_call.id))
+    # The question's button carries the exact time, so that “tomorrow” still means the same day later.
     pin_call_time(ctx, call, new_series.rhythm)
     ctx.confirm(
         ctx.l10n.words("Change this call and all later ones?"),
@@ -164,9 +169,14 @@ def _apply_time(series: Series, first_call: Call, time: CallTime, *, is_restarte
     It keeps its own start unless the call's start or the rhythm changes, or the series is restarted. It keeps
     its own duration unless the requested one differs from that of `first_call`.
     """
-    length = time.length if time.length and time.length != first_call.length else series.length
-    if not is_restarted and time.starts_at == first_call.starts_at and time.rhythm in (None, series.rhythm):
+    length = series.length
+    if time.length and time.length != first_call.length:
+        length = time.length
+    has_same_start = time.starts_at == first_call.starts_at
+    has_same_rhythm = time.rhythm in (None, series.rhythm)
+    if has_same_start and has_same_rhythm and not is_restarted:
         return replace(series, ends_at=series.starts_at + length)
+    # A monthly rhythm must fit the new day: a fifth Monday means “the last Monday of the month”.
     rhythm = time.rhythm or fit_rhythm(series.rhythm, to_local(time.starts_at, time.zone).date())
     ends_at = time.starts_at + length
     return replace(series, rhythm=rhythm, starts_at=time.starts_at, ends_at=ends_at, zone=time.zone)

@@ -67,13 +67,16 @@ router = Router()
 
 
 def _build_scheduling_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form for a new call, with the link and location of the group's latest call filled in."""
+    """Builds the form for a new call, with the link and location of the group's latest call filled in.
+
+    Its menu for the frequency includes “Once” (`offers_once`).
+    """
     group = _find_form_group(ctx, values)
     _authorise_scheduling(ctx, group)
     past_calls = ctx.tx.calls.list_held(group.id, group.founded_at) if group else ()
     defaults = {"link": past_calls[-1].link, "place": past_calls[-1].place} if past_calls else {}
     known_values = {**defaults, **values}
-    params, initial_values = prepare_call_inputs(ctx, known_values, None, offers_once=True)
+    params, initial_values = prepare_call_inputs(ctx, known_values, before=None, offers_once=True)
     title = ctx.l10n.words("Schedule a {group} call", group=group) if group else ""
     if group and group.kind is GroupKind.PLENARY:
         title = ctx.l10n.words("Call for all members")
@@ -123,10 +126,12 @@ def schedule_call(ctx: Context) -> Reply:
     A button with a time but no link or location, such as that of a poll, also opens the form.
     """
     group = ctx.optional_group() or _guess_group(ctx)
-    time = read_call_time(ctx, None) if ctx.text("date") else None
-    if not (group and time) or (ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))):
+    # `before` is the call that is being changed, and a new call has none.
+    time = read_call_time(ctx, before=None) if ctx.text("date") else None
+    is_button_without_venue = ctx.request.args.pressed and not (ctx.text("link") or ctx.text("place"))
+    if group is None or time is None or is_button_without_venue:
         return Reply(open_form(ctx, ctx.raw_values))
-    ask_about_topic(ctx)
+    ask_about_topic(ctx)  # a topic such as “Weekly review” may mean that the call repeats
     return _add_or_update_call(ctx, group, time, read_call_details(ctx, CallDetails()))
 
 
@@ -138,7 +143,8 @@ def _guess_group(ctx: Context) -> Group | None:
     channel_group = ctx.implied_group()
     if channel_group and channel_group.kind is not GroupKind.PLENARY:
         return channel_group
-    return ctx.tx.groups.get(*ctx.actor.leads) if len(ctx.actor.leads) == 1 else None
+    led_group_ids = list(ctx.actor.leads)
+    return ctx.tx.groups.get(led_group_ids[0]) if len(led_group_ids) == 1 else None
 
 
 def _authorise_scheduling(ctx: Context, group: Group | None) -> None:
@@ -160,14 +166,15 @@ def _add_or_update_call(ctx: Context, group: Group, time: CallTime, details: Cal
     reactivate_group(ctx.tx, group.id)
     upcoming_calls = ctx.tx.calls.list_upcoming([group.id])
     ctx.pinned_values["group"] = group.slug
-    if existing_call := next((call for call in upcoming_calls if call.starts_at == time.starts_at), None):
+    existing_call = next((call for call in upcoming_calls if call.starts_at == time.starts_at), None)
+    if existing_call:
         if time.rhythm:
             return change_series(ctx, existing_call, time, restarts=True)
         ends_at = time.starts_at + (time.length or existing_call.length)
-        new_call = details.fill_from(CallDetails.of(existing_call)).apply_to(
-            replace(existing_call, ends_at=ends_at)
-        )
+        merged_details = details.fill_from(CallDetails.of(existing_call))
+        new_call = merged_details.apply_to(replace(existing_call, ends_at=ends_at))
         return render_scheduled_call(ctx, _update_existing_call(ctx, existing_call, new_call))
+    # A whole series counts as one call.
     if len(keep_next_of_series(upcoming_calls)) >= MAX_UPCOMING_CALLS:
         raise Refusal("A group can have up to {count} upcoming calls.", count=MAX_UPCOMING_CALLS)
     return render_scheduled_call(ctx, _add_call(ctx, group, time, details))
@@ -175,12 +182,15 @@ def _add_or_update_call(ctx: Context, group: Group, time: CallTime, details: Cal
 
 def _add_call(ctx: Context, group: Group, time: CallTime, details: CallDetails) -> Call:
     """Stores and announces a new call, and begins a series if `time` has a rhythm."""
+    # A repeated call must keep its local hour in `time.zone`. That applies to a series, and to the command
+    # `repeat call`, which is recognised here by its missing argument “date”.
+    is_repeated = time.rhythm or not ctx.text("date")
     call = ctx.tx.calls.add(
         group.id,
         ctx.member.id,
         starts_at=time.starts_at,
         ends_at=time.starts_at + (time.length or DEFAULT_CALL_LENGTH),
-        zone=time.zone if time.rhythm or not ctx.text("date") else ctx.member.zone,
+        zone=time.zone if is_repeated else ctx.member.zone,
         link=details.link,
         topic=details.topic,
         place=details.place,
@@ -189,15 +199,22 @@ def _add_call(ctx: Context, group: Group, time: CallTime, details: CallDetails) 
     if time.rhythm:
         call = begin_series(ctx.tx, call, time.rhythm)
     announce_call(ctx.tx, call, ctx.member.id)
+    _ask_about_new_call(ctx, group, call, time)
+    return call
+
+
+def _ask_about_new_call(ctx: Context, group: Group, call: Call, time: CallTime) -> None:
+    # The question's button carries the time in the zone in which it was requested.
     pin_call_time(ctx, replace(call, zone=time.zone), time.rhythm, has_zone=True)
     series = ctx.tx.calls.get_series(call.series_id)
-    title = ctx.l10n.words("Schedule a call for {group}?", group=group)
     if group.kind is GroupKind.PLENARY:
         title = ctx.l10n.words("Schedule a call for all members?")
+    else:
+        title = ctx.l10n.words("Schedule a call for {group}?", group=group)
     yes_label = ctx.l10n.words("Schedule call")
     pattern = render_pattern(series, ctx.l10n) if series else None
     channels_note = cards.render_channel_count(ctx.tx, call, ctx.l10n)
-    # Always ask if the named day does not fit the rhythm, so that the series begins on a later day.
+    # Always ask if the series begins later than the named day, because that day does not fit the rhythm.
     ask = ctx.confirm if time.is_postponed else ctx.propose
     ask(
         title,
@@ -206,7 +223,6 @@ def _add_call(ctx: Context, group: Group, time: CallTime, details: CallDetails) 
         channels_note,
         yes=yes_label,
     )
-    return call
 
 
 def _update_existing_call(ctx: Context, old_call: Call, new_call: Call) -> Call:
@@ -216,15 +232,19 @@ def _update_existing_call(ctx: Context, old_call: Call, new_call: Call) -> Call:
     typed line that only fills in missing details needs no confirmation.
     """
     call = _change_call(ctx, old_call, new_call)
-    overwrites = CallDetails.of(old_call).fill_from(CallDetails.of(call)) != CallDetails.of(call)
-    if overwrites or call.ends_at < old_call.ends_at or (call != old_call and ctx.request.args.fields):
+    detail_pairs = zip(CallDetails.of(old_call), CallDetails.of(call), strict=True)
+    overwrites_detail = any(old and old != new for old, new in detail_pairs)
+    is_shortened = call.ends_at < old_call.ends_at
+    is_changed_by_form = call != old_call and bool(ctx.request.args.fields)
+    if overwrites_detail or is_shortened or is_changed_by_form:
+        if is_for_everybody(ctx.tx, call.group_id):
+            clash_note = ctx.l10n.text("There is already a call for all members at this time:")
+        else:
+            group = ctx.tx.groups.get(call.group_id)
+            clash_note = ctx.l10n.text("{group} already has a call at this time:", group=group)
         ctx.confirm(
             ctx.l10n.words("Change this call?"),
-            ctx.l10n.text("There is already a call for all members at this time:")
-            if is_for_everybody(ctx.tx, call.group_id)
-            else ctx.l10n.text(
-                "{group} already has a call at this time:", group=ctx.tx.groups.get(call.group_id)
-            ),
+            clash_note,
             cards.describe_call_with_link(old_call, ctx.l10n),
             ctx.l10n.text("After this change:"),
             cards.describe_call_with_link(call, ctx.l10n),
@@ -277,7 +297,7 @@ def _read_saved_call(ctx: Context) -> StoredValues:
     requires=require_changeable_call,
 )
 def edit_call(ctx: Context) -> Reply:
-    old_call = lock_upcoming_call(ctx)
+    old_call = lock_upcoming_call(ctx)  # also pins the call's reference as "call"
     if ctx.raw_values.keys() == {"call"}:
         return Reply(open_form(ctx, {"call": ctx.pinned_values["call"]}))
     time = read_call_time(ctx, old_call)
@@ -285,13 +305,14 @@ def edit_call(ctx: Context) -> Reply:
         return change_series(ctx, old_call, time)
     details = read_call_details(ctx, CallDetails.of(old_call))
     ends_at = time.starts_at + (time.length or old_call.length)
-    call = _change_call(
-        ctx, old_call, details.apply_to(replace(old_call, starts_at=time.starts_at, ends_at=ends_at))
-    )
-    # If the arguments begin with a date, they are ambiguous: “move call 1 April 10” can mean call 1 or the
-    # call on 1 April. Always ask then, and also if anybody would be notified.
+    moved_call = replace(old_call, starts_at=time.starts_at, ends_at=ends_at)
+    call = _change_call(ctx, old_call, details.apply_to(moved_call))
+    # Always confirm a new start if the arguments begin with a date, because they are ambiguous: “move call 1
+    # April 10” can mean call 1 or the call on 1 April. Also confirm it if this transaction has put any
+    # notification into the outbox (`deliveries.planned`).
     may_name_day = count_day_words(ctx, ctx.request.args.tokens) > 0
-    ask = ctx.confirm if ctx.tx.deliveries.planned or may_name_day else ctx.propose
+    notifies_anybody = bool(ctx.tx.deliveries.planned)
+    ask = ctx.confirm if notifies_anybody or may_name_day else ctx.propose
     if call.starts_at != old_call.starts_at:
         ask(
             ctx.l10n.words("Reschedule this call?"),
@@ -313,7 +334,7 @@ def edit_call(ctx: Context) -> Reply:
     requires=require_changeable_call,
 )
 def cancel_call(ctx: Context) -> Reply:
-    old_call = lock_upcoming_call(ctx)
+    old_call = lock_upcoming_call(ctx)  # also pins the call's reference as "call"
     call = _change_call(ctx, old_call, replace(old_call, cancelled_at=ctx.now))
     # A series keeps a fixed number of calls scheduled ahead, so add the next one.
     top_up_series(ctx.tx, call.series_id)

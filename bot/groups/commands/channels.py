@@ -2,7 +2,11 @@
 
 In the code, a linked channel *follows* its group, and it can follow only one. A lead or a secretary links it
 with `follow`. Other members can send them a request with `ask-channel`, whose message has a button for
-`allow-channel`. A request is stored only in these messages, which is why it is read from a `Prompt`.
+`allow-channel`. A request has no table of its own, so it is read from that message's row in the outbox (a
+`Prompt`). The row's `deadline` is when the request expires.
+
+A `Conversation` is a channel or, if it is `personal`, a private chat with Plenary. Its `id` is the one in the
+database, and its `key` (as in `request.conversation`) has the id on the platform.
 """
 
 from __future__ import annotations
@@ -81,7 +85,8 @@ def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
     conversation = ctx.request.conversation
     if conversation.personal or not ctx.is_allowed(Action.TAKE_PART):
         return refusal
-    if "group" in ctx.values and ctx.followed_group() == ctx.group():
+    is_already_linked = "group" in ctx.values and ctx.followed_group() == ctx.group()
+    if is_already_linked:
         return refusal
     values = {**ctx.raw_values, "channel": conversation.id, "name": ctx.request.channel_name}
     given_values = {name: value for name, value in values.items() if value}
@@ -98,6 +103,7 @@ def _add_request_button(ctx: Context, refusal: Refusal) -> Refusal:
     submit="Link to this channel",
     stored=_read_saved_channel,
     requires=_require_channel,
+    # `helps` improves the refusal for a sender who lacks the permission.
     helps=_add_request_button,
 )
 def link_channel(ctx: Context) -> Reply:
@@ -105,18 +111,19 @@ def link_channel(ctx: Context) -> Reply:
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
     previous_group = ctx.followed_group()
     _store_link(ctx, conversation.id, _choose_languages(ctx, conversation))
+    unlinked_note = None
+    if previous_group and previous_group.id != group.id:
+        unlinked_note = ctx.l10n.text(
+            "A channel can only be linked to one group, so this channel is no longer linked to {group}.",
+            group=previous_group,
+        )
     reply = ctx.done(
         "This channel is now linked to a group",
         ctx.l10n.text(
             "This channel will now receive updates, calls and votes from {group}.",
             group=Strong(group.name_in(ctx.language)),
         ),
-        ctx.l10n.text(
-            "A channel can only be linked to one group, so this channel is no longer linked to {group}.",
-            group=previous_group,
-        )
-        if previous_group and previous_group.id != group.id
-        else None,
+        unlinked_note,
         ctx.button("Unlink from channel", "unfollow", group.slug),
     )
     return Reply(reply.view, public=True)
@@ -139,15 +146,12 @@ def _choose_languages(ctx: Context, channel: Conversation) -> tuple[str, ...]:
 
 
 def _read_languages(ctx: Context) -> tuple[str, ...]:
-    """Returns the codes of the languages in an argument such as “FR, en” or “French and English”,
-    each once.
-    """
+    """Returns the distinct language codes for an argument such as “FR, en” or “French and English”."""
     vocabularies = [ctx.localizers(code).vocabulary for code in ctx.tx.community.languages]
-    conjunctions = frozenset().union(*(words.words("and", "or") for words in vocabularies))
-    words = filter(None, re.split(r"[\s,;/&+]+", ctx.text("languages")))
-    return tuple(
-        dict.fromkeys(read_language(ctx, word) for word in words if fold_text(word) not in conjunctions)
-    )
+    conjunctions = {word for vocabulary in vocabularies for word in vocabulary.words("and", "or")}
+    words = re.split(r"[\s,;/&+]+", ctx.text("languages"))  # also “fr/en” and “fr + en”
+    codes = (read_language(ctx, word) for word in words if word and fold_text(word) not in conjunctions)
+    return tuple(dict.fromkeys(codes))
 
 
 def _require_requested_channel(ctx: Context) -> Conversation:
@@ -157,8 +161,9 @@ def _require_requested_channel(ctx: Context) -> Conversation:
     carries the channel's id on the platform.
     """
     key = ctx.request.conversation
-    platform_id = ctx.raw_values.get("channel", "")
-    channel = ctx.tx.conversations.get(replace(key, id=platform_id) if key.personal else key)
+    if key.personal:
+        key = replace(key, id=ctx.raw_values.get("channel", ""))
+    channel = ctx.tx.conversations.get(key)
     if channel is None or channel.key.personal:
         raise Refusal(
             "This command only works in a channel.",
@@ -192,6 +197,7 @@ def _build_request_form(ctx: Context, values: Mapping[str, str]) -> Form:
     params=(
         GROUP_PARAM,
         LANGUAGES_PARAM,
+        # Here, “channel” is the id on the platform, and “name” is the channel's name.
         replace(CHANNEL_PARAM, takes=Takes.WORD),
         Param("name", Takes.LINE, "Name", optional=True, typed_only=True),
     ),
@@ -284,7 +290,7 @@ def unlink_channel(ctx: Context) -> Reply:
     """Stops posting the group's messages in the channel. Those already posted are still kept up to date."""
     group = ctx.group()
     conversation = expect(_find_channel(ctx))
-    ctx.tx.conversations.follow(conversation.id, None, ())
+    ctx.tx.conversations.follow(conversation.id, group_id=None, languages=())
     if conversation.key != ctx.request.conversation:
         return ctx.show(ctx.l10n.words("The channel is no longer linked to {group}", group=group))
     return ctx.done(

@@ -2,7 +2,11 @@
 
 A member joins on behalf of their organisation, as a representative or as an observer. A newcomer whose
 organisation is not confirmed yet cannot do that. Their request is stored in `tx.join_wishes`, and they join
-once they are confirmed.
+once they are confirmed. `Action.BASICS` is open to newcomers, and `Action.TAKE_PART` only to confirmed
+members.
+
+An *office* is the role of lead, co-lead or focal point. `plan_role_change` returns a person's sets of roles
+`before` and `after` a change, and `change_roles` stores that change.
 """
 
 from __future__ import annotations
@@ -63,8 +67,10 @@ def list_groups(ctx: Context) -> Reply:
     The short answer in a chat has only the groups that can be joined. The full one is a table of all groups,
     including permanent bodies and closed groups.
     """
-    own_group_ids, groups = list_own_group_ids(ctx), ctx.tx.groups.all()
-    if ctx.is_brief and (open_groups := cards.list_open_groups(ctx.tx, own_group_ids)):
+    own_group_ids = list_own_group_ids(ctx)
+    groups = ctx.tx.groups.all()
+    open_groups = cards.list_open_groups(ctx.tx, own_group_ids) if ctx.is_brief else []
+    if open_groups:
         return ctx.done(
             "Working groups",
             *cards.render_group_choice(ctx.tx, open_groups, own_group_ids, ctx.l10n),
@@ -161,15 +167,15 @@ def join(ctx: Context) -> Reply:
         return _store_join_request(ctx, group, role)
     change = plan_role_change(ctx.tx, group, ctx.member, role)
     if role is Role.REPRESENTATIVE:  # a lead who joins stays a lead
-        change = replace(change, after=change.after | (change.before & OFFICE_ROLES))
+        held_offices = change.before & OFFICE_ROLES
+        change = replace(change, after=change.after | held_offices)
     if change.ends_office:
         raise Refusal("You lead {group}, so you cannot join it as an observer.", group=group)
     if change.changed:
         change_roles(ctx.tx, group, [change], ctx.member.id)
     elif OFFICE_ROLES.isdisjoint(change.before):  # a lead may be in it without having joined
-        raise Refusal("You are already a member of {group}.", group=group).offer(
-            "View group", "show", group.slug
-        )
+        refusal = Refusal("You are already a member of {group}.", group=group)
+        raise refusal.offer("View group", "show", group.slug)
     return Reply(cards.render_welcome(ctx.tx, group, ctx.member, ctx.l10n))
 
 
@@ -187,12 +193,12 @@ def _store_join_request(ctx: Context, group: Group, role: Role) -> Reply:
     if claim := find_claim(ctx.tx, ctx.member):
         return Reply(cards.render_pending_claim(ctx.tx, claim, ctx.l10n))
     # They may already be a member under another account, which can be linked to this one.
-    if next_step := explain_second_account(
-        ctx.tx, ctx.identity.key, ctx.member, ctx.l10n, mails=ctx.can_send_email
-    ):
+    account = ctx.identity.key
+    if next_step := explain_second_account(ctx.tx, account, ctx.member, ctx.l10n, mails=ctx.can_send_email):
         join_note = ctx.l10n.text("You will join {group} once you have been confirmed.", group=group)
         return Reply(render_unconfirmed_account(next_step, ctx.l10n).add_notes(join_note))
-    if not has_organisations(ctx.tx):  # there is nothing to choose, so the secretariat is asked at once
+    # A club has no organisations to choose from, so the command `organisation` asks the secretariat at once.
+    if not has_organisations(ctx.tx):
         return ctx.commands["organisation"].handler(ctx)
     return ctx.show(
         ctx.l10n.words("Which organisation do you work for?"),
@@ -236,6 +242,7 @@ def leave(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if group is None:
         return ctx.commands["unsubscribe"].handler(ctx)
+    # The sender sees this question only if the parser has guessed the command.
     ctx.propose(ctx.l10n.words("Leave {group}?", group=group), yes=ctx.l10n.words("Leave group"))
     if ctx.tx.join_wishes.delete(ctx.member.id, group.id):
         return ctx.show(ctx.l10n.words("Your request to join {group} has been cancelled", group=group))
@@ -245,10 +252,9 @@ def leave(ctx: Context) -> Reply:
         raise Refusal("You are not a member of {group}.", group=group)
     if appointed_roles := [role for role in roles if role in _APPOINTED_ROLES]:
         _confirm_leaving(ctx, group, appointed_roles)
-    # The result has the last representative of each organisation that is no longer represented.
-    lapsed_memberships = change_roles(
-        ctx.tx, group, [plan_role_change(ctx.tx, group, ctx.member, None)], ctx.member.id
-    )
+    removal = plan_role_change(ctx.tx, group, ctx.member, role=None)
+    # The result has the sender's membership if they were their organisation's last representative here.
+    lapsed_memberships = change_roles(ctx.tx, group, [removal], ctx.member.id)
     return ctx.show(
         ctx.l10n.words("You have left {group}", group=group),
         *render_unrepresented_warnings(ctx.tx, lapsed_memberships, ctx.l10n),
@@ -262,13 +268,17 @@ _APPOINTED_ROLES = OFFICE_ROLES | {Role.GUEST}
 
 def _confirm_leaving(ctx: Context, group: Group, roles: Collection[Role]) -> None:
     names = ", ".join(ctx.l10n.name("role", role.value) for role in roles)
+    if LEAD_ROLES.intersection(roles):
+        warning = ctx.l10n.text(
+            "You lead {group}. You will not get this role back if you rejoin.", group=group
+        )
+    else:
+        warning = ctx.l10n.text(
+            "Your role in this group is {role}. You will not get it back if you rejoin.", role=names
+        )
     ctx.confirm(
         ctx.l10n.words("Leave {group} and give up your role?", group=group),
-        ctx.l10n.text("You lead {group}. You will not get this role back if you rejoin.", group=group)
-        if LEAD_ROLES.intersection(roles)
-        else ctx.l10n.text(
-            "Your role in this group is {role}. You will not get it back if you rejoin.", role=names
-        ),
+        warning,
         ctx.button("View group", "show", group.slug),
         yes=ctx.l10n.words("Leave group"),
         erases=True,

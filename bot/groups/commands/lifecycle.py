@@ -1,8 +1,15 @@
 """Commands that change a group's status: approve, extend, complete, close, make dormant or reactivate.
 
-A `GroupMove` is the action that the sender asks for, and a `GroupStep` is the resulting entry in the group's
-history. `_MOVE_HANDLERS` has one function for each action. A group with a mandate (its adopted terms of
-reference) needs a *decision* for a change: a vote in Plenary, or the name of a decision in the minutes.
+A *move* (`GroupMove`) is one of these actions. The sender names it in the argument “step”, and
+`_MOVE_HANDLERS` has a function for each. A `GroupStep` is the resulting entry in the group's history.
+
+A group with a mandate (its adopted terms of reference, whose content is a `Charter`) needs a *decision* for a
+change. That is a text which names a vote in Plenary (“vote 12”) or a decision in the minutes. `read_decision`
+checks that a named vote has passed. The permission `Action.REST_GROUP` allows only making a group dormant;
+all other moves need a secretary (`Action.ADMINISTER`).
+
+`ctx.confirm` always asks the sender, and `ctx.propose` only if the command was guessed or would notify many
+people. Asking rolls back everything that the command has stored.
 """
 
 from __future__ import annotations
@@ -103,21 +110,9 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     group = ctx.group()
     move = _read_move(ctx)
-    params: tuple[Param, ...] = (DECISION_PARAM,)
-    intro: list[Element] = []
-    if move is GroupMove.APPROVE and (draft := ctx.tx.mandates.get_draft(group.id)):
-        intro = mandates.render_draft(draft.charter, ctx.l10n)
-    elif move is GroupMove.EXTEND:
-        params = (UNTIL_PARAM, DECISION_PARAM)
-    elif move is GroupMove.DORMANT:
-        params = (replace(DECISION_PARAM, optional=_can_skip_dormancy_decision(ctx, group)),)
-    elif move in (GroupMove.COMPLETE, GroupMove.CLOSE):
-        params = (
-            DECISION_PARAM,
-            REPORT_PARAM if _needs_report(ctx, group, move) or values.get("report") else REASON_PARAM,
-        )
-        intro = [_render_closing_hint(ctx, group)]
-    if not _is_formal(ctx, group):
+    params = _list_formal_params(ctx, group, move, values)
+    intro = _render_formal_intro(ctx, group, move)
+    if not _is_formal(ctx, group):  # nothing is required, so there is nothing to explain
         params = tuple(replace(param, optional=True) for param in params)
         intro = []
     title, submit_label = _get_title_and_label(ctx, group, move)
@@ -133,9 +128,35 @@ def _build_step_form(ctx: Context, values: Mapping[str, str]) -> Form:
     )
 
 
+def _list_formal_params(
+    ctx: Context, group: Group, move: GroupMove, values: Mapping[str, str]
+) -> tuple[Param, ...]:
+    """Returns the inputs that the action needs if the change `_is_formal`."""
+    if move is GroupMove.EXTEND:
+        return (UNTIL_PARAM, DECISION_PARAM)
+    if move is GroupMove.DORMANT:
+        return (replace(DECISION_PARAM, optional=_can_skip_dormancy_decision(ctx, group)),)
+    if move in (GroupMove.COMPLETE, GroupMove.CLOSE):
+        asks_for_report = _needs_report(ctx, group, move) or values.get("report")
+        return (DECISION_PARAM, REPORT_PARAM if asks_for_report else REASON_PARAM)
+    return (DECISION_PARAM,)
+
+
+def _render_formal_intro(ctx: Context, group: Group, move: GroupMove) -> list[Element]:
+    """Renders the text above those inputs: the mandate to approve, or what ending the group needs."""
+    if move is GroupMove.APPROVE:
+        draft = ctx.tx.mandates.get_draft(group.id)
+        return mandates.render_draft(draft.charter, ctx.l10n) if draft else []
+    if move in (GroupMove.COMPLETE, GroupMove.CLOSE):
+        return [_render_closing_hint(ctx, group)]
+    return []
+
+
 def _require_possible_step(ctx: Context) -> None:
     move = _read_move(ctx) if ctx.text("step") else None
-    if move is None:  # whoever may take any action may also make the group dormant
+    # `_read_move` checks the right to a named action. Without one, check the right to make the group dormant
+    # (`REST_GROUP`), because everybody who may take any action has it.
+    if move is None:
         ctx.authorise(Action.REST_GROUP, Target(group_id=ctx.group().id))
     group = ctx.tx.groups.lock(ctx.group().id)
     if group.kind not in JOINABLE_KINDS:
@@ -249,14 +270,16 @@ def _end_group(ctx: Context, group: Group, move: GroupMove) -> Reply:
     pending_state = GroupState.COMPLETING if move is GroupMove.COMPLETE else GroupState.CLOSING
     state = pending_state if ctx.tx.votes.list_live_in_group(group.id) else FINAL_STATE_AFTER[pending_state]
     decision = read_decision(ctx, group)
-    reply = _apply_step(
-        ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision, "" if report else reason, report)
-    )
+    if report:  # a reason only explains why there is no report
+        reason = ""
+    step = GroupStep(state, ctx.now, ctx.member.id, decision, reason, report)
+    reply = _apply_step(ctx, group, move, step)
+    _, submit_label = _get_title_and_label(ctx, group, move)
     ctx.confirm(
         ctx.l10n.words("Wind up {group}?", group=group),
-        *describe_values(ctx, {"decision": decision, "report": report, "reason": "" if report else reason}),
+        *describe_values(ctx, {"decision": decision, "report": report, "reason": reason}),
         ctx.l10n.text("You cannot undo this."),
-        yes=_get_title_and_label(ctx, group, move)[1],
+        yes=submit_label,
         erases=True,
     )
     return reply
@@ -280,10 +303,11 @@ def _render_closing_hint(ctx: Context, group: Group) -> Element:
 def _can_skip_dormancy_decision(ctx: Context, group: Group) -> bool:
     """Whether the group can be made dormant without a decision.
 
-    It can if Plenary has proposed that, or if its mandate has ended.
+    It can if its mandate has ended, or if Plenary has proposed dormancy because the group has been idle or
+    without a lead for too long.
     """
-    life = read_group_lifecycle(ctx.tx, group)
-    return bool(life.find_dormancy_proposal(ctx.now) or life.has_mandate_ended(ctx.now))
+    group_lifecycle = read_group_lifecycle(ctx.tx, group)
+    return bool(group_lifecycle.find_dormancy_proposal(ctx.now) or group_lifecycle.has_mandate_ended(ctx.now))
 
 
 def _make_dormant(ctx: Context, group: Group, move: GroupMove) -> Reply:
@@ -297,6 +321,7 @@ def _reactivate(ctx: Context, group: Group, move: GroupMove) -> Reply:
     if _lacks_decision(ctx, group):
         return _ask_for_missing_values(ctx)
     decision = read_decision(ctx, group)
+    # The group becomes active or, if its mandate has ended, goes under review.
     state = read_group_lifecycle(ctx.tx, group).state_when_reactivated(ctx.now)
     return _apply_step(ctx, group, move, GroupStep(state, ctx.now, ctx.member.id, decision))
 
@@ -360,12 +385,13 @@ def extend_outdated_mandates(ctx: Context) -> Reply:
     Nobody gets a message, because nothing changes for the members.
     """
     groups = list_outdated_groups(ctx.tx)
-    day = _read_new_end_date(ctx, date.min)
+    day = _read_new_end_date(ctx, current_end=date.min)  # any day after today will do
     decision = ctx.l10n.words("Extended by the secretariat")
     current_mandates = ctx.tx.mandates.map_current()
     for group in groups:
         ctx.tx.mandates.adopt(group.id, replace(current_mandates[group.id].charter, end=day), decision)
         ctx.log("mandate-prolonged", Key.GROUP.of(group.id), until=day.isoformat())
+        # Set the timer for the group's next automatic change of status.
         plan_next_step(ctx.tx, group)
     names = ", ".join(group.name_in(ctx.language) for group in groups)
     return ctx.done(

@@ -1,4 +1,8 @@
-"""Commands to view, add and edit a group's links, such as its shared folder."""
+"""Commands to view, add and edit a group's links, such as its shared folder.
+
+They store the links before they call `ctx.confirm` or `ctx.propose`. If the sender is asked, that is rolled
+back until they agree.
+"""
 
 from __future__ import annotations
 
@@ -118,7 +122,8 @@ def edit_links(ctx: Context) -> Reply:
     A typed command only opens that form, with any typed links below the stored ones.
     """
     group = ctx.group()
-    if "links" not in ctx.request.args.fields:
+    is_from_form = "links" in ctx.request.args.fields
+    if not is_from_form:
         lines = (_format_links(ctx.tx.groups.list_links(group.id)), ctx.text("links"))
         return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
     _replace_links(ctx, group, _read_links(ctx, ctx.text("links")))
@@ -128,12 +133,14 @@ def edit_links(ctx: Context) -> Reply:
 def _replace_links(ctx: Context, group: Group, links: list[GroupLink]) -> None:
     """Stores `links` in place of the group's links.
 
-    It asks before it removes one, unless the form has recorded which links it showed to the sender.
+    It asks before it removes a link, unless the sender has seen the stored links. A form that showed them has
+    the hidden field `SEEN_DIGESTS_FIELD`.
     """
     urls = {link.url for link in links}
     removed_links = [link for link in ctx.tx.groups.list_links(group.id) if link.url not in urls]
     _store_links(ctx, group, links)
-    if removed_links and SEEN_DIGESTS_FIELD not in ctx.request.args.fields:
+    has_seen_links = SEEN_DIGESTS_FIELD in ctx.request.args.fields
+    if removed_links and not has_seen_links:
         ctx.confirm(
             ctx.l10n.words("Remove these links?"),
             *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed_links),

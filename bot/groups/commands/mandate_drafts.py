@@ -1,7 +1,9 @@
 """Commands to draft a new version of a group's mandate, and to adopt that draft.
 
-A mandate says what a working group is to do, and until when. Its content is a `Charter`. A group has at most
-one draft, which `amend` saves. After a decision, a secretary makes it the next version with `adopt`.
+A mandate says what a working group is to do, and until when. Its content is a `Charter`, and its *fields* are
+that content as a form's texts, by parameter name (`write_charter_fields`). A group has at most one draft,
+which `amend` saves. A secretary makes the draft the next version with `adopt`, and must name the *decision*
+for that: a vote (“vote 12”) or a decision in the minutes.
 
 The original text is in the community's first language. In any other language, `amend` edits a translation.
 """
@@ -89,11 +91,9 @@ def _read_saved_mandate(ctx: Context) -> StoredValues:
     fields = write_charter_fields(_get_base_charter(ctx, group), language)
     values = {param.name: fields[param.name] for param in _list_form_params(ctx, language)}
     draft = ctx.tx.mandates.get_draft(group.id)
-    return (
-        StoredValues(values, ctx.tx.people.member(draft.member_id).name, draft.at)
-        if draft
-        else StoredValues(values)
-    )
+    if draft is None:
+        return StoredValues(values)
+    return StoredValues(values, by=ctx.tx.people.member(draft.member_id).name, at=draft.at)
 
 
 def _list_form_params(ctx: Context, language: str) -> list[Param]:
@@ -126,11 +126,8 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
                 "If you leave a field blank, readers will see the original."
             )
         )
-        intro += (
-            cards.render_draft(base_charter, ctx.localizers(original_language))
-            if base_charter is not EMPTY_CHARTER
-            else []
-        )
+        if base_charter is not EMPTY_CHARTER:
+            intro += cards.render_draft(base_charter, ctx.localizers(original_language))
     params = (GROUP_PARAM, LANGUAGE_PARAM, *_list_form_params(ctx, language))
     return build_group_form(ctx, group, params, {**values, "language": language}, title=title, intro=intro)
 
@@ -167,11 +164,13 @@ def amend_mandate(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.raw_values))
     original_language = ctx.tx.community.languages[0]
     adopted_charters = [version.charter for version in ctx.tx.mandates.list_versions(group.id)]
-    charter = (
-        revise_charter(base_charter, fields, original_language, adopted_charters)
-        if language == original_language
-        else translate_charter(base_charter, write_charter_fields(base_charter, language) | fields, language)
-    )
+    if language == original_language:
+        # The adopted versions are needed so that no number of an objective or a deliverable is used again.
+        charter = revise_charter(base_charter, fields, original_language, adopted_charters)
+    else:
+        # `translate_charter` replaces the whole translation, so include the texts that do not change.
+        translated_fields = write_charter_fields(base_charter, language) | fields
+        charter = translate_charter(base_charter, translated_fields, language)
     if adopted_charters and charter == adopted_charters[-1]:
         raise Refusal("This draft is the same as the current mandate, so there is nothing to decide.")
     _confirm_overwriting(ctx, group, charter, language)
@@ -189,13 +188,17 @@ def _check_can_be_amended(group: Group) -> None:
 
 def _get_base_charter(ctx: Context, group: Group) -> Charter:
     """Returns the text to change: the draft, otherwise the current version, otherwise an empty mandate."""
-    draft, current_mandate = ctx.tx.mandates.get_draft(group.id), ctx.tx.mandates.get_current(group.id)
-    return draft.charter if draft else current_mandate.charter if current_mandate else EMPTY_CHARTER
+    draft = ctx.tx.mandates.get_draft(group.id)
+    current_mandate = ctx.tx.mandates.get_current(group.id)
+    if draft:
+        return draft.charter
+    return current_mandate.charter if current_mandate else EMPTY_CHARTER
 
 
 def _read_language(ctx: Context) -> str:
     """Returns the code of the requested language; by default the community's first."""
-    languages, word = ctx.tx.community.languages, ctx.text("language").strip()
+    languages = ctx.tx.community.languages
+    word = ctx.text("language").strip()
     if not word:
         return languages[0]
     if code := find_language(ctx, word):
@@ -211,35 +214,24 @@ def _read_fields(ctx: Context) -> dict[str, str]:
     """Returns the mandate's fields that the request sets. An input that was left empty in a form is ""."""
     given_values = {name: ctx.text(name) for name in CHARTER_FIELDS if name in ctx.values}
     form_fields = ctx.request.args.fields
-    return given_values | {
-        name: "" for name in CHARTER_FIELDS if name in form_fields and name not in given_values
-    }
+    empty_inputs = {name: "" for name in CHARTER_FIELDS if name in form_fields and name not in given_values}
+    return given_values | empty_inputs
 
 
 def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language: str) -> None:
     """Asks for confirmation if saving `charter` would lose a text that exists only in the draft.
 
-    It does not ask if a form has shown the draft to the sender, or if a form replaces their own draft.
+    It does not ask if the request comes from a form that showed the draft, which has the hidden field
+    `SEEN_DIGESTS_FIELD`. Nor does it ask if the sender replaces their own draft through any form.
     """
     draft = ctx.tx.mandates.get_draft(group.id)
-    form_fields = ctx.request.args.fields
-    if (
-        draft is None
-        or SEEN_DIGESTS_FIELD in form_fields
-        or (form_fields and draft.member_id == ctx.member.id)
-    ):
+    if draft is None:
         return
-    current_mandate = ctx.tx.mandates.get_current(group.id)
-    surviving_versions = [
-        write_charter_fields(version, language)
-        for version in (current_mandate.charter if current_mandate else EMPTY_CHARTER, charter)
-    ]
-    draft_fields = write_charter_fields(draft.charter, language)
-    # A text is lost if neither the current mandate nor the new draft contains it.
-    if any(
-        all(draft_fields[name] not in fields[name] for fields in surviving_versions)
-        for name in TRANSLATABLE_FIELDS
-    ):
+    form_fields = ctx.request.args.fields
+    has_seen_draft = SEEN_DIGESTS_FIELD in form_fields
+    if has_seen_draft or (form_fields and draft.member_id == ctx.member.id):
+        return
+    if _would_lose_text(ctx, draft, charter, language):
         author_name = ctx.tx.people.member(draft.member_id).name
         ctx.confirm(
             ctx.l10n.words("Replace existing text in the draft?"),
@@ -249,12 +241,24 @@ def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language:
         )
 
 
-def _show_draft(ctx: Context, group: Group, charter: Charter, adopted_charters: list[Charter]) -> Reply:
-    changes = (
-        cards.render_difference(adopted_charters[-1], charter, ctx.l10n)
-        if adopted_charters
-        else cards.render_draft(charter, ctx.l10n)
+def _would_lose_text(ctx: Context, draft: MandateDraft, new_charter: Charter, language: str) -> bool:
+    """Whether the draft has a text that neither the current mandate nor `new_charter` contains."""
+    current_mandate = ctx.tx.mandates.get_current(draft.group_id)
+    current_charter = current_mandate.charter if current_mandate else EMPTY_CHARTER
+    current_texts = write_charter_fields(current_charter, language)
+    new_texts = write_charter_fields(new_charter, language)
+    draft_texts = write_charter_fields(draft.charter, language)
+    return any(
+        draft_texts[name] not in current_texts[name] and draft_texts[name] not in new_texts[name]
+        for name in TRANSLATABLE_FIELDS
     )
+
+
+def _show_draft(ctx: Context, group: Group, charter: Charter, adopted_charters: list[Charter]) -> Reply:
+    if adopted_charters:
+        changes = cards.render_difference(adopted_charters[-1], charter, ctx.l10n)
+    else:
+        changes = cards.render_draft(charter, ctx.l10n)
     translate_buttons = (
         ctx.button("Translate", "amend", group.slug, "in", code) for code in ctx.tx.community.languages[1:]
     )
@@ -312,6 +316,7 @@ def adopt_mandate(ctx: Context) -> Reply:
             number=vote.id,
             remedy="Put the draft to a new vote.",
         ).offer("View mandate", "mandate", group.slug)
+    # The sender sees this question if the command was guessed or would notify many people.
     ctx.propose(
         ctx.l10n.words("Adopt {group}’s new mandate?", group=group),
         *describe_values(ctx, {"decision": decision}),
@@ -320,6 +325,8 @@ def adopt_mandate(ctx: Context) -> Reply:
     )
     mandate = ctx.tx.mandates.adopt(group.id, draft.charter, decision)
     ctx.tx.mandates.delete_draft(group.id)
+    # An approved group stays approved. Any other, such as a dormant one, becomes active. The step is the
+    # entry in the group's history, and `MandateAdopted` the notification for its members.
     state = GroupState.APPROVED if group.state is GroupState.APPROVED else GroupState.ACTIVE
     step = GroupStep(state, ctx.now, ctx.member.id, decision)
     change_group_state(ctx.tx, group.id, step, MandateAdopted(group.id, mandate.version))
@@ -328,7 +335,7 @@ def adopt_mandate(ctx: Context) -> Reply:
     return ctx.show(
         cards.name_version(group, mandate.version, ctx.l10n),
         ctx.l10n.text("This version of the mandate is now in force. The group’s members will be notified."),
-        *cards.render_mandate_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, ()),
+        *cards.render_mandate_version(ctx.tx, group, mandate, ctx.l10n, ctx.url, updates=()),
         ctx.button("View mandate", "mandate", group.slug),
     )
 
@@ -344,9 +351,8 @@ def _require_draft_to_adopt(ctx: Context, group: Group) -> MandateDraft:
         ).offer("Approve group", "group", group.slug, "approve")
     draft = ctx.tx.mandates.get_draft(group.id)
     if draft is None:
-        raise Refusal("{group} has no draft mandate.", group=group).offer(
-            "Draft a new version", "amend", group.slug
-        )
-    if refusal := find_expiry_refusal(ctx, draft.charter):
-        raise refusal.offer("Edit draft", "amend", group.slug)
+        refusal = Refusal("{group} has no draft mandate.", group=group)
+        raise refusal.offer("Draft a new version", "amend", group.slug)
+    if expiry_refusal := find_expiry_refusal(ctx, draft.charter):
+        raise expiry_refusal.offer("Edit draft", "amend", group.slug)
     return draft

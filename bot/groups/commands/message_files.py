@@ -1,9 +1,13 @@
 """Commands that keep the files of an update, preview or comment in step with its chat message.
 
-The Slack adapter sends them when a file arrives after its message, or is deleted from it. A file is either
-stored by Plenary, or only linked in a line of the text's Markdown. `request.origin` identifies the message.
+The Slack adapter sends these commands when a file arrives after its message, or is deleted from it.
+`request.origin` identifies the message. A preview's text is stored as a *draft*, and a comment as a *remark*.
 
-They change nothing but the files, because the text may have been edited in Plenary since it was sent.
+A file is either stored by Plenary (a `StoredFile`), or only linked in a line of the text's Markdown. A `Run`
+is a piece of text that may have a URL; here it is a file's name and link. A stored file's *subjects* are the
+keys of the things that it is attached to, such as "update:12".
+
+The commands change nothing but the files, because the text may have been edited in Plenary since it was sent.
 """
 
 from __future__ import annotations
@@ -49,19 +53,23 @@ _ACTIONS = (Action.BASICS, Action.EDIT_UPDATE, Action.EDIT_REMARK)
 def attach_files(ctx: Context) -> Reply:
     """Adds files that have arrived late to the update, preview or comment that their message became.
 
-    The refusal need not name the files: they are added to every answer to a message whose files are not kept.
+    The refusal does not name the files, because the command handler lists those that it has not kept.
     """
-    files = ctx.request.written.files if ctx.request.written else ()
+    chat_message = ctx.request.written
+    linked_files = chat_message.files if chat_message else ()
     stored_files = list_offered_files(ctx)
-    has_text = _change_text(ctx, lambda markdown: append_file_links(markdown, files), stored_files)
-    if not (has_text and all(file.url for file in files)):
+    is_post_found = _change_text(
+        ctx, lambda markdown: append_file_links(markdown, linked_files), stored_files
+    )
+    if not (is_post_found and all(file.url for file in linked_files)):
         raise Refusal(
             "Your message arrived without its attachments.",
             remedy="To share a file, include a link to it in your text.",
         )
     reply = ctx.show(ctx.l10n.words("The files attached to your earlier message have now arrived"))
     is_posted = any(ctx.tx.files.list_subjects(file.id) for file in stored_files)
-    # Stored files that are not posted yet wait with their preview, so the reply is a temporary step too.
+    # Files that are not posted yet belong to a preview. Like that preview, the reply is then a *step*: a
+    # temporary private message.
     return reply.as_step() if stored_files and not is_posted else reply
 
 
@@ -108,7 +116,7 @@ def _remove_stored_files(ctx: Context, removed_refs: set[str]) -> bool:
         if not removed_refs.isdisjoint((platform_id, file.link))
     ]
     for file in deleted_files:
-        subject_kinds = {split_key(subject)[0] for subject in ctx.tx.files.list_subjects(file.id)}
+        subject_kinds = {kind for kind, _ in map(split_key, ctx.tx.files.list_subjects(file.id))}
         if subject_kinds <= {Key.UPDATE} and file.removed_at is None:
             remove_file(ctx, file)
     return bool(deleted_files)
@@ -135,23 +143,22 @@ def _change_text(ctx: Context, change: Callable[[str], str], added_files: Sequen
     remark_origin = remarks.find_message_place(ctx)
     remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
     file_ids = tuple(file.id for file in added_files)
-    has_changed = False
+    has_update_or_draft = False
     if update and update.withdrawn_at is None and not update.is_report:
         _change_update(ctx, update, UpdateContent(change(update.markdown), update.objective, file_ids))
-        has_changed = True
+        has_update_or_draft = True
     if draft and draft.text:
         all_ids = tuple(dict.fromkeys((*draft.content.file_ids, *file_ids)))
-        ctx.tx.update_drafts.change(
-            draft.id, replace(draft.content, text=change(draft.text), file_ids=all_ids)
-        )
-        has_changed = True
+        content = replace(draft.content, text=change(draft.text), file_ids=all_ids)
+        ctx.tx.update_drafts.change(draft.id, content)
+        has_update_or_draft = True
     if remark and remark.is_visible:
         links = tuple(Run(file.name or file.link, url=file.link) for file in added_files)
         _change_remark(ctx, remark, append_file_links(change(remark.markdown), links))
-        if not has_changed:
+        if not has_update_or_draft:  # the comment only links to the files, so nothing needs our copies
             _delete_unattached_files(ctx, added_files)
-        has_changed = True
-    return has_changed
+        return True
+    return has_update_or_draft
 
 
 def _delete_unattached_files(ctx: Context, files: Sequence[StoredFile]) -> None:

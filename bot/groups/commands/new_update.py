@@ -1,10 +1,12 @@
 """Commands to post an update, and the helpers for posting that other commands share.
 
 An update is posted at once if its group and its text are certain. Otherwise the text is stored as an
-`UpdateDraft`, and its author sees a preview; `update_previews.py` handles that preview's buttons.
+`UpdateDraft`, and its author sees a preview; `update_previews.py` handles that preview's buttons. Posting a
+draft empties it and sets its `update_id`. The *origin* of an update or a draft identifies the chat message in
+which it was typed.
 
-An update can refer to a numbered *objective* of the group's mandate. One with an empty text means “nothing to
-report”.
+An update can refer to a numbered *objective* of the group's mandate. An update with an empty text means
+“nothing to report”. A *report* is a group's one summary for a meeting, and is stored as a special update.
 """
 
 from __future__ import annotations
@@ -96,12 +98,10 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group_param = replace(OWN_GROUP_PARAM, options=lambda _: [*titles_by_slug.items()])
     objectives = list_objective_options(ctx, group)
     objective_param = replace(OBJECTIVE_PARAM, options=lambda _: objectives)
-    params = (
-        (group_param, UPDATE_TEXT_PARAM, objective_param)
-        if objectives or values.get("objective")
-        else (group_param, UPDATE_TEXT_PARAM)
-    )
-    return build_form(ctx, replace(ctx.commands["update"], params=params), values)
+    params = [group_param, UPDATE_TEXT_PARAM]
+    if objectives or values.get("objective"):
+        params.append(objective_param)
+    return build_form(ctx, replace(ctx.commands["update"], params=tuple(params)), values)
 
 
 @router.command(
@@ -125,7 +125,8 @@ def build_update_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def write_update(ctx: Context) -> Reply:
     """Posts an update if its group and its text are certain, and otherwise shows a preview.
 
-    Without a text, it opens the form.
+    Without a text, it opens the form. The default group is the channel's, the sender's only one, or the one
+    about which they were recently asked. A sender who must join the group first also gets the preview.
     """
     ctx.authorise(Action.BASICS)
     content = read_update_content(ctx)
@@ -137,12 +138,14 @@ def write_update(ctx: Context) -> Reply:
         return apply_message_edit(ctx, content)
     if group and says_nothing_to_report(ctx, content.text):
         title = ctx.l10n.words("Tell {group} that you have nothing to report?", group=group)
+        # This text gets no preview. If the command was guessed, the sender is asked this question instead.
         ctx.propose(title, yes=ctx.l10n.words("Nothing to report"))
     elif ctx.request.is_guess or group is None or must_join(ctx, group):
         return preview_text(ctx, content)
     ctx.authorise(Action.TAKE_PART)
     draft_number = ctx.request.args.by_name.get(DRAFT_FIELD)
-    return post_text(ctx, group, content, require_own_draft(ctx, draft_number) if draft_number else None)
+    draft = require_own_draft(ctx, draft_number) if draft_number else None
+    return post_text(ctx, group, content, draft)
 
 
 def read_update_content(ctx: Context) -> UpdateContent:
@@ -172,9 +175,9 @@ def says_nothing_to_report(ctx: Context, text: str) -> bool:
 def check_update_content(ctx: Context, group: Group, content: UpdateContent) -> UpdateContent:
     """Validates the content, and returns it as it will be stored: “nothing to report” becomes ""."""
     check_objective(content.objective, find_objectives(ctx.tx, group, ctx.now).keys())
-    return replace(
-        content, text="" if says_nothing_to_report(ctx, content.text) else check_text(content.text)
-    )
+    if says_nothing_to_report(ctx, content.text):
+        return replace(content, text="")
+    return replace(content, text=check_text(content.text))
 
 
 def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: UpdateDraft | None) -> Reply:
@@ -187,14 +190,15 @@ def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: Upd
     meeting_awaiting_report = reporting.find_meeting_awaiting_report(ctx, group)
     # This also handles the button on report requests that earlier releases have sent.
     if meeting_awaiting_report and not content.text:
-        return show_posted_update(
-            ctx, reporting.send_report(ctx, group, meeting_awaiting_report, ReportContent())
-        )
+        empty_report = reporting.send_report(ctx, group, meeting_awaiting_report, ReportContent())
+        return show_posted_update(ctx, empty_report)
     require_postable_group(ctx, group)
-    origin = draft.origin if draft else ctx.request.origin or None
+    # Store the origin, so that later edits of the chat message find the update.
+    origin = draft.origin if draft else (ctx.request.origin or None)
     update = publishing.post_update(ctx, group, content, origin)
     next_group_offer = None
     if draft:
+        # A draft that is posted to several groups remembers the first update.
         ctx.tx.update_drafts.mark_posted(draft.id, draft.update_id or update.id)
         next_group_offer = next_group_button(ctx, draft, update)
     if meeting_awaiting_report is None:
@@ -215,19 +219,15 @@ def next_group_button(ctx: Context, draft: UpdateDraft, update: Update) -> Butto
 
 
 def find_cross_post(ctx: Context, update: Update, group: Group) -> Update | None:
-    """Returns the update with the same author and text in another group, or None.
+    """Returns the copy of `update` in `group`: an update with the same author and text.
 
-    It looks back one day from when `update` was posted.
+    None if there is none. It searches from one day (`UNPOSTED_REMINDER_DELAY`) before `update` was posted.
     """
     recent_updates = ctx.tx.updates.list_since(update.posted_at - UNPOSTED_REMINDER_DELAY, [group.id])
-    return next(
-        (
-            other
-            for other in recent_updates
-            if (other.member_id, other.text) == (update.member_id, update.text)
-        ),
-        None,
-    )
+    for other in recent_updates:
+        if other.member_id == update.member_id and other.text == update.text:
+            return other
+    return None
 
 
 def show_posted_update(ctx: Context, update: Update, *extras: Text | Button | None) -> Reply:
@@ -242,6 +242,7 @@ def show_posted_update(ctx: Context, update: Update, *extras: Text | Button | No
         *update_change_buttons(ctx, update),
     )
     file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
+    # `quotes` keeps the receipt up to date if the update changes. `created` is for the web API.
     return Reply(card, quotes=Key.POSTED.of(update.id), file_ids=file_ids, created=Key.UPDATE.of(update.id))
 
 
@@ -278,6 +279,7 @@ def apply_message_edit(ctx: Context, new_content: UpdateContent) -> Reply:
     content = replace(new_content, text=check_text(new_content.text), objective=objective)
     ctx.tx.update_drafts.change(draft.id, content)
     preview = show_draft(ctx, replace(draft, content=content), choose_group(ctx, content.text))
+    # In a private chat, the new preview replaces the earlier one.
     return replace(preview, replaces=ctx.request.conversation.personal)
 
 
@@ -301,6 +303,7 @@ def require_own_draft(ctx: Context, number: str) -> UpdateDraft:
     params=(OPTIONAL_GROUP_PARAM,),
     title="Nothing to report",
     submit="Nothing to report",
+    # Typing this button label also runs the command.
     labels=("Nothing to report",),
 )
 def post_nothing_to_report(ctx: Context) -> Reply:
@@ -310,22 +313,22 @@ def post_nothing_to_report(ctx: Context) -> Reply:
     the next meeting.
     """
     group = ctx.optional_group()
-    next_meetings = list_coming_meetings(ctx.tx)[:1]
+    next_meeting = next(iter(list_coming_meetings(ctx.tx)), None)
     if group:
         require_postable_group(ctx, group)
     elif not list_sender_groups(ctx):
-        raise Refusal("You have not joined any groups yet.", remedy="Join a group first.").offer(
-            "See groups", "groups"
-        )
+        refusal = Refusal("You have not joined any groups yet.", remedy="Join a group first.")
+        raise refusal.offer("See groups", "groups")
     if ctx.request.is_guess:  # even if nothing will change, because the reply would still say “Noted”
         ctx.confirm(
             ctx.l10n.words("Reply that you have nothing to report?"), yes=ctx.l10n.words("Nothing to report")
         )
-    groups = (
-        [group]
-        if group
-        else [g for m in next_meetings for g in list_groups_awaiting_update(ctx.tx, ctx.member, m)]
-    )
+    if group:
+        groups = [group]
+    elif next_meeting:
+        groups = list(list_groups_awaiting_update(ctx.tx, ctx.member, next_meeting))
+    else:
+        groups = []
     for silent_group in groups:
         # Skip a group in which the sender has just posted, as after a double press.
         if ctx.member.id not in ctx.tx.updates.list_author_ids(silent_group.id, ctx.now - DUPLICATE_WINDOW):

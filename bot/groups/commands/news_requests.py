@@ -1,8 +1,12 @@
 """The command with which a lead requests updates from a group's members, once or on a schedule.
 
-This file has the form and the one-off request; `news_schedules.py` stores recurring ones. A person can be
-asked once a week. The `UpdateRequestAudience` sorts the group's members: `askable` ones have not been asked
-this week, `silent` ones have not posted for four weeks, and those who are both are `proposed` as recipients.
+This file has the form and the one-off request; `news_schedules.py` stores recurring ones. In names, *news*
+means updates. A person can be asked once a week. An `UpdateRequestAudience` has three sets of the group's
+members, without the sender:
+
+- `askable`: they have not been asked in the last week.
+- `silent`: they are not leads, and have not posted for four weeks.
+- `proposed`: they are both askable and silent, and so are the default recipients.
 """
 
 from __future__ import annotations
@@ -46,7 +50,7 @@ router = Router()
 RECIPIENTS_FIELD = "to"
 """The form's input with the comma-separated ids of the people to ask."""
 MAX_RECIPIENT_OPTIONS = 100
-"""Platforms accept no more options.
+"""The most options that the chat platforms accept in a list.
 
 People who have been asked leave the list, which makes room for others.
 """
@@ -95,43 +99,48 @@ def _list_people_by_name(ctx: Context, member_ids: Collection[int]) -> list[Memb
 
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form, which is for a recurring request if a rhythm is given or nobody can be asked now.
-
-    The button *Change* of a schedule passes only a rhythm. The form then shows the stored schedule.
-    """
+    """Builds the form, which is for a recurring request if a rhythm is given or nobody can be asked now."""
     if "group" not in ctx.values:
-        typed_schedule = split_schedule(values.get(QUESTION_PARAM.name, ""), ctx.l10n.vocabulary)
-        return build_form(
-            ctx,
-            ctx.command,
-            {**values, **(build_typed_schedule_values(ctx, typed_schedule) if typed_schedule else {})},
-        )
+        return _build_form_without_group(ctx, values)
     ctx.check_preconditions()
     group = ctx.group()
     audience = find_request_audience(ctx.tx, group, ctx.member.id)
-    is_once = values.get(REPEAT_PARAM.name, NO_REPETITION) == NO_REPETITION and bool(audience.askable)
+    has_rhythm = values.get(REPEAT_PARAM.name, NO_REPETITION) != NO_REPETITION
+    is_once = bool(audience.askable) and not has_rhythm
+    initial_values = _build_initial_values(ctx, values, is_once=is_once)
+    frequency_param = REPEAT_PARAM if audience.askable else FREQUENCY_PARAM  # only the first offers “Once”
+    timing_params = (replace(param, optional=False) for param in (frequency_param, DAY_PARAM, HOUR_PARAM))
+    params = (GROUP_PARAM, QUESTION_PARAM, *timing_params)
+    form = build_form(ctx, replace(ctx.command, params=params), initial_values)
+    form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
+    if is_once:
+        return _add_recipients_input(ctx, form, audience)
+    return replace(form, submit=ctx.l10n.words("Save"))
+
+
+def _build_form_without_group(ctx: Context, values: Mapping[str, str]) -> Form:
+    """Builds the form that asks for the group. It keeps a typed schedule, such as “every Friday”."""
+    typed_schedule = split_schedule(values.get(QUESTION_PARAM.name, ""), ctx.l10n.vocabulary)
+    schedule_values = build_typed_schedule_values(ctx, typed_schedule) if typed_schedule else {}
+    return build_form(ctx, ctx.command, {**values, **schedule_values})
+
+
+def _build_initial_values(ctx: Context, values: Mapping[str, str], *, is_once: bool) -> dict[str, str]:
+    """Returns `values` with defaults for the frequency, the day and the time.
+
+    The form for a recurring request begins with the stored schedule instead, unless `values` has a day or a
+    question. The button *Change* of a schedule relies on that, because it passes only a rhythm.
+    """
     defaults = {
         REPEAT_PARAM.name: NO_REPETITION if is_once else Rhythm.WEEKLY.value,
         DAY_PARAM.name: str(FRIDAY),
         HOUR_PARAM.name: f"{DEFAULT_REQUEST_TIME:%H:%M}",
     }
-    initial_values = {**defaults, **values}
-    schedule = ctx.tx.news_schedules.get(group.id)
-    if schedule and not (is_once or DAY_PARAM.name in values or QUESTION_PARAM.name in values):
-        initial_values |= build_schedule_values(schedule)
-    timing_params = (
-        replace(param, optional=False)
-        for param in (REPEAT_PARAM if audience.askable else FREQUENCY_PARAM, DAY_PARAM, HOUR_PARAM)
-    )
-    form = build_form(
-        ctx, replace(ctx.command, params=(GROUP_PARAM, QUESTION_PARAM, *timing_params)), initial_values
-    )
-    form = replace(form, title=ctx.l10n.words("Request updates from {group}", group=group))
-    return (
-        _add_recipients_input(ctx, form, audience)
-        if is_once
-        else replace(form, submit=ctx.l10n.words("Save"))
-    )
+    schedule = ctx.tx.news_schedules.get(ctx.group().id)
+    has_day_or_question = DAY_PARAM.name in values or QUESTION_PARAM.name in values
+    if schedule and not is_once and not has_day_or_question:
+        return {**defaults, **values, **build_schedule_values(schedule)}
+    return {**defaults, **values}
 
 
 def _add_recipients_input(ctx: Context, form: Form, audience: UpdateRequestAudience) -> Form:
@@ -140,14 +149,14 @@ def _add_recipients_input(ctx: Context, form: Form, audience: UpdateRequestAudie
     Those who have not posted come first, and are preselected.
     """
     proposed_people = _list_people_by_name(ctx, audience.proposed)[:MAX_RECIPIENT_OPTIONS]
-    people = [*proposed_people, *_list_people_by_name(ctx, audience.askable - audience.silent)][
-        :MAX_RECIPIENT_OPTIONS
-    ]
+    other_people = _list_people_by_name(ctx, audience.askable - audience.silent)
+    people = [*proposed_people, *other_people][:MAX_RECIPIENT_OPTIONS]
     options = tuple((str(person.id), describe_member(ctx.tx, person)) for person in people)
     submitted_ids = ctx.request.args.fields.get(RECIPIENTS_FIELD)
-    selected_ids = (
-        [str(person.id) for person in proposed_people] if submitted_ids is None else submitted_ids.split(",")
-    )
+    if submitted_ids is None:
+        selected_ids = [str(person.id) for person in proposed_people]
+    else:  # a submitted form is shown again, and keeps its selection
+        selected_ids = submitted_ids.split(",")
     hint = ctx.l10n.words(
         "You can ask each person for an update once a week. Recurring requests are sent to everyone."
     )
@@ -180,7 +189,8 @@ def request_updates(ctx: Context) -> Reply:
     """
     if ctx.text(REPEAT_PARAM.name) not in ("", NO_REPETITION):
         return save_schedule(ctx)
-    typed_text = "" if ctx.request.args.fields else ctx.text("text")
+    is_from_form = bool(ctx.request.args.fields)
+    typed_text = "" if is_from_form else ctx.text("text")
     if schedule := split_schedule(typed_text, ctx.l10n.vocabulary):
         return propose_schedule(ctx, schedule)
     if ctx.is_word_for("schedule", "stop", typed_text):
@@ -205,9 +215,8 @@ def _ask_once(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.raw_values))
     key = join_key("news", group.id, ctx.now)
     deadline = meeting.starts_at if meeting else ctx.now + MIN_UPDATE_REQUEST_INTERVAL
-    UpdateRequested(group.id, ctx.quote_for_log(ctx.text("text"))).send(
-        ctx.tx, recipient_ids, key=key, deadline=deadline
-    )
+    question_digest = ctx.quote_for_log(ctx.text("text"))  # stores the text where it can be erased
+    UpdateRequested(group.id, question_digest).send(ctx.tx, recipient_ids, key=key, deadline=deadline)
     title = ctx.l10n.count_words(
         "Requesting updates from {count} person", "Requesting updates from {count} people", len(recipient_ids)
     )

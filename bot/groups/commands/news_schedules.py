@@ -1,9 +1,12 @@
 """Commands for a group's recurring update request: set, stop or mute it, and see who has answered.
 
 A group has at most one `NewsSchedule`: a rhythm (such as weekly), a first date with a time of day, and an
-optional question. The command in `news_requests.py` sets it, through `save_schedule` for a form and
-`propose_schedule` for a typed line such as “every Friday …”. A `TypedSchedule` has the parts of that line,
-still as text.
+optional question. The command `ask for news` in `news_requests.py` sets it, through `save_schedule` for a
+form and `propose_schedule` for a typed line such as “every Friday …”.
+
+A `TypedSchedule` has the parts of that line, still as text. Its `rhythm` is parsed into a `Repetition`, which
+has the weekday and the supported `rhythms` that the words can mean. “Every second Tuesday” can be fortnightly
+or monthly, so it does not count as clear (`is_clear`).
 """
 
 from __future__ import annotations
@@ -69,9 +72,8 @@ def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
     repetition = parse_repetition(typed_schedule.rhythm, vocabulary)
     # A “question” that begins in lower case may still be part of the schedule: “every Friday afternoon”.
     may_continue_schedule = typed_schedule.question[:1].islower()
-    if not repetition.rhythms or (
-        may_continue_schedule and starts_with_end_clause(typed_schedule.question, vocabulary)
-    ):
+    has_end_date = may_continue_schedule and starts_with_end_clause(typed_schedule.question, vocabulary)
+    if not repetition.rhythms or has_end_date:
         schedule_button = cards.set_schedule_button(
             ctx.group(), ctx.l10n, build_typed_schedule_values(ctx, typed_schedule)
         )
@@ -82,12 +84,11 @@ def propose_schedule(ctx: Context, typed_schedule: TypedSchedule) -> Reply:
     old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
     question = typed_schedule.question or (old_schedule.question if old_schedule else "")
     schedule = _build_schedule(ctx, repetition, typed_schedule.hour, question)
-    if (
-        repetition.weekday is None
-        or not repetition.is_clear
-        or (may_continue_schedule and not typed_schedule.hour)
-    ):
+    is_day_unclear = repetition.weekday is None or not repetition.is_clear
+    is_time_unclear = may_continue_schedule and not typed_schedule.hour
+    if is_day_unclear or is_time_unclear:
         return Reply(open_form(ctx, {"group": ctx.group().slug, **build_schedule_values(schedule)}))
+    # The question's button carries the schedule as it was understood, instead of the typed words.
     ctx.pinned_values |= build_schedule_values(schedule)
     ctx.confirm(
         ctx.l10n.words("Set up a recurring update request for {group}?", group=ctx.group()),
@@ -116,10 +117,10 @@ def _build_schedule(ctx: Context, repetition: Repetition, hour_text: str, questi
     first_day = repetition.find_first_day(earliest_day)
     rhythm = repetition.rhythms[0]
     old_schedule = ctx.tx.news_schedules.get(ctx.group().id)
-    if old_schedule and build_rhythm_values(
-        old_schedule.rhythm, old_schedule.begins.date()
-    ) == build_rhythm_values(rhythm, first_day):
-        first_day = old_schedule.begins.date()
+    if old_schedule:
+        old_first_day = old_schedule.begins.date()
+        if build_rhythm_values(old_schedule.rhythm, old_first_day) == build_rhythm_values(rhythm, first_day):
+            first_day = old_first_day
     return NewsSchedule(
         ctx.group().id, rhythm, datetime.combine(first_day, hour), question, ctx.member.id, ctx.now
     )
@@ -260,12 +261,13 @@ def show_answers(ctx: Context) -> Reply:
 def _find_latest_request_times(ctx: Context) -> Mapping[int, datetime]:
     """Returns when each member got the latest request, by member id.
 
-    Time zones and weekends spread one request over several days, so all messages that were sent shortly
-    before the newest one count as the same request.
+    Time zones and weekends spread one request over several days. All messages from the four days
+    (`SCHEDULED_REQUEST_LIFETIME`) before the newest one therefore count as the same request.
     """
+    # The names of the notifications for a recurring request and for a one-off request.
     kinds = (ScheduledUpdateRequest.name, UPDATE_REQUEST_KIND)
     times_by_member = ctx.tx.messages.map_times_since(kinds, ctx.group().id, ctx.now - LOOKBACK_PERIOD)
-    latest = max((times[-1] for times in times_by_member.values()), default=ctx.now)
+    latest = max((times[-1] for times in times_by_member.values()), default=ctx.now)  # times are oldest first
     return {
         member_id: times[-1]
         for member_id, times in times_by_member.items()

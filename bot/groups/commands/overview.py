@@ -104,9 +104,7 @@ def _show_to_newcomer(ctx: Context, group: Group) -> Reply:
 
 
 def _join_or_confirm_button(ctx: Context, group: Group) -> Button | None:
-    """Returns *Join* if the group can be joined, and otherwise the button to name one's
-    organisation, if any.
-    """
+    """Returns *Join* if the group can be joined, otherwise the button to name one's organisation, if any."""
     if can_be_joined(group):
         return ctx.button("Join", "join", group.slug, style=Style.PRIMARY)
     return choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)
@@ -133,7 +131,7 @@ def _render_full_view(ctx: Context, group: Group) -> list[Element]:
         "A group’s work is shared, not endorsed, unless {body} has voted in favour of it.",
         body=ctx.tx.groups.plenary,
     )
-    return [
+    body: list[Element] = [
         *cards.render_group_details(ctx.tx, group, ctx.l10n, ctx.url),
         *lifecycle.render_ending(ctx.tx, group, ctx.l10n),
         *_render_seats(ctx, group),
@@ -142,5 +140,7 @@ def _render_full_view(ctx: Context, group: Group) -> list[Element]:
         *lifecycle.render_history(ctx.tx, group, ctx.l10n),
         *cards.render_outputs(ctx.tx, group, ctx.l10n, ctx.url),
         *updates.render_latest_updates(ctx.tx, group, ctx.l10n, ctx.url),
-        *([endorsement_note] if uses_mandates(ctx.tx) else ()),
     ]
+    if uses_mandates(ctx.tx):
+        body.append(endorsement_note)
+    return body

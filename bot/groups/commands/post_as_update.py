@@ -47,9 +47,7 @@ router = Router()
     takes_files=True,
 )
 def preview_update(ctx: Context) -> Reply:
-    """Shows the preview of the sender's own text, or asks the author of somebody else's message to
-    post it.
-    """
+    """Shows the preview of the sender's own text, or asks another message's author to post it."""
     ctx.authorise(Action.BASICS)
     request = ctx.request
     if request.is_edit:
@@ -73,9 +71,13 @@ def _refuse_bot_message(ctx: Context) -> None:
     A copy of it would repeat other people's words, and would remain after they have withdrawn them.
     """
     conversation = ctx.request.conversation
-    if ctx.request.answers and (
-        conversation.personal or ctx.tx.slots.find_key(conversation, ctx.request.answers)
-    ):
+    # For a message's menu, the adapters set `answers` only if no person wrote that message.
+    message_reference = ctx.request.answers
+    if not message_reference:
+        return
+    # In a private chat, such a message is Plenary's. In a channel it may be another bot's, so look it up
+    # among Plenary's channel messages (`tx.slots`).
+    if conversation.personal or ctx.tx.slots.find_key(conversation, message_reference):
         refusal = Refusal("Messages from Plenary cannot be posted as updates.")
         raise add_write_update_button(ctx, refusal)
 

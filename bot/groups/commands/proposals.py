@@ -15,6 +15,7 @@ from bot.commands.forms import build_form, open_form
 from bot.commands.params import build_translated_options
 from bot.commands.registry import Router
 from bot.domain.community import Charter, GroupEntry, GroupKind
+from bot.domain.groups.groups import Group
 from bot.domain.groups.mandate_text import EMPTY_CHARTER, revise_charter
 from bot.domain.instants import to_local
 from bot.domain.keys import Key
@@ -40,6 +41,8 @@ from bot.views import Form, Style
 router = Router()
 
 _PROPOSABLE_KINDS = (GroupKind.WORKING, GroupKind.INFORMATION)
+_REQUIRED_MANDATE_PARAMS = (OBJECTIVES_PARAM, PURPOSE_PARAM, END_DATE_PARAM)
+_MANDATE_ONLY_PARAMS = (OBJECTIVES_PARAM, END_DATE_PARAM, DELIVERABLES_PARAM)
 KIND_PARAM = Param(
     "kind",
     Takes.WORD,
@@ -57,7 +60,7 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     kind = ctx.find_choice("group kind", _PROPOSABLE_KINDS, values.get("kind", "")) or GroupKind.WORKING
     required_fields = {"name"}
     if values.get("name") and kind is GroupKind.WORKING:
-        required_fields |= {OBJECTIVES_PARAM.name, PURPOSE_PARAM.name, END_DATE_PARAM.name}
+        required_fields |= {param.name for param in _REQUIRED_MANDATE_PARAMS}
     params = tuple(replace(param, optional=param.name not in required_fields) for param in ctx.command.params)
     mandate_note = ctx.l10n.text("A working group also needs objectives, a purpose and an end date.")
     intro = () if values.get("name") else (mandate_note,)
@@ -65,7 +68,9 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
         ctx, replace(ctx.command, params=params), {**values, KIND_PARAM.name: kind.value}, intro
     )
     translations = build_translation_inputs(ctx, "name", ctx.request.args.by_name)
-    inputs = (form.inputs[0], *translations, *form.inputs[1:])
+    name_input, *other_inputs = form.inputs
+    inputs = (name_input, *translations, *other_inputs)
+    # `others` are buttons next to the one that submits: here *Create a group*, for a secretary.
     return replace(form, inputs=inputs, others=new_group_buttons(ctx))
 
 
@@ -94,36 +99,40 @@ def propose_group(ctx: Context) -> Reply:
     values = {**ctx.request.args.by_name, "name": ctx.text("name"), "purpose": ctx.text("purpose")}
     names = check_names(ctx.tx, read_translated(ctx, "name", values))
     has_mandate = kind is GroupKind.WORKING
-    if has_mandate and not all(
-        ctx.text(param.name) for param in (OBJECTIVES_PARAM, PURPOSE_PARAM, END_DATE_PARAM)
-    ):
+    if has_mandate and not all(ctx.text(param.name) for param in _REQUIRED_MANDATE_PARAMS):
         return Reply(open_form(ctx, ctx.raw_values))
-    if not has_mandate and any(
-        ctx.text(param.name) for param in (OBJECTIVES_PARAM, END_DATE_PARAM, DELIVERABLES_PARAM)
-    ):
+    if not has_mandate and any(ctx.text(param.name) for param in _MANDATE_ONLY_PARAMS):
         return _refuse_mandate_fields(ctx)
     charter = _read_charter(ctx) if has_mandate else None
     purpose = () if has_mandate else check_purpose(read_translated(ctx, "purpose", values))
-    entry = GroupEntry(make_slug(ctx.tx, names), kind, names, (), purpose=purpose)
+    entry = GroupEntry(make_slug(ctx.tx, names), kind, names, aliases=(), purpose=purpose)
     group = ctx.tx.groups.propose(entry, ctx.member.id)
     if charter:
         ctx.tx.mandates.save_draft(group.id, charter, ctx.member.id)
     ctx.log("group-proposed", Key.GROUP.of(group.id), group=entry.slug)
     secretaries = set(list_secretary_ids(ctx.tx)) - {ctx.member.id}
     send_group_notice(ctx.tx, GroupProposed(group.id), secretaries)
+    return _show_proposal(ctx, group, charter, is_secretary=is_secretary)
+
+
+def _show_proposal(ctx: Context, group: Group, charter: Charter | None, *, is_secretary: bool) -> Reply:
+    """Returns the receipt.
+
+    It is marked as a *step*: a private message that the reply to its buttons replaces.
+    """
     secretariat_note = ctx.l10n.text(
         "The secretariat has been notified. Once it approves the group, organisations can join. "
         "Those that join in the first {days} days will be its founding members.",
         days=ctx.tx.community.founding_period.days,
     )
+    approve_button = ctx.button("Approve group", "group", group.slug, "approve", style=Style.PRIMARY)
+    description = cards.render_draft(charter, ctx.l10n) if charter else render_purpose(group, ctx.l10n)
     return ctx.done(
         "Group proposed",
         ctx.l10n.text("{group}", group=group),
-        *(cards.render_draft(charter, ctx.l10n) if charter else render_purpose(group, ctx.l10n)),
-        ctx.button("Approve group", "group", entry.slug, "approve", style=Style.PRIMARY)
-        if is_secretary
-        else secretariat_note,
-        ctx.button("View group", "show", entry.slug),
+        *description,
+        approve_button if is_secretary else secretariat_note,
+        ctx.button("View group", "show", group.slug),
         ctx.button("See groups", "groups"),
     ).as_step()
 

@@ -46,8 +46,8 @@ REMARK_PARAM = Param(
 def _read_saved_remark(ctx: Context) -> StoredValues:
     """Returns the remark's text as the form's initial value.
 
-    A withdrawn remark counts as a draft, because saving it unchanged shows it again. A hidden one only comes
-    back with a different text.
+    `is_draft` says that submitting the form unchanged still has an effect. That is true of a withdrawn
+    remark, which is then shown again. A hidden remark only comes back with a different text.
     """
     remark = _require_editable_remark(ctx)
     return build_saved_remark(ctx, remark, is_draft=remark.withdrawn_at is not None and not remark.hidden)
@@ -58,10 +58,10 @@ def _build_rewording_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     remark = _require_editable_remark(ctx)
     if update := _find_update(ctx, remark):
-        subject = render_about_line(ctx.tx, update, ctx.l10n)
+        about_line = render_about_line(ctx.tx, update, ctx.l10n)
     else:
-        subject = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.l10n)
-    return remark_forms.build_edit_remark_form(remark, subject, ctx.l10n, values.get("text", ""))
+        about_line = questions.quote_question(read_vote(ctx.tx, expect(remark.vote_id)), ctx.l10n)
+    return remark_forms.build_edit_remark_form(remark, about_line, ctx.l10n, values.get("text", ""))
 
 
 def _require_own_remark(ctx: Context) -> Remark:
@@ -98,11 +98,9 @@ def edit_remark(ctx: Context) -> Reply:
         return Reply(open_form(ctx, ctx.raw_values))
     # A hidden remark stays hidden only if its text is unchanged.
     edited_remark = remark_steps.reword_remark(ctx.tx, remark, check_remark(ctx.text("text"), remark.kind))
-    return _show_changed_remark(
-        ctx,
-        ctx.l10n.words("No changes were made") if edited_remark.hidden else ctx.l10n.words("Changes saved"),
-        edited_remark,
-    )
+    if edited_remark.hidden:
+        return _show_changed_remark(ctx, ctx.l10n.words("No changes were made"), edited_remark)
+    return _show_changed_remark(ctx, ctx.l10n.words("Changes saved"), edited_remark)
 
 
 @router.command(
@@ -124,8 +122,9 @@ def withdraw_remark(ctx: Context) -> Reply:
             ctx.l10n.prose(remark.markdown),
             yes=ctx.l10n.words("Withdraw"),
             erases=True,
-            quotes=Key.REMARK.of(remark.id),
+            quotes=Key.REMARK.of(remark.id),  # keeps the question up to date if the remark changes
         )
+    # `is_deleted` says that the author has deleted the remark's chat message, which they can still undo.
     withdrawn_remark = remark_steps.withdraw_remark(ctx.tx, remark, is_deleted=ctx.request.is_deleted)
     return _show_changed_remark(ctx, ctx.l10n.words("Withdrawn"), withdrawn_remark)
 
@@ -162,6 +161,7 @@ def hide_remark(ctx: Context) -> Reply:
         ReplyHidden(update.id, remark.id).send(ctx.tx, recipient_ids, key=key)
     else:
         VoteRemarkHidden(expect(remark.vote_id), remark.id).send(ctx.tx, recipient_ids, key=key)
+    # Until the sender has confirmed, this rolls back the hiding and the notification.
     ctx.confirm(
         ctx.l10n.words("Hide what {person} wrote?", person=ctx.tx.people.member(remark.member_id).name),
         None if was_already_gone else ctx.l10n.prose(remark.markdown),

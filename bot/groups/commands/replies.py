@@ -1,7 +1,8 @@
 """Commands to reply to an update or a report, and to read its replies.
 
 A member's reply is stored as a `Remark`, like a comment on a vote. The class `Reply` is something else: the
-answer that every command returns.
+answer that every command returns. Its `quotes` names the text that it repeats, so that the answer is edited
+when that text changes.
 """
 
 from __future__ import annotations
@@ -60,12 +61,14 @@ def _require_can_reply(ctx: Context) -> Update:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form.
 
-    After a refusal it keeps the text, even if the update was withdrawn in the meantime.
+    If the form is shown again after a refusal, it keeps the sender's text. It then skips
+    `_require_can_reply`, so the text is not lost even if the update was withdrawn in the meantime.
     """
     if not ctx.text("update"):
         return build_form(ctx, ctx.command, values)
     text = values.get("text", "")
-    update = _require_update(ctx) if text and ctx.is_allowed(Action.SEE) else _require_can_reply(ctx)
+    has_text_to_keep = bool(text) and ctx.is_allowed(Action.SEE)
+    update = _require_update(ctx) if has_text_to_keep else _require_can_reply(ctx)
     return cards.build_reply_form(ctx.tx, update, ctx.l10n, text)
 
 
@@ -88,6 +91,7 @@ def reply_to_update(ctx: Context) -> Reply:
     if not text:
         return Reply(open_form(ctx, ctx.raw_values))
     l10n = ctx.l10n
+    # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
         l10n.words("Post this reply?"),
         cards.render_about_line(ctx.tx, update, l10n),
@@ -95,9 +99,8 @@ def reply_to_update(ctx: Context) -> Reply:
         ctx.muted("All members will see your reply and your name."),
         yes=l10n.words("Post reply"),
     )
-    return show_reply(
-        ctx, l10n.words("Your reply has been posted"), update, replies.add_reply(ctx, update, text)
-    )
+    reply = replies.add_reply(ctx, update, text)
+    return show_reply(ctx, l10n.words("Your reply has been posted"), update, reply)
 
 
 def _show_unavailable(ctx: Context) -> Reply:
@@ -164,5 +167,6 @@ def list_replies(ctx: Context) -> Reply:
         None if rows else ctx.l10n.text("No one has commented yet."),
         cards.reply_button(update, ctx.l10n),
         older_button,
+        # This key stands for all replies to the update.
         quotes=Key.THREAD.of(update.id),
     )

@@ -18,7 +18,7 @@ from bot.commands.registry import Router
 from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.groups.groups import Group
 from bot.domain.groups.reports import MAX_REPORT_REQUEST_LENGTH, SavedReport, check_links
-from bot.domain.groups.updates import ReportContent, ReportState
+from bot.domain.groups.updates import ReportContent, ReportState, Update
 from bot.domain.instants import to_local
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
@@ -32,7 +32,7 @@ from bot.groups.commands.new_update import says_nothing_to_report
 from bot.groups.commands.reports import LEFT_OUT_FIELD, REPORTING_GROUP_PARAM, SUMMARY_PARAM
 from bot.groups.report_drafts import find_saved_report, list_copied_updates, list_saved_reports
 from bot.requests import Reply
-from bot.views import Element, Form, Link, Several, Style, Text, plain
+from bot.views import Element, Form, Input, Link, Several, Style, Text, plain
 
 router = Router()
 
@@ -58,18 +58,17 @@ def _list_update_options(ctx: Context) -> list[tuple[str, str]]:
     meeting = _require_meeting(ctx)
     left_out = _read_saved_content(ctx, meeting).left_out
     limit = MAX_UPDATE_OPTIONS_IN_CHAT if ctx.in_chat else MAX_UPDATE_OPTIONS_ON_PAGE
-    l10n = ctx.l10n
     return [
-        (
-            str(update.id),
-            (
-                f"{cards.format_posting_day(ctx.tx, update, l10n)} · "
-                f"{l10n.prose(update.markdown).excerpt(OPTION_EXCERPT_LENGTH)}"
-            ),
-        )
+        (str(update.id), _format_option_label(ctx, update))
         for index, update in enumerate(list_attachable_updates(ctx.tx, ctx.group(), meeting))
         if index < limit or update.id in left_out
     ]
+
+
+def _format_option_label(ctx: Context, update: Update) -> str:
+    day = cards.format_posting_day(ctx.tx, update, ctx.l10n)
+    excerpt = ctx.l10n.prose(update.markdown).excerpt(OPTION_EXCERPT_LENGTH)
+    return f"{day} · {excerpt}"
 
 
 STATE_PARAM = Param(
@@ -147,12 +146,9 @@ def _read_saved_report(ctx: Context) -> StoredValues:
         "links": "\n".join(content.links),
         LEFT_OUT_FIELD: reports.format_left_out(content.left_out),
     }
-    if (
-        ctx.in_chat
-        and ctx.has_pages
-        and len(content.text) > MAX_SUMMARY_LENGTH_IN_CHAT
-        and not _is_given(ctx, "text")
-    ):
+    is_too_long = ctx.in_chat and len(content.text) > MAX_SUMMARY_LENGTH_IN_CHAT
+    can_edit_in_browser = ctx.has_pages
+    if is_too_long and can_edit_in_browser and not _is_given(ctx, "text"):
         del values["text"]
     if saved is None:
         return StoredValues(values, is_draft=True)
@@ -165,33 +161,41 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     group = ctx.group()
     meeting = _require_meeting(ctx)
     update_options = _list_update_options(ctx)
-    params = (
-        *(param for param in ctx.command.params if param.key),
-        replace(STATE_PARAM, optional=False),
-        *([SUMMARY_PARAM] if "text" in values else []),
-        REQUEST_PARAM,
-        *([replace(LEFT_OUT_PARAM, options=lambda _: update_options)] if update_options else []),
-        LINKS_PARAM,
-        SAVE_DRAFT_PARAM,
-    )
+    has_text = "text" in values  # `_read_saved_report` omits a summary that is too long
+    params = _list_form_params(ctx, update_options, has_text=has_text)
     saved_report = find_saved_report(ctx.tx, group, meeting)
     attached_note = _render_attached_note(ctx, meeting, values)
-    intro = (
-        *_render_saved_notes(ctx, saved_report, has_text="text" in values),
-        # If there are updates to choose from, this note becomes the hint of that input instead.
-        *(() if update_options else (attached_note,)),
-        _render_visibility_note(ctx),
-    )
+    intro = list(_render_saved_notes(ctx, saved_report, has_text=has_text))
+    if not update_options:  # with options, the note is the hint of “Updates to leave out”
+        intro.append(attached_note)
+    intro.append(_render_visibility_note(ctx))
     initial_values = {**values, "group": group.slug, "meeting": str(meeting.id)}
-    form = build_form(ctx, replace(ctx.command, params=params), initial_values, intro)
-    menu_label = ctx.l10n.words("Choose updates")
-    inputs = (
-        replace(field, hint=plain(attached_note.spans), menu=menu_label)
-        if isinstance(field, Several) and field.name == LEFT_OUT_FIELD
-        else field
-        for field in form.inputs
-    )
-    return replace(form, title=ctx.l10n.words("{group}’s report", group=group), inputs=tuple(inputs))
+    form = build_form(ctx, replace(ctx.command, params=params), initial_values, tuple(intro))
+    inputs = tuple(_adjust_left_out_input(ctx, field, attached_note) for field in form.inputs)
+    return replace(form, title=ctx.l10n.words("{group}’s report", group=group), inputs=inputs)
+
+
+def _list_form_params(
+    ctx: Context, update_options: list[tuple[str, str]], *, has_text: bool
+) -> tuple[Param, ...]:
+    params = [param for param in ctx.command.params if param.key]  # the hidden fields: group and meeting
+    params.append(replace(STATE_PARAM, optional=False))
+    if has_text:
+        params.append(SUMMARY_PARAM)
+    params.append(REQUEST_PARAM)
+    if update_options:
+        params.append(replace(LEFT_OUT_PARAM, options=lambda _: update_options))
+    return (*params, LINKS_PARAM, SAVE_DRAFT_PARAM)
+
+
+def _adjust_left_out_input(ctx: Context, field: Input, hint: Text) -> Input:
+    """Gives the input “Updates to leave out” its hint, and makes it a drop-down menu in a chat.
+
+    Other inputs stay as they are.
+    """
+    if isinstance(field, Several) and field.name == LEFT_OUT_FIELD:
+        return replace(field, hint=plain(hint.spans), menu=ctx.l10n.words("Choose updates"))
+    return field
 
 
 def _render_visibility_note(ctx: Context) -> Text:
@@ -203,7 +207,10 @@ def _render_visibility_note(ctx: Context) -> Text:
 
 
 def _render_saved_notes(ctx: Context, saved: SavedReport | None, *, has_text: bool) -> Iterator[Element]:
-    """Yields the form's notes about a saved report. `has_text` says whether the summary has an input."""
+    """Yields the form's notes about a saved report. `has_text` says whether the summary has an input.
+
+    They begin with a warning if the summary repeats the text of updates.
+    """
     if saved is None:
         return
     yield from cards.render_copy_warning(list_copied_updates(ctx.tx, ctx.group().id, saved), ctx.l10n)
@@ -227,16 +234,13 @@ def _render_attached_note(ctx: Context, meeting: Meeting, values: Mapping[str, s
         str(update.id) not in left_out for update in list_attachable_updates(ctx.tx, ctx.group(), meeting)
     )
     since = to_local(find_period_start(ctx.tx, ctx.group(), meeting), ctx.tx.community.zone)
-    count_note = l10n.count_text(
+    if not attached_count:
+        return l10n.text("Any updates posted before the meeting will be attached to the report.")
+    return l10n.count_text(
         "{count} update posted since {month} is attached. New updates will be attached too.",
         "{count} updates posted since {month} are attached. New updates will be attached too.",
         attached_count,
         month=l10n.month(since),
-    )
-    return (
-        count_note
-        if attached_count
-        else l10n.text("Any updates posted before the meeting will be attached to the report.")
     )
 
 
@@ -271,35 +275,42 @@ def send_report(ctx: Context) -> Reply:
     """
     group = ctx.group()
     meeting = _require_meeting(ctx)
-    # The report's form always carries the meeting, so this request does not come from it yet.
+    # The report's form always carries the meeting. A request without one came from elsewhere, so open the
+    # form.
     if not ctx.text("meeting"):
         return Reply(reports.open_report_form(ctx, group, ctx.text("text"), _read_state(ctx)))
     content = _read_content(ctx, meeting)
     known_contents = _list_known_contents(ctx, group, meeting)
-    if ctx.text("keep"):
+    if ctx.text(SAVE_DRAFT_PARAM.name):
         reporting.save_report_draft(ctx, group, meeting, content, known_contents)
-        finish_button = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
-        receipt = ctx.show(
-            ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish_button
-        )
-        file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
-        return replace(receipt.as_step(), file_ids=file_ids) if file_ids else receipt
+        return _show_saved_draft(ctx, group, meeting)
     final_content = reports.clear_if_nothing_to_report(ctx, content)
-    if final_content.state is None and not (
-        final_content.is_nothing_to_report and says_nothing_to_report(ctx, content.text)
-    ):
+    # A form that was simply left blank is empty too, but does not count as “nothing to report”.
+    is_empty_on_purpose = final_content.is_nothing_to_report and says_nothing_to_report(ctx, content.text)
+    if final_content.state is None and not is_empty_on_purpose:
         with blame_parameter("state"):
             raise Refusal("Select how the group is doing.")
-    return reports.show_sent_report(
-        ctx, reporting.send_report(ctx, group, meeting, final_content, known_contents)
-    )
+    report = reporting.send_report(ctx, group, meeting, final_content, known_contents)
+    return reports.show_sent_report(ctx, report)
+
+
+def _show_saved_draft(ctx: Context, group: Group, meeting: Meeting) -> Reply:
+    """Returns the receipt.
+
+    If the draft has files, the receipt names them. It is then marked as a *step*: a private message that the
+    reply to its button replaces.
+    """
+    finish_button = ctx.button("Finish report", "report", group.slug, style=Style.PRIMARY, form=True)
+    receipt = ctx.show(ctx.l10n.words("Draft saved"), ctx.muted("Nothing has been sent yet."), finish_button)
+    file_ids = ctx.tx.report_drafts.list_file_ids(group.id, meeting.id)
+    return replace(receipt.as_step(), file_ids=file_ids) if file_ids else receipt
 
 
 def _list_known_contents(ctx: Context, group: Group, meeting: Meeting) -> list[ReportContent]:
-    """Returns the saved draft and report that the sender knows, and so can replace without confirmation.
+    """Returns the contents of the saved draft and report that the sender can replace without confirmation.
 
-    A form from an earlier release does not record what it showed. Only what the sender saved themselves
-    counts then.
+    A form that showed the saved values has the hidden field `SEEN_DIGESTS_FIELD`, and may replace both. A
+    form from an earlier release lacks that field, and may replace only what the sender saved themselves.
     """
     has_seen = SEEN_DIGESTS_FIELD in ctx.request.args.fields
     saved_reports = list_saved_reports(ctx.tx, group, meeting)
@@ -329,5 +340,7 @@ def _read_content(ctx: Context, meeting: Meeting) -> ReportContent:
 def _read_left_out(ctx: Context, meeting: Meeting) -> tuple[int, ...]:
     """Returns the ids of the updates that the sender has chosen to leave out, newest first."""
     selected_ids = ctx.text(LEFT_OUT_FIELD).split(",")
-    numbers = (update.id for update in list_attachable_updates(ctx.tx, ctx.group(), meeting))
-    return tuple(sorted((number for number in numbers if str(number) in selected_ids), reverse=True))
+    update_ids = (update.id for update in list_attachable_updates(ctx.tx, ctx.group(), meeting))
+    return tuple(
+        sorted((update_id for update_id in update_ids if str(update_id) in selected_ids), reverse=True)
+    )

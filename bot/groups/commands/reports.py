@@ -50,9 +50,10 @@ router = Router()
 
 
 def _list_reportable_groups(ctx: Context) -> list[Group]:
-    """Returns the groups whose report the sender can write.
+    """Returns the groups whose report the sender can write, as a lead, co-lead, focal point or secretary.
 
-    For a secretary, who can write all of them, the groups that they are in charge of come first.
+    A secretary can write all of them. The groups in which they also have one of the other three roles
+    (`OFFICE_ROLES`) come first.
     """
     groups = [
         group for group in list_reporting_groups(ctx.tx) if list_acting_roles(ctx.tx, group, ctx.member)
@@ -112,7 +113,8 @@ def _require_writable_report(ctx: Context) -> None:
     title="Finish report",
     submit="Send report",
     form=_build_typed_form,
-    is_heading=lambda ctx, words: _split_state(ctx, words)[0] is not None,
+    # Tells the parser that the words before a colon, such as “on track”, are not free text.
+    is_heading=lambda ctx, words: _find_state(ctx, words) is not None,
     never_asks=True,
     requires=_require_writable_report,
     takes_files=True,
@@ -133,19 +135,17 @@ def write_or_show_report(ctx: Context) -> Reply:
     if not text and not ctx.is_allowed(Action.REPORT, Target(group_id=group.id)):
         return _show_report(ctx, group)
     meeting = require_report_meeting(ctx, group)
-    ctx.pinned_values["group"] = group.slug
+    ctx.pinned_values["group"] = group.slug  # if the sender has to confirm, the button names this group
     if says_nothing_to_report(ctx, text):
         return show_posted_update(ctx, reporting.send_report(ctx, group, meeting, ReportContent()))
     state, summary = _split_state(ctx, text)
     if not (state and summary):
-        return Reply(
-            open_report_form(ctx, group, summary if state else _restore_group_name(ctx, text), state)
-        )
+        form_text = summary if state else _restore_group_name(ctx, text)
+        return Reply(open_report_form(ctx, group, form_text, state))
     saved_report = report_drafts.find_saved_report(ctx.tx, group, meeting)
-    content = replace(saved_report.content if saved_report else ReportContent(), text=summary, state=state)
-    return show_sent_report(
-        ctx, reporting.send_report(ctx, group, meeting, clear_if_nothing_to_report(ctx, content))
-    )
+    saved_content = saved_report.content if saved_report else ReportContent()
+    content = clear_if_nothing_to_report(ctx, replace(saved_content, text=summary, state=state))
+    return show_sent_report(ctx, reporting.send_report(ctx, group, meeting, content))
 
 
 def _restore_group_name(ctx: Context, text: str) -> str:
@@ -155,21 +155,30 @@ def _restore_group_name(ctx: Context, text: str) -> str:
     """
     name = ctx.raw_values.get("group", "")
     continues_sentence = name[:1].isupper() and name[-1:].isalnum() and text[:1].islower()
-    return f"{name} {text}" if continues_sentence and ctx.request.args.line else text
+    is_typed = bool(ctx.request.args.line)
+    return f"{name} {text}" if continues_sentence and is_typed else text
 
 
 def _split_state(ctx: Context, text: str) -> tuple[ReportState | None, str]:
     """Splits a text such as “on track: We met” into the state and the rest.
 
-    If it does not begin with a state in one of the community's languages, returns None and the whole text.
+    If it does not begin with a state, returns None and the whole text.
     """
-    heading, _, rest = text.partition(":")
+    state = _find_state(ctx, text)
+    if state is None:
+        return None, text
+    _, _, rest = text.partition(":")
+    return state, rest.strip()
+
+
+def _find_state(ctx: Context, text: str) -> ReportState | None:
+    """Returns the state that the text up to its first colon names in any language of the community."""
+    heading, _, _ = text.partition(":")
     localizers = [ctx.localizers(code) for code in ctx.tx.community.languages]
     states_by_name = {
         fold_text(name_report_state(state, l10n)): state for state in ReportState for l10n in localizers
     }
-    state = states_by_name.get(fold_text(heading))
-    return state, rest.strip() if state else text
+    return states_by_name.get(fold_text(heading))
 
 
 def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
@@ -178,14 +187,14 @@ def _ask_for_group(ctx: Context, groups: list[Group], text: str) -> Reply:
     If a text was typed, its first word is refused as an unknown group.
     """
     if text and not says_nothing_to_report(ctx, text):
-        raise Refusal("No group called “{words}” was found.", words=text.split(maxsplit=1)[0]).offer(
-            "See groups", "groups"
-        )
+        first_word = text.split(maxsplit=1)[0]
+        raise Refusal("No group called “{words}” was found.", words=first_word).offer("See groups", "groups")
     if not groups:
         raise Refusal("No group needs to write a report.").offer("See groups", "groups")
     # Each button would lead to a form, so refuse now if there is no meeting to report to.
     if _list_reportable_groups(ctx):
-        _require_next_meeting(ctx, None)
+        _require_next_meeting(ctx, group=None)
+    # The buttons pass on the text, which can only be “nothing to report” here.
     buttons = (Button(g.name_in(ctx.language), "report", (g.slug, *filter(None, [text]))) for g in groups)
     return ctx.done("Which group’s report?", Actions(tuple(buttons), ctx.l10n.words("Choose a group")))
 
@@ -196,12 +205,10 @@ def _show_report(ctx: Context, group: Group) -> Reply:
     for meeting in meetings:
         if report := ctx.tx.updates.find_report(group.id, meeting.id):
             card = render_update(ctx.tx, report, ctx.l10n, ctx.url)
-            # If a chat has to shorten this answer, *Read all* shows the report in parts.
-            read_all_button = (
-                read_more_button(report, ctx.l10n)
-                if ctx.in_chat and weigh_in_chat(card.body) > MAX_LIST_WEIGHT
-                else None
-            )
+            # If a chat has to shorten this answer, *Read all* shows the report in parts. The *weight* is the
+            # estimated number of characters in the chat message.
+            is_too_long = ctx.in_chat and weigh_in_chat(card.body) > MAX_LIST_WEIGHT
+            read_all_button = read_more_button(report, ctx.l10n) if is_too_long else None
             return ctx.show(card.title, *card.body, read_all_button, reply_button(report, ctx.l10n))
     require_reporting_group(ctx, group)
     return ctx.show(
@@ -228,14 +235,11 @@ def require_report_meeting(ctx: Context, group: Group) -> Meeting:
 
 def _require_next_meeting(ctx: Context, group: Group | None) -> Meeting:
     """Returns the next meeting that has not started. The refusal offers to write an update in `group`."""
-    for meeting in list_coming_meetings(ctx.tx):
-        return meeting
-    if ctx.tx.meetings.upcoming():
-        raise add_write_update_button(
-            ctx,
-            Refusal("The meeting has already started, and the next one has not been scheduled yet."),
-            group,
-        )
+    if coming_meetings := list_coming_meetings(ctx.tx):
+        return coming_meetings[0]
+    if ctx.tx.meetings.upcoming():  # this also lists a meeting that is in progress
+        refusal = Refusal("The meeting has already started, and the next one has not been scheduled yet.")
+        raise add_write_update_button(ctx, refusal, group)
     raise add_write_update_button(ctx, Refusal("No meeting is scheduled."), group)
 
 
@@ -254,9 +258,8 @@ def open_report_form(
     if text:
         values["text"] = _append_to_summary(ctx, saved_report, check_text(text, MAX_REPORT_LENGTH))
     if source_update_id:
-        values[LEFT_OUT_FIELD] = format_left_out(
-            {source_update_id, *(saved_report.content.left_out if saved_report else ())}
-        )
+        already_left_out = saved_report.content.left_out if saved_report else ()
+        values[LEFT_OUT_FIELD] = format_left_out({source_update_id, *already_left_out})
     return open_other_form(ctx, "send-report", values)
 
 
@@ -272,11 +275,8 @@ def _append_to_summary(ctx: Context, saved_report: SavedReport | None, text: str
     """
     if saved_report is None or saved_report.content.text in text:
         return text
-    combined = (
-        saved_report.content.text
-        if text in saved_report.content.text
-        else f"{saved_report.content.text}\n\n{text}"
-    )
+    summary = saved_report.content.text
+    combined = summary if text in summary else f"{summary}\n\n{text}"
     if len(combined) <= MAX_REPORT_LENGTH:
         return combined
     ctx.confirm(
@@ -328,6 +328,7 @@ def _require_open_report(ctx: Context) -> None:
     example="preview-report {group} The module was tested in Dakar.",
     params=(REPORTING_GROUP_PARAM, replace(SUMMARY_PARAM, optional=False, hint="")),
     title="Finish report",
+    # It stores only a preview, so a guessed command needs no confirmation.
     only_shows=True,
     submit="Preview",
     requires=_require_open_report,
@@ -361,12 +362,18 @@ def preview_report(ctx: Context) -> Reply:
     requires=_require_open_report,
 )
 def begin_report(ctx: Context) -> Reply:
-    """Opens the report's form, and adds the text of a previewed draft or of an update if one is given."""
+    """Opens the report's form, and adds the text of a previewed draft or of an update if one is given.
+
+    The argument “number” names the draft. The post about a published output (`is_publication`) is not used.
+    """
     group = ctx.group()
     update_id = ctx.number("update")
-    draft = require_own_draft(ctx, ctx.text("number")) if ctx.text("number") and not update_id else None
-    # A draft that has been posted has no text of its own any more, so use the update that it became.
-    update = ctx.tx.updates.get((draft.update_id or 0) if draft else update_id)
+    draft = None
+    if ctx.text("number") and not update_id:
+        draft = require_own_draft(ctx, ctx.text("number"))
+        # A draft that has been posted has no text of its own any more, so use the update that it became.
+        update_id = draft.update_id or 0
+    update = ctx.tx.updates.get(update_id)  # None for 0
     if update and update.text and update.withdrawn_at is None and not update.is_publication:
         form = open_report_form(ctx, group, update.markdown, source_update_id=update.id)
         return Reply(form, file_ids=list_attached_ids(ctx.tx, Key.UPDATE.of(update.id)))

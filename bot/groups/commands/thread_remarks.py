@@ -52,15 +52,17 @@ StoreRemark = Callable[[str], object]
     never_asks=True,
 )
 def share_message(ctx: Context) -> Reply:
-    """Stores the message as a remark, or updates the remark that it became before it was edited.
+    """Stores the message as a remark or, if the message was edited, changes the remark that it became.
 
-    The parameter is not `shaped` (converted to Markdown in advance), because a text that is too long would
-    then be refused instead of shortened.
+    The parameter “text” deliberately does not set `is_rich_text`. The command handler would then convert the
+    text to Markdown first, and refuse a long one instead of letting `_store_message` shorten it.
     """
     ctx.authorise(Action.BASICS)
     remark_origin = remarks.find_message_place(ctx)
+    # The subject is the key of the vote or update whose thread this is, such as "vote:42".
     subject_kind, subject_id = split_key(remarks.find_discussed_subject(ctx))
-    if remark_origin and (remark := ctx.tx.remarks.find_by_message(remark_origin)):
+    remark = ctx.tx.remarks.find_by_message(remark_origin) if remark_origin else None
+    if remark:
         remarks.authorise_remark_edit(ctx, remark)
         _store_message(ctx, remark.kind, partial(remarks.reword_remark, ctx.tx, remark))
     elif remark_origin and subject_kind == Key.VOTE:

@@ -1,7 +1,8 @@
 """The command that restores an update or a comment when its chat message is undeleted.
 
-Deleting a chat message withdraws the update or comment that it became. The Teams adapter sends this command
-when the author undoes that deletion.
+Deleting a chat message withdraws the update or comment (a *remark*) that it became, and marks that as
+`is_deleted`. The Teams adapter sends this command when the author undoes the deletion. An *origin* identifies
+the chat message.
 """
 
 from __future__ import annotations

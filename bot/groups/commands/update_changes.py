@@ -1,11 +1,14 @@
 """Commands to edit, withdraw or hide an update.
 
 Its author can edit or *withdraw* an update. A lead or a secretary can *hide* it, which is a withdrawal with a
-public reason. An update with `is_deleted` was withdrawn only because its chat message was deleted, which the
-author can still undo.
+public reason. If the author deletes the update's chat message, the request and then the update have
+`is_deleted`. The author can still undo such a withdrawal by restoring the message.
 
-Announcements, reports and *publications* (the posts about a new version of an output) are stored as updates
-too, so these commands also handle them. A publication cannot be changed.
+Announcements, reports and *publications* (the posts about a new version of an output, which is a group's
+document) are stored as updates too, so these commands also handle them. A publication cannot be changed.
+
+A reply or a question that repeats an update names it in `quotes`, so that it is edited when the update
+changes. `Key.POSTED` means the update as its author sees it, and `Key.OPENED` as any reader does.
 """
 
 from __future__ import annotations
@@ -59,13 +62,12 @@ OPTION_EXCERPT_LENGTH = 45
 
 def _build_update_options(ctx: Context, updates: Iterable[Update]) -> list[tuple[str, str]]:
     """Returns the updates as the options of a form, each labelled with its group and its first words."""
-    with_group_names = (
-        (update, ctx.tx.groups.get(update.group_id).name_in(ctx.language)) for update in updates
-    )
-    return [
-        (str(u.id), f"{group_name}: {cards.shorten_update(u, OPTION_EXCERPT_LENGTH, ctx.l10n)}")
-        for u, group_name in with_group_names
-    ]
+    options = []
+    for update in updates:
+        group_name = ctx.tx.groups.get(update.group_id).name_in(ctx.language)
+        excerpt = cards.shorten_update(update, OPTION_EXCERPT_LENGTH, ctx.l10n)
+        options.append((str(update.id), f"{group_name}: {excerpt}"))
+    return options
 
 
 def _list_own_options(ctx: Context) -> list[tuple[str, str]]:
@@ -74,14 +76,12 @@ def _list_own_options(ctx: Context) -> list[tuple[str, str]]:
 
 def _list_hideable_options(ctx: Context) -> list[tuple[str, str]]:
     groups = (group for group in ctx.tx.groups.all() if ctx.may_run_group(group.id))
-    latest = (
-        u
-        for group in groups
-        for u in ctx.tx.updates.list_latest(
+    hideable: list[Update] = []
+    for group in groups:
+        latest = ctx.tx.updates.list_latest(
             group.id, MAX_UPDATE_OPTIONS, skip_empty=True, with_announcements=True
         )
-    )
-    hideable = (u for u in latest if u.withdrawn_at is None and not u.is_publication)
+        hideable += (update for update in latest if update.withdrawn_at is None and not update.is_publication)
     newest_first = sorted(hideable, key=lambda update: -update.id)
     return _build_update_options(ctx, newest_first[:MAX_UPDATE_OPTIONS])
 
@@ -121,9 +121,10 @@ def require_editable_update(ctx: Context) -> Update:
 
 
 def _has_report_form(update: Update) -> bool:
-    """Whether it is edited in the report's form, as a report with a state or without any text is.
+    """Whether the update is edited in the report's form.
 
-    It is False for an ordinary update, even if that counts as the group's report.
+    That applies to a report that has a state (such as “on track”) or has no text. It is False for an ordinary
+    update, even if that counts as the group's report.
     """
     return update.is_report and bool(update.state or not update.text)
 
@@ -139,7 +140,8 @@ def _read_saved_update(ctx: Context) -> StoredValues | None:
         "objective": objective if objective in dict(_list_objectives_for_update(ctx)) else "",
     }
     earlier_versions = ctx.tx.updates.list_earlier_texts(update.id)
-    return StoredValues(values, ctx.member.name, earlier_versions[-1].until if earlier_versions else None)
+    last_edited_at = earlier_versions[-1].until if earlier_versions else None
+    return StoredValues(values, by=ctx.member.name, at=last_edited_at)
 
 
 def _build_edit_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -192,23 +194,26 @@ def edit_update(ctx: Context) -> Reply:
     if _has_report_form(old_update):
         return _edit_report(ctx, old_update, group)
     content = check_update_content(ctx, group, read_update_content(ctx))
-    if content.objective is None and not ctx.request.args.fields:
+    is_from_form = bool(ctx.request.args.fields)
+    if content.objective is None and not is_from_form:
         content = replace(content, objective=old_update.objective)  # only a form can remove the objective
+    if old_update.is_announcement:
+        question = ctx.l10n.words("Change your announcement?")
+        title = ctx.l10n.words("Announcement changed")
+    else:
+        question = ctx.l10n.words("Save changes to your update?")
+        title = ctx.l10n.words("Update edited")
+    old_excerpt = cards.shorten_update(old_update, QUESTION_EXCERPT_LENGTH, ctx.l10n)
+    # The sender sees this question only if the parser has guessed the command.
     ctx.propose(
-        ctx.l10n.words("Change your announcement?")
-        if old_update.is_announcement
-        else ctx.l10n.words("Save changes to your update?"),
-        ctx.muted(
-            "Previous text: {text}", text=cards.shorten_update(old_update, QUESTION_EXCERPT_LENGTH, ctx.l10n)
-        ),
+        question,
+        ctx.muted("Previous text: {text}", text=old_excerpt),
         render_text_or_nothing(content.text, ctx.l10n),
         yes=_get_save_label(ctx, old_update),
     )
     edited_update = publishing.edit_update(ctx, old_update, content)
     return ctx.show(
-        ctx.l10n.words("Announcement changed")
-        if old_update.is_announcement
-        else ctx.l10n.words("Update edited"),
+        title,
         *cards.render_author_and_content(ctx.tx, edited_update, ctx.l10n, ctx.url),
         *render_correction_offer(ctx, edited_update),
         *update_change_buttons(ctx, edited_update),
@@ -221,9 +226,8 @@ def _edit_report(ctx: Context, report: Update, group: Group) -> Reply:
     """Changes only the report's summary. The old one is kept as an earlier version."""
     content = reports.clear_if_nothing_to_report(ctx, replace(report.content, text=ctx.text("text")))
     meeting = reports.require_report_meeting(ctx, group)
-    return reports.show_sent_report(
-        ctx, reporting.send_report(ctx, group, meeting, content, [report.content])
-    )
+    known_contents = [report.content]  # the sender may replace these without confirmation
+    return reports.show_sent_report(ctx, reporting.send_report(ctx, group, meeting, content, known_contents))
 
 
 @router.command(
@@ -253,19 +257,22 @@ def withdraw_update(ctx: Context) -> Reply:
         _confirm_withdrawal(ctx, update, vote_draft)
         publishing.withdraw_update(ctx, update)
     elif update.is_deleted and not ctx.request.is_deleted:
-        # Make the withdrawal final, so that restoring the chat message does not bring the update back.
+        # The author had deleted the chat message, and now withdraws the update explicitly. Make that final,
+        # so that restoring the message does not bring the update back.
         publishing.make_withdrawal_final(ctx, update)
     group = ctx.tx.groups.get(update.group_id)
-    return ctx.show(
-        ctx.l10n.words("Withdrawn"),
-        ctx.l10n.text(
+    copy_notice = None
+    if list_copying_reports(ctx.tx, update):
+        copy_notice = ctx.l10n.text(
             "The group’s report still contains text from this update. "
             "A request to remove that text has been sent.",
             Style.NOTICE,
         )
-        if list_copying_reports(ctx.tx, update)
-        else None,
-        *render_correction_offer(ctx, require_update(ctx)),
+    withdrawn_update = require_update(ctx)
+    return ctx.show(
+        ctx.l10n.words("Withdrawn"),
+        copy_notice,
+        *render_correction_offer(ctx, withdrawn_update),
         new_update_button(ctx, group),
         ctx.button("Read updates", "updates", group.slug),
     )
@@ -276,11 +283,16 @@ def _confirm_withdrawal(ctx: Context, update: Update, vote_draft: Vote | None) -
 
     If their `vote_draft` has the same number, the question also offers to discard that instead.
     """
+    # `IN_PLACE_FIELD` makes a reply replace the message whose button was pressed. If this question replaces
+    # the update's message, *Do not withdraw* gets the field too, and so puts the update back in its place.
     in_place_field = {IN_PLACE_FIELD: "yes"} if IN_PLACE_FIELD in ctx.request.args.by_name else {}
     cancel_args = Args.from_names({"update": str(update.id), **in_place_field})
-    title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
+    if update.is_announcement:
+        title = ctx.l10n.words("Withdraw this announcement?")
+    else:
+        title = ctx.l10n.words("Withdraw update {number}?", number=update.id)
     ctx.confirm(
-        ctx.l10n.words("Withdraw this announcement?") if update.is_announcement else title,
+        title,
         *cards.render_author_and_content(ctx.tx, update, ctx.l10n, ctx.url),
         _render_loss_warning(ctx, update),
         ctx.button("Discard draft", "discard", str(vote_draft.id)) if vote_draft else None,
@@ -314,9 +326,7 @@ def _require_hideable_update(ctx: Context) -> Update:
 
 
 def _refuse_publication(ctx: Context, update: Update) -> None:
-    """Refuses to change the post about a published version, because people may have read it or
-    voted on it.
-    """
+    """Refuses to change the post about a published version, which people may have read or voted on."""
     if update.is_publication:
         raise Refusal(
             "A published version cannot be edited, withdrawn or hidden.",
@@ -330,7 +340,10 @@ def _render_hiding_warning(ctx: Context, update: Update) -> tuple[Element, ...]:
 
 
 def _build_hiding_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form with the warning in it, so that submitting it counts as the confirmation."""
+    """Builds the form with the warning in it.
+
+    The hidden field `AGREEMENT_FIELD` makes submitting the form count as the answer to `ctx.confirm`.
+    """
     if "update" not in ctx.values:
         return build_form(ctx, ctx.command, values)
     update = _require_hideable_update(ctx)

@@ -1,7 +1,10 @@
 """Commands behind the buttons of an update's preview: post, edit or discard its text.
 
-The text is stored as an `UpdateDraft`, and the buttons carry its number. A posted draft remembers the update
-that it became, so a second press shows that update instead of posting again.
+The text is stored as an `UpdateDraft`, and the buttons carry its number. Posting empties the draft and stores
+the id of the update that it became, so a second press shows that update instead of posting again.
+
+If the text names several of the author's groups, the receipt has a button that posts a copy (a *cross-post*)
+to the next one.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from bot.commands.command import Effect
 from bot.commands.context import Context
 from bot.commands.params import JOINABLE_GROUP_PARAM
 from bot.commands.registry import Router
+from bot.domain.groups.groups import Group
 from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft, read_objective
 from bot.domain.keys import Key
 from bot.domain.policy import Action
@@ -61,29 +65,33 @@ def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
     submit="Post",
 )
 def post_draft(ctx: Context) -> Reply:
-    """Posts the draft. If no group is given, or the sender must join it first, it shows the preview again.
-
-    A draft that is already posted can only be posted to the other groups that its text names.
-    """
+    """Posts the draft. If no group is given, or the sender must join it first, it shows the preview again."""
     draft = require_own_draft(ctx, ctx.text("number"))
     group = ctx.optional_group()
-    update = _find_posted_update(ctx, draft)
-    if update is None:
-        content = _read_draft_content(ctx, draft)
-        if group and not must_join(ctx, group):
-            return post_text(ctx, group, content, draft)
-        if content != draft.content:
-            ctx.tx.update_drafts.change(draft.id, content)
-        return show_draft(ctx, draft, group)
+    if update := _find_posted_update(ctx, draft):
+        return _post_to_further_group(ctx, draft, update, group)
+    content = _read_draft_content(ctx, draft)
+    if group and not must_join(ctx, group):
+        return post_text(ctx, group, content, draft)
+    if content != draft.content:
+        ctx.tx.update_drafts.change(draft.id, content)
+    return show_draft(ctx, draft, group)
+
+
+def _post_to_further_group(ctx: Context, draft: UpdateDraft, update: Update, group: Group | None) -> Reply:
+    """Posts a copy of `update`, which the draft has become, if `group` is another group that its text names.
+
+    Otherwise it only shows the receipt again, as it does if the update is withdrawn or the copy exists.
+    """
     other_groups = list_further_groups(ctx, update.text, ctx.tx.groups.get(update.group_id))
     if group not in other_groups or update.withdrawn_at:
         return show_posted_update(ctx, update, next_group_button(ctx, draft, update))
     if cross_post := find_cross_post(ctx, update, group):
         return show_posted_update(ctx, cross_post, next_group_button(ctx, draft, cross_post))
-    file_ids = list_attached_ids(ctx.tx, Key.UPDATE.of(update.id))
-    return post_text(
-        ctx, group, UpdateContent(update.markdown, file_ids=file_ids), replace(draft, origin=None)
-    )
+    content = UpdateContent(update.markdown, file_ids=list_attached_ids(ctx.tx, Key.UPDATE.of(update.id)))
+    # The `origin` links an update to the chat message in which it was typed. The copy gets none, so an edit
+    # of that message changes only the first update.
+    return post_text(ctx, group, content, replace(draft, origin=None))
 
 
 @router.command(
@@ -103,6 +111,8 @@ def join_and_post(ctx: Context) -> Reply:
     if draft.text and must_join(ctx, group):
         join(ctx)
         title = ctx.l10n.words("Join {group} and post this message?", group=group)
+        # If the command was guessed, the sender is asked this instead of the question of `join`. The joining
+        # is then rolled back.
         ctx.propose(title, ctx.l10n.prose(draft.text), yes=ctx.l10n.words("Join and post"))
     return post_draft(ctx)
 
