@@ -21,6 +21,7 @@ def change_absence(tx: Transaction, member_id: int, until: datetime | None) -> N
     if tx.people.member(member_id).find_absence_end(tx.now):
         tx.deliveries.make_due_for_member(member_id)  # messages were held back until the old end date
     tx.people.set(member_id, away_until=until)
+    # `tx.absences` has a row with the dates of each absence. A return ends the current one now.
     tx.absences.set_current(member_id, until or tx.now)
     partners = (partner.id for partner in list_fellow_delegates(tx, member_id))
     AbsenceChanged(member_id).send(tx, partners, key=join_key("away", member_id, tx.now))
@@ -38,10 +39,14 @@ def plan_absence(tx: Transaction, member_id: int, since: datetime, until: dateti
 
 def begin_absence(timer: DueTimer) -> None:
     """Begins a planned absence when its timer fires, unless it was cancelled or replaced."""
-    absences = timer.tx.absences.list_current_and_planned(timer.subject_id)
-    if any(absence.since == timer.at for absence in absences):
-        ends = (absence.until for absence in absences if absence.since <= timer.tx.now)
-        change_absence(timer.tx, timer.subject_id, max(ends))
+    tx = timer.tx
+    member_id = timer.subject_id
+    absences = tx.absences.list_current_and_planned(member_id)
+    is_still_planned = any(absence.since == timer.at for absence in absences)
+    if is_still_planned:
+        # If it overlaps with a current absence, the later end applies.
+        latest_end = max(absence.until for absence in absences if absence.since <= tx.now)
+        change_absence(tx, member_id, until=latest_end)
 
 
 def format_last_day(until: datetime, zone: str) -> str:

@@ -2,7 +2,12 @@
 
 A Teams account that has a member's email address proves nothing, because a tenant's administrator can set any
 address. So the account requests a code, Plenary emails it to the member's verified address, and the member
-types it in Teams. The request and the code are two separate rows in `tx.codes`.
+types it in Teams. The request and the code are two separate rows in `tx.codes`. There, `peek` reads a row and
+`use` uses it up.
+
+Until the code is typed, the person is stored twice. A `SecondAccount` is that pair of members: the newcomer
+in Teams, and the `known` member who has the same address. `find_provable_account` returns the pair only if a
+code is enough to link the two. For example, a code is never enough if the known member is a secretary.
 """
 
 from __future__ import annotations
@@ -27,7 +32,7 @@ _HALF_PATTERN = rf"(?=[A-Z]{{0,4}}[0-9])(?=[0-9]{{0,4}}[A-Z])[{CODE_ALPHABET}]{{
 _CODE_PATTERN = re.compile(
     rf"(?<![A-Z0-9]){_HALF_PATTERN}[\W_]{{0,3}}{_HALF_PATTERN}(?![A-Z0-9])", re.IGNORECASE
 )
-"""Two halves, with up to three spaces or punctuation marks between them."""
+"""Two halves, with up to three spaces or punctuation marks between them: “AB3DE-FG7JK”, “ab3de fg7jk”."""
 
 
 def _build_request_key(account_id: int) -> str:
@@ -67,15 +72,12 @@ def issue_account_code(
     """
     request = find_code_request(tx, account.id)
     pair = find_provable_account(tx, tx.people.member(account.member_id))
-    if (
-        request is None
-        or request["tries"] >= MAX_WRONG_CODES
-        or pair is None
-        or pair.known.id != existing_member.id
-    ):
+    if request is None or request["tries"] >= MAX_WRONG_CODES:
+        return None
+    if pair is None or pair.known.id != existing_member.id:
         return None
     code = ""
-    while not _CODE_PATTERN.fullmatch(code):
+    while not _CODE_PATTERN.fullmatch(code):  # a random half may lack a digit or a letter
         code = make_code()
     tx.codes.issue(code, _CODE_KIND, {"member": existing_member.id, "account": account.id}, expires_at)
     return code

@@ -1,7 +1,10 @@
 """Reacts when Slack or Teams reports that an account is closed, or that it is open again.
 
-A closed account signs its owner out of all browsers, and the secretaries are asked whether that person has
-left. A "browser account" is the account with which a member uses Plenary's web pages.
+When an account is closed, its owner is signed out of all browsers, and the secretaries are asked whether that
+person has left. The account's `closure` is None until this module has handled it. It is then `ASKED` until
+the secretaries have answered.
+
+A "browser account" is the account with which a member uses Plenary's web pages.
 """
 
 from __future__ import annotations
@@ -15,21 +18,23 @@ from bot.people.cards.closed_accounts import AccountClosed
 from bot.ports import Transaction
 
 _SELF_SERVICE_CODE_KINDS = ("sign-in", "link", "link-pending", "mail-code")
-"""The kinds of codes that people can get for themselves."""
+"""The kinds of codes that people can get for themselves: to sign in, link accounts or verify an address."""
 
 
 def record_account_status(tx: Transaction, key: IdentityKey, *, is_closed: bool) -> None:
     """Stores whether a platform has closed an account, and acts on a change. It is idempotent."""
     if is_closed:
+        # The stored lists of the people in each channel may have a copy of the account's profile.
         tx.channel_people.delete_profile(key)
     account = tx.accounts.lock(key)
     if account is None:
         return
-    if is_closed and account.closure is None:
+    is_closure_handled = account.closure is not None
+    if is_closed and not is_closure_handled:
         _close_account(tx, key, account.member_id)
     elif account.is_closed and not is_closed:
-        # None removes the mark, so the account counts as open again.
-        tx.accounts.mark_unreachable(key, None)
+        # Without a reason, this removes the mark, so the account counts as open again.
+        tx.accounts.mark_unreachable(key, reason=None)
 
 
 def close_browser_accounts(tx: Transaction, member_id: int) -> None:
@@ -44,13 +49,15 @@ def _close_account(tx: Transaction, key: IdentityKey, member_id: int) -> None:
     revoke_sessions_and_codes(tx, member_id)
     if not can_still_sign_in(tx, member_id):
         close_browser_accounts(tx, member_id)
-        tx.feeds.delete(member_id)
+        tx.feeds.delete(member_id)  # their calendar subscription
+    # Ask the secretaries only once, even if several of the member's accounts are closed. The account that was
+    # closed above already counts as `ASKED`.
     accounts = tx.accounts.of_member(member_id)
-    unanswered = [
+    awaiting_answer = [
         account for account in accounts if account.is_in_chat and account.closure is ClosureState.ASKED
     ]
-    # Ask the secretaries only once, even if several of the member's accounts are closed.
-    if len(unanswered) <= 1 and may_have_left(tx, tx.people.member(member_id)):
+    is_already_asked = len(awaiting_answer) > 1
+    if not is_already_asked and may_have_left(tx, tx.people.member(member_id)):
         secretaries = set(list_secretary_ids(tx)) - {member_id}
         AccountClosed(member_id).send(tx, secretaries, key=join_key("closed", member_id, tx.now))
 

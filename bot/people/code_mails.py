@@ -3,7 +3,12 @@
 The outbox stores only the kind of email and its reader. The secret is created when the email is sent: the
 message builder then calls `build_secret_email`, which stores only the secret's hash.
 
-A "listed" member was imported from a list or named in the settings, and has never signed in.
+- A "listed" member has never signed in. They were imported from a list, or the operator's settings name them
+  as a secretary.
+- A member's "retained" accounts are all their accounts, except closed ones without which they have stayed in
+  the community.
+- A member's "mailbox" has their verified email `address`, and any address that they have `asked` to verify.
+  Both can differ from the one in their profile (`Member.mail`).
 """
 
 from __future__ import annotations
@@ -81,14 +86,15 @@ def _has_trusted_address(tx: Transaction, member: Member) -> bool:
         identity.key.platform is Platform.WEB and fold_text(identity.key.user) == fold_text(member.mail)
         for identity in identities
     )
-    is_listed = not list_retained_accounts(tx, member.id)
-    return is_in_settings or is_listed or tx.mailboxes.get(member.id).address == member.mail
+    has_no_account = not list_retained_accounts(tx, member.id)
+    return is_in_settings or has_no_account or tx.mailboxes.get(member.id).address == member.mail
 
 
 def queue_secret_email(tx: Transaction, mail: MailWithSecret, lifetime: timedelta) -> None:
     """Puts the email into the outbox. It is dropped if it cannot be sent within `lifetime`."""
     key = join_key(mail.name, mail.member_id, tx.now)
-    tx.deliveries.plan([mail.to_prompt(key, mail.member_id, tx.now, tx.now + lifetime)])
+    prompt = mail.to_prompt(key, reader_id=mail.member_id, due_at=tx.now, deadline=tx.now + lifetime)
+    tx.deliveries.plan([prompt])
 
 
 def build_secret_email(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
@@ -96,14 +102,24 @@ def build_secret_email(mail: Notification, ctx: RenderContext) -> tuple[str, Car
 
     Returns None if the email's deadline has passed, or if it should no longer be sent for another reason.
     """
-    tx = ctx.tx
-    member = ctx.reader
-    if tx.now >= ctx.deadline:
+    if ctx.tx.now >= ctx.deadline:
         return None
     if isinstance(mail, AccountCodeMail):
         return _build_account_code_email(mail, ctx)
-    if not isinstance(mail, AddressCodeMail):
-        return _build_sign_in_email(mail, ctx) if _has_trusted_address(tx, member) else None
+    if isinstance(mail, AddressCodeMail):
+        return _build_verification_email(ctx)
+    if not _has_trusted_address(ctx.tx, ctx.reader):
+        return None
+    return _build_sign_in_email(mail, ctx)
+
+
+def _build_verification_email(ctx: RenderContext) -> tuple[str, Card] | None:
+    """Returns the address that the reader wants to verify, and a card with a code.
+
+    None without an address.
+    """
+    tx = ctx.tx
+    member = ctx.reader
     requested_address = tx.mailboxes.get(member.id).asked
     if not requested_address:
         return None
@@ -140,9 +156,8 @@ def activate_sign_in_link(
 
     With `is_listed`, using the link also verifies the member's email address.
     """
-    tx.codes.issue(
-        code, "sign-in", {"member": member.id, "address": member.mail if is_listed else ""}, expires_at
-    )
+    address_to_verify = member.mail if is_listed else ""
+    tx.codes.issue(code, "sign-in", {"member": member.id, "address": address_to_verify}, expires_at)
 
 
 def _build_sign_in_email(mail: Notification, ctx: RenderContext) -> tuple[str, Card] | None:
@@ -154,7 +169,7 @@ def _build_sign_in_email(mail: Notification, ctx: RenderContext) -> tuple[str, C
     member = ctx.reader
     l10n = ctx.l10n
     is_listed = is_only_listed(tx, member)
-    is_invitation = not isinstance(mail, SignInMail)
+    is_invitation = not isinstance(mail, SignInMail)  # the first secretary's welcome email counts too
     if is_invitation and not is_listed:
         return None  # they have joined in another way
     if isinstance(mail, InvitationMail) and member.organisation_id is None:
@@ -163,7 +178,9 @@ def _build_sign_in_email(mail: Notification, ctx: RenderContext) -> tuple[str, C
     expires_at = ctx.deadline if is_invitation else tx.now + SIGN_IN_LINK_LIFETIME
     activate_sign_in_link(tx, code, member, expires_at, is_listed=is_listed)
     if isinstance(mail, SignInMail):
-        return member.mail, cards.render_sign_in(f"{link}&to={quote(mail.path)}" if mail.path else link, l10n)
+        if mail.path:
+            link += f"&to={quote(mail.path)}"
+        return member.mail, cards.render_sign_in(link, l10n)
     if isinstance(mail, InvitationMail):
         return member.mail, cards.render_invitation(tx, member, mail.find_inviter(tx), link, expires_at, l10n)
     return member.mail, cards.render_welcome(tx, link, expires_at, l10n)
@@ -177,20 +194,27 @@ def redirect_email(tx: Transaction, member: Member) -> bool:
     """
     tx.people.set(member.id, has_stopped_mail=False)  # somebody at the wrong address may have stopped it
     tx.codes.revoke("sign-in", lambda payload: payload["member"] == member.id and "address" in payload)
-    if not list_retained_accounts(tx, member.id) and tx.deliveries.list_about(
-        (InvitationMail.name,), member.id
-    ):
+    if _is_invited_without_account(tx, member):
         key = join_key(InvitationMail.name, member.id, tx.now)
         InvitationMail(member.id).send(tx, [member.id], key=key, deadline=tx.now + INVITATION_LIFETIME)
         return True
     web_accounts = [
         identity for identity in tx.accounts.of_member(member.id) if identity.key.platform is Platform.WEB
     ]
-    if not (
-        tx.mailboxes.get(member.id).address or any("@" in identity.key.user for identity in web_accounts)
-    ):
+    has_verified_address = bool(tx.mailboxes.get(member.id).address)
+    # A secretary from the settings has a browser account whose user id is an email address.
+    is_in_settings = any("@" in identity.key.user for identity in web_accounts)
+    if not (has_verified_address or is_in_settings):
         return False
     tx.mailboxes.confirm(member.id, member.mail)
     for account in web_accounts:
-        tx.accounts.mark_unreachable(account.key, None)  # the old address may have bounced
+        # If the old address has bounced, the account is marked as unreachable. `None` removes that mark.
+        tx.accounts.mark_unreachable(account.key, reason=None)
     return True
+
+
+def _is_invited_without_account(tx: Transaction, member: Member) -> bool:
+    if list_retained_accounts(tx, member.id):
+        return False
+    invitations = tx.deliveries.list_about((InvitationMail.name,), member.id)
+    return bool(invitations)

@@ -1,7 +1,8 @@
 """Finds an organisation's delegates, lets a successor take over, and announces new delegates.
 
-A `Delegation` ("mandate") is the right to vote for an organisation as its delegate or alternate. Somebody who
-is appointed before they have an account is a successor: the current holder continues until they have one.
+A `Delegation` is the right to vote for an organisation. Its `rank` is delegate or alternate, and its
+`reference` identifies the organisation's authorisation letter. Somebody who is appointed before they have an
+account is a successor: the current holder continues until the successor has one.
 """
 
 from __future__ import annotations
@@ -22,10 +23,10 @@ def activate_pending_delegations(tx: Transaction, member_id: int) -> None:
     """Lets a successor take over their delegations if they have an account, and notifies their colleagues."""
     if not tx.accounts.of_member(member_id):
         return
-    for mandate in tx.delegations.appoint_successor(member_id):
-        details = {"member": member_id, "rank": mandate.rank.value}
-        tx.log.append("delegate-arrived", Key.ORGANISATION.of(mandate.organisation_id), details, member_id)
-        announce_delegate(tx, mandate, {member_id})
+    for delegation in tx.delegations.appoint_successor(member_id):
+        details = {"member": member_id, "rank": delegation.rank.value}
+        tx.log.append("delegate-arrived", Key.ORGANISATION.of(delegation.organisation_id), details, member_id)
+        announce_delegate(tx, delegation, {member_id})
 
 
 def announce_delegate(tx: Transaction, mandate: Delegation, informed_ids: Collection[int]) -> None:
@@ -50,13 +51,14 @@ def find_current_holder(
     `group_id` is the group in which they vote, or None for the plenary.
     """
     holder_ids = list_current_holders(rank, group_id, tx.delegations.of_organisation(organisation.id))
-    return next(
-        (tx.people.member(member_id) for member_id in holder_ids if tx.accounts.of_member(member_id)), None
-    )
+    for member_id in holder_ids:
+        if tx.accounts.of_member(member_id):
+            return tx.people.member(member_id)
+    return None
 
 
 def find_delegate(tx: Transaction, organisation: Organisation) -> Member | None:
     """Returns the organisation's delegate for the plenary, or None if it has none."""
-    mandates = tx.delegations.of_organisation(organisation.id)
-    delegation = next((mandate for mandate in mandates if mandate.is_plenary_delegate), None)
+    delegations = tx.delegations.of_organisation(organisation.id)
+    delegation = next((candidate for candidate in delegations if candidate.is_plenary_delegate), None)
     return tx.people.member(delegation.member_id) if delegation else None

@@ -1,8 +1,12 @@
-"""Makes a person a member in their own right, in a community of people such as a club.
+"""Makes a person a member in their own right, in a club (a community whose members are people).
 
 Such a person gets a personal membership: an `Organisation` of their own, for which they vote as its only
 delegate. So groups, sign-ups, lists of voters and elections need no separate code for people.
 `Organisation.is_person` tells a personal membership from a real organisation.
+
+A person is confirmed once they have an `organisation_id`. An organisation is `unlisted` while it is not on
+the list of members, for example because its membership has `ENDED`. `tx.memberships` holds something else:
+people's roles in groups, each of which also names the person's organisation.
 """
 
 from __future__ import annotations
@@ -24,10 +28,10 @@ def enrol(tx: Transaction, member: Member) -> Member:
     """
     if member.organisation_id is not None:
         return member
-    membership = find_or_add_personal_membership(tx, member, None)
+    membership = find_or_add_personal_membership(tx, member, unlisted=None)
     tx.organisations.relist(membership.id)
     tx.people.set(member.id, organisation_id=membership.id)
-    tx.delegations.appoint(membership.id, member.id, Rank.DELEGATE, None)
+    tx.delegations.appoint(membership.id, member.id, Rank.DELEGATE, group_id=None)
     tx.log.append("enrolled", Key.MEMBER.of(member.id), {"organisation": membership.id})
     return finish_confirmation(tx, member.id)
 
@@ -52,14 +56,17 @@ def find_or_add_personal_membership(
     list.
     """
     membership = tx.organisations.find_personal(member.id)
-    return membership or tx.organisations.add_personal(member, tx.community.kinds[0].slug, unlisted)
+    if membership:
+        return membership
+    first_category = tx.community.kinds[0]
+    return tx.organisations.add_personal(member, first_category.slug, unlisted)
 
 
 def block_automatic_enrolment(tx: Transaction, member: Member) -> None:
-    """Keeps an unlinked account, which has become a new member, from turning into a second voter by itself.
+    """Prevents a club's member from getting a second vote by unlinking one of their accounts.
 
-    The new member gets a membership that has already ended, so they need a confirmation like somebody who has
-    left.
+    An unlinked account becomes a new member, which is `member`, and would be enrolled automatically. So it
+    gets a membership that has already ended, and then needs a confirmation like somebody who has left.
     """
     if tx.community.is_club:
         find_or_add_personal_membership(tx, member, UnlistedReason.ENDED)
@@ -85,12 +92,12 @@ def merge_personal_memberships(tx: Transaction, duplicate: Member, survivor: Mem
 def convert_memberships(tx: Transaction) -> None:
     """Ends all memberships of the wrong kind, after a switch between people and organisations.
 
-    Only a community without votes can switch, with `members` in its file. After a switch to people, everybody
-    becomes a member at once. After a switch to organisations, people's groups become requests to join, which
-    are pending until these people are confirmed.
+    The key `members` in the community file makes that switch, which only a community without votes can do.
+    After a switch to people, everybody becomes a member at once. After a switch to organisations, each
+    person's roles in groups become requests to join, which are pending until the person is confirmed.
     """
-    is_of_people = tx.community.is_club
-    wrong_kind_ids = {o.id for o in tx.organisations.by_id().values() if o.is_person != is_of_people}
+    is_club = tx.community.is_club
+    wrong_kind_ids = {o.id for o in tx.organisations.by_id().values() if o.is_person != is_club}
     if not wrong_kind_ids:
         return
     for claim in tx.claims.list_open():
@@ -117,8 +124,9 @@ def _convert_membership(tx: Transaction, organisation: Organisation) -> None:
 
 
 def _convert_groups_to_join_requests(tx: Transaction, member: Member) -> None:
-    for membership in sorted(
-        tx.memberships.of_member(member.id), key=lambda membership: membership.role in OFFICE_ROLES
-    ):
+    # A request replaces an earlier one for the same group, so an office such as lead wins by coming last.
+    memberships = tx.memberships.of_member(member.id)
+    offices_last = sorted(memberships, key=lambda membership: membership.role in OFFICE_ROLES)
+    for membership in offices_last:
         tx.join_wishes.add(member.id, membership.group_id, membership.role)
         tx.memberships.leave(membership.group_id, member.id)

@@ -1,8 +1,11 @@
 """Erases people who ask for it or have been inactive, and data that is too old (RULES §2).
 
-An erasure is scheduled first, and can be cancelled until it is due. Then `bot.service.scheduling.erasure`
-removes the person's name from other people's texts in batches, and finally calls `erase_member`. In the log,
-erasure is called "forgetting".
+An erasure is scheduled first, and can be cancelled until it is due. Its `asked_by` is the member who
+requested it, or None if the reason is inactivity. When it is due, `bot.service.scheduling.erasure` removes
+the person's name from other people's texts in batches, and finally calls `erase_member`. In the log, erasure
+is called "forgetting".
+
+`tx.community.keep` has the retention period of each kind of data that expires.
 """
 
 from __future__ import annotations
@@ -69,7 +72,7 @@ def reschedule_erased(tx: Transaction, erased_ids: Iterable[int]) -> bool:
     ]
     for member_id in restored_ids:
         tx.erasures.cancel(member_id)
-        tx.erasures.schedule(member_id, member_id, tx.now)
+        tx.erasures.schedule(member_id, requester_id=member_id, due_at=tx.now)
     return bool(restored_ids)
 
 
@@ -86,13 +89,17 @@ def cancel_erasure_if_needed(tx: Transaction, member_id: int) -> bool:
 
     Returns whether it did.
     """
+    if _has_returned(tx, member_id) or is_last_secretary(tx, member_id):
+        return cancel_erasure(tx, tx.people.member(member_id), actor_id=None)
+    return False
+
+
+def _has_returned(tx: Transaction, member_id: int) -> bool:
+    """Whether a member's erasure was scheduled for inactivity, and they no longer count as inactive."""
     erasure = tx.erasures.get(member_id)
-    has_returned = (
-        erasure and erasure.asked_by is None and member_id not in tx.retention.list_inactive(erasure.asked_at)
-    )
-    return bool(has_returned or is_last_secretary(tx, member_id)) and cancel_erasure(
-        tx, tx.people.member(member_id), None
-    )
+    if erasure is None or erasure.asked_by is not None:
+        return False
+    return member_id not in tx.retention.list_inactive(since=erasure.asked_at)
 
 
 def list_due_member_ids(tx: Transaction) -> list[int]:
@@ -107,11 +114,14 @@ def list_mentions(tx: Transaction, member_id: int) -> Sequence[Mention]:
 def remove_name(tx: Transaction, member_id: int, mentions: Sequence[Mention], localizers: Localizers) -> None:
     """Replaces the member's name in these texts with “Former member”.
 
-    If that erases entries of the log, their numbers are logged.
+    A numbered entry of the log cannot be changed, so one that contains the name is erased instead. The
+    numbers of those entries are logged.
     """
-    entries = tx.erasures.replace_name(member_id, mentions, _format_placeholder_name(tx, localizers))
-    if entries:
-        tx.log.append("entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, entries))})
+    erased_numbers = tx.erasures.replace_name(member_id, mentions, _format_placeholder_name(tx, localizers))
+    if erased_numbers:
+        tx.log.append(
+            "entries-erased", Key.MEMBER.of(member_id), {"entries": ",".join(map(str, erased_numbers))}
+        )
 
 
 def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> None:
@@ -121,11 +131,13 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
     """
     person = tx.people.member(member_id)
     if person.organisation_id is not None:
-        leave_organisation(tx, person, tx.organisations.get(person.organisation_id), localizers, person.id)
+        organisation = tx.organisations.get(person.organisation_id)
+        leave_organisation(tx, person, organisation, localizers, actor_id=person.id)
     tx.people.remove_roles(person.id)
-    leave_out_erased_member(tx, person)
+    leave_out_erased_member(tx, person)  # so that they are not added again from a channel that they are in
     _delete_unposted_files(tx, person.id)
     tx.erasures.erase(person.id, _format_placeholder_name(tx, localizers))
+    # After an erasure, published minutes may be missing from the search index.
     schedule_minutes_indexing(tx)
     tx.log.append("forgotten", Key.MEMBER.of(person.id), {})
     if list_stored_files(tx, person.id):
@@ -135,7 +147,7 @@ def erase_member(tx: Transaction, member_id: int, localizers: Localizers) -> Non
 def _delete_unposted_files(tx: Transaction, member_id: int) -> None:
     """Deletes the member's files that are not attached to anything.
 
-    The row of a removed file stays, because only a hash is left of it.
+    It skips a file that was already removed, because only a hash is left in that file's row.
     """
     for file in tx.files.list_by_member(member_id):
         tx.files.lock(file.id)
@@ -154,21 +166,29 @@ def erase_expired(tx: Transaction) -> None:
     After the last batch, it schedules the erasure of people who have been inactive for too long, which warns
     them.
     """
+    # A "left-out" account is in a club's channel, but must not be offered as a new member. It expires too.
     tx.channel_people.prune_left_out()
     has_more_files = expire_files(tx)
-    has_more = tx.retention.prune(tx.community.keep, BATCH_SIZE) or has_more_files
-    inactive_ids = (
-        () if has_more else tx.retention.list_inactive(tx.now - tx.community.keep[PersonalDataKind.PEOPLE])
-    )
-    for member_id in (inactive_id for inactive_id in inactive_ids if tx.erasures.get(inactive_id) is None):
-        schedule_erasure(tx, tx.people.member(member_id), None, INACTIVITY_NOTICE)
-    next_run_at = tx.now if has_more else tx.now + timedelta(days=1)
-    tx.timers.set(TimerKind.RETENTION, TimerKind.RETENTION, 0, next_run_at)
+    retention_periods = tx.community.keep
+    has_more_rows = tx.retention.prune(retention_periods, BATCH_SIZE)
+    if has_more_rows or has_more_files:
+        next_run_at = tx.now
+    else:
+        _schedule_erasure_of_inactive(tx)
+        next_run_at = tx.now + timedelta(days=1)
+    tx.timers.set(key=TimerKind.RETENTION, kind=TimerKind.RETENTION, subject_id=0, due_at=next_run_at)
+
+
+def _schedule_erasure_of_inactive(tx: Transaction) -> None:
+    retention_period = tx.community.keep[PersonalDataKind.PEOPLE]
+    for member_id in tx.retention.list_inactive(since=tx.now - retention_period):
+        if tx.erasures.get(member_id) is None:
+            schedule_erasure(tx, tx.people.member(member_id), requester_id=None, delay=INACTIVITY_NOTICE)
 
 
 def forecast_erasures(tx: Transaction, until: datetime) -> ErasureForecast:
     people = ((erasure.due_at, tx.people.member(erasure.member_id)) for erasure in tx.erasures.list_pending())
     return ErasureForecast(
-        tuple(person for person in people if person[0] <= until),
-        tx.retention.count_expired(tx.community.keep, until),
+        people=tuple((due_at, member) for due_at, member in people if due_at <= until),
+        entries=tx.retention.count_expired(tx.community.keep, until),
     )

@@ -2,7 +2,10 @@
 
 In a shared channel, a request names the workspace in which Plenary received it. Only the sender's profile
 says to which workspaces they belong: their `homes`. Slack gives a person the same user id in all of them, so
-accounts with the same id are one person.
+accounts with the same id are one person. An account's key has that id (`user`) and a workspace (`tenant`).
+
+A workspace is "admitted" once the secretariat lets its people take part. A member is "in the community" if
+they are confirmed, or hold an office or a seat.
 """
 
 from __future__ import annotations
@@ -23,11 +26,14 @@ from bot.requests import Hints, Request
 def resolve_sender_account(tx: Transaction, request: Request, homes: Sequence[str]) -> Request:
     """Returns the request with `identity` corrected to the sender's account.
 
-    Unless that account is in one of their `homes`, they count as a possible guest, and their email address is
-    ignored. `homes` is empty if the profile was not fetched, and then nothing is stored. Raises
-    `NotIntroduced` if something must be stored but the transaction is a read-only snapshot.
+    Unless that account is in one of their `homes`, the sender counts as a possible guest, and their email
+    address is ignored. `homes` is empty if the profile was not fetched, and then nothing is stored.
+
+    Raises `NotIntroduced` if something must be stored but the transaction is a read-only snapshot. The caller
+    then repeats the call in a transaction that can write.
     """
     request_key = request.identity
+    # This may find an account with the same user id in another workspace.
     stored_account = find_account(tx, request_key)
     if homes:
         key = _choose_account(tx, request_key, homes, stored_account)
@@ -35,18 +41,22 @@ def resolve_sender_account(tx: Transaction, request: Request, homes: Sequence[st
             _unite_accounts(tx, stored_account, key, homes)
     else:
         key = stored_account.key if stored_account else request_key
-    hints = request.hints if key.tenant in homes else replace(request.hints, may_be_guest=True, mail="")
+    hints = request.hints
+    if key.tenant not in homes:
+        hints = replace(hints, may_be_guest=True, mail="")
+    # `homes=None` marks `identity` as correct.
     return replace(request, identity=key, hints=hints, homes=None)
 
 
 def _choose_account(
     tx: Transaction, request_key: IdentityKey, homes: Sequence[str], stored_account: Identity | None
 ) -> IdentityKey:
-    """Returns the key of the account that the sender should use.
+    """Returns the key of the account that the sender should use. The first case that applies decides.
 
-    A profile is only exact about the workspace that received the request. So a sender from elsewhere keeps
-    their stored account if it is in another workspace, or if they are in the community. Otherwise they get an
-    account in one of their `homes`, preferably an admitted one.
+    - If the sender belongs to the workspace that received the request, they use their account there.
+    - They keep their stored account if it is in another workspace, or if they are in the community. That is
+      because a profile is only exact about the workspace that received the request.
+    - They get an account in one of their `homes`, preferably an admitted one.
     """
     if request_key.tenant in homes:
         return request_key
@@ -67,14 +77,15 @@ def _unite_accounts(
         return
     if tx.is_snapshot:
         raise NotIntroduced
-    if account is None and (stored_account.key.tenant in homes or _is_owner_in_community(tx, stored_account)):
-        tx.accounts.add(key, stored_account.member_id, Hints())
-    elif account is None:  # its workspace was stored without a profile, so correct it
-        tx.accounts.set_tenant(stored_account, key.tenant)
+    if account is None:
+        if stored_account.key.tenant in homes or _is_owner_in_community(tx, stored_account):
+            tx.accounts.add(key, stored_account.member_id, Hints())
+        else:  # the stored account got its workspace without a profile, so correct it
+            tx.accounts.set_tenant(stored_account, key.tenant)
     survivor = tx.people.member(stored_account.member_id)
     for duplicate_id in sorted(duplicate_ids):
         with suppress(Refusal):  # both are voters in an open vote; a later request tries again
-            survivor = merge_members(tx, tx.people.member(duplicate_id), survivor, survivor.id)
+            survivor = merge_members(tx, tx.people.member(duplicate_id), survivor, actor_id=survivor.id)
 
 
 def _is_owner_in_community(tx: Transaction, account: Identity) -> bool:

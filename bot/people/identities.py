@@ -2,7 +2,10 @@
 
 A listed person was imported from a list and has no account yet. They are recognised by the email address in
 the sender's profile (`Hints`). A tenant is a Slack workspace or Teams tenant, which the secretariat must
-admit.
+admit before its people can take part.
+
+A member is confirmed once they have an `organisation_id`. In a club, confirming somebody is called enrolling.
+A member `is_in_community` if they are confirmed, or hold an office or a seat.
 
 These functions often run on a read-only snapshot. If they have to store something there, they raise
 `NotIntroduced`, and the caller repeats the call in a transaction that can write.
@@ -10,7 +13,7 @@ These functions often run on a read-only snapshot. If they have to store somethi
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from bot.domain import zones
@@ -38,10 +41,8 @@ def make_placeholder_name(platform: Platform, localizers: Localizers, language: 
 def is_newcomer(sender: KnownPerson, localizers: Localizers) -> bool:
     """Whether the sender is not in the community yet, or still has a placeholder name."""
     member = sender.member
-    is_nameless = member.name == make_placeholder_name(
-        sender.identity.key.platform, localizers, member.language
-    )
-    return is_nameless or not member.is_in_community
+    placeholder_name = make_placeholder_name(sender.identity.key.platform, localizers, member.language)
+    return member.name == placeholder_name or not member.is_in_community
 
 
 def replace_id_names(tx: Transaction, localizers: Localizers) -> None:
@@ -72,11 +73,12 @@ def find_and_update_sender(tx: Transaction, request: Request) -> KnownPerson | N
     sender = tx.accounts.record_use(request.identity, request.conversation, request.hints)
     if sender is None:
         return None
-    if sender.previous_hints is not None:
+    if sender.previous_hints is not None:  # only set if the request has brought new details
         sender = _update_profile(tx, sender, sender.previous_hints, request.hints)
     if not sender.is_admitted:
         if request.hints.workspace:
             _store_tenant_name(tx, request)
+        # A club's confirmed members may take part even from a tenant that is not admitted.
         return replace(sender, is_admitted=is_admitted_individually(tx, sender.member))
     if request.hints.mail:
         sender = _match_by_email(tx, sender, request)
@@ -84,15 +86,20 @@ def find_and_update_sender(tx: Transaction, request: Request) -> KnownPerson | N
 
 
 def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """Makes the sender a member of a community of people, if they need no confirmation. Returns the sender.
+    """Makes the sender a member of a club, if they need no confirmation. Returns the sender.
 
-    That applies if they hold an office or a seat. It also applies if they belong to the admitted workspace
-    and are no guest there, unless a secretary has declined them.
+    They need none if they hold an office or a seat. They also need none if they belong to the admitted
+    workspace and are no guest there, unless a secretary has declined them. Somebody who has left always needs
+    one.
     """
     belongs_to_workspace = request.identity.platform is not Platform.WEB and not request.hints.may_be_guest
-    if not ((belongs_to_workspace or sender.member.is_in_community) and may_enrol_at_once(tx, sender.member)):
+    # For somebody who is not enrolled yet, being in the community means that they hold an office or a seat.
+    holds_office_or_seat = sender.member.is_in_community
+    if not (belongs_to_workspace or holds_office_or_seat):
         return sender
-    if not sender.member.is_in_community and tx.channel_people.is_declined(request.identity):
+    if not may_enrol_at_once(tx, sender.member):
+        return sender
+    if not holds_office_or_seat and tx.channel_people.is_declined(request.identity):
         return sender
     if tx.is_snapshot:
         raise NotIntroduced
@@ -100,7 +107,11 @@ def _enrol_sender(tx: Transaction, sender: KnownPerson, request: Request) -> Kno
 
 
 def _store_tenant_name(tx: Transaction, request: Request) -> None:
-    """Stores the name of the sender's tenant if it has none yet, and asks the secretariat to admit it."""
+    """Stores the name of the sender's tenant, and asks the secretariat to admit it.
+
+    It does nothing if the tenant has a name already, or if the sender is writing in another tenant's
+    conversation.
+    """
     connection = request.identity.platform, request.identity.tenant
     tenant = tx.tenants.get(*connection)
     if tenant is None or tenant.name or request.conversation.tenant != tenant.key:
@@ -111,7 +122,8 @@ def _store_tenant_name(tx: Transaction, request: Request) -> None:
 
 
 def _add_member(tx: Transaction, request: Request, localizers: Localizers) -> None:
-    hints, languages = request.hints, tx.community.languages
+    hints = request.hints
+    languages = tx.community.languages
     language = next((code for code in languages if hints.locale.casefold().startswith(code)), languages[0])
     zone = hints.zone if zones.is_iana_zone(hints.zone) else tx.community.zone
     name = hints.name or make_placeholder_name(request.identity.platform, localizers, language)
@@ -141,8 +153,7 @@ def _update_profile(tx: Transaction, sender: KnownPerson, old_hints: Hints, new_
 
 
 def _match_by_email(tx: Transaction, sender: KnownPerson, request: Request) -> KnownPerson:
-    """Merges the sender with a listed person who has their email address, or asks the secretariat if in
-    doubt.
+    """Merges the sender with a listed person who has their email address. In doubt, it asks the secretariat.
 
     This runs on every request until the sender is confirmed, because a list may be imported later. After that
     it only runs when their address changes. Returns the sender, who may have been merged.
@@ -151,28 +162,45 @@ def _match_by_email(tx: Transaction, sender: KnownPerson, request: Request) -> K
     if sender.member.organisation_id is not None and not is_new_address:
         return sender
     others = [m for m in tx.people.find_by_email(request.hints.mail) if m.id != sender.member.id]
-    workspace_owner_id = find_account_owner(tx, sender.identity)
-    likeness = {
-        m.id: compare_members(
-            sender.member,
-            m,
-            has_account=bool(tx.accounts.of_member(m.id)),
-            workspace_owner_id=workspace_owner_id,
-        )
-        for m in others
-    }
+    likeness = _compare_with_sender(tx, sender, others)
     candidates = [m for m in others if likeness[m.id] is not Likeness.OTHER]
     if len(candidates) == 1 and likeness[candidates[0].id] is Likeness.SAME:
-        if tx.is_snapshot:
-            raise NotIntroduced
-        try:
-            survivor = merge_members(tx, sender.member, candidates[0], candidates[0].id)
-        except Refusal:  # both are voters in an open vote; a later request tries again
-            return sender
-        return replace(sender, member=survivor, identity=replace(sender.identity, member_id=survivor.id))
+        return _merge_sender(tx, sender, listed=candidates[0])
+    # If the sender is new in Teams, they may be a `known` member who has the same address.
     possible_matches = [pair.known for pair in list_second_accounts(tx, sender.member)]
     _ask_secretariat(tx, sender, {*candidates, *possible_matches})
     return sender
+
+
+def _compare_with_sender(
+    tx: Transaction, sender: KnownPerson, others: Iterable[Member]
+) -> dict[int, Likeness]:
+    """Returns, by member id, whether each of `others` is the sender, may be, or is somebody else.
+
+    All of `others` have the sender's email address. That is enough for `SAME` if the other member is
+    confirmed and has no account, unless the sender or their workspace belongs to a different organisation.
+    """
+    workspace_owner_id = find_account_owner(tx, sender.identity)  # an organisation, if any
+    return {
+        other.id: compare_members(
+            sender.member,
+            other,
+            has_account=bool(tx.accounts.of_member(other.id)),
+            workspace_owner_id=workspace_owner_id,
+        )
+        for other in others
+    }
+
+
+def _merge_sender(tx: Transaction, sender: KnownPerson, listed: Member) -> KnownPerson:
+    """Merges the sender with a listed person if that is possible now, and returns the updated sender."""
+    if tx.is_snapshot:
+        raise NotIntroduced
+    try:
+        survivor = merge_members(tx, sender.member, listed, actor_id=listed.id)
+    except Refusal:  # both are voters in an open vote; a later request tries again
+        return sender
+    return replace(sender, member=survivor, identity=replace(sender.identity, member_id=survivor.id))
 
 
 def _ask_secretariat(tx: Transaction, sender: KnownPerson, others: Collection[Member]) -> None:
@@ -187,9 +215,8 @@ def _ask_secretariat(tx: Transaction, sender: KnownPerson, others: Collection[Me
         for delivery in tx.deliveries.list_about((kind.name,), sender.member.id)
     }
     for other in sorted(others, key=lambda member: member.id):
-        if other.id in already_asked_ids or is_kept_apart(
-            tx, SecondAccount(sender.identity, sender.member, other)
-        ):
+        pair = SecondAccount(sender.identity, sender.member, other)
+        if other.id in already_asked_ids or is_kept_apart(tx, pair):
             continue
         if tx.is_snapshot:
             raise NotIntroduced

@@ -1,7 +1,8 @@
 """Ends roles and voting rights when a person leaves their organisation, or its membership ends.
 
-In a community of people, a person's own membership is stored as an organisation (`is_person`), so leaving
-ends that too. The last secretary can never leave, because a community needs one.
+An organisation whose membership has ended is `unlisted`. In a club, a person's own membership is stored as an
+organisation (`is_person`), so leaving ends that too. The last secretary can never leave, because a community
+needs one.
 """
 
 from __future__ import annotations
@@ -62,28 +63,35 @@ def leave_organisation(
     It notifies the people concerned, except `actor_id`, who caused it. Raises `Refusal` for the last
     secretary.
     """
-    readers = {person.id} if organisation.unlisted else _list_readers(tx, person, organisation)
-    actions = list_own_actions(tx, person)
-    # This comes first because it may have to wait for an election, and everything else should end at the same
-    # instant.
+    has_organisation_ended = organisation.unlisted is not None
+    readers = {person.id} if has_organisation_ended else _list_readers(tx, person, organisation)
+    action_items = list_own_actions(tx, person)
+    # Withdraw from elections first, because that may have to wait for a lock on an election. Everything else
+    # should then end at the same instant.
     withdraw_from_elections(tx, person.id, localizers)
     tx.people.set(person.id, organisation_id=None)  # from here on, their ballots wait for this transaction
     tx.delegations.end_all(person.id)
     if organisation.is_person:
         _unlist(tx, organisation, person.id)
     groups = {m.group_id: tx.groups.get(m.group_id) for m in tx.memberships.of_member(person.id)}
-    was_in_charge = any(m.role in OFFICE_ROLES for m in tx.memberships.of_member(person.id))
+    was_in_charge_of_group = any(m.role in OFFICE_ROLES for m in tx.memberships.of_member(person.id))
     for group in groups.values():
         leave_group(tx, group, person.id)
-    vacated_seats = [seat for seat in tx.seats.vacate(person.id) if seat.holder_id == person.id]
-    if not tx.people.remove_roles(person.id):
+    # `vacate` returns the seats as they were before, including those where the person was only the alternate.
+    former_seats = tx.seats.vacate(person.id)
+    vacated_seats = [seat for seat in former_seats if seat.holder_id == person.id]
+    # These are the offices of chair and secretary. They are not removed if no secretary would be left.
+    were_offices_removed = tx.people.remove_roles(person.id)
+    if not were_offices_removed:
         raise _build_last_secretary_refusal()
+
     secretaries = set(list_secretary_ids(tx)) - {person.id}
     was_last_person = not organisation.is_person and not list_people_of(tx, organisation)
-    readers |= secretaries if was_in_charge or was_last_person else set()
+    if was_in_charge_of_group or was_last_person:
+        readers |= secretaries
     key = join_key("left", person.id, organisation.id, tx.now)
     PersonLeft(person.id, organisation.id).send(tx, readers - {actor_id}, key=key)
-    for action in actions:
+    for action in action_items:
         ActionOwnerLeft(action.id).send(tx, secretaries, key=join_key(key, Key.ACTION.of(action.id)))
     for seat in vacated_seats:
         SeatVacated(seat.id).send(tx, secretaries, key=join_key(key, seat.slug))
@@ -92,9 +100,10 @@ def leave_organisation(
 
 def check_organisation_can_leave(tx: Transaction, organisation: Organisation) -> None:
     """Raises `Refusal` if the organisation has sub-organisations, or if all secretaries belong to it."""
-    if child_names := [
+    child_names = [
         other.name for other in tx.organisations.all_listed() if other.parent_id == organisation.id
-    ]:
+    ]
+    if child_names:
         raise Refusal(
             "The membership of {organisation} cannot be ended while it has sub-organisations.",
             organisation=organisation.name,
@@ -102,7 +111,8 @@ def check_organisation_can_leave(tx: Transaction, organisation: Organisation) ->
                 "End the membership of these organisations first: {names}.", names=", ".join(child_names)
             ),
         )
-    if {other.organisation_id for other in tx.people.list_with_role("secretary")} == {organisation.id}:
+    secretaries = tx.people.list_with_role("secretary")
+    if {secretary.organisation_id for secretary in secretaries} == {organisation.id}:
         raise _build_last_secretary_refusal()
 
 
@@ -118,7 +128,8 @@ def end_organisation(
         end_claim(tx, claim)
         ClaimRefused(claim.id).send(tx, [claim.member_id], key=join_key("refused", claim.id))
     for person in tx.people.list_confirmed(organisation.id):
-        leave_organisation(tx, person, tx.organisations.get(organisation.id), localizers, actor_id)
+        ended_organisation = tx.organisations.get(organisation.id)  # read again, so that it is `unlisted`
+        leave_organisation(tx, person, ended_organisation, localizers, actor_id)
     tx.log.append(
         "organisation-ended",
         Key.ORGANISATION.of(organisation.id),
@@ -128,8 +139,9 @@ def end_organisation(
 
 
 def _unlist(tx: Transaction, organisation: Organisation, actor_id: int) -> None:
-    """Takes an organisation off the list of members, revokes its invitations, and cancels its future
-    sign-ups.
+    """Takes an organisation off the list of members.
+
+    It also revokes the organisation's invitations, and cancels its future sign-ups.
     """
     tx.organisations.unlist(organisation.id, UnlistedReason.ENDED)
     tx.codes.revoke("invitation", lambda payload: payload.get("organisation") == organisation.id)

@@ -1,14 +1,14 @@
 """Finds the person whom a line of an imported list means, among stored people and earlier lines.
 
-`bot.people.list_planning` uses this while it plans an import. Each person is a `PlannedPerson`, whose
-`member` is None if they are new. Names and email addresses are compared "folded", that is, ignoring case and
-accents.
+`bot.people.list_planning` uses this while it plans an import. Each person (`entry`) is a `PlannedPerson`,
+whose `member` is None if they are new. A person `is_unconfirmed` if they are stored but belong to no
+organisation. Names and email addresses are compared "folded", that is, ignoring case and accents.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 
 from bot.domain.groups.groups import Role
 from bot.domain.groups.memberships import Membership
@@ -22,8 +22,9 @@ from bot.ports import Transaction
 
 
 def matches_name(entry: PlannedPerson, line: PersonLine) -> bool:
-    """Whether a line has this person's name, in any order of words, or has only an email address as
-    its name.
+    """Whether a line has this person's name, with its words in any order.
+
+    A line whose name is only its email address matches anybody.
     """
     return line.name == line.mail or set(split_normalised(line.name)) == set(split_normalised(entry.name))
 
@@ -36,36 +37,38 @@ class PeopleIndex:
 
     def __init__(self, tx: Transaction) -> None:
         self._tx = tx
-        organisation_names = {o.id: "" if o.is_person else o.name for o in tx.organisations.by_id().values()}
+        # The stored people, by member id.
         self._stored: dict[int, PlannedPerson] = {}
         self._by_address: dict[str, list[PlannedPerson]] = defaultdict(list)
+        # By organisation, and then by the person's folded name.
         self._by_name: dict[str, dict[str, list[PlannedPerson]]] = defaultdict(lambda: defaultdict(list))
-        for member in tx.people_lists.list_everybody():
-            entry = PlannedPerson(
-                member.name,
-                member.mail,
-                organisation_names.get(member.organisation_id or 0, ""),
-                member=member,
-            )
+        # Former members, as (person, organisation that they left).
+        self._left: set[tuple[PlannedPerson, str]] = set()
+
+        organisation_names = {o.id: "" if o.is_person else o.name for o in tx.organisations.by_id().values()}
+        self._index_stored_people(organisation_names)
+        self._index_former_members(organisation_names)
+        # Current memberships (`until` is None) come last, so that they replace ended ones with the same key.
+        memberships = tx.people_lists.list_memberships()
+        ended_first = sorted(memberships, key=lambda membership: membership.until is None)
+        self._memberships = {(m.member_id, m.organisation_id, m.group_id, m.role): m for m in ended_first}
+
+    def _index_stored_people(self, organisation_names: Mapping[int, str]) -> None:
+        for member in self._tx.people_lists.list_everybody():
+            organisation = organisation_names.get(member.organisation_id or 0, "")  # "" if they have none
+            entry = PlannedPerson(member.name, member.mail, organisation, member=member)
             self._stored[member.id] = entry
             self._index_address(entry, entry.mail)
             if not entry.is_unconfirmed:
                 self._index_name(entry, entry.organisation)
-        # Former members, as (person, organisation that they left). They can still be found by name.
-        self._left: set[tuple[PlannedPerson, str]] = set()
-        for member_id, organisation_id in sorted(tx.people_lists.list_departures()):
-            if (
-                (leaver := self._stored.get(member_id))
-                and leaver.is_unconfirmed
-                and organisation_id in organisation_names
-            ):
+
+    def _index_former_members(self, organisation_names: Mapping[int, str]) -> None:
+        """Records who has left and is unconfirmed now. They can be found by name in the old organisation."""
+        for member_id, organisation_id in sorted(self._tx.people_lists.list_departures()):
+            leaver = self._stored.get(member_id)
+            if leaver and leaver.is_unconfirmed and organisation_id in organisation_names:
                 self._left.add((leaver, organisation_names[organisation_id]))
                 self._index_name(leaver, organisation_names[organisation_id])
-        # Current memberships come last, so that they replace ended ones with the same key.
-        ended_first = sorted(
-            tx.people_lists.list_memberships(), key=lambda membership: membership.until is None
-        )
-        self._memberships = {(m.member_id, m.organisation_id, m.group_id, m.role): m for m in ended_first}
 
     def _index_address(self, entry: PlannedPerson, mail: str) -> None:
         if mail and entry not in self._by_address[fold_text(mail)]:
@@ -87,8 +90,10 @@ class PeopleIndex:
         )
 
     def list_matches(self, name: str, mail: str, organisation: str) -> list[PlannedPerson]:
-        """Returns the person with this email address, or otherwise those of this name who have no other
-        address.
+        """Returns the person with this email address.
+
+        If there is none, it returns the organisation's people of this name, except those whose address
+        differs from `mail`.
         """
         if owner := self.find_by_email(mail, organisation):
             return [owner]
@@ -122,16 +127,20 @@ class PeopleIndex:
         names must be equal.
         """
         new_by_organisation: dict[str, dict[str, PlannedPerson]] = defaultdict(dict)
-        for entry in (entry for entry in listed_people if entry.member is None):
-            new_by_organisation[entry.organisation].setdefault(entry.name, entry)
-        for organisation, entries in new_by_organisation.items():
+        for entry in listed_people:
+            if entry.member is None:
+                new_by_organisation[entry.organisation].setdefault(entry.name, entry)
+        for organisation, new_by_name in new_by_organisation.items():
             colleagues = (
                 colleague for namesakes in self._by_name[organisation].values() for colleague in namesakes
             )
             others = {colleague.name: colleague for colleague in colleagues if colleague not in listed_people}
-            for name, similar in find_similar_names(list(entries), others, among_new=False).items():
-                if fold_text(name) == fold_text(similar) or not (entries[name].mail and others[similar].mail):
-                    yield entries[name], others[similar]
+            for name, similar_name in find_similar_names(list(new_by_name), others, among_new=False).items():
+                new_person = new_by_name[name]
+                other = others[similar_name]
+                have_same_name = fold_text(name) == fold_text(similar_name)
+                if have_same_name or not (new_person.mail and other.mail):
+                    yield new_person, other
 
     def has_left(self, entry: PlannedPerson, organisation: str) -> bool:
         return (entry, organisation) in self._left
@@ -142,6 +151,7 @@ class PeopleIndex:
         If a rank has no holder, a successor who is waiting to take over counts instead.
         """
         delegations = self._tx.delegations
+        # The holders come last, so that they replace a successor of the same rank.
         appointments = (
             *delegations.list_successors(organisation_id),
             *delegations.of_organisation(organisation_id),
@@ -153,12 +163,11 @@ class PeopleIndex:
         }
 
     def find_membership(self, entry: PlannedPerson, group_id: int, role: Role) -> Membership | None:
-        """Returns the person's current membership in this group and role, or otherwise an ended
-        one, or None.
+        """Returns the person's current membership in this group and role.
+
+        Otherwise it returns an ended membership, or None if there is none.
         """
         member = entry.member
-        return (
-            self._memberships.get((member.id, member.organisation_id or 0, group_id, role))
-            if member
-            else None
-        )
+        if member is None:
+            return None
+        return self._memberships.get((member.id, member.organisation_id or 0, group_id, role))

@@ -27,8 +27,9 @@ from bot.ports import Transaction
 def merge_members(tx: Transaction, duplicate: Member, survivor: Member, actor_id: int) -> Member:
     """Merges `duplicate` into `survivor`, and returns the member who remains.
 
-    If `duplicate` is a voter in an open vote, the two swap roles, because that vote's list of voters is
-    fixed. Raises `Refusal` if they belong to different organisations, or if both are voters in open votes.
+    If `duplicate` is a voter in an open vote, `survivor` is merged into `duplicate` instead, because that
+    vote's list of voters is fixed. Raises `Refusal` if they belong to different organisations, or if both are
+    voters in open votes.
     """
     if obstacle := find_merging_obstacle(tx, duplicate, survivor):
         raise obstacle
@@ -40,9 +41,10 @@ def merge_members(tx: Transaction, duplicate: Member, survivor: Member, actor_id
     tx.log.append(
         "accounts-linked", Key.MEMBER.of(survivor.id), {"kept": survivor.id, "gone": duplicate.id}, actor_id
     )
+    # An appointment as delegate waits until the member has an account, which the merge may have provided.
     activate_pending_delegations(tx, survivor.id)
     if can_still_sign_in(tx, survivor.id):
-        tx.accounts.give_up_closed(survivor.id)
+        tx.accounts.give_up_closed(survivor.id)  # they stay in the community without their closed accounts
     return finish_confirmation(tx, survivor.id)
 
 
@@ -57,10 +59,11 @@ def merge_listed_namesakes(tx: Transaction, person: Member, actor_id: int) -> Me
     namesakes = [m for m in tx.people.list_confirmed(person.organisation_id) if are_namesakes(m, person)]
     account_holders = [m for m in namesakes if tx.accounts.of_member(m.id)]
     # The survivor must have an account: the person themselves, or otherwise the only namesake with one.
-    survivor = (
-        person if person in account_holders else account_holders[0] if len(account_holders) == 1 else None
-    )
-    if survivor is None:
+    if person in account_holders:
+        survivor = person
+    elif len(account_holders) == 1:
+        survivor = account_holders[0]
+    else:
         return person
     for namesake in namesakes:
         if namesake not in account_holders:
@@ -90,6 +93,7 @@ def add_account_ids(tx: Transaction, platform: Platform, tenant: str, ids: Mappi
         if new_account is None:
             tx.accounts.copy_with_user_id(old_account, new_id)
         elif new_account.member_id != old_account.member_id:
-            members = tx.people.member(new_account.member_id), tx.people.member(old_account.member_id)
+            duplicate = tx.people.member(new_account.member_id)
+            survivor = tx.people.member(old_account.member_id)
             with suppress(Refusal):  # both are voters; the secretariat can merge them later
-                merge_members(tx, *members, old_account.member_id)
+                merge_members(tx, duplicate, survivor, actor_id=old_account.member_id)

@@ -40,7 +40,9 @@ def _collect_facts(community: Community) -> Facts:
     values = describe_settings(community)
     zone = community.calendar.zone if community.calendar else ""
     return {
+        # `RULE` is the meetings' recurrence rule, and `AT` their start time.
         _MEETING_DAY_FACT: f"{values[Setting.RULE]} {values[Setting.AT]} {zone}",
+        # `OPEN_FOR` is the voting period.
         _USUAL_VOTE_FACT: f"{values[Setting.QUORUM]} {values[Setting.OPEN_FOR]}",
         **{profile.slug: _hash_profile_rules(community, profile) for profile in community.profiles},
     }
@@ -51,22 +53,23 @@ def _hash_profile_rules(community: Community, profile: Profile) -> str:
 
     Those are a fact of their own, so a change to them does not count as a change to every profile.
     """
+    # In each of these lists, the first profile has the usual value. A `window` is a voting period.
     plenary_profiles = community.plenary_profiles
-    timed_profiles = list_open_for_profiles(community)
-    quorum = (
-        None
-        if profile in plenary_profiles and profile.quorum == plenary_profiles[0].quorum
-        else profile.quorum
-    )
-    window = (
-        None if profile in timed_profiles and profile.window == timed_profiles[0].window else profile.window
-    )
+    timed_profiles = list_open_for_profiles(community)  # those whose voting period a secretary can set
+    has_usual_quorum = profile in plenary_profiles and profile.quorum == plenary_profiles[0].quorum
+    has_usual_window = profile in timed_profiles and profile.window == timed_profiles[0].window
+    quorum = None if has_usual_quorum else profile.quorum
+    window = None if has_usual_window else profile.window
     rules = (quorum, window, profile.threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
     return hash_text(repr(rules))[:12]
 
 
 class CommunityRulesChanged(ChangeNotice):
-    """Notifies everybody of a new meeting day or of new voting rules."""
+    """Notifies everybody of a new meeting day or of new voting rules.
+
+    As a `ChangeNotice`, it waits some minutes for further changes. Its `previous_facts` are the changed
+    facts, with the values that the reader knew before.
+    """
 
     name = "new-rules"
     reason = gettext_noop("Everyone will be notified if the meeting day or the voting rules change.")
@@ -86,13 +89,14 @@ class CommunityRulesChanged(ChangeNotice):
             return l10n.card(l10n.words("New voting rules"), *vote_lines) if vote_lines else None
         meeting = next((upcoming for upcoming in tx.meetings.upcoming() if upcoming.starts_at > tx.now), None)
         new_day = cards.describe_new_meeting_day(tx.community, l10n)
-        return l10n.card(
-            l10n.words("New meeting day and voting rules") if vote_lines else new_day,
-            l10n.paragraph(f"{new_day}.") if vote_lines else None,
-            l10n.text("The next meeting is on {at}.", at=meeting.starts_at) if meeting else None,
-            *vote_lines,
-            l10n.button("Meetings", "meetings"),
-        )
+        title = new_day
+        meeting_lines = []
+        if vote_lines:
+            title = l10n.words("New meeting day and voting rules")
+            meeting_lines.append(l10n.paragraph(f"{new_day}."))
+        if meeting:
+            meeting_lines.append(l10n.text("The next meeting is on {at}.", at=meeting.starts_at))
+        return l10n.card(title, *meeting_lines, *vote_lines, l10n.button("Meetings", "meetings"))
 
 
 def _render_changed_voting_rules(tx: Transaction, changed_facts: Facts, l10n: Localizer) -> Iterator[Text]:
@@ -122,6 +126,7 @@ class SettingsOverruled(Notification):
 
     def render(self, ctx: RenderContext) -> Card:
         l10n = ctx.l10n
+        # Two settings can share a label, which is then shown once.
         names = dict.fromkeys(
             cards.format_setting_label(setting, l10n) for setting in Setting if setting in self.settings
         )
@@ -136,6 +141,7 @@ class SettingsOverruled(Notification):
         )
 
     def dump(self) -> tuple[int, str]:
+        # The outbox stores a subject's id, which is 0 here, and one text.
         return 0, " ".join(self.settings)
 
     @classmethod
@@ -151,11 +157,16 @@ def apply_rule_changes(tx: Transaction, old_community: Community) -> None:
     _withdraw_queued_reminders(tx, old_community)
     facts = _collect_facts(tx.community)
     old_facts = _collect_facts(old_community)
-    previous_facts = {
-        name: old_facts.get(name, value) for name, value in facts.items()
-    }  # a new profile changes no rule
+    # A new profile changes no rule, so it counts as if it had always been there.
+    previous_facts = {name: old_facts.get(name, value) for name, value in facts.items()}
     CommunityRulesChanged.send_change(
-        tx, 0, previous_facts, facts, list_community_member_ids(tx), tx.now + NEWS_LIFETIME
+        tx,
+        subject_id=0,
+        before=previous_facts,
+        after=facts,
+        readers=list_community_member_ids(tx),
+        # This only limits how long the notice may wait. Unlike a meeting, rules have no start.
+        starts_at=tx.now + NEWS_LIFETIME,
     )
 
 
@@ -169,14 +180,18 @@ def _update_drafts(tx: Transaction, old_community: Community) -> None:
 
 
 def _keep_near_deadlines(tx: Transaction, old_community: Community) -> None:
-    """Keeps a meeting's old deadlines for papers and agenda if the change would move one into the past."""
+    """Keeps a meeting's old deadlines for papers and agenda if the change would move one into the past.
+
+    A "phase" is such a deadline. The community has the usual ones, and `tx.phases` overrides them for one
+    meeting.
+    """
     for meeting in tx.meetings.upcoming():
         overrides = tx.phases.of_meeting(meeting.id)
         old_deadlines = schedule_phases(old_community.phases, meeting, overrides)
         new_deadlines = schedule_phases(tx.community.phases, meeting, overrides)
-        if any(
-            new_deadlines[phase] <= tx.now < old_deadlines[phase] for phase in (Phase.PAPERS, Phase.FREEZE)
-        ):
+        phases = (Phase.PAPERS, Phase.FREEZE)  # the freeze is the deadline for the agenda
+        moves_into_past = any(new_deadlines[phase] <= tx.now < old_deadlines[phase] for phase in phases)
+        if moves_into_past:
             tx.phases.set(meeting.id, Phase.PAPERS, old_deadlines[Phase.PAPERS])
             tx.phases.set(meeting.id, Phase.FREEZE, old_deadlines[Phase.FREEZE])
 
@@ -184,17 +199,20 @@ def _keep_near_deadlines(tx: Transaction, old_community: Community) -> None:
 def _withdraw_queued_reminders(tx: Transaction, old_community: Community) -> None:
     """Deletes the reminders of the old rules that are in the outbox but not due yet.
 
-    Reminders enter the outbox an hour early. The next planning adds those again that still apply.
+    Reminders enter the outbox an hour early. The next planning adds those again that still apply. A
+    community's `prompts` are its reminder rules, and a rule's `about` is its kind of reminder.
     """
     for rule in old_community.prompts:
         tx.deliveries.delete_not_yet_due(rule.about, key_prefix=join_key(rule.slug, ""))
 
 
 def notify_of_overridden_settings(tx: Transaction, dropped_settings: Settings) -> None:
-    """Notifies the secretaries of values from chat that no longer apply, unless the file has the
-    same value.
+    """Notifies the secretaries of values from chat that the community file has replaced.
+
+    It leaves out a setting for which the file has the same value.
     """
     values = describe_settings(tx.community)
+    # Even the same value no longer applies everywhere if a profile overrides it with one of its own.
     keys = tuple(
         key
         for key, value in dropped_settings.items()

@@ -1,8 +1,13 @@
 """Parses a list of organisations or people in the community's languages, and imports what is new.
 
 An import has three steps: `parse_import_list` parses the text, `bot.people.list_planning` compares the result
-with the stored data, and `apply_import_plan` stores that plan. An organisation's "class" or "kind" is its
-category of member.
+with the stored data, and `apply_import_plan` stores that plan.
+
+- An organisation's "class" or "kind" is its category of member.
+- A `row` is an organisation on the list, and an `entry` is a person. An entry's `member` is None if the
+  person is new.
+- A `Rank` is delegate or alternate, and a `Role` is a role in a group. The ordinary role is representative.
+- A member is confirmed once they have an `organisation_id`.
 """
 
 from __future__ import annotations
@@ -54,29 +59,32 @@ def parse_import_list(
     boolean_words = tuple(
         (fold_text(l10n.name("choice", key)), key == YES) for l10n in list_localizers for key in (YES, NO)
     )
-    languages = tuple(
+    language_names = tuple(
         (name, code)
         for code in community.languages
         for l10n in list_localizers
         for name in l10n.names("language", code)
     )
+    # Reuse the classes that were chosen for the words of earlier lists, such as “National NGO”. Skip a word
+    # that is itself the name of a class.
     class_words = tx.organisations.map_class_words().items()
     earlier_choices = (
         (build_choice_name("class", word), kind)
         for word, kind in class_words
         if not find_kind(community.kinds, word)
     )
+    headings = list_column_names(list_localizers)
+    organisation_names = tuple(o.name for o in tx.organisations.all_listed() if not o.is_person)
     return read_list(
         text,
         community.kinds,
-        list_column_names(list_localizers),
-        tuple(
-            organisation.name for organisation in tx.organisations.all_listed() if not organisation.is_person
-        ),
+        headings,
+        organisation_names,
         boolean_words,
-        languages,
+        language_names,
         (*earlier_choices, *choices),
         roles=list_role_names(list_localizers, is_of_people=community.is_club),
+        # This includes old names, and organisations whose membership has ended.
         former=tuple(index_organisations(tx)),
         is_of_people=community.is_club,
         infers_names=infers_names and community.is_club,
@@ -86,17 +94,18 @@ def parse_import_list(
 def list_column_names(l10ns: Iterable[Localizer]) -> WordMeanings:
     """Returns each accepted column heading, as (normalised heading, column)."""
     localizers = tuple(l10ns)
-    return tuple(
-        (fold_text(word), column)
-        for column in TRANSLATED_COLUMNS
-        for word in (column, *(word for l10n in localizers for word in l10n.names("column", column)))
-    )
+    headings = []
+    for column in TRANSLATED_COLUMNS:
+        translations = [word for l10n in localizers for word in l10n.names("column", column)]
+        headings += [(fold_text(word), column) for word in (column, *translations)]
+    return tuple(headings)
 
 
 def list_role_names(localizers: Sequence[Localizer], *, is_of_people: bool) -> WordMeanings:
     """Returns each accepted word for a rank or a group role, as (normalised word, rank or role).
 
-    “Representative” means the group role here, although as a heading it may mean the column of delegates.
+    A club (`is_of_people`) has no ranks. The words for ranks are those of the column headings. As a heading,
+    “Representative” may mean the column of delegates, but here it means the group role.
     """
     ranks = () if is_of_people else tuple(Rank)
     names = [
@@ -127,23 +136,42 @@ def apply_import_plan(tx: Transaction, plan: ImportPlan, actor_id: int | None) -
     organisation_ids = {organisation.name: organisation.id for organisation in tx.organisations.all_listed()}
     members = {entry: _import_person(tx, entry, organisation_ids, actor_id) for entry in plan.people}
     # A group needs a founder, and the operator may import a list before there is a secretary.
-    founder_id = actor_id or (*list_secretary_ids(tx), *(member.id for member in members.values()))[0]
+    founder_id = actor_id or _choose_founder_id(tx, members.values())
     for name in plan.new_groups:
-        names = ((tx.community.languages[0], name),)
-        new_group = tx.groups.add_active(
-            GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, ()), founder_id
-        )
-        tx.log.append("group-founded", Key.GROUP.of(new_group.id), {"group": new_group.slug}, actor_id)
+        _add_working_group(tx, name, founder_id, actor_id)
     if plan.new_groups:
+        # Add the automatic agenda items for the new groups.
         fill_upcoming_agendas(tx)
+    _import_memberships(tx, members, actor_id)
+
+
+def _choose_founder_id(tx: Transaction, imported_members: Iterable[Member]) -> int:
+    """Returns the id of the first secretary, or otherwise that of the first imported member."""
+    candidate_ids = [*list_secretary_ids(tx), *(member.id for member in imported_members)]
+    return candidate_ids[0]
+
+
+def _add_working_group(tx: Transaction, name: str, founder_id: int, actor_id: int | None) -> None:
+    names = ((tx.community.languages[0], name),)
+    group_entry = GroupEntry(make_slug(tx, names), GroupKind.WORKING, names, aliases=())
+    group = tx.groups.add_active(group_entry, founder_id)
+    tx.log.append("group-founded", Key.GROUP.of(group.id), {"group": group.slug}, actor_id)
+
+
+def _import_memberships(
+    tx: Transaction, members: Mapping[PlannedPerson, Member], actor_id: int | None
+) -> None:
+    """Gives each member their planned roles in groups (`places`), and then updates these groups."""
     groups = {group.name_in(tx.community.languages[0]): group for group in tx.groups.all()}
     for entry, member in members.items():
         for name, role in entry.places:
             _assign_role(tx, groups[name], member, role, actor_id)
     joined_group_ids = {groups[name].id for entry in members for name, _ in entry.places}
-    for group in (group for group in tx.groups.all() if group.id in joined_group_ids):
-        make_leads_representatives(tx, group)
-        plan_next_step(tx, group)
+    for group in tx.groups.all():  # read again, because joining can change a group's state
+        if group.id in joined_group_ids:
+            make_leads_representatives(tx, group)
+            # Set the timer for the next automatic step in the group's lifecycle.
+            plan_next_step(tx, group)
 
 
 def _import_person(
@@ -154,22 +182,22 @@ def _import_person(
     member = entry.member
     if member is None:
         defaults = (tx.community.languages[0], tx.community.zone)
-        member = tx.people.member(
-            tx.people_lists.add_person(entry.name, entry.mail, entry.language, organisation_id, defaults)
-        )
+        new_id = tx.people_lists.add_person(entry.name, entry.mail, entry.language, organisation_id, defaults)
+        member = tx.people.member(new_id)
     elif entry.mail and not member.mail and not tx.accounts.of_member(member.id):
         tx.people.override_profile(member.id, mail=entry.mail)
     if member.organisation_id is None:
         member = _confirm(tx, member, organisation_id, actor_id)
     if entry.rank:
-        tx.delegations.appoint(expect(organisation_id), member.id, entry.rank, None)
+        tx.delegations.appoint(expect(organisation_id), member.id, entry.rank, group_id=None)
     return member
 
 
 def _confirm(tx: Transaction, member: Member, organisation_id: int | None, actor_id: int | None) -> Member:
     """Confirms somebody for an organisation or, without one, as a member in their own right."""
+    claim = find_claim(tx, member)  # their pending statement "I work for X"
     # Somebody who has asked to join a group gets a message about that instead.
-    if (claim := find_claim(tx, member)) and not tx.join_wishes.of_member(member.id):
+    if claim and not tx.join_wishes.of_member(member.id):
         ClaimConfirmed(claim.id).send(tx, [member.id], key=join_key("confirmed", claim.id))
     if organisation_id is None:
         return enrol(tx, member)
@@ -183,6 +211,7 @@ def _assign_role(tx: Transaction, group: Group, member: Member, role: Role, acto
     # A lead or representative stops being an observer or guest.
     if role in LEAD_ROLES or role is Role.REPRESENTATIVE:
         tx.memberships.leave(group.id, member.id, NON_VOTING_ROLES)
+    # A group's offices are lead, co-lead and focal point.
     if role in OFFICE_ROLES or role is Role.GUEST:
         tx.memberships.join(group.id, member.id, organisation_id, role)
         tx.log.append(
@@ -199,28 +228,33 @@ def import_organisations(tx: Transaction, rows: Sequence[OrganisationRow]) -> tu
     Returns how many were added, and how many were already known.
     """
     new_rows = select_new_rows(tx, rows)
-    for organisation_id in tx.organisations.import_all(
-        new_rows, tx.community.languages[0], tx.community.zone
-    ):
+    new_ids = tx.organisations.import_all(new_rows, tx.community.languages[0], tx.community.zone)
+    for organisation_id in new_ids:
         tx.log.append(
             "organisation-added", Key.ORGANISATION.of(organisation_id), {"organisation": organisation_id}
         )
-    for mail in filter(None, (row.mail for row in new_rows)):
-        _merge_former_member(tx, mail)
+    for row in new_rows:
+        # This is the address of the organisation's delegate, who was just added as a member.
+        if row.mail:
+            _merge_former_member(tx, row.mail)
     return len(new_rows), len(rows) - len(new_rows)
 
 
 def _merge_former_member(tx: Transaction, mail: str) -> None:
     """Merges somebody who has left an organisation with the newly imported member of the same email address.
 
-    That happens at once only if they have no account. If they use only a browser, the secretariat is asked.
-    People in a chat are recognised when they next write.
+    That happens at once only if the former member has no account. If they use only a browser, the secretariat
+    is asked. If they have a chat account, they are recognised when they next write.
     """
     address_owners = tx.people.find_by_email(mail)
     confirmed = [member for member in address_owners if member.organisation_id is not None]
-    for former in address_owners if len(confirmed) == 1 else ():
-        platforms = {account.key.platform for account in tx.accounts.of_member(former.id)}
-        if former.organisation_id is None and not platforms:
-            tx.merge_members(former.id, confirmed[0].id)
-        elif former.organisation_id is None and platforms == {Platform.WEB}:
-            ask_whether_same(tx, former, confirmed[0])
+    if len(confirmed) != 1:
+        return
+    (imported,) = confirmed
+    for owner in address_owners:
+        platforms = {account.key.platform for account in tx.accounts.of_member(owner.id)}
+        has_left = owner.organisation_id is None
+        if has_left and not platforms:
+            tx.merge_members(owner.id, imported.id)
+        elif has_left and platforms == {Platform.WEB}:
+            ask_whether_same(tx, owner, imported)

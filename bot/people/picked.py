@@ -1,7 +1,8 @@
-"""Makes members of the people whom a secretary selects in a form's user picker, if they are none yet.
+"""Makes members of the people whom a secretary selects in a form's user picker.
 
 A picker in Slack or Teams offers people who have never written to Plenary. The command handler stores them
-here before it runs the command.
+here before it runs the command. `identify_sender` does the work: it stores an unknown sender and, in a club,
+makes them a member.
 """
 
 from __future__ import annotations
@@ -27,25 +28,25 @@ def register_picked_people(tx: Transaction, request: Request, localizers: Locali
     sender = identify_sender(tx, request, localizers)
     if not (sender.is_admitted and "secretary" in sender.member.community_roles):
         return
-    conversation = replace(
-        request.conversation, personal=False
-    )  # it must not become their private conversation
+    # The secretary may be writing in their private chat, which must not be stored as that of the picked
+    # people.
+    conversation = replace(request.conversation, personal=False)
     for user, hints in request.picked.items():
         key = IdentityKey(conversation.platform, conversation.tenant, user)
         account = tx.accounts.get(key)
         is_member = account is not None and tx.people.member(account.member_id).organisation_id is not None
         if not (hints.may_be_guest or is_member):
-            register_person(
-                tx, replace(request, identity=key, conversation=conversation, hints=hints), localizers
-            )
+            their_request = replace(request, identity=key, conversation=conversation, hints=hints)
+            register_person(tx, their_request, localizers)
 
 
 def register_person(tx: Transaction, request: Request, localizers: Localizers) -> None:
     """Stores somebody whom a secretary has chosen, as if they had sent `request`.
 
-    An earlier decision to leave them out no longer applies.
+    If a secretary has declined them before, or they were erased, that no longer keeps them out.
     """
     tx.channel_people.undo_leave_out(request.identity)
     if request.identity.platform is Platform.SLACK:
-        request = resolve_sender_account(tx, request, (request.conversation.tenant,))
+        # They count as belonging to the workspace in which they were chosen.
+        request = resolve_sender_account(tx, request, homes=(request.conversation.tenant,))
     identify_sender(tx, request, localizers)

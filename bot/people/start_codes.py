@@ -25,13 +25,13 @@ _CODE_KIND = "start"
 _DASH = r"\s?[-\u2010-\u2015\u2212]\s?"
 """A hyphen, a typographic dash or a minus sign, with optional spaces around it."""
 _MISTYPED = rf"\w{{3,5}}{_DASH}\w{{3,5}}{_DASH}\w{{1,5}}"
-"""Three groups of about the right length, joined by dashes."""
+"""Three groups of about the right length, joined by dashes: “AB3D-EF4G-HJ5K”, “AB3-EF4G-HJ”."""
 _WITH_DIGIT = (
     rf"(?=.*\d)(?=.*[a-z])(?:(?:[{CODE_ALPHABET}]{{4}}\W{{0,3}}){{3}}|\w{{4}}{_DASH}\w{{4}}|\w{{10,14}})"
 )
-"""Other forms of a code: other separators, only two groups, or no separators.
+"""Other forms of a code: “AB3D EF4G HJ5K” (other separators), “AB3D-EF4G” (two groups), “AB3DEF4GHJ5K”.
 
-These need a digit and a letter.
+These need a digit and a letter, which the two lookaheads check.
 """
 START_COMMAND_PATTERN = re.compile(rf"\W*start\W+({_MISTYPED}|{_WITH_DIGIT})\W*", re.IGNORECASE)
 """Matches `start` followed by a code, even a mistyped one.
@@ -66,7 +66,7 @@ def issue_start_code(tx: Transaction, workspaces: Sequence[Connection]) -> str:
         "places": [[platform.value, key] for platform, key in workspaces],
         "member": secretary.id if secretary else None,
     }
-    tx.codes.revoke(_CODE_KIND, lambda _: True)
+    tx.codes.revoke(_CODE_KIND, lambda _payload: True)
     tx.codes.issue(_strip_code(code), _CODE_KIND, payload, tx.now + INVITATION_LIFETIME)
     return code
 
@@ -91,7 +91,7 @@ def use_start_code(tx: Transaction, typed_code: str, account: IdentityKey, membe
     for workspace in workspaces:
         tenant = tx.tenants.get(*workspace)
         if tenant is None or tenant.admitted_at is None:
-            admit_workspace(tx, workspace, None, member.id)
+            admit_workspace(tx, workspace, owner_id=None, actor_id=member.id)
     member = tx.people.member(member.id)
     return enrol(tx, member) if tx.community.is_club else member
 
@@ -120,7 +120,7 @@ def _merge_with_sole_secretary(tx: Transaction, member: Member, payload: Mapping
     secretary = find_sole_secretary(tx)
     if secretary is None or secretary.id != payload["member"] or secretary.id == member.id:
         return member
-    survivor = merge_members(tx, member, secretary, secretary.id)
+    survivor = merge_members(tx, member, secretary, actor_id=secretary.id)
     if survivor.name == survivor.mail:  # the settings give only an email address, and no name
         tx.people.override_profile(survivor.id, name=member.name)
     return survivor

@@ -23,7 +23,10 @@ _REASON_BY_INVITATION_STATE: Mapping[str, UnreachableReason] = {
     PromptState.SENT: UnreachableReason.INVITED,
     PromptState.PARKED: UnreachableReason.BOUNCED,
 }
-"""Applies to people without an account. A parked invitation could not be delivered."""
+"""Applies to people without an account.
+
+An invitation is `NEW` while it waits in the outbox, and `PARKED` if it could not be delivered.
+"""
 
 
 def find_unreachable_reason(
@@ -34,10 +37,15 @@ def find_unreachable_reason(
     A caller that checks many members passes `invitations`, which saves a query for each.
     """
     broken_connections = tx.senders.list_broken()
-    if address := find_private_address(tx, member, mails=EMAIL_CONNECTION in broken_connections):
+    # `find_private_address` returns where the member's messages would go. With `mails`, that may be an email
+    # address, which lets a broken email server be found as the reason.
+    is_email_broken = EMAIL_CONNECTION in broken_connections
+    if address := find_private_address(tx, member, mails=is_email_broken):
         if address.connection not in broken_connections:
             return None
-        return UnreachableReason.UNMAILED if address.connection == EMAIL_CONNECTION else UnreachableReason.CUT
+        if address.connection == EMAIL_CONNECTION:
+            return UnreachableReason.UNMAILED
+        return UnreachableReason.CUT  # their workspace is disconnected
     accounts = list_retained_accounts(tx, member.id)
     if stored_reason := next((account.unreachable for account in accounts if account.unreachable), None):
         return stored_reason
@@ -45,17 +53,24 @@ def find_unreachable_reason(
         return UnreachableReason.STOPPED
     if not accounts and not member.mail:
         return UnreachableReason.ADDRESSLESS
-    if invitations is None:
-        mails = tx.deliveries.list_about((InvitationMail.name,), member.id)
-        invitation_state: str = mails[-1].state if mails else ""
-    else:
-        _, invitation_state = invitations.get(member.id, (None, ""))
+    invitation_state = _find_invitation_state(tx, member.id, invitations)
+    # The reason `NEW` means that they have no account, and were not invited.
     return _REASON_BY_INVITATION_STATE.get(invitation_state, UnreachableReason.NEW)
 
 
+def _find_invitation_state(tx: Transaction, member_id: int, invitations: LatestInvitations | None) -> str:
+    """Returns the state of the member's latest invitation in the outbox, or "" if they have none."""
+    if invitations is None:
+        mails = tx.deliveries.list_about((InvitationMail.name,), member_id)
+        return mails[-1].state if mails else ""
+    _due_at, state = invitations.get(member_id, (None, ""))
+    return state
+
+
 def list_unreachable(tx: Transaction) -> list[tuple[Member, UnreachableReason]]:
-    """Returns the unreachable people who act for others, such as delegates and leads, each with the
-    reason.
+    """Returns the unreachable people who act for others, such as delegates and leads.
+
+    Each person is listed with the reason.
     """
     members = tx.people.list_officers_without_chat()
     tx.preload_people(members)

@@ -1,8 +1,9 @@
 """Records changes to workspaces and their channels, and warns the secretariat of connection problems.
 
 A tenant is a Slack workspace or a Teams tenant. After the app is installed there, the secretariat must admit
-the tenant before its people can take part. A `Connection` is its (platform, key), and is "cut" while it
-accepts no messages. A roster is the stored list of the people in a channel.
+the tenant before its people can take part. A `Connection` is the tenant's (platform, key). It is "cut" or
+"broken" while it accepts no messages, which `tx.senders` records. A roster is the stored list of the people
+in a channel.
 """
 
 from __future__ import annotations
@@ -80,13 +81,15 @@ def record_removal(tx: Transaction, connection: Connection, removed_at: datetime
     ignored.
     """
     installation = tx.installations.get(connection)
+    # An installation without a token is already marked as removed.
     if installation is None or not installation.token or removed_at <= installation.installed_at:
         return
     tx.installations.save(replace(installation, token=""))
     mark_connection_broken(tx, connection, APP_REMOVED_REASON)
-    tenant = tx.tenants.get(*connection)
-    details = {"platform": connection[0].value, "key": connection[1]}
-    tx.log.append("workspace-removed", Key.TENANT.of(tenant.id if tenant else 0), details)
+    platform, key = connection
+    tenant = tx.tenants.get(platform, key)
+    tenant_id = tenant.id if tenant else 0
+    tx.log.append("workspace-removed", Key.TENANT.of(tenant_id), {"platform": platform.value, "key": key})
 
 
 def leave_conversation(tx: Transaction, account: IdentityKey, conversation: ConversationKey) -> None:

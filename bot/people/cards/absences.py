@@ -1,7 +1,7 @@
 """Cards and notifications about a member who is away, and about who votes in their place.
 
-A unit is an organisation or a seat that has one vote. While its delegate or holder is away, their alternate
-votes.
+A unit is an organisation or a seat that has one vote. Its id is a string, such as "o5" for organisation 5 or
+"s2" for seat 2. While its delegate or holder is away, their alternate votes.
 """
 
 from __future__ import annotations
@@ -36,18 +36,20 @@ def summarise_voting_positions(
     tx: Transaction, member_id: int, l10n: Localizer
 ) -> tuple[PositionSummary, ...]:
     """Returns each position in which the member votes as a delegate or seat holder."""
-    seat_entries = {seat_unit(s.id): tx.community.find_seat(s.slug) for s in tx.seats.of_member(member_id)}
-    return tuple(
-        PositionSummary(
-            position,
-            choose_name(entry.names, l10n.language)
-            if (entry := seat_entries.get(position.unit))
-            else tx.organisations.get(read_unit_id(position.unit)).name,
-            format_body_name(tx, position.group_id, l10n),
-            tx.people.member(position.alternate_id) if position.alternate_id is not None else None,
-        )
-        for position in load_voting_positions(tx, member_id)
-    )
+    # A stored seat has no name. That comes from the seat's definition in the community file.
+    seat_definitions = {
+        seat_unit(s.id): tx.community.find_seat(s.slug) for s in tx.seats.of_member(member_id)
+    }
+    summaries = []
+    for position in load_voting_positions(tx, member_id):
+        if seat_definition := seat_definitions.get(position.unit):
+            unit_name = choose_name(seat_definition.names, l10n.language)
+        else:
+            unit_name = tx.organisations.get(read_unit_id(position.unit)).name
+        body_name = format_body_name(tx, position.group_id, l10n)
+        alternate = None if position.alternate_id is None else tx.people.member(position.alternate_id)
+        summaries.append(PositionSummary(position, unit_name, body_name, alternate))
+    return tuple(summaries)
 
 
 def render_absence(tx: Transaction, member: Member, l10n: Localizer) -> tuple[tuple[str, Spans], ...]:
@@ -60,6 +62,7 @@ class AbsenceChanged(Notification):
     """Notifies a member's fellow delegates and alternates that this member is away or back."""
 
     name = "away"
+    # The message reports a moment, so its text is not edited later.
     redraw = Redraw.BUTTONS_ONLY
 
     member_id: int
@@ -71,7 +74,7 @@ class AbsenceChanged(Notification):
         until = member.find_absence_end(tx.now)
         if until is None:
             title = l10n.words("{person} is back.", person=member.name)
-            headline = []
+            lines = []
         else:
             title = l10n.words("{person} is away", person=member.name)
             reader_units = [
@@ -79,17 +82,15 @@ class AbsenceChanged(Notification):
                 for summary in summarise_voting_positions(tx, member.id, l10n)
                 if summary.position.alternate_id == ctx.reader.id
             ]
-            headline = [
-                l10n.text("{person} is away until {at}.", person=Strong(member.name), at=until),
-                *(
-                    l10n.text(
-                        "During this absence, you will vote on behalf of {unit} and receive its reminders.",
-                        unit=Strong(unit),
-                    )
-                    for unit in dict.fromkeys(reader_units)
-                ),
+            lines = [l10n.text("{person} is away until {at}.", person=Strong(member.name), at=until)]
+            lines += [
+                l10n.text(
+                    "During this absence, you will vote on behalf of {unit} and receive its reminders.",
+                    unit=Strong(unit),
+                )
+                for unit in dict.fromkeys(reader_units)
             ]
-        return l10n.card(title, *headline, l10n.button("See votes", "votes"))
+        return l10n.card(title, *lines, l10n.button("See votes", "votes"))
 
 
 def render_alternate(ctx: Context, summary: PositionSummary) -> Text:

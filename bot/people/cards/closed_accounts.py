@@ -1,6 +1,7 @@
 """Asks the secretariat whether somebody has left, after Slack or Teams has closed their account.
 
-The question appears as a notification, and on the desk, which is the secretariat's task list.
+The question appears as a notification, and on the desk, which is the secretariat's task list. `may_have_left`
+is true until the question is settled. A sent notification then shows the outcome, from `render_expired`.
 """
 
 from __future__ import annotations
@@ -107,6 +108,7 @@ def _format_question(tx: Transaction, person: Member, l10n: Localizer) -> str:
 
 def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans:
     """Describes which account was closed, and in which groups the person was."""
+    # An account is "given up" once it is settled that its owner stays without it.
     account = next(
         candidate for candidate in list_closed_accounts(tx, person.id) if not candidate.is_given_up
     )
@@ -117,9 +119,8 @@ def _explain_question(tx: Transaction, person: Member, l10n: Localizer) -> Spans
     names = sorted(group.name_in(l10n.language) for group in groups)
     if not names:
         return sentence
-    *others, group_names = names
-    if others:
-        group_names = l10n.words("{names} and {name}", names=", ".join(others), name=group_names)
+    *others, last = names
+    group_names = l10n.words("{names} and {name}", names=", ".join(others), name=last) if others else last
     return (
         *sentence,
         " ",

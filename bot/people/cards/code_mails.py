@@ -1,7 +1,8 @@
 """The kinds and cards of emails that contain a secret: a code, a sign-in link or an invitation.
 
 These notifications have no `render` method. `bot.people.code_mails` creates the secret when the email is
-sent, and passes it to one of the `render_…` functions here.
+sent, and passes it to one of the `render_…` functions here. The email's footer shows the notification's
+`reason`, or the result of its `explain`.
 """
 
 from __future__ import annotations
@@ -31,6 +32,7 @@ from bot.views import Actions, Card, Code, Element, Strong, Style, Text, link_bu
 class MailWithSecret(Notification):
     """The base class of emails with a code or a link."""
 
+    # Everybody has this permission, so these emails also reach people outside the community.
     audience = Audience(right=Action.HELP)
     has_secret = True
 
@@ -93,8 +95,9 @@ class InvitationMail(MailWithSecret):
     inviter_id: int | None = None
 
     def find_inviter(self, tx: Transaction) -> Member | None:
-        """Returns the member who sent the invitation, or None if that is not stored or they no
-        longer exist.
+        """Returns the member who sent the invitation.
+
+        It returns None if that is not stored, or if the member no longer exists.
         """
         if self.inviter_id is not None:
             with suppress(LookupError):
@@ -109,6 +112,7 @@ class InvitationMail(MailWithSecret):
 
     @classmethod
     def load(cls, subject_id: int, data: str) -> Self:
+        """Restores the notification from the outbox, where `data` is the inviter's id, if there is one."""
         return cls(subject_id, int(data) if data.isdecimal() else None)
 
 
@@ -139,10 +143,14 @@ def render_invitation(
         person=inviter_name,
         organisation=Strong(tx.organisations.get(expect(member.organisation_id)).name),
     )
+    if inviter_name:
+        title = l10n.words(
+            "{person} has invited you to join {community}", person=inviter_name, community=community
+        )
+    else:
+        title = l10n.words("Your invitation to {community}", community=community)
     return l10n.card(
-        l10n.words("{person} has invited you to join {community}", person=inviter_name, community=community)
-        if inviter_name
-        else l10n.words("Your invitation to {community}", community=community),
+        title,
         l10n.text("Welcome, {name}", Style.HEADING, name=member.name),
         reason,
         l10n.text(
@@ -267,7 +275,9 @@ def render_invitation_progress(
     )
     filled_pairs = tuple((label, text) for label, text in pairs if text)
     if not filled_pairs:
-        return () if progress.ready else (l10n.text("Everyone on the list has an account."),)
+        if progress.ready:  # some people have yet to be invited
+            return ()
+        return (l10n.text("Everyone on the list has an account."),)
     fields = l10n.fields(filled_pairs)
     if not progress.without_email:
         return (fields,)

@@ -1,6 +1,8 @@
 """Describes a community's meeting day, reminders and usual voting rules in the reader's language.
 
-A profile is a type of vote with its rules. The usual rules are those of the plenary's first profile.
+A profile is a type of vote with its rules, such as the quorum and the voting period (`window`). The usual
+rules are those of the plenary's first profile. The community's `calendar` has the recurrence `rule` of its
+meetings, their `first` day and their start time (`at`). A rhythm is a named interval, such as weekly.
 """
 
 from __future__ import annotations
@@ -57,9 +59,9 @@ def format_months(months: Sequence[int], l10n: Localizer) -> str:
 def describe_meeting_days(calendar: CalendarRule, l10n: Localizer) -> str:
     """Describes on which days the community meets: “on the second Tuesday of each month”."""
     days = read_meeting_days(calendar.rule)
-    if days is None:
+    if days is None:  # the rule is none of the simple ones below
         return l10n.words("on the dates listed in the community’s configuration file")
-    if days.weeks:
+    if days.weeks:  # every week or every few weeks, rather than by month
         return describe_days(_RHYTHM_BY_WEEKS[days.weeks], calendar.first, l10n)
     day = l10n.words(_NTH_WEEKDAY_TEXTS[days.week_of_month], weekday=l10n.vocabulary.weekdays[days.weekday])
     if days.months:
@@ -125,8 +127,9 @@ def count_voters(tx: Transaction) -> int:
 
 
 def describe_voting_rules(tx: Transaction, l10n: Localizer) -> Spans:
-    """Describes the rules of the plenary's usual vote, and names the types of vote with a different
-    quorum.
+    """Describes the rules of the plenary's usual vote.
+
+    It also names the types of vote with a different quorum.
     """
     usual, *others = tx.community.plenary_profiles
     differing_names = [

@@ -43,19 +43,17 @@ def render_both_profiles(
 def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> Fields:
     """Renders a member's profile, with enough details to tell people of the same name apart."""
     platforms = sorted({account.key.platform.value.title() for account in tx.accounts.of_member(member.id)})
-    mandates = (
+    voting_rights = (
         f"{l10n.name('rank', delegation.rank.value)}: {tx.organisations.get(delegation.organisation_id).name}"
         for delegation in list_own_delegations(tx, member.id)
     )
+    organisation = name_own_organisation(tx, member, l10n) if has_organisations(tx) else ""
     pairs = (
         (l10n.words("Name"), member.name),
-        (
-            l10n.words("Organisation"),
-            name_own_organisation(tx, member, l10n) if has_organisations(tx) else "",
-        ),
+        (l10n.words("Organisation"), organisation),
         (l10n.words("Email address"), member.mail),
         (l10n.words("Time zone"), member.zone),
-        (l10n.words("Voting rights"), ", ".join(dict.fromkeys(mandates))),
+        (l10n.words("Voting rights"), ", ".join(dict.fromkeys(voting_rights))),
         (l10n.words("Accounts"), ", ".join(platforms) or l10n.words("no account")),
     )
     return l10n.fields(((label, text) for label, text in pairs if text))
@@ -95,6 +93,7 @@ class SamePersonSuspected(Notification):
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
+        """Replaces the question once one of the two members no longer exists, because they were merged."""
         l10n = ctx.l10n
         return l10n.card(
             l10n.words("Is this the same person?"), l10n.text("The two accounts are now linked.")
@@ -104,9 +103,7 @@ class SamePersonSuspected(Notification):
 def _render_foreign_workspace_notes(
     tx: Transaction, first: Member, other: Member, l10n: Localizer
 ) -> Iterator[Text]:
-    """Yields a note for each organisation whose workspace `first` uses, although neither person belongs to
-    it.
-    """
+    """Yields a note for each workspace of `first` whose owner is neither person's organisation."""
     owner_ids = {find_account_owner(tx, account) for account in tx.accounts.of_member(first.id)}
     for owner_id in filter(None, owner_ids - {first.organisation_id, other.organisation_id}):
         yield l10n.text(
@@ -117,10 +114,14 @@ def _render_foreign_workspace_notes(
 
 
 class AccountLinkRequested(Notification):
-    """Asks a member whether the account that entered their linking code is theirs, while that is pending."""
+    """Asks a member whether the account that entered their linking code is theirs, while that is pending.
+
+    To link two accounts, a person gets a code in one of them and enters it in the other.
+    """
 
     name = "link"
     topic = gettext_noop("Link an account")
+    # Everybody has this permission, so the message also reaches somebody who is not confirmed.
     audience = Audience(right=Action.HELP)
     redraw = Redraw.BUTTONS_ONLY
 
@@ -128,7 +129,8 @@ class AccountLinkRequested(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
-        if ctx.tx.codes.peek(join_key("pending", ctx.reader.id), "link-pending") is None:
+        pending_link = ctx.tx.codes.peek(join_key("pending", ctx.reader.id), "link-pending")
+        if pending_link is None:
             return None
         return l10n.card(
             l10n.words("Link an account"),

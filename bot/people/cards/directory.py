@@ -1,4 +1,8 @@
-"""Renders the directory of organisations and their people. Only the secretariat sees email addresses."""
+"""Renders the directory of organisations and their people. Only the secretariat sees email addresses.
+
+An `Entry` is one organisation with its people and groups. A rank is delegate or alternate, an office is chair
+or secretary, and a seat is a position on a board or committee.
+"""
 
 from __future__ import annotations
 
@@ -41,11 +45,7 @@ def format_group_names(groups: Iterable[Group], l10n: Localizer) -> str:
 
 def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_address: bool) -> str:
     """Returns a member's ranks, offices, seats and groups on one line, and optionally their email address."""
-    roles: dict[Group, list[str]] = {}
-    for membership in tx.memberships.of_member(member.id):
-        # Multiplying by False empties the list, so the ordinary role of representative is not named.
-        role_names = [l10n.name("role", membership.role.value)] * (membership.role is not Role.REPRESENTATIVE)
-        roles.setdefault(tx.groups.get(membership.group_id), []).extend(role_names)
+    groups = _describe_groups(tx, member, l10n)
     plenary_delegations = (
         delegation for delegation in list_own_delegations(tx, member.id) if delegation.group_id is None
     )
@@ -53,13 +53,24 @@ def describe_person(tx: Transaction, member: Member, l10n: Localizer, *, with_ad
         *dict.fromkeys(l10n.name("rank", delegation.rank.value) for delegation in plenary_delegations),
         *(l10n.name("office", office) for office in sorted(member.community_roles)),
         name_held_seats(tx, member.id, l10n),
-        *(
-            group.name_in(l10n.language) + (f" ({', '.join(names)})" if names else "")
-            for group, names in roles.items()
-        ),
+        *groups,
         member.mail if with_address else "",
     )
     return " · ".join(fact for fact in facts if fact)
+
+
+def _describe_groups(tx: Transaction, member: Member, l10n: Localizer) -> list[str]:
+    """Returns the name of each of the member's groups, with their roles there: “Training (lead)”."""
+    role_names_by_group: dict[Group, list[str]] = {}
+    for membership in tx.memberships.of_member(member.id):
+        role_names = role_names_by_group.setdefault(tx.groups.get(membership.group_id), [])
+        if membership.role is not Role.REPRESENTATIVE:  # the ordinary role is not named
+            role_names.append(l10n.name("role", membership.role.value))
+    descriptions = []
+    for group, role_names in role_names_by_group.items():
+        name = group.name_in(l10n.language)
+        descriptions.append(f"{name} ({', '.join(role_names)})" if role_names else name)
+    return descriptions
 
 
 def list_organisation_facts(tx: Transaction, organisation: Organisation, l10n: Localizer) -> Iterator[str]:
@@ -78,7 +89,10 @@ def render_people(
     for member in people[:MAX_PEOPLE_SHOWN]:
         description = describe_person(tx, member, l10n, with_address=with_address)
         name = member.name if has_organisations(tx) else describe_member(tx, member)
-        yield l10n.paragraph(name, *((" · ", description) if description else ()))
+        if description:
+            yield l10n.paragraph(name, " · ", description)
+        else:
+            yield l10n.paragraph(name)
     yield from l10n.count_more(len(people) - MAX_PEOPLE_SHOWN)
 
 
@@ -121,6 +135,5 @@ def render_added_organisation(
         kind=describe_category(tx, organisation, l10n),
     )
     delegate_sentence = l10n.say("{person} is the organisation’s delegate.", person=delegate.name)
-    return l10n.paragraph(*join_sentences(added_sentence, delegate_sentence)), l10n.button(
-        "Appoint delegate", "delegate", organisation.name
-    )
+    confirmation = l10n.paragraph(*join_sentences(added_sentence, delegate_sentence))
+    return confirmation, l10n.button("Appoint delegate", "delegate", organisation.name)

@@ -41,7 +41,8 @@ class EnquiryReceived(Notification):
             l10n.paragraph(enquiry.text),
             l10n.button("Reply", "reply", number, style=Style.PRIMARY, form=True),
         )
-        # A text that is typed in answer to this card goes to the command `reply`.
+        # A text that is typed in answer to this card runs `reply`, as its argument `text`. Its argument
+        # `message` is the enquiry's number.
         return replace(card, asks=Asks(text=TextAnswer("reply", "text", (("message", number),))))
 
     def render_expired(self, ctx: RenderContext) -> Card:
@@ -55,6 +56,7 @@ class EnquiryReceived(Notification):
         return l10n.card(l10n.words("Message to the secretariat"), status)
 
     def find_writer(self, tx: Transaction) -> Member:
+        """Returns the sender of the enquiry, to whom replies to the notification's email go."""
         return tx.people.member(expect(tx.enquiries.get(self.enquiry_id)).member_id)
 
 
@@ -63,6 +65,7 @@ class EnquiryAnswered(Notification):
 
     name = "enquiry-reply"
     topic = _TOPIC
+    # Everybody has this permission, so the reply also reaches somebody who is not confirmed.
     audience = Audience(right=Action.HELP)
 
     enquiry_id: int

@@ -1,8 +1,13 @@
 """Builds the form inputs with which the secretariat corrects how an imported list is read.
 
 A list is a table of organisations or people. The importer guesses which column holds which field, which lines
-are entries, and what a word such as “Chair” means. Each input overrides one guess, and its name (see
-`build_choice_name`) says which. An organisation's "class" is its category of member.
+are entries, and what a word such as “Chair” means. Each input overrides one guess, and its name says which:
+`build_choice_name("role", "Chair")` names the input for the word “Chair” in the column of roles.
+
+- An organisation's "class" or "kind" is its category of member.
+- A column's `meaning` is the field that it holds, if any, and its `sample` is its first non-empty cell.
+- A "doubt" is a line that could be read in another way. Its `reading` says how it is read now.
+- A `Choice` is a menu, whose `value` is the preselected option.
 """
 
 from __future__ import annotations
@@ -74,60 +79,81 @@ def build_corrections(tx: Transaction, refusal: ListRefused, l10n: Localizer) ->
     Each wrong value gets a menu of the valid ones, unless it is free text. If the list may only have been
     misread, there are also menus for its columns and doubtful lines.
     """
+    # A problem has a `value` if the user can replace it. A missing class has none, and gets a menu too.
     choosable = (problem for problem in refusal.problems if problem.value or problem.column == "class")
     problems_by_choice = {build_choice_name(problem.column, problem.value): problem for problem in choosable}
-    inputs: list[Input] = [
-        _build_correction(tx, item, l10n) for item in [*problems_by_choice.values()][:MAX_CHOICES]
-    ]
-    if isinstance(refusal, ListUnclear):
-        if refusal.can_skip:
-            inputs.append(_build_checkbox(SKIP_PROBLEMS_CHOICE, l10n.words("Skip lines with errors")))
-        if build_choice_name("class", "") not in problems_by_choice:
-            inputs += _build_default_class_menu(tx, refusal.columns, l10n)
-        menus = _build_column_menus(tx, refusal.columns, refusal.layout, l10n)
-        if refusal.lacks_names:
-            full_name, *others = menus
-            inputs = [replace(full_name, value="", optional=True), *others, *inputs]
-        else:
-            inputs += menus
-        # Nothing is preselected, because how a line is read depends on the columns, and a preselected value
-        # would survive their correction.
-        inputs += (replace(item, value="", optional=True) for item in _build_line_menus(refusal.doubts, l10n))
+    shown_problems = list(problems_by_choice.values())[:MAX_CHOICES]
+    inputs: list[Input] = [_build_correction(tx, problem, l10n) for problem in shown_problems]
+    # `ListUnclear` means that other meanings for the list's columns or words may solve the problems.
+    if not isinstance(refusal, ListUnclear):
+        return tuple(inputs)
+
+    if refusal.can_skip:
+        inputs.append(_build_checkbox(SKIP_PROBLEMS_CHOICE, l10n.words("Skip lines with errors")))
+    has_default_class_menu = build_choice_name("class", "") in problems_by_choice
+    if not has_default_class_menu:
+        inputs += _build_default_class_menu(tx, refusal.columns, l10n)
+    column_menus = _build_column_menus(tx, refusal.columns, refusal.layout, l10n)
+    if refusal.lacks_names:  # the card then asks which column has the names, so that menu comes first
+        full_name_menu, *other_menus = column_menus
+        inputs = [_without_preselection(full_name_menu), *other_menus, *inputs]
+    else:
+        inputs += column_menus
+    # Nothing is preselected, because how a line is read depends on the columns, and a preselected value
+    # would survive their correction.
+    inputs += [_without_preselection(menu) for menu in _build_line_menus(refusal.doubts, l10n)]
     return tuple(inputs)
+
+
+def _without_preselection(menu: Choice) -> Choice:
+    return replace(menu, value="", optional=True)
 
 
 def build_preview_inputs(
     tx: Transaction, parsed_list: ParsedList, plan: ImportPlan, l10n: Localizer
 ) -> tuple[tuple[Input, ...], tuple[str, ...]]:
     """Returns the inputs for the preview of an import, and the names of those that start collapsed."""
-    # Unanswered questions come first.
-    similar = {
-        build_choice_name(SAME_NAME_CHOICE, similar_name.name): similar_name
-        for similar_name in sorted(plan.similar, key=lambda similar_name: bool(similar_name.answer))
-    }
-    questions: list[Input] = [
-        _build_similar_name_menu(similar_name, l10n) for similar_name in [*similar.values()][:MAX_CHOICES]
-    ]
-    if len(plan.open_questions) > MAX_CHOICES:
-        questions.append(
-            _build_checkbox(ALL_NEW_CHOICE, l10n.words("Treat all other similar names as new entries"))
-        )
+    questions = _build_similar_name_questions(plan, l10n)
     column_menus = [
         *_build_column_menus(tx, parsed_list.columns, parsed_list.layout, l10n),
         *_build_default_class_menu(tx, parsed_list.columns, l10n),
     ]
-    word_menus = [
-        Choice(
-            build_choice_name(column, word), _label_word(word, l10n), _list_values(tx, column, l10n), value
-        )
-        for column, word, value in parsed_list.meanings[:MAX_CHOICES]
-    ]
+    word_menus = _build_word_menus(tx, parsed_list, l10n)
     line_menus = _build_line_menus(parsed_list.doubts, l10n)
-    are_columns_clear = not parsed_list.ignored_columns and any(
-        column.heading for column in parsed_list.columns
-    )
-    collapsed = (*column_menus, *line_menus, *word_menus) if are_columns_clear else (*line_menus, *word_menus)
-    return (*questions, *column_menus, *line_menus, *word_menus), tuple(choice.name for choice in collapsed)
+    inputs = (*questions, *column_menus, *line_menus, *word_menus)
+
+    collapsed = [*line_menus, *word_menus]
+    has_headings = any(column.heading for column in parsed_list.columns)
+    are_columns_clear = has_headings and not parsed_list.ignored_columns
+    if are_columns_clear:
+        collapsed = [*column_menus, *collapsed]
+    return inputs, tuple(menu.name for menu in collapsed)
+
+
+def _build_similar_name_questions(plan: ImportPlan, l10n: Localizer) -> list[Input]:
+    """Returns a menu for each name that resembles another, and a checkbox for the rest if there are many."""
+    unanswered_first = sorted(plan.similar, key=lambda similar: bool(similar.answer))
+    by_choice = {build_choice_name(SAME_NAME_CHOICE, similar.name): similar for similar in unanswered_first}
+    shown_names = list(by_choice.values())[:MAX_CHOICES]
+    questions: list[Input] = [_build_similar_name_menu(similar, l10n) for similar in shown_names]
+    if len(plan.open_questions) > MAX_CHOICES:
+        questions.append(
+            _build_checkbox(ALL_NEW_CHOICE, l10n.words("Treat all other similar names as new entries"))
+        )
+    return questions
+
+
+def _build_word_menus(tx: Transaction, parsed_list: ParsedList, l10n: Localizer) -> list[Choice]:
+    """Returns a menu for each word that the list uses for a class or a role, with its current meaning."""
+    return [
+        Choice(
+            name=build_choice_name(column, word),
+            label=_label_word(word, l10n),
+            options=_list_values(tx, column, l10n),
+            value=meaning,
+        )
+        for column, word, meaning in parsed_list.meanings[:MAX_CHOICES]
+    ]
 
 
 def format_role(role: Role | Rank, l10n: Localizer) -> str:
@@ -151,7 +177,8 @@ def _build_column_menus(
         offered_columns = [
             column for column in offered_columns if column.meaning or has_letters(column.sample)
         ]
-        fields -= set(_RARE_FIELDS) - {column.meaning for column in columns}
+        unused_rare_fields = set(_RARE_FIELDS) - {column.meaning for column in columns}
+        fields -= unused_rare_fields
     labels = _label_columns(offered_columns)
     return [
         _build_column_menu(field, offered_columns, labels, layout, l10n)
@@ -183,21 +210,26 @@ def _build_column_menu(
     # A last name can span several columns, which then share one option.
     if field == "last-name":
         options.setdefault(value, " + ".join(labels[str(column.number)] for column in field_columns))
+    # A column without a heading already has its sample as its label.
+    samples = join_cells(column.sample for column in field_columns if column.heading)
     return Choice(
-        build_field_choice_name(layout, field),
-        l10n.words(_FIELD_LABELS[field]),
-        tuple(options.items()),
-        value if value in options else "",
-        hint=join_cells(column.sample for column in field_columns if column.heading)[:MAX_EXCERPT_LENGTH],
+        name=build_field_choice_name(layout, field),
+        label=l10n.words(_FIELD_LABELS[field]),
+        options=tuple(options.items()),
+        value=value if value in options else "",
+        hint=samples[:MAX_EXCERPT_LENGTH],
     )
 
 
 def _build_default_class_menu(tx: Transaction, columns: Sequence[Column], l10n: Localizer) -> list[Choice]:
-    """Returns a menu for the default class, or none if there is no choice or the columns are known.
+    """Returns a menu for the class of the organisations for which the list gives none.
 
-    It is offered while the column of organisations has yet to be chosen, which saves a second form.
+    The menu is offered while the column of organisations has yet to be chosen, which saves a second form. The
+    result is empty once a column holds the organisations or their classes, or if there are no classes to
+    choose from.
     """
     has_classes = not tx.community.is_club and len(tx.community.kinds) > 1
+    # The field "name" is the organisation's name.
     if not has_classes or any(column.meaning in ("name", "class") for column in columns):
         return []
     classes = _list_values(tx, "class", l10n)
@@ -212,10 +244,11 @@ def _build_line_menus(doubts: Sequence[RowVerdict], l10n: Localizer) -> list[Cho
     options = ((READ_AS_ENTRY, l10n.words("to be imported")), (LEFT_OUT, l10n.words("skipped")))
     headings = ((READ_AS_HEADINGS, l10n.words("column headings")),)
     choices: dict[str, Choice] = {}
-    for doubt in sorted(doubts, key=lambda doubt: doubt.reading == READ_AS_ENTRY)[:MAX_CHOICES]:
+    imported_last = sorted(doubts, key=lambda doubt: doubt.reading == READ_AS_ENTRY)
+    for doubt in imported_last[:MAX_CHOICES]:
         name = build_line_choice_name(doubt.row)
-        # A row is (line number, cells).
-        label = l10n.words("Line containing “{word}”", word=join_cells(doubt.row[1])[:MAX_EXCERPT_LENGTH])
+        _line_number, cells = doubt.row
+        label = l10n.words("Line containing “{word}”", word=join_cells(cells)[:MAX_EXCERPT_LENGTH])
         offered = (*options, *headings) if doubt.may_be_headings else options
         choices.setdefault(name, Choice(name, label, offered, doubt.reading))
     return list(choices.values())
@@ -240,12 +273,17 @@ def _label_word(word: str, l10n: Localizer) -> str:
 
 
 def _build_correction(tx: Transaction, problem: Problem, l10n: Localizer) -> Choice:
+    """Returns the menu that replaces a problem's wrong `value`.
+
+    It offers the problem's own `choices`, or otherwise all valid values of its column.
+    """
     guessed_kind = guess_kind(tx.community.kinds, problem.value) if problem.column == "class" else None
+    suggestions = tuple((name, name) for name in problem.choices)
     return Choice(
-        build_choice_name(problem.column, problem.value),
-        _label_word(problem.value, l10n),
-        tuple((name, name) for name in problem.choices) or _list_values(tx, problem.column, l10n),
-        guessed_kind.slug if guessed_kind else "",
+        name=build_choice_name(problem.column, problem.value),
+        label=_label_word(problem.value, l10n),
+        options=suggestions or _list_values(tx, problem.column, l10n),
+        value=guessed_kind.slug if guessed_kind else "",
         optional=True,
     )
 

@@ -61,6 +61,7 @@ class OfficeChanged(Notification):
 
     name = "office"
     topic = gettext_noop("Offices")
+    # Everybody has this permission, so the message also reaches somebody who is not confirmed.
     audience = Audience(right=Action.HELP)
 
     member_id: int

@@ -71,8 +71,8 @@ def describe_retention(tx: Transaction, kind: PersonalDataKind, l10n: Localizer)
 
 def format_retention_period(period: timedelta, l10n: Localizer) -> str:
     """Formats a period in years if it is a whole number of them, and otherwise in days."""
-    years, days = divmod(period, YEAR)
-    if days:
+    years, remainder = divmod(period, YEAR)
+    if remainder:
         return l10n.count_words("{count} day", "{count} days", period.days)
     return l10n.count_words("{count} year", "{count} years", years)
 
@@ -86,17 +86,11 @@ def summarise_data(
     """Renders who the member is and, for each kind of data, the number of entries and their retention."""
     organisation = name_organisation(tx, member.organisation_id)
     identity = ", ".join(filter(None, (member.name, organisation, member.mail)))
-    pairs = (
-        (
-            format_kind_title(kind, l10n),
-            (
-                *l10n.count("{count} entry", "{count} entries", len(rows)),
-                ", ",
-                *describe_retention(tx, kind, l10n),
-            ),
-        )
-        for kind, rows in rows_by_kind.items()
-    )
+    pairs: list[tuple[str, Spans]] = []
+    for kind, rows in rows_by_kind.items():
+        count = l10n.count("{count} entry", "{count} entries", len(rows))
+        retention = describe_retention(tx, kind, l10n)
+        pairs.append((format_kind_title(kind, l10n), (*count, ", ", *retention)))
     return l10n.fields(((l10n.words("You"), identity), *pairs))
 
 
@@ -154,6 +148,7 @@ class ErasurePlanned(Notification):
 
     name = "to-be-forgotten"
     topic = gettext_noop("Your data was scheduled for erasure")
+    # Everybody has this permission, so the warning also reaches somebody who is not confirmed.
     audience = Audience(right=Action.HELP)
 
     member_id: int
@@ -162,17 +157,16 @@ class ErasurePlanned(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         erasure = tx.erasures.get(ctx.reader.id)
-        # A different due date means that this message is about an earlier erasure, which was cancelled.
+        # The message's deadline is the due date of its erasure. A different date means that the message is
+        # about an earlier erasure, which was cancelled.
         if erasure is None or erasure.done_at or erasure.due_at != ctx.deadline:
             return None
-        reason = (
-            l10n.text(
-                "You have not used Plenary for {time}.",
-                time=format_retention_period(tx.community.keep[PersonalDataKind.PEOPLE], l10n),
-            )
-            if erasure.asked_by is None
-            else l10n.text("{person} requested the erasure.", person=tx.people.member(erasure.asked_by).name)
-        )
+        if erasure.asked_by is None:
+            period = format_retention_period(tx.community.keep[PersonalDataKind.PEOPLE], l10n)
+            reason = l10n.text("You have not used Plenary for {time}.", time=period)
+        else:
+            requester = tx.people.member(erasure.asked_by)
+            reason = l10n.text("{person} requested the erasure.", person=requester.name)
         buttons = (
             l10n.button("Cancel erasure", "keep", style=Style.PRIMARY),
             l10n.button("View my data", "my data"),
@@ -185,6 +179,9 @@ class ErasurePlanned(Notification):
 
 
 def _is_shut_out(tx: Transaction, member: Member) -> bool:
-    """Whether all of a member's accounts are in workspaces that are not admitted."""
+    """Whether all of a member's accounts are in workspaces that the secretariat has not admitted.
+
+    Such a member cannot use the buttons.
+    """
     actors = [find_actor(tx, account.key, member) for account in tx.accounts.of_member(member.id)]
     return bool(actors) and not any(actor.admitted for actor in actors)

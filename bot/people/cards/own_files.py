@@ -41,7 +41,8 @@ def render_erased_member_files(
     The page has the files whose id is below `before_id`. With 0, it is the first page.
     """
     erasure = tx.erasures.get(member_id)
-    all_files = list_stored_files(tx, member_id) if erasure and erasure.done_at else []
+    is_erased = erasure is not None and erasure.done_at is not None
+    all_files = list_stored_files(tx, member_id) if is_erased else []
     files = [file for file in all_files if not before_id or file.id < before_id]
     if not files:
         return l10n.card(l10n.words("There are no more files from this former member"))
@@ -68,8 +69,9 @@ def _render_removable_file(file: StoredFile, l10n: Localizer, url: str) -> list[
 
 
 class FilesLeftBehind(Notification):
-    """Lists an erased member's posted files for the secretariat, because an erasure cannot change their
-    content.
+    """Lists an erased member's posted files for the secretariat.
+
+    The reason is that an erasure cannot change the content of those files.
     """
 
     name = "files-left"
@@ -84,4 +86,5 @@ class FilesLeftBehind(Notification):
         return self.render_expired(ctx)
 
     def render_expired(self, ctx: RenderContext) -> Card:
+        """Renders the list. Once no file is left, a sent message shows this card, which then says so."""
         return render_erased_member_files(ctx.tx, self.member_id, ctx.l10n, ctx.url)

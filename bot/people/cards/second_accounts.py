@@ -30,9 +30,8 @@ def render_question(tx: Transaction, pair: SecondAccount, l10n: Localizer) -> tu
     decline = l10n.button("Not the same person", "not-same", newcomer_reference)
     if obstacle := find_merging_obstacle(tx, pair.newcomer, pair.known):
         return description, l10n.explain(obstacle), Actions((decline,))
-    return description, Actions(
-        (l10n.button("Same person", "same", newcomer_reference, "as", member_reference), decline)
-    )
+    accept = l10n.button("Same person", "same", newcomer_reference, "as", member_reference)
+    return description, Actions((accept, decline))
 
 
 def render_verification_advice(l10n: Localizer) -> Text:
@@ -44,7 +43,10 @@ def render_verification_advice(l10n: Localizer) -> Text:
 
 
 class SecondAccountWaiting(Notification):
-    """Asks the secretariat about a Teams account, unless an emailed code can prove who owns it."""
+    """Asks the secretariat about a Teams account, unless an emailed code can prove who owns it.
+
+    `member_id` is the newcomer, and `other_id` is the known member.
+    """
 
     name = "second-account"
     topic = gettext_noop("Is this the same person?")
@@ -89,6 +91,7 @@ class AccountsKeptApart(Notification):
     """Notifies the newcomer in Teams that a secretary has decided not to link the accounts."""
 
     name = "accounts-apart"
+    # Everybody has this permission, so the message also reaches a newcomer who is not confirmed.
     audience = Audience(right=Action.HELP)
     redraw = Redraw.BUTTONS_ONLY
 

@@ -43,20 +43,18 @@ def render_remedies(tx: Transaction, people: UnreachablePeople, l10n: Localizer)
         yield _render_line(tx, member, reason, l10n)
         if remedy := _remedy_button(tx, member, reason, l10n):
             has_left_button = l10n.button("{person} has left", "left", f"#{member.id}", person=member.name)
+            # The last secretary cannot leave.
             may_have_left = reason is UnreachableReason.CLOSED and list_secretary_ids(tx) != [member.id]
-            yield Actions((remedy, has_left_button) if may_have_left else (remedy,))
+            buttons = (remedy, has_left_button) if may_have_left else (remedy,)
+            yield Actions(buttons)
     yield from l10n.count_more(len(problems) - MAX_PEOPLE_NAMED)
 
 
 def render_unreachable(tx: Transaction, people: UnreachablePeople, l10n: Localizer) -> list[Text]:
     """Renders the people who cannot be reached and why, without buttons."""
-    return [
-        *(
-            _render_line(tx, member, reason, l10n)
-            for member, reason in select_delivery_problems(people)[:MAX_PEOPLE_NAMED]
-        ),
-        *_render_remaining(tx, people, l10n),
-    ]
+    shown_problems = select_delivery_problems(people)[:MAX_PEOPLE_NAMED]
+    lines = [_render_line(tx, member, reason, l10n) for member, reason in shown_problems]
+    return [*lines, *_render_remaining(tx, people, l10n)]
 
 
 def select_delivery_problems(people: UnreachablePeople) -> UnreachablePeople:
@@ -108,4 +106,5 @@ def invite_next_button(tx: Transaction, people: UnreachablePeople, l10n: Localiz
         member for member, reason in people if reason in (*NOT_JOINED_REASONS, UnreachableReason.ADDRESSLESS)
     )
     buttons = (_remedy_button(tx, member, UnreachableReason.NEW, l10n) for member in not_joined)
-    return next(filter(None, buttons), l10n.button("Invite a person", "invite"))
+    general_button = l10n.button("Invite a person", "invite")
+    return next((button for button in buttons if button), general_button)

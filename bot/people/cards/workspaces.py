@@ -3,6 +3,9 @@
 A tenant is a Slack workspace or a Teams tenant. The secretariat must admit it (the texts say "connect")
 before its people can take part. A `Connection` is a tenant or the email server, and is "cut" while it accepts
 no messages.
+
+`dump` returns a notification's fields as the outbox stores them: a subject's id, which is 0 here, and one
+text. `load` is the opposite.
 """
 
 from __future__ import annotations
@@ -47,10 +50,11 @@ class ConnectionCut(Notification):
             )
         else:
             title = l10n.words("A workspace is disconnected")
+            tenant = ctx.tx.tenants.get(*connection)
             headline = l10n.text(
                 "No one in {workspace} has received messages from Plenary since {at}.",
                 at=outage.since,
-                workspace=Strong(format_workspace_name(ctx.tx.tenants.get(*connection), connection[0], l10n)),
+                workspace=Strong(format_workspace_name(tenant, self.platform, l10n)),
             )
         return l10n.card(title, headline, *explain_repair(connection, outage, l10n))
 
@@ -64,8 +68,9 @@ class ConnectionCut(Notification):
 
 
 class ClientSecretExpiring(Notification):
-    """Warns the secretariat that a Microsoft client secret expires, until the settings have a new expiry
-    date.
+    """Warns the secretariat that a Microsoft client secret expires.
+
+    The warning continues until the settings have a new expiry date.
     """
 
     name = "secret-expires"
@@ -76,11 +81,10 @@ class ClientSecretExpiring(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         l10n = ctx.l10n
-        secret = next(
-            (candidate for candidate in list_expiring_secrets(ctx.tx) if candidate.key == self.secret_key),
-            None,
-        )
-        return l10n.card(describe_expiry(ctx.tx, secret, l10n), explain_renewal(l10n)) if secret else None
+        for secret in list_expiring_secrets(ctx.tx):
+            if secret.key == self.secret_key:  # the key includes the expiry date
+                return l10n.card(describe_expiry(ctx.tx, secret, l10n), explain_renewal(l10n))
+        return None
 
     def dump(self) -> tuple[int, str]:
         return 0, self.secret_key
@@ -186,6 +190,7 @@ class WorkspaceAdmitted(Notification):
     """Notifies the people who were waiting that their workspace has been admitted."""
 
     name = "admitted"
+    # Everybody has this permission, so the message also reaches people who are not confirmed.
     audience = Audience(right=Action.HELP)
     redraw = Redraw.BUTTONS_ONLY
 

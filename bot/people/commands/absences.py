@@ -1,7 +1,11 @@
 """The commands `away` and `back`, with which members begin, plan and end an absence.
 
 An absence is either current or planned, which means that it begins on a later day. The replies say who votes
-for the member's organisation in the meantime.
+in the member's place in the meantime. `find_absence_end` returns the end of the current absence, or None if
+the member is not away.
+
+`ctx.propose` only prepares a question, which is asked if the command was guessed from a sentence. Asking
+rolls back what the handler has written.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from bot.facts.people import list_fellow_delegates
 from bot.people.absences import change_absence, format_last_day, plan_absence
 from bot.people.cards.absences import render_alternate, summarise_voting_positions
 from bot.requests import Args, Reply
-from bot.views import Button, Form, Style
+from bot.views import Button, Form, Style, Text
 
 router = Router()
 
@@ -44,9 +48,10 @@ def _read_absence(ctx: Context) -> StoredValues:
 
 
 def _build_absence_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Builds the form, which has one input for the last day.
+    """Builds the form, with one input for the first day and one for the last.
 
-    People type that day with or without “until”. Without it, the day arrives in the parameter `answer`.
+    People type the last day with or without “until”. Without that word, it arrives in the parameter `answer`,
+    and is moved to the input `until`.
     """
     dates = {name: values.get(name, "") for name in ("since", "until")}
     if values.get("answer") and not ctx.is_word_for("choice", "back", values["answer"]):
@@ -106,26 +111,33 @@ def _begin_absence(ctx: Context, end_text: str) -> Reply:
     zone = ctx.member.zone
     since = _read_first_day(ctx)
     until = _read_last_day(ctx, end_text, since) if since else parse_instant(end_text, ctx.now, zone)
-    ctx.pinned_values["until" if ctx.text("until") else "answer"] = format_last_day(until, zone)
-    ctx.propose(
-        ctx.l10n.words("Mark yourself as away?"),
-        ctx.l10n.text("You will be away from {since} until {until}.", since=since, until=until)
-        if since
-        else ctx.l10n.text("This will apply from now until {at}.", at=until),
-        yes=ctx.l10n.words("Save away dates"),
-    )
+    # The question's button sends the exact date, because “tomorrow” could mean another day when it is
+    # pressed.
+    end_param_name = "until" if ctx.text("until") else "answer"
+    ctx.pinned_values[end_param_name] = format_last_day(until, zone)
+    if since:
+        dates = ctx.l10n.text("You will be away from {since} until {until}.", since=since, until=until)
+    else:
+        dates = ctx.l10n.text("This will apply from now until {at}.", at=until)
+    ctx.propose(ctx.l10n.words("Mark yourself as away?"), dates, yes=ctx.l10n.words("Save away dates"))
     if since:
         previous_plan = _find_planned_absence(ctx)
         plan_absence(ctx.tx, ctx.member.id, since, until)
         return _show_planned_absence(ctx, expect(_find_planned_absence(ctx)), previous_plan)
     # If the form showed a planned absence and the member has moved its start to today, that plan is obsolete.
-    if SEEN_DIGESTS_FIELD in ctx.request.args.fields and not ctx.member.find_absence_end(ctx.now):
+    # Only a submitted form has the hidden field `SEEN_DIGESTS_FIELD`.
+    is_from_form = SEEN_DIGESTS_FIELD in ctx.request.args.fields
+    if is_from_form and not ctx.member.find_absence_end(ctx.now):
         ctx.tx.absences.delete_planned(ctx.member.id)
     _set_absence_end(ctx, until)
     return _show_absence(ctx, until)
 
 
 def _change_dates_button(ctx: Context) -> Button:
+    """Returns the button that opens the form.
+
+    Without `OPEN_FORM_FIELD`, `away` would only show the absence.
+    """
     return ctx.button(
         "Change dates", "away", *Args.from_names({OPEN_FORM_FIELD: "yes"}).to_button(), form=True
     )
@@ -144,28 +156,29 @@ def _read_last_day(ctx: Context, end_text: str, since: datetime) -> datetime:
     zone = ctx.member.zone
     vocabulary = ctx.l10n.vocabulary
     until = parse_postponement(end_text, since, ctx.now, zone)
-    # A weekday may have been parsed as a day before the start. Parse the typed text again, counting from the
-    # start.
-    later_dates = (
-        find_dates(ctx.raw_values.get("until", ""), since, zone, vocabulary) if until <= since else ()
-    )
-    if later_dates and (later_end := parse_instant(later_dates[0], ctx.now, zone)) - since < timedelta(
-        weeks=1
-    ):
-        until = later_end
+    if until <= since:
+        # A weekday may have been parsed as a day before the start. Parse the typed text again, counting from
+        # the start.
+        later_dates = find_dates(ctx.raw_values.get("until", ""), since, zone, vocabulary)
+        if later_dates:
+            later_end = parse_instant(later_dates[0], ctx.now, zone)
+            if later_end - since < timedelta(weeks=1):
+                until = later_end
     if until <= since:
         raise Refusal("The end date is before the start date.")
     return until
 
 
 def _read_first_day(ctx: Context) -> datetime | None:
-    """Returns when the absence begins, or None if it begins at once."""
-    start_text, zone = ctx.text("since"), ctx.member.zone
-    if not start_text or (
-        ISO_DATE.match(start_text) and start_text <= to_local(ctx.now, zone).date().isoformat()
-    ):
+    """Returns when the absence begins, or None if it begins at once: without a date, today or earlier."""
+    start_text = ctx.text("since")
+    if not start_text:
         return None
-    return parse_instant(start_text, ctx.now, zone, time.min)
+    zone = ctx.member.zone
+    today = to_local(ctx.now, zone).date().isoformat()
+    if ISO_DATE.match(start_text) and start_text <= today:
+        return None
+    return parse_instant(start_text, ctx.now, zone, default_time=time.min)
 
 
 def _show_planned_absence(ctx: Context, absence: Absence, previous_plan: Absence | None = None) -> Reply:
@@ -178,13 +191,19 @@ def _show_planned_absence(ctx: Context, absence: Absence, previous_plan: Absence
         ctx.muted("This replaces the away dates you had set from {since}.", since=previous_plan.since)
         if previous_plan
         else None,
-        *(
-            render_alternate(ctx, mandate)
-            for mandate in summarise_voting_positions(ctx.tx, ctx.member.id, ctx.l10n)
-        ),
+        *_render_alternates(ctx),
         ctx.button("Cancel away dates", "away", "back"),
         _change_dates_button(ctx),
     )
+
+
+def _render_alternates(ctx: Context) -> list[Text]:
+    """Says who will vote in the sender's place.
+
+    There is one line for each position that gives the sender a vote, such as being a delegate.
+    """
+    positions = summarise_voting_positions(ctx.tx, ctx.member.id, ctx.l10n)
+    return [render_alternate(ctx, position) for position in positions]
 
 
 @router.command(
@@ -199,7 +218,7 @@ def end_absence(ctx: Context) -> Reply:
     """Ends the current absence. If there is none, it cancels the planned one."""
     if ctx.member.find_absence_end(ctx.now):
         ctx.propose(ctx.l10n.words("Are you back?"), yes=ctx.l10n.words("I am back"))
-        _set_absence_end(ctx, None)
+        _set_absence_end(ctx, until=None)
     elif planned := _find_planned_absence(ctx):
         return _cancel_planned_absence(ctx, planned)
     return ctx.done(
@@ -229,10 +248,7 @@ def _show_absence(ctx: Context, until: datetime) -> Reply:
     return ctx.done(
         "Away",
         ctx.l10n.text("You are away until {at}.", at=until),
-        *(
-            render_alternate(ctx, mandate)
-            for mandate in summarise_voting_positions(ctx.tx, ctx.member.id, ctx.l10n)
-        ),
+        *_render_alternates(ctx),
         ctx.muted("You can still vote while you are away. Only the most recent vote will count."),
         ctx.muted("The other people who can vote for your organisation have been notified.")
         if has_other_voters

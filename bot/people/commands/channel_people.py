@@ -5,6 +5,9 @@ A club is a community whose members are people rather than organisations. Plenar
 are not members, never were, and have not been left out. Anybody whom the secretary does not select is left
 out, and is not offered again.
 
+A `ChannelPerson` is an account in a roster. Its `key` identifies the account, its `code` is a short id for
+forms, and its `hints` are its profile on the platform, such as the email address.
+
 The preview of a vote's draft can lead here. The replies then lead back to that draft.
 """
 
@@ -59,7 +62,10 @@ def _require_club(ctx: Context) -> None:
 
 
 def _will_write(ctx: Context) -> bool:
-    """Whether the request writes: it has the roster fetched, or it submits the form."""
+    """Whether the request needs a transaction. Otherwise the handler runs on a read-only snapshot.
+
+    It writes if it submits the form, or if it has to order a roster that is missing or could not be fetched.
+    """
     channel = _find_channel(ctx)
     return channel is None or channel.is_unreadable or OFFERED_FIELD in ctx.request.args.fields
 
@@ -93,7 +99,8 @@ def add_people(ctx: Context) -> Reply:
             title, ctx.l10n.text("Check that Plenary has been added to the channel."), retry_button
         )
     if OFFERED_FIELD in ctx.request.args.fields:
-        return _show_receipt(ctx, channel, _store_choice(ctx, channel))
+        added_count = _store_choice(ctx, channel)
+        return _show_receipt(ctx, channel, added_count)
     if people := list_undecided_people(ctx.tx, channel):
         return Reply(_build_form(ctx, channel, people))
     if channel.is_loading:
@@ -115,19 +122,21 @@ def _find_channel(ctx: Context) -> ClubChannel | None:
         return next((channel for channel in channels if channel.id == ctx.number("channel")), None)
     if not ctx.request.conversation.personal:
         return next((channel for channel in channels if channel.key == ctx.request.conversation), None)
-    found = find_channel_with_people_to_add(ctx.tx)
-    return found[0] if found else next(iter(channels), None)
+    if found := find_channel_with_people_to_add(ctx.tx):
+        channel_with_people, _count = found
+        return channel_with_people
+    return next(iter(channels), None)
 
 
 def _watch_this_channel(ctx: Context) -> ClubChannel:
-    """Starts to keep the roster of a channel that follows no group. Refuses if that is not possible."""
-    conversation_id = ctx.number("channel")
-    conversations = ctx.tx.conversations
-    conversation = (
-        conversations.get_by_id(conversation_id)
-        if ctx.text("channel")
-        else conversations.get(ctx.request.conversation)
-    )
+    """Starts to keep the roster of the named or current channel, which has none yet, and returns the channel.
+
+    Refuses unless it is a channel in a workspace that the community has admitted.
+    """
+    if ctx.text("channel"):
+        conversation = ctx.tx.conversations.get_by_id(ctx.number("channel"))
+    else:
+        conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and can_add_members_from(ctx.tx, conversation.key):
         ctx.tx.rosters.watch(conversation.id)
     if channel := _find_channel(ctx):
@@ -136,8 +145,9 @@ def _watch_this_channel(ctx: Context) -> ClubChannel:
 
 
 def _find_draft(ctx: Context) -> Vote | None:
-    """Returns the vote in the argument `draft`, if it is a draft that the sender may change and is no
-    election.
+    """Returns the vote in the argument `draft`, if it is a draft that the sender may change.
+
+    An election does not count.
     """
     vote = ctx.tx.votes.get(ctx.number("draft"))
     if vote is None or vote.state is not VoteState.DRAFT or ctx.tx.elections.of_vote(vote.id):
@@ -153,8 +163,10 @@ def _draft_button(ctx: Context) -> Button | None:
 
 def _build_args(ctx: Context, channel: ClubChannel) -> dict[str, str]:
     """Returns the arguments that run this command again for the same channel and draft."""
-    vote = _find_draft(ctx)
-    return {"channel": str(channel.id), **({"draft": str(vote.id)} if vote else {})}
+    args = {"channel": str(channel.id)}
+    if vote := _find_draft(ctx):
+        args["draft"] = str(vote.id)
+    return args
 
 
 def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPerson]) -> Form:
@@ -181,7 +193,13 @@ def _build_form(ctx: Context, channel: ClubChannel, people: Sequence[ChannelPers
     title = l10n.words("Add as members")
     inputs = (build_people_input(channel, offered, l10n),)
     return Form(
-        title, ADD_PEOPLE_COMMAND, inputs, title, ctx.language, tuple(hidden_fields.items()), tuple(intro)
+        title,
+        ADD_PEOPLE_COMMAND,
+        inputs,
+        submit=title,
+        language=ctx.language,
+        args=tuple(hidden_fields.items()),
+        intro=tuple(intro),
     )
 
 
@@ -239,6 +257,7 @@ def _register_account(ctx: Context, channel: ClubChannel, person: ChannelPerson)
     """Stores a person and their account as if they had sent this request from the channel themselves."""
     their_request = replace(ctx.request, identity=person.key, conversation=channel.key, hints=person.hints)
     register_person(ctx.tx, their_request, ctx.localizers)
+    # The roster only keeps a person's profile until the secretary has decided on them.
     ctx.tx.channel_people.delete_profile(person.key)
 
 
@@ -262,6 +281,7 @@ def _show_receipt(ctx: Context, channel: ClubChannel, added_count: int) -> Reply
     more_button = ctx.button(
         "Add remaining people", ADD_PEOPLE_COMMAND, str(channel.id), style=Style.PRIMARY, form=True
     )
+    # `as_step` lets the result of the button replace this reply.
     return ctx.show(title, *body, render_non_member_count(channel, remaining, l10n), more_button).as_step()
 
 

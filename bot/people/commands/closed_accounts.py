@@ -1,8 +1,8 @@
 """The command `keep-member`, for a member whose chat account was closed (RULES §2, Closed accounts).
 
 When Slack or Teams closes an account, Plenary asks the secretaries whether its owner has left. This command
-is the answer “No, still a member”. Plenary then *gives up* the closed account: the person counts as somebody
-who does not have it.
+is the answer “No, still a member”. Plenary then *gives up* the closed account, which means that it records
+that the person stays a member without it.
 """
 
 from __future__ import annotations
@@ -60,6 +60,7 @@ def keep_person(ctx: Context) -> Reply:
     if ctx.text("mail"):
         person = _replace_email_address(ctx, person, check_email_address(ctx.text("mail")))
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
+    # This also gives up the closed accounts.
     return issue_invitation(ctx, organisation, person, (person.name, person.mail), was_registered=True)
 
 
@@ -84,6 +85,7 @@ def _replace_email_address(ctx: Context, person: Member, address: str) -> Member
     ctx.tx.mailboxes.delete(person.id)
     ctx.tx.people.override_profile(person.id, mail=address)
     ctx.tx.codes.revoke("sign-in", lambda payload: payload["member"] == person.id)
+    # The person cannot open Plenary's web pages, so no messages go there until they sign in again.
     close_browser_accounts(ctx.tx, person.id)
     ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed="mail")
     return ctx.tx.people.member(person.id)

@@ -1,7 +1,8 @@
-"""The commands `organisation`, `invite` and `people` for a community of people, such as a club.
+"""The commands `organisation`, `invite` and `people` for a club, whose members are people.
 
-There they replace the commands with the same names, and ask for no organisation. Internally, each member has
-a one-person organisation of their own, which `find_or_add_personal_membership` returns.
+In a club they replace the usual commands with the same names (`for_people`), and ask for no organisation.
+Internally, each member has a one-person organisation of their own, which `find_or_add_personal_membership`
+returns. `enrol` confirms a person as a member.
 """
 
 from __future__ import annotations
@@ -28,9 +29,10 @@ router = Router(for_people=True)
 
 @router.command("organisation", Action.HELP, summary="Ask to join", example="organisation", never_asks=True)
 def ask_to_join(ctx: Context) -> Reply:
-    """Asks the secretariat to admit the sender.
+    """Asks the secretariat to admit the sender, by making a claim to their own one-person organisation.
 
-    Anybody may ask, because a person needs no admitted workspace.
+    That organisation stays off the list of members until the claim is confirmed. Everybody has the permission
+    `Action.HELP`, so the sender's workspace need not be admitted.
     """
     if ctx.member.organisation_id is not None:
         return ctx.done("You are already a member.", ctx.button("See groups", "groups"))
@@ -50,11 +52,13 @@ def ask_to_join(ctx: Context) -> Reply:
 def invite_person(ctx: Context) -> Reply:
     """Makes a person a member, and issues the code with which they sign in."""
     members = ctx.tx.people.list_all_confirmed()
+    text = ctx.text("name").strip()
     # A button gives a member's id instead of a name: “#12”.
-    selected = next((member for member in members if ctx.text("name").strip() == f"#{member.id}"), None)
-    name, email = (
-        (selected.name, selected.mail) if selected else read_name_and_address(ctx, ctx.text("name").strip())
-    )
+    selected = next((member for member in members if text == f"#{member.id}"), None)
+    if selected:
+        name, email = selected.name, selected.mail
+    else:
+        name, email = read_name_and_address(ctx, text)
     if not name:
         raise Refusal("Enter the name of the person you want to invite.", remedy=suggest_example(ctx))
     email_line = ctx.l10n.paragraph(email) if email else None
@@ -62,7 +66,7 @@ def invite_person(ctx: Context) -> Reply:
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)  # guards against a double press
     existing = selected or _find_registered(ctx, name, email)
     member = enrol(ctx.tx, existing or _add_person(ctx, name, email))
-    own_organisation = find_or_add_personal_membership(ctx.tx, member, None)
+    own_organisation = find_or_add_personal_membership(ctx.tx, member, unlisted=None)
     return issue_invitation(ctx, own_organisation, member, (name, email), was_registered=existing is not None)
 
 
@@ -72,6 +76,7 @@ def _find_registered(ctx: Context, name: str, email: str) -> Member | None:
     A name only matches a person who has no account yet, because different people can have the same name.
     """
     without_account = ctx.tx.people.list_without_account()
+    # If the member and the invitation both have an address, only the addresses decide.
     by_name = (
         member
         for member in without_account
@@ -84,7 +89,12 @@ def _find_registered(ctx: Context, name: str, email: str) -> Member | None:
 def _add_person(ctx: Context, name: str, email: str) -> Member:
     community = ctx.tx.community
     member = ctx.tx.people.add(check_name(name), community.languages[0], community.zone)
-    ctx.tx.people.override_profile(member.id, name=member.name, **({"mail": email} if email else {}))
+    # `override_profile` marks these fields as set by hand, so that a chat platform's profile does not
+    # overwrite them.
+    profile = {"name": member.name}
+    if email:
+        profile["mail"] = email
+    ctx.tx.people.override_profile(member.id, **profile)
     return ctx.tx.people.member(member.id)
 
 
@@ -101,6 +111,8 @@ def _add_person(ctx: Context, name: str, email: str) -> Member:
 def list_members(ctx: Context) -> Reply:
     query = ctx.text("about")
     is_secretary = ctx.is_allowed(Action.ADMINISTER)
+    # A hit is an organisation's entry in the directory, paired with those of its people who match. In a club,
+    # each entry has one person.
     hits = search_directory(ctx.tx, query, by_email=is_secretary)
     people = [member for entry, _ in hits for member in entry.people]
     if query and not people:
@@ -108,10 +120,12 @@ def list_members(ctx: Context) -> Reply:
     # The holders of elected seats come first, because a long list is cut off.
     seat_holder_ids = {seat.holder_id for seat in ctx.tx.seats.all()}
     people.sort(key=lambda member: (member.id not in seat_holder_ids, fold_text(member.name)))
+    if query:
+        title = ctx.l10n.words("People matching “{words}”", words=query)
+    else:
+        title = format_people_count(len(people), ctx.l10n)
     return ctx.show(
-        ctx.l10n.words("People matching “{words}”", words=query)
-        if query
-        else format_people_count(len(people), ctx.l10n),
+        title,
         *render_people(ctx.tx, people, ctx.l10n, with_address=is_secretary),
         ctx.button("Invite a person", "invite") if is_secretary else None,
         build_add_people_button(ctx.tx, ctx.request, ctx.l10n) if is_secretary and not query else None,

@@ -1,7 +1,10 @@
 """Commands with which the secretariat corrects a person's profile, or merges two profiles.
 
-A profile is called an *entry* in the register of people. A `SecondAccount` is a Teams newcomer who has the
-email address of an existing member. A secretary either merges the two (`same`) or records that they are
+The code also calls a profile an *entry*. `override_profile` stores a correction so that a chat platform's
+profile does not overwrite it.
+
+A `SecondAccount` is a pair: a newcomer on Teams, and a `known` member with the same email address. Its
+`subject` is the pair's key in the log. A secretary either merges the two (`same`) or records that they are
 different people (`not-same`).
 """
 
@@ -67,12 +70,14 @@ def correct_entry(ctx: Context) -> Reply:
         ctx.tx.people.override_profile(person.id, **changes)
         ctx.log("entry-corrected", Key.MEMBER.of(person.id), changed=", ".join(sorted(changes)))
         person = ctx.tx.people.member(person.id)
-    is_email_redirected = "mail" in changes and redirect_email(ctx.tx, person)
-    for other in ctx.tx.people.find_by_email(person.mail) if "mail" in changes else ():
-        if other.id != person.id:  # while they share an address, neither gets a sign-in link
-            return ctx.done(
-                "Is this the same person?", *cards.render_merge_offer(ctx.tx, person, other, ctx.l10n)
-            )
+    is_email_redirected = False
+    if "mail" in changes:
+        # From now on, emails go to the new address. The result is false if the person gets no emails at all.
+        is_email_redirected = redirect_email(ctx.tx, person)
+        for other in ctx.tx.people.find_by_email(person.mail):
+            if other.id != person.id:  # while they share an address, neither gets a sign-in link
+                merge_offer = cards.render_merge_offer(ctx.tx, person, other, ctx.l10n)
+                return ctx.done("Is this the same person?", *merge_offer)
     return ctx.done(
         "Directory",
         cards.render_profile(ctx.tx, person, ctx.l10n),
@@ -103,7 +108,8 @@ def _check_fields(raw_fields: Mapping[str, str]) -> dict[str, str]:
 )
 def merge_entries(ctx: Context) -> Reply:
     """Shows both profiles, and merges them after a confirmation. It cannot be undone."""
-    first, other = ctx.person(), ctx.person("other")
+    first = ctx.person()
+    other = ctx.person("other")
     if first.id == other.id:
         raise Refusal(
             "Both names already refer to the same profile: {person}.",
@@ -120,6 +126,7 @@ def merge_entries(ctx: Context) -> Reply:
     )
     second_account = _find_second_account(ctx, first, other) or _find_second_account(ctx, other, first)
     merged = merge_members(ctx.tx, first, other, ctx.member.id)
+    # A newcomer on Teams has been waiting for this decision, so they get a message.
     if second_account:
         AccountsJoined(merged.id).send(
             ctx.tx, [merged.id], key=join_key(AccountsJoined.name, second_account.subject)
@@ -134,14 +141,10 @@ def merge_entries(ctx: Context) -> Reply:
 
 
 def _find_second_account(ctx: Context, newcomer: Member, known: Member) -> SecondAccount | None:
-    return next(
-        (
-            second_account
-            for second_account in list_second_accounts(ctx.tx, newcomer)
-            if second_account.known.id == known.id
-        ),
-        None,
-    )
+    for second_account in list_second_accounts(ctx.tx, newcomer):
+        if second_account.known.id == known.id:
+            return second_account
+    return None
 
 
 def _require_second_account(ctx: Context) -> None:
@@ -161,10 +164,9 @@ def _require_second_account(ctx: Context) -> None:
     hidden=True,
 )
 def keep_apart(ctx: Context) -> Reply:
-    """Records that the two are different people, which ends the secretariat's task, and notifies the
-    newcomer.
+    """Records that the two are different people, and notifies the newcomer.
 
-    The command `same` can still merge them later.
+    This ends the secretariat's task. The command `same` can still merge the two later.
     """
     person = ctx.person()
     second_accounts = list_second_accounts(ctx.tx, person)

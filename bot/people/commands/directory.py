@@ -2,6 +2,10 @@
 
 The directory has one `Entry` per organisation, with its people. A *hit* of a search is an entry and those of
 its people who match. That list is empty if the organisation matches as a whole.
+
+An organisation's *class* is the type of member that it is, and says whether it votes. It is called “category”
+in messages, and `kind` where it is stored. An organisation is *unlisted* if its membership has ended, or if a
+newcomer has named it and the secretariat has not added it. `find_by_name` finds only listed ones.
 """
 
 from __future__ import annotations
@@ -32,7 +36,9 @@ from bot.views import Actions, Button, Element, Form, Link, Strong, Style
 
 router = Router()
 
-MAX_HITS_ON_PAGE, MAX_HITS_IN_CHAT, MAX_HITS_IN_MENU = 60, 5, 100
+MAX_HITS_ON_PAGE = 60
+MAX_HITS_IN_CHAT = 5
+MAX_HITS_IN_MENU = 100
 NAME_PARAM = Param("name", Takes.LINE, "Name")
 
 
@@ -47,10 +53,12 @@ NAME_PARAM = Param("name", Takes.LINE, "Name")
     submit="Search",
 )
 def list_people(ctx: Context) -> Reply:
-    """Lists all organisations, shows the one that is named, or lists the people and organisations
-    that match.
+    """Lists organisations and people.
+
+    It lists all organisations, shows the one that is named, or lists the people and organisations that match.
     """
-    query, is_secretary = ctx.text("about"), ctx.is_allowed(Action.ADMINISTER)
+    query = ctx.text("about")
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
     if organisation := ctx.tx.organisations.find_by_name(query):
         return _show_organisation(ctx, organisation)
     hits = list(search_directory(ctx.tx, query, by_email=is_secretary))
@@ -58,13 +66,16 @@ def list_people(ctx: Context) -> Reply:
         raise Refusal("No person or organisation called “{words}” was found.", words=query).offer(
             "People", "people"
         )
-    # The only hit is an organisation, not some of its people.
-    if query and len(hits) == 1 and not hits[0][1]:
-        return _show_organisation(ctx, hits[0][0].organisation)
+    if query and len(hits) == 1:
+        entry, matching_people = hits[0]
+        if not matching_people:  # the organisation matches as a whole
+            return _show_organisation(ctx, entry.organisation)
+    if query:
+        title = ctx.l10n.words("People matching “{words}”", words=query)
+    else:
+        title = cards.describe_directory_size(ctx.tx, ctx.l10n)
     return ctx.show(
-        ctx.l10n.words("People matching “{words}”", words=query)
-        if query
-        else cards.describe_directory_size(ctx.tx, ctx.l10n),
+        title,
         *_render_hits(ctx, hits),
         ctx.l10n.paragraph(Link(ctx.l10n.words("See all on one page"), f"{ctx.url}/people")),
         ctx.button("Invite a person", "invite") if is_secretary else None,
@@ -76,10 +87,8 @@ def list_people(ctx: Context) -> Reply:
 
 
 def _render_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> Iterator[Element]:
-    limit, is_secretary = (
-        MAX_HITS_IN_CHAT if ctx.in_chat else MAX_HITS_ON_PAGE,
-        ctx.is_allowed(Action.ADMINISTER),
-    )
+    limit = MAX_HITS_IN_CHAT if ctx.in_chat else MAX_HITS_ON_PAGE
+    is_secretary = ctx.is_allowed(Action.ADMINISTER)
     for entry, matching_people in hits[:limit]:
         if matching_people:
             yield ctx.l10n.paragraph(Strong(entry.organisation.name))
@@ -90,7 +99,7 @@ def _render_hits(ctx: Context, hits: Sequence[tuple[Entry, list[Member]]]) -> It
     if ctx.in_chat and 0 < len(hits) <= MAX_HITS_IN_MENU:
         names = (entry.organisation.name for entry, _ in hits)
         buttons = tuple(Button(name, "people", (name,)) for name in names)
-        yield Actions(buttons, ctx.l10n.words("View an organisation"))
+        yield Actions(buttons, menu=ctx.l10n.words("View an organisation"))
 
 
 def _show_organisation(ctx: Context, organisation: Organisation) -> Reply:
@@ -157,9 +166,10 @@ def _read_organisation(ctx: Context) -> StoredValues:
 
 
 def _build_renaming_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    return build_form(
-        ctx, replace(ctx.command, params=(ctx.command.params[0], NAME_PARAM, CATEGORY_PARAM)), values
-    )
+    """Builds the form, in which the name and the class are required."""
+    organisation_param = ctx.command.params[0]  # it has `key=True`, so it becomes a hidden field
+    command = replace(ctx.command, params=(organisation_param, NAME_PARAM, CATEGORY_PARAM))
+    return build_form(ctx, command, values)
 
 
 @router.command(
@@ -183,8 +193,9 @@ def edit_organisation(ctx: Context) -> Reply:
 
     Votes that have opened keep the old name, because it is stored in their roll (the list of voters).
     """
-    organisation, organisations = expect(ctx.organisation()), ctx.tx.organisations
-    # A button always opens the form, because it does not show the new name.
+    organisation = expect(ctx.organisation())
+    organisations = ctx.tx.organisations
+    # A press never renames at once, because a button does not show the new name. It opens the form instead.
     if ctx.request.args.pressed or not (ctx.text("name") or ctx.text("class")):
         return Reply(open_form(ctx, {**ctx.raw_values, "organisation": organisation.name}))
     name = check_organisation_name(ctx.text("name") or organisation.name)
@@ -194,14 +205,14 @@ def edit_organisation(ctx: Context) -> Reply:
     if name != organisation.name:
         organisations.rename(organisation, name)
         ctx.log("organisation-renamed", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
-    if ctx.text("class") and (organisation_class := read_category(ctx)).slug != organisation.kind:
+    organisation_class = read_category(ctx) if ctx.text("class") else None
+    if organisation_class is not None and organisation_class.slug != organisation.kind:
         organisations.set_class(organisation.id, organisation_class)
         ctx.log("organisation-classed", Key.ORGANISATION.of(organisation.id), kind=organisation_class.slug)
+    facts = cards.list_organisation_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n)
     return ctx.show(
         name,
-        ctx.l10n.paragraph(
-            " · ".join(cards.list_organisation_facts(ctx.tx, organisations.get(organisation.id), ctx.l10n))
-        ),
+        ctx.l10n.paragraph(" · ".join(facts)),
         ctx.muted("Open votes, past results and the voting record are not affected."),
         ctx.button("People", "people", name),
     )
@@ -228,12 +239,15 @@ def end_membership(ctx: Context) -> Reply:
         ctx.l10n.text(
             "The organisation’s members have been notified. Its name will still appear in past results."
         ),
+        # The sender may have ended the membership of their own organisation.
         ctx.button("People", "people") if ctx.tx.people.member(ctx.member.id).is_in_community else None,
     )
 
 
 def _confirm_ending(ctx: Context, organisation: Organisation) -> None:
     entry = read_entry(ctx.tx, organisation)
+    # A unit is a top organisation with those below it. Only the top one is on a vote's voter list, so the
+    # note about open votes is only shown for an organisation without a parent.
     unit = find_voting_unit(ctx.tx, organisation.id)
     open_vote_numbers = ", ".join(str(vote.id) for vote in list_votes_open_to(ctx.tx, unit))
     ctx.confirm(

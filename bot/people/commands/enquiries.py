@@ -53,8 +53,9 @@ def contact_secretariat(ctx: Context) -> Reply:
             )
         enquiry = ctx.tx.enquiries.add(ctx.member.id, text)
         EnquiryReceived(enquiry.id).send(ctx.tx, secretary_ids, key=Key.ENQUIRY.of(enquiry.id))
-        title = ctx.l10n.words("Send this to the secretariat?")
-        ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send message"))
+        # This is only asked if the command was guessed. Asking rolls the enquiry and its messages back.
+        question = ctx.l10n.words("Send this to the secretariat?")
+        ctx.propose(question, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send message"))
     return ctx.show(
         ctx.l10n.words("Your message has been sent to the secretariat"),
         ctx.l10n.paragraph(text),
@@ -98,8 +99,8 @@ def reply_to_enquiry(ctx: Context) -> Reply:
     with blame_parameter("text"):
         text = check_text(ctx.text("text"))
     writer = ctx.tx.people.member(enquiry.member_id)
-    title = ctx.l10n.words("Send this reply to {person}?", person=writer.name)
-    ctx.propose(title, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send reply"))
+    question = ctx.l10n.words("Send this reply to {person}?", person=writer.name)
+    ctx.propose(question, ctx.l10n.paragraph(text), yes=ctx.l10n.words("Send reply"))
     ctx.tx.enquiries.add_reply(enquiry.id, text, ctx.member.id)
     EnquiryAnswered(enquiry.id).send(ctx.tx, [writer.id], key=Key.ENQUIRY.of(enquiry.id, "reply"))
     title = ctx.l10n.words("Your reply has been sent to {person}", person=writer.name)

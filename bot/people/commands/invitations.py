@@ -1,8 +1,11 @@
 """The command `invite`, which issues an invitation code for a person in an organisation (RULES §2).
 
-Entering the code confirms the person as a member of that organisation. If the secretary gives an email
-address, the person is added to the register of people at once. `issue_invitation` also serves the commands in
-`persons.py` and `closed_accounts.py`.
+Entering the code confirms the person as a member of that organisation. The *register* is the table of people
+(`tx.people`), which can include people who have no account yet. If the secretary gives an email address, the
+person is added to it at once.
+
+An account is *closed* if Slack or Teams has deactivated it. `issue_invitation` also serves the commands in
+`club_members.py` and `closed_accounts.py`.
 """
 
 from __future__ import annotations
@@ -60,8 +63,11 @@ def invite(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Invite"),
     )
     ctx.tx.organisations.lock(organisation.id)  # guards against a double press
-    existing = _find_registered(ctx, organisation, name, email)
-    member = existing or (_add_to_register(ctx, organisation, name, email) if email else None)
+    confirmed = _find_confirmed(ctx, organisation, name, email)
+    existing = confirmed or _readmit_former_member(ctx, organisation, email)
+    member = existing
+    if member is None and email:
+        member = _add_to_register(ctx, organisation, name, email)
     return issue_invitation(ctx, organisation, member, (name, email), was_registered=existing is not None)
 
 
@@ -79,7 +85,7 @@ def issue_invitation(
     empty address. `was_registered` says that the entry existed before this command.
     """
     name, email = name_and_email
-    ctx.has_secret_reply = True
+    ctx.has_secret_reply = True  # the reply contains the code, so it must not be stored
     code = make_code()
     payload = {
         "organisation": organisation.id,
@@ -90,11 +96,16 @@ def issue_invitation(
     had_code = ctx.tx.codes.revoke("invitation", partial(_is_same_person, payload))
     ctx.tx.codes.issue(code, "invitation", payload, ctx.now + INVITATION_LIFETIME)
     if member:
+        # An invitation means that the person stays a member without any accounts that were closed.
         ctx.tx.accounts.give_up_closed(member.id)
     ctx.log("invited", Key.ORGANISATION.of(organisation.id), organisation=organisation.id)
+    email_lines: list[Element] = []
+    if member and email and ctx.can_send_email:
+        email_lines = _email_invitation(ctx, member.id, email)
+    invited_id = member.id if member else 0
     return ctx.done(
         "Invitation",
-        *(_email_invitation(ctx, member.id, email) if member and email and ctx.can_send_email else ()),
+        *email_lines,
         ctx.l10n.text("Share this code privately with {name}: {code}", name=Strong(name), code=Code(code)),
         ctx.l10n.text("The previous code no longer works.") if had_code else None,
         ctx.l10n.text(
@@ -109,7 +120,8 @@ def issue_invitation(
             organisation=organisation.name,
         ),
         _other_address_button(ctx, member),
-        invite_next_button(ctx.tx, list_next_unreachable(ctx.tx, member.id if member else 0), ctx.l10n),
+        # Offers to invite the next delegate or office holder who has not joined yet, in order of their ids.
+        invite_next_button(ctx.tx, list_next_unreachable(ctx.tx, after_id=invited_id), ctx.l10n),
     )
 
 
@@ -133,7 +145,8 @@ def _other_address_button(ctx: Context, person: Member | None) -> Button | None:
 def _email_invitation(ctx: Context, member_id: int, address: str) -> list[Element]:
     """Emails an invitation to a person who has no account yet, and returns the reply's line about it.
 
-    Others can only get a further account with the code, so it sends them nothing.
+    A person who already has an account gets no email, because they can only add another account by entering
+    the code.
     """
     member = ctx.tx.people.member(member_id)
     if not is_only_listed(ctx.tx, member):
@@ -151,8 +164,8 @@ def _is_same_person(first: Mapping[str, Any], second: Mapping[str, Any]) -> bool
     """
     if first.get("member") is not None and second.get("member") is not None:
         return bool(first["member"] == second["member"])
-    names = fold_text(first["name"]), fold_text(second["name"])
-    return first["organisation"] == second["organisation"] and names[0] == names[1]
+    has_same_name = fold_text(first["name"]) == fold_text(second["name"])
+    return first["organisation"] == second["organisation"] and has_same_name
 
 
 def _read_invitee(ctx: Context, organisation: Organisation) -> tuple[str, str]:
@@ -174,48 +187,54 @@ def read_name_and_address(ctx: Context, text: str) -> tuple[str, str]:
     """
     name, email = split_name_and_email(text)
     if "@" in name:
-        check_email_address(name)
+        check_email_address(name)  # a malformed address has stayed in the name
     before, _, after = text.partition(email) if email else ("", "", "")
     if split_normalised(before) and split_normalised(after):  # e.g. “Tom Weber tom@example.org as delegate”
         raise Refusal(
             "“{words}” was not recognised.", words=after.strip(" >)],"), remedy=suggest_example(ctx)
         )
-    return " ".join(Args.from_text(name).tokens), email
+    unquoted_name = " ".join(Args.from_text(name).tokens)
+    return unquoted_name, email
 
 
 def _add_to_register(ctx: Context, organisation: Organisation, name: str, email: str) -> Member:
     """Adds a person to the register. Their email address identifies them wherever they write from."""
     member = ctx.tx.people.add(name, ctx.tx.community.languages[0], ctx.tx.community.zone)
     ctx.tx.people.set(member.id, organisation_id=organisation.id)
+    # Mark both as set by hand, so that a chat platform's profile does not overwrite them.
     ctx.tx.people.override_profile(member.id, name=name, mail=email)
     return member
 
 
-def _find_registered(ctx: Context, organisation: Organisation, name: str, email: str) -> Member | None:
-    """Returns the invited person if they are in the register. It matches by email address, and then by name.
+def _find_confirmed(ctx: Context, organisation: Organisation, name: str, email: str) -> Member | None:
+    """Returns the invited person if they belong to the organisation. It matches by address, and then by name.
 
-    The code is handed to them personally. It therefore proves more than an address, and can give them another
-    account.
+    The code is handed to the person privately, so it proves more than an email address does. It may therefore
+    add another account to an existing member.
     """
     people = ctx.tx.people.list_confirmed(organisation.id)
     by_address = (member for member in people if email and fold_text(member.mail) == fold_text(email))
-    # A name only counts if the member has no other address than the given one.
+    # If the member and the invitation both have an address, only the addresses decide.
     by_name = (
         member
         for member in people
         if fold_text(member.name) == fold_text(name) and not (email and member.mail)
     )
-    return next(by_address, None) or next(by_name, None) or _find_former_member(ctx, organisation, email)
+    return next(by_address, None) or next(by_name, None)
 
 
-def _find_former_member(ctx: Context, organisation: Organisation, email: str) -> Member | None:
+def _readmit_former_member(ctx: Context, organisation: Organisation, email: str) -> Member | None:
     """Returns a person with this address who belongs to no organisation, such as a delegate who has left.
 
-    It refuses if they belong to another organisation. It skips a person with an account in another
-    organisation's workspace, because such an account proves nothing. A person without any account is put into
-    `organisation` at once.
+    - A person without any account is put into `organisation` at once. Others join it when they enter the
+      code.
+    - A person with an account in another organisation's workspace is skipped, because the address of such an
+      account proves nothing.
+    - It refuses if the person belongs to another organisation.
     """
-    for member in ctx.tx.people.find_by_email(email) if email else ():
+    if not email:
+        return None
+    for member in ctx.tx.people.find_by_email(email):
         if member.organisation_id is not None:
             refusal = Refusal(
                 "{person} already belongs to {organisation}. "
@@ -230,6 +249,8 @@ def _find_former_member(ctx: Context, organisation: Organisation, email: str) ->
         accounts = ctx.tx.accounts.of_member(member.id)
         if not accounts:  # nobody can act as them before the code is used
             ctx.tx.people.set(member.id, organisation_id=organisation.id)
-        if {find_account_owner(ctx.tx, account) for account in accounts} <= {None, organisation.id}:
+        workspace_owner_ids = {find_account_owner(ctx.tx, account) for account in accounts}
+        other_owner_ids = workspace_owner_ids - {None, organisation.id}  # None means that no owner is known
+        if not other_owner_ids:
             return member
     return None

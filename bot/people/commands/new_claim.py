@@ -80,15 +80,14 @@ def claim_organisation(ctx: Context) -> Reply:
     """Asks those who can confirm the claim. A claim to an unlisted organisation goes to the secretariat."""
     if not ctx.values:
         return Reply(open_form(ctx, {}))
-    organisation = expect(
-        _resolve_typed_organisation(ctx) if ctx.text(UNLISTED_PARAM_NAME) else ctx.organisation()
-    )
+    typed_name = ctx.text(UNLISTED_PARAM_NAME)
+    organisation = _resolve_typed_organisation(ctx) if typed_name else expect(ctx.organisation())
+    # This is only asked if the command was guessed. Asking rolls back all that the handler has stored.
     ctx.propose(
         ctx.l10n.words("Do you work for {organisation}?", organisation=organisation.name),
         yes=ctx.l10n.words("Request confirmation"),
     )
     card = make_claim(ctx, organisation)
-    typed_name = ctx.text(UNLISTED_PARAM_NAME)
     # The sender has selected one name and typed another, so say that the typed one was not used.
     if ctx.organisation() and typed_name and fold_text(typed_name) != fold_text(organisation.name):
         return Reply(card.add_notes(render_left_out_note(ctx, [typed_name])))
@@ -96,10 +95,11 @@ def claim_organisation(ctx: Context) -> Reply:
 
 
 def make_claim(ctx: Context, organisation: Organisation) -> Card:
-    """Stores the sender's claim, notifies those who can confirm it, and returns the card that says it is
-    pending.
+    """Stores the sender's claim, and returns the card that says it is pending.
 
-    It replaces an earlier claim to another organisation. Repeating the same claim changes nothing.
+    It also notifies those who can confirm the claim.
+
+    The claim replaces an earlier claim to another organisation. Repeating the same claim changes nothing.
     """
     earlier_claim = find_claim(ctx.tx, ctx.member)
     if earlier_claim and earlier_claim.organisation_id == organisation.id:
@@ -116,13 +116,15 @@ def make_claim(ctx: Context, organisation: Organisation) -> Card:
 def _resolve_typed_organisation(ctx: Context) -> Organisation:
     """Returns the organisation whose name the sender has typed, and stores an unknown one as unlisted.
 
-    It refuses if the form has another organisation selected. If the form's name resembles listed ones, the
-    refusal offers those first.
+    The form has a menu of organisations and a text input, and the sender may have used both. It refuses if
+    they disagree. If a new name from the form resembles listed ones, it refuses too, and offers those first.
     """
-    name, organisations = check_organisation_name(ctx.text(UNLISTED_PARAM_NAME)), ctx.tx.organisations
-    listed, selected = organisations.find_by_name(name), ctx.organisation()
+    name = check_organisation_name(ctx.text(UNLISTED_PARAM_NAME))
+    organisations = ctx.tx.organisations
+    listed = organisations.find_by_name(name)
+    selected = ctx.organisation()
     if selected and not listed and selected in list_similar_organisations(ctx.tx, name):
-        return selected  # the form still has the name for which this one was suggested
+        return selected  # the sender has chosen a suggestion, and left their spelling in the input
     if selected and selected != listed:
         refusal = Refusal(
             "You selected {chosen} but typed “{name}”. Which one do you work for?",
@@ -132,28 +134,30 @@ def _resolve_typed_organisation(ctx: Context) -> Organisation:
         raise refusal.offer(phrase("{name}", name=name), "organisation", UNLISTED_PARAM_NAME, name)
     if listed:
         return listed
+    # Only a form sends its values `by_name`. The refusal has a button “Ask to add this name”, which sends
+    # plain arguments, so that the same name is not refused a second time.
     if ctx.request.args.by_name and list_similar_organisations(ctx.tx, name):
-        refuse_organisation(ctx, ORGANISATION_PARAM, {}, name)
+        refuse_organisation(ctx, ORGANISATION_PARAM, raw={}, text=name)
     if unlisted := organisations.find_unlisted(name):
         return unlisted
-    added = organisations.add(name, ctx.tx.community.kinds[0].slug, votes=False)
+    # Every organisation needs a class, the type of member that it is. The secretary chooses the real one when
+    # they confirm the claim.
+    first_class = ctx.tx.community.kinds[0]
+    added = organisations.add(name, first_class.slug, votes=False)
     organisations.unlist(added.id, UnlistedReason.NAMED)
     return added
 
 
 def _collect_hints(ctx: Context) -> str:
-    """Returns clues for the secretary: platform, tenant, whether the account is a guest, and email domain.
+    """Returns clues for the secretary, which prove nothing.
 
-    They prove nothing.
+    They are the platform, the name of the tenant (the Slack workspace or Teams tenant), whether the account
+    writes as a guest in another tenant, and the email domain.
     """
     key = ctx.identity.key
     tenant = find_tenant(ctx.tx, key)
     tenant_name = tenant.name if tenant else ""
     is_guest = ctx.request.conversation.tenant != key.tenant and key.platform is not Platform.WEB
-    parts = [
-        key.platform.value,
-        tenant_name,
-        GUEST_HINT if is_guest else "",
-        ctx.member.mail.rpartition("@")[2],
-    ]
+    _, _, email_domain = ctx.member.mail.rpartition("@")
+    parts = [key.platform.value, tenant_name, GUEST_HINT if is_guest else "", email_domain]
     return HINT_SEPARATOR.join(part for part in parts if part)

@@ -48,7 +48,7 @@ def show_own_data(ctx: Context) -> Reply:
         *render_own_files(ctx.tx, ctx.member.id, ctx.l10n, ctx.url),
         ctx.l10n.paragraph(Link(label, f"{ctx.url}/my-data")) if is_on_web else None,
         cards.render_exports(ctx.tx, ctx.member, ctx.l10n),
-        *(() if is_on_web else (ctx.button("View all my data", "web", "my-data", style=Style.PRIMARY),)),
+        None if is_on_web else ctx.button("View all my data", "web", "my-data", style=Style.PRIMARY),
         *erasure_buttons(ctx.tx, ctx.member, ctx.l10n),
     )
 
@@ -69,6 +69,7 @@ def show_exports(ctx: Context) -> Reply:
 
 
 def _require_erasable(ctx: Context) -> None:
+    """Refuses if the data is already erased, or if a new erasure would leave no secretary."""
     person = _find_person(ctx)
     erasure = ctx.tx.erasures.get(person.id)
     if erasure and erasure.done_at:
@@ -91,13 +92,15 @@ def _require_erasable(ctx: Context) -> None:
 def request_erasure(ctx: Context) -> Reply:
     """Schedules the erasure after a confirmation, with some days to cancel it.
 
-    A repeat keeps the first date.
+    If an erasure is already scheduled, its date stays the same.
     """
     person = _find_person(ctx)
     erasure = ctx.tx.erasures.get(person.id)
     if erasure is None:
         _confirm_erasure(ctx, person)
-    due_at = erasure.due_at if erasure else schedule_erasure(ctx.tx, person, ctx.member.id)
+        due_at = schedule_erasure(ctx.tx, person, ctx.member.id)
+    else:
+        due_at = erasure.due_at
     return ctx.done(
         "Erasure scheduled",
         ctx.l10n.text(
@@ -121,16 +124,13 @@ def _find_person(ctx: Context) -> Member:
 
 
 def _confirm_erasure(ctx: Context, person: Member) -> None:
-    endings = (
-        leaving.list_leaving_consequences(ctx.tx, person, ctx.l10n)
-        if person.organisation_id is not None
-        else ()
-    )
+    has_organisation = person.organisation_id is not None
+    consequences = leaving.list_leaving_consequences(ctx.tx, person, ctx.l10n) if has_organisation else ()
     ctx.confirm(
         ctx.l10n.words("Erase {person}’s data?", person=person.name),
         cards.render_erasure_consequences(ctx.l10n),
         *cards.render_file_consequences(ctx.tx, person, ctx.l10n),
-        ctx.l10n.fields(endings) if endings else None,
+        ctx.l10n.fields(consequences) if consequences else None,
         ctx.muted(
             "The data will be erased on {at}. You can cancel the erasure until then.",
             at=ctx.now + ERASURE_DELAY,

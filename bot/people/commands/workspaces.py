@@ -1,6 +1,7 @@
 """Commands to inspect a Slack workspace or Teams tenant, and to admit it to the community (RULES §2).
 
-The code calls both a *tenant*. Messages say “connect” for admitting it.
+The code calls both a *tenant*, whose `key` is its id on the platform. A tenant is *pending* until it is
+admitted. Messages say “connect” for admitting it.
 """
 
 from __future__ import annotations
@@ -51,16 +52,19 @@ def show_workspace(ctx: Context) -> Reply:
     keys = (
         IdentityKey(tenant.platform, tenant.key, account_id) for account_id in account_ids[:MAX_NAMES_SHOWN]
     )
-    people = [ctx.tx.people.member(entry.member_id) for entry in map(ctx.tx.accounts.get, keys) if entry]
-    names = [f"{entry.name} ({entry.mail})" if entry.mail else entry.name for entry in people]
+    accounts = (ctx.tx.accounts.get(key) for key in keys)
+    people = [ctx.tx.people.member(account.member_id) for account in accounts if account]
+    names = [f"{person.name} ({person.mail})" if person.mail else person.name for person in people]
+    if people:
+        summary = ctx.l10n.text(
+            "People who have messaged Plenary from this workspace: {names}.",
+            names=ctx.l10n.join_some(names, total=len(account_ids)),
+        )
+    else:
+        summary = ctx.l10n.text("No one from this workspace has messaged Plenary yet.")
     return ctx.show(
         format_workspace_name(tenant, tenant.platform, ctx.l10n),
-        ctx.l10n.text("No one from this workspace has messaged Plenary yet.")
-        if not people
-        else ctx.l10n.text(
-            "People who have messaged Plenary from this workspace: {names}.",
-            names=ctx.l10n.join_some(names, len(account_ids)),
-        ),
+        summary,
         ctx.button("Connect workspace", "admit", tenant.key, style=Style.PRIMARY)
         if tenant.admitted_at is None
         else None,
@@ -69,7 +73,8 @@ def show_workspace(ctx: Context) -> Reply:
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form. It asks who owns the workspace only if the community's members are organisations."""
-    params = ctx.command.params if has_organisations(ctx.tx) else ctx.command.params[:1]
+    tenant_param = ctx.command.params[0]
+    params = ctx.command.params if has_organisations(ctx.tx) else (tenant_param,)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
