@@ -1,7 +1,7 @@
 """Finds who chaired a meeting for which nobody has entered a chair (RULES §3).
 
-There are two clues: who held the office of chair or president on that day, and who ran the agenda by starting
-its items. A club is a community whose members are people, not organisations.
+There are two clues: who held the office of chair or president on that day (an officer), and who ran the
+agenda by starting its items (a leader). A club is a community whose members are people, not organisations.
 """
 
 from __future__ import annotations
@@ -22,18 +22,23 @@ from bot.ports import Transaction
 def infer_chair(tx: Transaction, meeting: Meeting) -> int | None:
     """Returns the member id of the meeting's chair, or None if the clues do not point to exactly one person.
 
-    The chair is the office holder who was present. In a club where no office holder was present, it is the
-    member who ran the agenda.
+    The first case that applies decides:
+
+    - An officer ran the agenda: that officer.
+    - Officers were present: the one who already had the office when the meeting began.
+    - In a club where no officer was present: the member who ran the agenda.
     """
+    # (member id, organisation id, role) for everybody, as on the day of the meeting.
     people = tx.days.list_people(meeting.id)
     logged_leader_ids, appointed_keys = _read_leaders_and_appointees(tx, meeting)
-    leader_ids = logged_leader_ids & {
-        member_id for member_id, _, _ in people
-    }  # the log keeps the ids of merged members
+    member_ids = {member_id for member_id, _, _ in people}
+    leader_ids = logged_leader_ids & member_ids  # the log also has the old ids of merged members
     officer_ids = {member_id for member_id, _, role in people if role == "chair"}
     officer_ids |= _list_presidents(tx, meeting)
     was_attendance_taken = bool(tx.attendance.of_meeting(meeting.id))
     present_officer_ids = officer_ids & (leader_ids | _list_attendees(tx, meeting))
+    if leading_officer_ids := present_officer_ids & leader_ids:
+        return _find_only(leading_officer_ids)
     if present_officer_ids:
         # Somebody who got the office during the meeting may only have been elected there.
         incumbent_ids = {
@@ -41,7 +46,8 @@ def infer_chair(tx: Transaction, meeting: Meeting) -> int | None:
             for officer_id in present_officer_ids
             if Key.MEMBER.of(officer_id) not in appointed_keys
         }
-        return _find_only(present_officer_ids & leader_ids or incumbent_ids)
+        return _find_only(incumbent_ids)
+    # If nobody took attendance, an officer may have been there unrecorded.
     is_absence_known = was_attendance_taken or not officer_ids
     return _find_only(leader_ids) if tx.community.is_club and is_absence_known else None
 
@@ -52,7 +58,11 @@ def _find_only(member_ids: Collection[int]) -> int | None:
 
 
 def _read_leaders_and_appointees(tx: Transaction, meeting: Meeting) -> tuple[set[int], set[str]]:
-    """Returns the ids of those who started agenda items, and the keys of those made chair in the meeting."""
+    """Returns the ids of the leaders, and the log keys of the members who were made chair during the meeting.
+
+    It reads two kinds of event from the log. Only "item-begun" names a meeting, and only "office-given" names
+    an office.
+    """
     leader_ids = set()
     appointed_keys = set()
     for event in tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun", "office-given"):
@@ -64,16 +74,24 @@ def _read_leaders_and_appointees(tx: Transaction, meeting: Meeting) -> tuple[set
 
 
 def _list_presidents(tx: Transaction, meeting: Meeting) -> set[int]:
-    """Returns the ids of the plenary's chairs or presidents at the start of the meeting."""
+    """Returns the ids of those who held an elected seat such as “President” at the start of the meeting.
+
+    A term is the time for which one member holds a seat. The plenary is the group of all members.
+    """
     seats = {entry.slug for entry in tx.seats.list_entries() if _is_presidency(entry)}
+    if not seats:
+        return set()
     return {
         term.member_id
-        for term in (tx.seats.terms(tx.groups.plenary.id) if seats else ())
-        if term.seat in seats and term.since < meeting.starts_at <= (term.ended_at or meeting.starts_at)
+        for term in tx.seats.terms(tx.groups.plenary.id)
+        if term.seat in seats
+        and term.since < meeting.starts_at
+        and (term.ended_at is None or term.ended_at >= meeting.starts_at)
     }
 
 
 def _is_presidency(entry: SeatEntry) -> bool:
+    """Whether the community file marks this seat as the chair's, or calls it “chair” or “president”."""
     return entry.chair or any(
         re.fullmatch(CHAIR_TITLE_PATTERN, name, re.IGNORECASE) for _, name in entry.names
     )
@@ -85,6 +103,7 @@ def _list_attendees(tx: Transaction, meeting: Meeting) -> set[int]:
     A roll-call of an organisation does not say which of its people came, so it only counts for an
     organisation that represents a single person.
     """
+    # A mark records somebody's attendance at a session. An open ballot during a session counts as one.
     marks = list_marks_with_voters(tx, meeting)
     organisations = tx.organisations.by_id()
     person_ids = (organisations[organisation_id].person_id for organisation_id in list_present(marks))

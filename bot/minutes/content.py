@@ -1,8 +1,12 @@
 """The content of one version of the minutes, and its conversion to and from the stored JSON.
 
+The minutes consist of parts, such as the attendance, the agenda and the votes. The summary (`outcomes`) says
+what was decided under which agenda item.
+
 Stored versions keep their text, so `Content` also reads the formats of earlier releases. The first versions
-have no `outcomes`. Later ones have `outcomes` without item numbers. Versions of earlier releases can also
-have `corrections`, which are applied when a part is read.
+("early versions") have no `outcomes`. Later ones have `outcomes` without item numbers, which `read_summary`
+does not accept. Versions of earlier releases can also have `corrections`, which are applied when a part is
+read.
 """
 
 from __future__ import annotations
@@ -40,9 +44,12 @@ class Content:
     results: Sequence[str] | None = None
     """One line per result and filled seat, to detect later changes. None in early versions."""
     overturns: int | None = None
-    """The id of the consensus call whose agreement is void, because the minutes were corrected after it."""
+    """The id of the vote that had agreed the minutes, if they were corrected afterwards.
+
+    That agreement is void.
+    """
     entries: Sequence[str] | None = None
-    """One line per decision and note, which identifies its version. None in early versions."""
+    """One line for each decision and discussion note, to detect later edits. None in early versions."""
     typed_names: Mapping[str, Sequence[str]] | Sequence[str] | None = None
     """The names in the texts that the public must not read, by the label that replaces them.
 
@@ -51,7 +58,10 @@ class Content:
     replaced: frozenset[tuple[MinutesPart, Language]] = frozenset()
     """The parts, each with a language, whose whole text the secretariat has replaced."""
     changes: Sequence[Correction] = ()
-    """The corrections with which this version was sent to the voters."""
+    """What was corrected since the previous version, such as the report of item 3.
+
+    This is for the message to the voters.
+    """
 
     def to_json(self) -> str:
         stored: dict[str, object] = {
@@ -82,15 +92,16 @@ class Content:
 
     def list_parts(self, language: Language) -> list[tuple[MinutesPart, Card]]:
         """Returns the parts that are not empty, each with its card, in the order of this version's layout."""
-        parts = (
-            (part, self.render_part(part, language))
-            for part in (PART_ORDER if self.outcomes else MinutesPart)
-        )
+        order = PART_ORDER if self.outcomes else tuple(MinutesPart)
+        parts = ((part, self.render_part(part, language)) for part in order)
         return [(part, card) for part, card in parts if card.body]
 
     @property
     def has_earlier_layout(self) -> bool:
-        """Whether it lacks a `Summary`, as in earlier releases, which printed every item with its purpose."""
+        """Whether it has one of the two earlier formats.
+
+        One format has no `outcomes`, and the other has `outcomes` without item numbers.
+        """
         return not any(map(read_summary, self.outcomes))
 
     @property
@@ -122,13 +133,13 @@ def parse_content(content_json: str) -> Content:
     """Parses the JSON that `Content.to_json` has written, in this or an earlier release."""
     stored = json.loads(content_json)
     return Content(
-        {MinutesPart(part): from_json(cards) for part, cards in stored["parts"].items()},
-        {(MinutesPart(part), language): text for part, language, text in stored["corrections"]},
-        tuple(map(from_json, stored.get("outcomes", {}).values())),
-        stored.get("results"),
-        stored.get("overturns"),
-        stored.get("entries"),
-        stored.get("typed_names"),
-        frozenset((MinutesPart(part), language) for part, language in stored.get("replaced", ())),
-        tuple(Correction(CorrectionKind(change), item) for change, item in stored.get("changes", ())),
+        parts={MinutesPart(part): from_json(cards) for part, cards in stored["parts"].items()},
+        corrections={(MinutesPart(part), language): text for part, language, text in stored["corrections"]},
+        outcomes=tuple(map(from_json, stored.get("outcomes", {}).values())),
+        results=stored.get("results"),
+        overturns=stored.get("overturns"),
+        entries=stored.get("entries"),
+        typed_names=stored.get("typed_names"),
+        replaced=frozenset((MinutesPart(part), language) for part, language in stored.get("replaced", ())),
+        changes=tuple(Correction(CorrectionKind(change), item) for change, item in stored.get("changes", ())),
     )

@@ -1,6 +1,8 @@
 """Drafts the content of the minutes from the meeting's records and the secretariat's texts.
 
-Nothing is stored here; `versions.py` does that.
+The minutes consist of parts, such as the agenda and the votes, and their `Content` has one card per part and
+language. The secretariat's texts (`MinutesTexts`) are its rewordings and translations. Nothing is stored
+here; `versions.py` does that.
 """
 
 from __future__ import annotations
@@ -43,30 +45,35 @@ def draft_content(
     for l10n in all_localizers:
         for part in MinutesPart:
             card = render_minutes_part(tx, meeting, part, texts, l10n)
+            # The secretariat can replace the whole text of a part. Its text may have lines from a report that
+            # was withdrawn later, and these are removed.
             if replacement := find_replacement(texts, part, card, l10n):
                 card = drop_copied_reports(texts, replacement, withdrawn_reports, l10n)
                 replaced_parts.add((part, l10n.language))
             parts[part].append(card)
     return Content(
-        parts,
-        {},
-        [build_summary_card(tx, meeting, l10n) for l10n in all_localizers],
-        list_results(tx, meeting),
-        _find_overturned_call(tx, minutes) if minutes else None,
-        list_entry_versions(tx, meeting),
-        parse_content(minutes.latest.content).typed_names if minutes else None,
-        frozenset(replaced_parts),
+        parts=parts,
+        # Only earlier releases stored corrections inside a version.
+        corrections={},
+        outcomes=[build_summary_card(tx, meeting, l10n) for l10n in all_localizers],
+        # `results` and `entries` are stored to detect later changes to results, decisions and notes.
+        results=list_results(tx, meeting),
+        overturns=_find_overturned_call(tx, minutes) if minutes else None,
+        entries=list_entry_versions(tx, meeting),
+        # The names to hide from the public are carried over from the latest version.
+        typed_names=parse_content(minutes.latest.content).typed_names if minutes else None,
+        replaced=frozenset(replaced_parts),
     )
 
 
 def _find_overturned_call(tx: Transaction, minutes: Minutes) -> int | None:
-    """Returns the id of the consensus call whose agreement does not apply to the new version, or None.
+    """Returns the id of the review whose agreement does not apply to the new version, or None.
 
-    That is the last call if agreed minutes have changed, and otherwise the one that the latest version names.
+    A review is a consensus call: a vote that passes unless somebody objects. If the minutes were agreed and
+    have changed since, their last review is overturned. Otherwise the new version keeps the value of the
+    latest one.
     """
     is_agreed = read_minutes_state(tx, minutes) is MinutesState.AGREED
-    return (
-        minutes.calls[-1]
-        if is_agreed and needs_new_version(tx, minutes)
-        else minutes.latest.overturned_call_id
-    )
+    if is_agreed and needs_new_version(tx, minutes):
+        return minutes.calls[-1]
+    return minutes.latest.overturned_call_id

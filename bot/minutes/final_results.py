@@ -1,9 +1,12 @@
-"""Updates a stored version of the minutes once its results are final.
+"""Updates a stored version of the minutes once its results are final, which means that they cannot change.
 
 The voters have read that version, so it is edited in place and not drafted again. Caveats such as “Not final
 yet.” are removed, “Passed” becomes “Endorsed” for an endorsement, and the winners of elections are entered in
 their seats. A stored vote or election is identified by its heading, such as “Vote 3”, which is its "name"
 here.
+
+A result is stored twice: in the part with the votes or elections, and as an `Outcome` in the version's
+`Summary`. `Content.outcomes` has that summary as one card per language.
 """
 
 from __future__ import annotations
@@ -31,7 +34,7 @@ from bot.minutes.content import Content
 from bot.minutes.sections import Section, join_sections, read_heading, split_sections
 from bot.phrases import Localizer, Localizers
 from bot.ports import Transaction
-from bot.views import Card, Link, Person, Span, Spans, Strong, Table, Text, plain
+from bot.views import Card, Element, Link, Person, Span, Spans, Strong, Table, Text, plain
 
 
 def mark_results_final(
@@ -50,6 +53,7 @@ def mark_results_final(
     for part in (MinutesPart.VOTES, MinutesPart.ELECTIONS):
         parts[part] = [editors[card.language].edit_part(card) for card in parts[part]]
         for language, editor in editors.items():
+            # Earlier releases stored a corrected part as plain text, which has the caveats too.
             if text := corrections.get((part, language)):
                 corrections[part, language] = editor.remove_caveats(text)
     outcomes = [replace_summary(card, editors[card.language].edit_summary()) for card in content.outcomes]
@@ -58,7 +62,11 @@ def mark_results_final(
 
 
 class _ResultEditor:
-    """Edits the results in one language."""
+    """Edits the results in one language.
+
+    It finds the stored phrases by their wording. `l10n.minutes` translates the phrases of the minutes, whose
+    wording never changes.
+    """
 
     def __init__(self, tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer) -> None:
         self._tx = tx
@@ -83,21 +91,23 @@ class _ResultEditor:
         sections = []
         for section in split_sections(card):
             name = read_heading(section)
-            edited: Section = [
-                replace(element, spans=self._edit_result(name, element.spans))
-                if isinstance(element, Text)
-                else element
-                for element in section
-            ]
-            if named_election := next((pair for pair in remaining_elections if pair[0] == name), None):
-                remaining_elections.remove(named_election)  # two elections can have the same name
-                edited = self._fill_seats(edited, named_election[1])
+            edited: Section = [self._edit_element(name, element) for element in section]
+            for election_name, election in remaining_elections:
+                if election_name == name:
+                    remaining_elections.remove((name, election))  # two elections can have the same name
+                    edited = self._fill_seats(edited, election)
+                    break
             sections.append(edited)
         return join_sections(card, sections)
 
     def edit_summary(self) -> Summary:
         votes = {name: self._edit_vote(name, outcome) for name, outcome in self._summary.votes.items()}
         return replace(self._summary, votes=votes, elections=self._edit_elections())
+
+    def _edit_element(self, name: str, element: Element) -> Element:
+        if not isinstance(element, Text):
+            return element
+        return replace(element, spans=self._edit_result(name, element.spans))
 
     def _edit_result(self, name: str, spans: Spans) -> Spans:
         """Removes each caveat with the space before it. For an endorsement, “Passed” becomes “Endorsed”."""
@@ -112,7 +122,11 @@ class _ResultEditor:
         return tuple(edited)
 
     def _edit_vote(self, name: str, outcome: Outcome) -> Outcome:
-        """Returns a vote's final outcome, with “The meeting endorsed X” for “Endorsement of X”."""
+        """Returns a vote's final outcome.
+
+        For an endorsement, “The meeting endorsed X” replaces “Endorsement of X”. That already says that the
+        vote has passed, so the result becomes just the numbers, unless they are secret.
+        """
         result = self._edit_result(name, outcome.result)
         prefix = self._l10n.minutes.words("Endorsement of {subject}", subject="")
         topic = plain(outcome.statement)
@@ -132,9 +146,10 @@ class _ResultEditor:
         outcomes = dict(self._summary.elections)
         for name, election in dict(self._elections).items():
             stored = outcomes[name].result
-            elected = describe_election_result(self._tx, election, self._l10n)
-            if stored[:1] != elected[:1] or _count_people(stored) != _count_people(elected):
-                outcomes[name] = replace(outcomes[name], result=elected)
+            current = describe_election_result(self._tx, election, self._l10n)
+            has_new_label = stored[:1] != current[:1]  # the first span is a label such as “Elected”
+            if has_new_label or _count_people(stored) != _count_people(current):
+                outcomes[name] = replace(outcomes[name], result=current)
         return outcomes
 
     def _fill_seats(self, section: Section, election: Election) -> Section:
@@ -145,11 +160,10 @@ class _ResultEditor:
         seats = render_seats(self._tx, election, self._l10n)
         match section:
             case [heading, Table() as stored, *rest] if len(stored.rows) == len(seats.rows):
+                row_pairs = zip(stored.rows, seats.rows, strict=True)
                 rows = tuple(
                     (seat, self._choose_holder(stored_holder, current_holder))
-                    for (seat, stored_holder), (_, current_holder) in zip(
-                        stored.rows, seats.rows, strict=True
-                    )
+                    for (seat, stored_holder), (_, current_holder) in row_pairs
                 )
                 other_elements = (
                     element for element in rest if not is_provisional_result(element, self._l10n)
@@ -161,7 +175,8 @@ class _ResultEditor:
     def _choose_holder(self, stored: Spans, current: Spans) -> Spans:
         """Returns the cell for a seat's holder.
 
-        The stored one stays, unless it was undecided or names fewer people.
+        The stored cell stays, unless it says that the seat is undecided, or names fewer people than the
+        current cell.
         """
         return current if is_undecided_seat(stored, self._l10n) else max(stored, current, key=_count_people)
 
@@ -171,7 +186,7 @@ def _count_people(spans: Spans) -> int:
 
 
 def _list_endorsed(tx: Transaction, meeting: Meeting, summary: Summary) -> Iterator[tuple[str, Vote]]:
-    """Yields the votes that have endorsed something, each after its stored name.
+    """Yields (stored name, vote) for each vote that has endorsed something.
 
     The summary has no vote ids, so a vote is recognised by the URL of its link.
     """
@@ -185,9 +200,9 @@ def _list_endorsed(tx: Transaction, meeting: Meeting, summary: Summary) -> Itera
 def _list_named_elections(
     tx: Transaction, meeting: Meeting, summary: Summary, l10n: Localizer
 ) -> list[tuple[str, Election]]:
-    """Returns the elections, each after its stored name.
+    """Returns (stored name, election) for each election.
 
-    Names can change, so the elections are matched by their order if their number is unchanged.
+    Names can change, so the elections are matched by their order if there are as many as in the summary.
     """
     elections = list_minuted_elections(tx, meeting)
     if len(elections) == len(summary.elections):

@@ -1,4 +1,9 @@
-"""Writes the notes on an agenda item, which become part of the minutes."""
+"""Writes the notes on an agenda item, which become part of the minutes.
+
+Notes are stored as an `Entry`, in the same table as decisions (`tx.decisions`). There, `correct` adds a new
+version of an entry and keeps the old text in its history, while `save_notes` overwrites the text. `by` is the
+id of the member who writes.
+"""
 
 from __future__ import annotations
 
@@ -24,15 +29,20 @@ def save_item_notes(tx: Transaction, item: Item, text: str, by: int, *, is_corre
     """
     entries = tx.decisions.lock_notes(item)
     if entries:
-        notes, *others = entries
+        notes_entry, *others = entries
         # The first entry gets the whole text, so any further entries are emptied.
-        for entry in (entry for entry in others if entry.text):
-            tx.decisions.correct(entry.id, "", by)
-        if is_correction or not notes.is_markdown(notes.version):
-            tx.decisions.correct(notes.id, text, by)
-            tx.log.append("discussion-corrected", Key.DECISION.of(notes.id), {"number": notes.reference}, by)
+        for entry in others:
+            if entry.text:
+                tx.decisions.correct(entry.id, "", by)
+        # Notes from earlier releases are plain text. They stay in the history, as after a correction.
+        if is_correction or not notes_entry.is_markdown(notes_entry.version):
+            tx.decisions.correct(notes_entry.id, text, by)
+            tx.log.append(
+                "discussion-corrected", Key.DECISION.of(notes_entry.id), {"number": notes_entry.reference}, by
+            )
     else:
-        notes = tx.decisions.add(item.meeting_id, EntryKind.DISCUSSION, text, by, item.id)
-        tx.log.append("discussion-noted", Key.ITEM.of(item.id), {"number": notes.reference}, by)
+        notes_entry = tx.decisions.add(item.meeting_id, EntryKind.DISCUSSION, text, by, item.id)
+        tx.log.append("discussion-noted", Key.ITEM.of(item.id), {"number": notes_entry.reference}, by)
+    # If Plenary has announced that it will publish the minutes, this change may withdraw that notice.
     recheck_automatic_publishing(tx, item.meeting_id)
-    return tx.decisions.save_notes(notes.id, text)
+    return tx.decisions.save_notes(notes_entry.id, text)

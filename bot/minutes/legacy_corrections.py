@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from difflib import SequenceMatcher
 
@@ -44,35 +44,46 @@ def apply_correction(drafted: Card, correction: str) -> Card:
 
     Unchanged paragraphs keep their style, and all tables stay.
     """
-    leading_tables: list[Element] = []
-    blocks: list[list[Element]] = []  # each paragraph with the tables below it
-    for element in drafted.body:
-        if _format_paragraph(element):
-            blocks.append([element])
-        else:
-            (blocks[-1] if blocks else leading_tables).append(element)
+    leading_tables, blocks = _split_blocks(drafted)
     before = _list_paragraphs(drafted)
     after = _split_paragraphs(correction, before)
     body: list[Element] = []
-    for opcode, old_start, old_end, new_start, new_end in SequenceMatcher(
-        None, before, after, autojunk=False
-    ).get_opcodes():
-        if opcode == "equal":
-            body += [element for block in blocks[old_start:old_end] for element in block]
+    for is_equal, old, new in _compare_lines(before, after):
+        if is_equal:
+            body += [element for block in blocks[old] for element in block]
             continue
         # A paragraph that is replaced by exactly one other passes on its style.
-        reworded = blocks[old_start][0] if old_end - old_start == new_end - new_start == 1 else None
-        style = reworded.style if isinstance(reworded, Text) else Style.NORMAL
-        styles = dict.fromkeys(
-            _find_reworded_headings(drafted, before[old_start:old_end], after[new_start:new_end]),
-            Style.SUBHEADING,
-        )
-        body += [
-            Text((paragraph,), drafted.language, styles.get(paragraph, style))
-            for paragraph in after[new_start:new_end]
-        ]
-        body += [table for block in blocks[old_start:old_end] for table in block[1:]]
+        is_one_for_one = len(before[old]) == 1 and len(after[new]) == 1
+        reworded = blocks[old.start][0] if is_one_for_one else None
+        inherited_style = reworded.style if isinstance(reworded, Text) else Style.NORMAL
+        headings = _find_reworded_headings(drafted, before[old], after[new])
+        for paragraph in after[new]:
+            style = Style.SUBHEADING if paragraph in headings else inherited_style
+            body.append(Text((paragraph,), drafted.language, style))
+        for _, *tables in blocks[old]:
+            body += tables
     return replace(drafted, body=(*body, *leading_tables))
+
+
+def _split_blocks(drafted: Card) -> tuple[list[Element], list[list[Element]]]:
+    """Returns the tables above the first paragraph, and the blocks: each paragraph with the tables below."""
+    leading_tables: list[Element] = []
+    blocks: list[list[Element]] = []
+    for element in drafted.body:
+        if _format_paragraph(element):
+            blocks.append([element])
+        elif blocks:
+            blocks[-1].append(element)
+        else:
+            leading_tables.append(element)
+    return leading_tables, blocks
+
+
+def _compare_lines(before: Sequence[str], after: Sequence[str]) -> Iterator[tuple[bool, slice, slice]]:
+    """Yields each stretch of a diff: whether it is unchanged, and its slices of `before` and `after`."""
+    matcher = SequenceMatcher(isjunk=None, a=before, b=after, autojunk=False)
+    for opcode, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+        yield opcode == "equal", slice(old_start, old_end), slice(new_start, new_end)
 
 
 def _find_reworded_headings(drafted: Card, removed_lines: list[str], added_lines: list[str]) -> list[str]:
@@ -107,52 +118,53 @@ def _find_similar(line: str, candidates: Mapping[int, Counter[str]]) -> int | No
     scores = {}
     for index, candidate_words in candidates.items():
         shared_count = (words & candidate_words).total()
-        if shared_count and shared_count >= _MIN_SHARED_WORD_RATIO * min(
-            words.total(), candidate_words.total()
-        ):
-            scores[index] = shared_count / max(words.total(), candidate_words.total())
+        shorter_length, longer_length = sorted((words.total(), candidate_words.total()))
+        if shared_count and shared_count >= _MIN_SHARED_WORD_RATIO * shorter_length:
+            scores[index] = shared_count / longer_length
     return max(scores, key=scores.__getitem__, default=None)
 
 
 def _pair_lines(before: Sequence[str], after: Sequence[str]) -> dict[int, int]:
     """Maps the index of each line in `before` to that of the same or a reworded line in `after`.
 
-    Lines without a counterpart are left out. The pairs keep the order of the lines.
+    Lines without a counterpart are left out. The pairs keep the order of the lines, so the search for the
+    next pair starts after the last one.
     """
     pairs: dict[int, int] = {}
-    for opcode, old_start, old_end, new_start, new_end in SequenceMatcher(
-        None, before, after, autojunk=False
-    ).get_opcodes():
-        if opcode == "equal":
-            pairs.update(zip(range(old_start, old_end), range(new_start, new_end), strict=True))
+    for is_equal, old, new in _compare_lines(before, after):
+        old_indexes = range(old.start, old.stop)
+        new_indexes = range(new.start, new.stop)
+        if is_equal:
+            pairs.update(zip(old_indexes, new_indexes, strict=True))
             continue
-        unpaired_new = {index: _count_words(after[index]) for index in range(new_start, new_end)}
-        old_words = {index: _count_words(before[index]) for index in range(old_start, old_end)}
-        for old_index in old_words:
-            index = _find_similar(before[old_index], unpaired_new)
-            remaining_old = {later: words for later, words in old_words.items() if later >= old_index}
+        unpaired_new = {index: _count_words(after[index]) for index in new_indexes}
+        old_words = {index: _count_words(before[index]) for index in old_indexes}
+        for old_index in old_indexes:
+            new_index = _find_similar(before[old_index], unpaired_new)
+            remaining_old = {index: words for index, words in old_words.items() if index >= old_index}
             # Two lines are a pair only if each is the other's best match.
-            if index is not None and _find_similar(after[index], remaining_old) == old_index:
-                pairs[old_index] = index
-                unpaired_new = {later: words for later, words in unpaired_new.items() if later > index}
+            if new_index is not None and _find_similar(after[new_index], remaining_old) == old_index:
+                pairs[old_index] = new_index
+                unpaired_new = {index: words for index, words in unpaired_new.items() if index > new_index}
     return pairs
 
 
 def drop_from_correction(correction: str, drafted: Card, dropped: Iterable[Element]) -> str:
-    """Removes the `dropped` elements of a part from its correction, even if they were reworded or moved."""
+    """Removes the `dropped` elements of a part from its correction, even if they were reworded or moved.
+
+    If the correction has changed a stretch of paragraphs that contains a dropped one, the whole new stretch
+    is removed, because any of it may be the rewording.
+    """
     before = _list_paragraphs(drafted)
     after = _split_paragraphs(correction, before)
     dropped_texts = {
         text for paragraph in map(_format_paragraph, dropped) for text in (paragraph, *paragraph.splitlines())
     }
     kept_paragraphs: list[str] = []
-    for opcode, old_start, old_end, new_start, new_end in SequenceMatcher(
-        None, before, after, autojunk=False
-    ).get_opcodes():
-        if opcode == "equal" or dropped_texts.isdisjoint(before[old_start:old_end]):
-            kept_paragraphs += (
-                paragraph for paragraph in after[new_start:new_end] if paragraph not in dropped_texts
-            )
+    for is_equal, old, new in _compare_lines(before, after):
+        may_reword_dropped_text = not is_equal and not dropped_texts.isdisjoint(before[old])
+        if not may_reword_dropped_text:
+            kept_paragraphs += (paragraph for paragraph in after[new] if paragraph not in dropped_texts)
     return "\n".join(kept_paragraphs)
 
 

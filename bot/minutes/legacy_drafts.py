@@ -1,8 +1,12 @@
 """Converts the corrections in a version from an earlier release, so that the next draft keeps them.
 
-Those releases stored a correction inside the version, as the plain text of a whole part. Drafting only reads
-`MinuteText` rows, so each correction becomes such a row. A row with the digest of an original is a
-translation of it, and applies only while that original is unchanged.
+Those releases stored a correction inside the version, as the plain text of a whole part of the minutes, such
+as the agenda. `Content.get_drafted_part` returns a part without its correction, and `Content.render_part`
+with it.
+
+Drafting only reads `MinuteText(key, language, text, source)` rows, so each correction becomes such a row. A
+row without a `source` is an original. In a translation, `source` is the digest of the original, and the
+translation applies only while that original is unchanged.
 """
 
 from __future__ import annotations
@@ -26,9 +30,14 @@ def convert_legacy_corrections(tx: Transaction, minutes: Minutes | None, l10n: L
 
     Usually there are none.
     """
-    if minutes is None or not (content := parse_content(minutes.latest.content)).corrections:
+    if minutes is None:
         return []
-    if content.has_earlier_layout:  # it has members' updates, which new versions must not have
+    content = parse_content(minutes.latest.content)
+    if not content.corrections:
+        return []
+    # The oldest formats printed members' updates, which new versions must not have. The public edition is the
+    # same content without them.
+    if content.has_earlier_layout:
         content = select_edition(tx, minutes.meeting_id, content, Edition.PUBLIC, l10n)
     first_language = tx.community.languages[0]
     texts: dict[tuple[str, Language], MinuteText] = {}
@@ -36,12 +45,12 @@ def convert_legacy_corrections(tx: Transaction, minutes: Minutes | None, l10n: L
         if part is MinutesPart.DECISIONS:
             converted = [*_convert_decisions(content, language, l10n)]
         else:
-            original = MinuteText(
-                TextKind.PART.of(part),
-                first_language,
-                _format_corrected_part(content, part, first_language, l10n),
-            )
-            converted = [_build_translation(content, part, language, original.text or "", l10n), original]
+            original_text = _format_corrected_part(content, part, first_language, l10n)
+            original = MinuteText(TextKind.PART.of(part), first_language, original_text)
+            translation = _build_translation(content, part, language, original_text, l10n)
+            # If `language` is the first language, both rows get the same key in `texts`. The original comes
+            # last, so it replaces the translation.
+            converted = [translation, original]
         texts |= {(text.key, text.language): text for text in converted}
     return list(texts.values())
 
@@ -67,19 +76,14 @@ def _convert_decisions(content: Content, language: Language, l10n: Localizer) ->
     If the correction has other decision numbers than the draft, it yields the whole part as one text.
     """
     drafted = content.get_drafted_part(MinutesPart.DECISIONS, language)
-    recorded = dict(parse_decisions(drafted))
-    corrected = parse_decisions(content.render_part(MinutesPart.DECISIONS, language))
-    if sorted(reference for reference, _ in corrected) != sorted(recorded):
-        yield _build_translation(
-            content,
-            MinutesPart.DECISIONS,
-            language,
-            format_part_markdown(MinutesPart.DECISIONS, drafted, l10n),
-            l10n,
-        )
+    drafted_by_reference = dict(parse_decisions(drafted))
+    corrected_decisions = parse_decisions(content.render_part(MinutesPart.DECISIONS, language))
+    if sorted(reference for reference, _ in corrected_decisions) != sorted(drafted_by_reference):
+        original_text = format_part_markdown(MinutesPart.DECISIONS, drafted, l10n)
+        yield _build_translation(content, MinutesPart.DECISIONS, language, original_text, l10n)
         return
-    for reference, text in corrected:
-        if text != recorded[reference]:
+    for reference, text in corrected_decisions:
+        if text != drafted_by_reference[reference]:
             yield MinuteText(
-                TextKind.DECISION.of(reference), language, text, digest_text(recorded[reference])
+                TextKind.DECISION.of(reference), language, text, digest_text(drafted_by_reference[reference])
             )

@@ -5,7 +5,8 @@
 then put the label in place of the mark.
 
 The patterns cover English, French and Spanish at once, because the language of a sentence is not stored. They
-allow for the character 0 (`RUN_SEPARATOR`), which separates the differently formatted pieces of a line.
+allow for seams: the character 0 (`RUN_SEPARATOR`), which separates the differently formatted pieces of a
+line.
 """
 
 from __future__ import annotations
@@ -33,6 +34,7 @@ _CONTRACTIONS = {
     "que un membre": "qu’un membre",
 }
 _REPRESENTATIVE = r"(?:(?:an?|the|un[ae]?|le|la|el) )?(?:representatives?|repr[eé]sentante?s?)"
+"""Matches “a representative”, “la représentante” or “representantes”, for example."""
 _PLURAL_MARK = "\U000ffffd"
 """The mark for several people of one organisation. It is a private-use character."""
 
@@ -48,6 +50,7 @@ def drop_organisation(text: str, mark: str, name: str) -> str:
 
     In brackets, the first words of the name are enough: “Ana Reyes (Cordillera)”.
     """
+    # For “Cedar Shelter Trust”, these are “Cedar”, “Cedar Shelter” and the whole name.
     beginnings = "|".join(map(re.escape, accumulate(name.split(), "{} {}".format)))
     in_brackets = rf"\({_GAP}(?:{beginnings}){_GAP}\)"
     return _replace_with_mark(text, rf"{mark}{_GAP}(?:{in_brackets}|{_OF}{re.escape(name)}(?![\w'’-]))", mark)
@@ -59,13 +62,14 @@ def drop_repetitions(text: str, mark: str, pattern: str) -> str:
     `pattern` matches the label, such as “The chair” in “The chair, Ana Reyes,”.
     """
     text = _drop_label(text, mark, pattern)
-    return _replace_with_mark(text, rf"{mark}(?:{_GAP},{_GAP}{mark})*{_GAP}(?:and|et|y){_GAP}{mark}", mark)
+    list_of_people = rf"{mark}(?:{_GAP},{_GAP}{mark})*{_GAP}(?:and|et|y){_GAP}{mark}"  # “Ana, Ben and Eva”
+    return _replace_with_mark(text, list_of_people, mark)
 
 
 def _drop_label(text: str, mark: str, pattern: str) -> str:
     """Removes the text that matches `pattern` directly after or before the mark."""
-    label = rf"(?<![\w-])(?:{pattern})(?![\w-])"
-    end = r"\0*(?:,|(?=[.;:)]|$))"
+    label = rf"(?<![\w-])(?:{pattern})(?![\w-])"  # whole words only
+    end = r"\0*(?:,|(?=[.;:)]|$))"  # a closing comma, which is removed too, or the end of the clause
     for repetition in (
         # “Ana Reyes (chair)” or “Ana Reyes, the chair,”
         rf"{mark}{_GAP}(?:\({_GAP}{label}{_GAP}\)|,{_GAP}(?:{_OF})?{label}{end})",
@@ -81,9 +85,8 @@ def insert_label(text: str, mark: str, capitalised: str, label: str) -> str:
     # Before a consonant, the French “d’” and “qu’” become “de” and “que”.
     if not re.match("(?i)[aeiouéèh]", label):
         text = re.sub(rf"(?i)\b(d|qu)['’](?=\0*{mark})", r"\1e ", text)
-    text = re.sub(f"({_SENTENCE_START}){mark}", lambda start: start[1] + capitalised, text).replace(
-        mark, label
-    )
+    text = re.sub(f"({_SENTENCE_START}){mark}", lambda start: start[1] + capitalised, text)
+    text = text.replace(mark, label)
     for uncontracted, contracted in _CONTRACTIONS.items():
         text = re.sub(rf"\b{uncontracted}", contracted, text)
     return text
@@ -96,11 +99,16 @@ def insert_representatives(text: str, mark: str, organisation: str, singular: st
     of the organisation next to the mark is removed.
     """
     name = re.escape(organisation)
+    # “Cedar Shelter”, “a representative of Cedar Shelter” or “Cedar Shelter's representative”
     label = rf"(?:{_REPRESENTATIVE} {_OF})?{name}(?:(?:['’]s)? representatives?)?"
-    text = _drop_label(drop_organisation(text, mark, organisation), mark, label)
+    text = drop_organisation(text, mark, organisation)
+    text = _drop_label(text, mark, label)
+    # “Ana and Ben”, “Ana & Ben” or “Ana, Ben, and Eva”
     list_of_people = rf"{mark}(?:(?:{_GAP},{_GAP}{mark})+,?)?{_GAP}(?:and|et|y|e|&){_GAP}{mark}"
-    text = _drop_label(_replace_with_mark(text, list_of_people, _PLURAL_MARK), _PLURAL_MARK, label)
-    return _insert_phrase(_insert_phrase(text, mark, singular), _PLURAL_MARK, plural)
+    text = _replace_with_mark(text, list_of_people, _PLURAL_MARK)
+    text = _drop_label(text, _PLURAL_MARK, label)
+    text = _insert_phrase(text, mark, singular)
+    return _insert_phrase(text, _PLURAL_MARK, plural)
 
 
 def _insert_phrase(text: str, mark: str, phrase: str) -> str:

@@ -1,8 +1,12 @@
 """Divides the minutes into passages, the pieces that the secretariat edits or translates in one form.
 
-A passage is an agenda item, a report that has no item, or a part whose whole text was replaced. There is also
-one for adding an item, and one for the decisions and action items that belong to no other passage. Each text
-in a passage is an `Original`: the text before any translation.
+A passage is an agenda item, a report that has no item, or a part of the minutes whose whole text was
+replaced. There is also one for adding an item, and one for the decisions and action items that belong to no
+other passage.
+
+Each text in a passage is an `Original`: the text before any translation. Its `language` is empty if no person
+has written it, as for a title that Plenary generates. `texts.find_part` returns the text that replaces a
+whole part, if there is one.
 """
 
 from __future__ import annotations
@@ -71,6 +75,7 @@ def list_passages(tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: 
         items = (*list_minuted_items(tx, meeting), *list_dropped_items(tx, meeting))
         passages += (_build_item_passage(tx, minuted, texts, l10n) for minuted in items)
         passages.append(_build_new_item_passage(passages, l10n))
+    # Despite its name, the part `UPDATES` has the reports that have no agenda item.
     if not texts.find_part(MinutesPart.UPDATES):
         for report in list_reports_without_item(tx, meeting):
             name = l10n.words("Report from {group}", group=tx.groups.get(report.group_id))
@@ -103,9 +108,9 @@ def _build_item_passage(
         name,
         editable_texts,
         outcomes,
-        proceedings.votes,
-        minuted.item,
-        minuted.number,
+        votes=proceedings.votes,
+        item=minuted.item,
+        number=minuted.number,
     )
 
 
@@ -115,8 +120,12 @@ def _build_new_item_passage(items: Sequence[Passage], l10n: Localizer) -> Passag
     It suggests “Any other business”, unless an item has that title.
     """
     default_title = l10n.minutes.words("Any other business")
-    title = "" if any(item.editable_texts[0].text == default_title for item in items) else default_title
-    editable_texts = (Original(TextKind.TITLE, 0, title, ""), Original(TextKind.DISCUSSION, 0, "", ""))
+    existing_titles = [item.editable_texts[0].text for item in items]
+    title = "" if default_title in existing_titles else default_title
+    editable_texts = (  # the subject is 0, because the item has no id yet
+        Original(TextKind.TITLE, subject=0, text=title, language=""),
+        Original(TextKind.DISCUSSION, subject=0, text="", language=""),
+    )
     return Passage(NEW_ITEM_KEY, l10n.words("New agenda item"), editable_texts)
 
 

@@ -1,13 +1,13 @@
 """Decides which versions of the minutes ordinary members may read (RULES §3).
 
-Secretaries and the chair may read all of them. A review round is a consensus call about the minutes, or a
-motion that follows from one.
+Secretaries and the chair may read all of them. A review round is a consensus call about the minutes (a vote
+that passes unless somebody objects), or a motion that follows from one.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Minutes, MinutesPart, MinutesState, MinutesVersion
@@ -45,12 +45,22 @@ def list_review_rounds(tx: Transaction, minutes: Minutes) -> Iterator[Vote]:
 
 
 def _was_under_review(tx: Transaction, vote: Vote, minutes: Minutes, version: MinutesVersion) -> bool:
-    """Whether a version was the latest at some time while the vote was open."""
+    """Whether a version was the latest at some time while the vote was open.
+
+    That is so if it was stored before the vote ended or was cancelled, and no later version existed when the
+    vote opened.
+    """
     cancellation_times = (step.at for step in tx.vote_history.steps(vote.id) if step.kind is StepKind.VOIDED)
-    if vote.opened_at is None or min([vote.ended_at, *cancellation_times]) <= version.at:
+    if vote.opened_at is None:
         return False
-    # Versions are numbered from 1, so this slice has the later ones.
-    return all(vote.opened_at < later.at for later in minutes.versions[version.number :])
+    open_until = min([vote.ended_at, *cancellation_times])
+    if open_until <= version.at:
+        return False
+    return all(vote.opened_at < later.at for later in _list_later_versions(minutes, version))
+
+
+def _list_later_versions(minutes: Minutes, version: MinutesVersion) -> Sequence[MinutesVersion]:
+    return minutes.versions[version.number :]  # versions are numbered from 1
 
 
 def _has_lost_words(tx: Transaction, minutes: Minutes, version: MinutesVersion) -> bool:
@@ -58,8 +68,13 @@ def _has_lost_words(tx: Transaction, minutes: Minutes, version: MinutesVersion) 
 
     Automatic versions do not count, because they only bring the facts up to date.
     """
-    later_versions = [other for other in minutes.versions[version.number :] if other.member_id is not None]
-    return bool(later_versions and _count_words(tx, version) - _count_words(tx, later_versions[-1]))
+    manual_versions = [
+        later for later in _list_later_versions(minutes, version) if later.member_id is not None
+    ]
+    if not manual_versions:
+        return False
+    lost_words = _count_words(tx, version) - _count_words(tx, manual_versions[-1])
+    return bool(lost_words)
 
 
 def _count_words(tx: Transaction, version: MinutesVersion) -> Counter[str]:

@@ -3,11 +3,15 @@
 With the command `correct`, the secretariat can replace the text of a part, such as the agenda. The part then
 stops following the notes and reports, but keeps its tables and results. `drafted` is always the part as
 Plenary renders it without such a replacement.
+
+In a card, `Text` is a paragraph that Plenary has built, and `Prose` is parsed Markdown: lines that consist of
+runs, which are pieces with one style. An `Original` is a text before translation. `texts.list_rows` returns
+the stored rewording and translations of one text.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.groups.updates import Update
@@ -22,22 +26,26 @@ from bot.phrases import Localizer
 from bot.views import Card, Element, Link, Prose, Span, Strong, Style, Text, plain
 
 PARTS_WITH_REPORTS = (MinutesPart.AGENDA, MinutesPart.UPDATES)
+"""The parts that print the groups' reports. `UPDATES` has those without an agenda item."""
 _LINE_BASED_PARTS = (MinutesPart.MEETING, MinutesPart.DECISIONS)
-"""`Sheet` turns the lines of these parts into sentences and table rows, so they cannot contain lists."""
+"""The parts that cannot contain lists.
+
+When the minutes are read, the lines of these parts become sentences and table rows.
+"""
 
 
 def list_fixed_elements(part: MinutesPart, drafted: Card) -> list[Element]:
     """Returns the elements that no text can replace: tables and results.
 
-    A vote's question, which follows its heading, is replaced with an empty paragraph.
+    In the part with the votes, only each vote's question can be replaced. The question follows the vote's
+    heading, and an empty paragraph keeps its place.
     """
     if part is MinutesPart.ELECTIONS:
         return [*drafted.body]
     if part is MinutesPart.VOTES:
+        empty_paragraph = Text((), drafted.language)
         pairs = zip((None, *drafted.body), drafted.body, strict=False)
-        return [
-            Text((), drafted.language) if _is_heading(previous) else current for previous, current in pairs
-        ]
+        return [empty_paragraph if _is_heading(previous) else current for previous, current in pairs]
     return [element for element in drafted.body if not isinstance(element, Text | Prose)]
 
 
@@ -75,9 +83,9 @@ def _make_run(span: Span) -> Run:
 
 def get_part_original(texts: MinutesTexts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Original:
     """Returns the untranslated text of a part: the secretariat's replacement, or else the drafted text."""
-    return texts.find_part(part) or Original(
-        TextKind.PART, part, format_part_markdown(part, drafted, l10n), ""
-    )
+    if replacement := texts.find_part(part):
+        return replacement
+    return Original(TextKind.PART, part, format_part_markdown(part, drafted, l10n), language="")
 
 
 def find_replacement(texts: MinutesTexts, part: MinutesPart, drafted: Card, l10n: Localizer) -> Card | None:
@@ -85,8 +93,8 @@ def find_replacement(texts: MinutesTexts, part: MinutesPart, drafted: Card, l10n
     if not texts.list_rows(TextKind.PART.of(part)):
         return None
     original = get_part_original(texts, part, drafted, l10n)
-    # The original is Plenary's own text, and has no up-to-date translation into this language.
-    if not (original.language or texts.is_translated(original, l10n.language)):
+    is_generated = not original.language  # Plenary drafts its own text in every language
+    if is_generated and not texts.is_translated(original, l10n.language):
         return None
     prose = l10n.prose(texts.read(original, l10n.language))
     elements: list[Element] = [prose] if prose.lines else []
@@ -102,18 +110,16 @@ def drop_copied_reports(texts: MinutesTexts, card: Card, reports: Sequence[Updat
     wordings = (wording for report in reports for wording in _list_wordings(texts, report))
     copied_lines = {line.plain_text for wording in wordings for line in l10n.prose(wording).lines}
 
-    def drop(lines: Iterable[ProseLine]) -> Lines:  # a group's request follows a label and ": "
-        return tuple(
-            line
-            for line in lines
-            if copied_lines.isdisjoint((line.plain_text, line.plain_text.partition(": ")[2]))
-        )
+    def is_copied(line: ProseLine) -> bool:
+        _, _, after_label = line.plain_text.partition(": ")  # a group's request follows a label
+        return line.plain_text in copied_lines or after_label in copied_lines
 
-    body = (
-        replace(element, lines=drop(element.lines)) if isinstance(element, Prose) else element
-        for element in card.body
-    )
-    return replace(card, body=tuple(body))
+    def drop_copied_lines(element: Element) -> Element:
+        if not isinstance(element, Prose):
+            return element
+        return replace(element, lines=tuple(line for line in element.lines if not is_copied(line)))
+
+    return replace(card, body=tuple(map(drop_copied_lines, card.body)))
 
 
 def _list_wordings(texts: MinutesTexts, report: Update) -> Iterator[str]:

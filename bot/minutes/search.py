@@ -1,4 +1,7 @@
-"""Puts published minutes into the search index, once for each edition."""
+"""Puts published minutes into the search index (`tx.archive`), once for members and once for the public.
+
+These are the two editions of the minutes. Only the members' edition names people.
+"""
 
 from __future__ import annotations
 
@@ -38,12 +41,12 @@ def index_minutes(tx: Transaction, minutes: Minutes, localizers: Localizers) -> 
 
 
 def _index_when_due(due: DueTimer) -> None:
-    """Indexes the published minutes of one meeting that are missing from the index.
+    """Indexes the first published minutes that are missing from the index.
 
-    Each has its own timer.
+    One is enough, because a timer is set for each meeting whose minutes are missing.
     """
-    for meeting_id in due.tx.minutes.list_unindexed_meeting_ids()[:1]:
-        index_minutes(due.tx, expect(due.tx.minutes.get(meeting_id)), due.localizers)
+    if meeting_ids := due.tx.minutes.list_unindexed_meeting_ids():
+        index_minutes(due.tx, expect(due.tx.minutes.get(meeting_ids[0])), due.localizers)
 
 
 INDEX_TIMERS: TimerHandlers = {TimerKind.MINUTES_INDEX: _index_when_due}

@@ -77,7 +77,7 @@ class MinutesTexts:
         rows = {
             (row.key, row.language): row for row in (*legacy_texts, *tx.minute_texts.of_meeting(meeting_id))
         }
-        self._first = tx.community.languages[0]
+        self._first_language = tx.community.languages[0]
         self._rows: dict[str, list[MinuteText]] = {}
         for row in rows.values():
             if row.text is not None:
@@ -116,18 +116,18 @@ class MinutesTexts:
     def find_title(self, item: Item, default_title: str) -> Original:
         """Returns the title of an item. `default_title` applies unless the secretariat has reworded it."""
         is_typed = item.title or self.find_rewording(TextKind.TITLE.of(item.id))
-        return self._build_original(TextKind.TITLE, item.id, default_title, self._first if is_typed else "")
+        language = self._first_language if is_typed else ""
+        return self._build_original(TextKind.TITLE, item.id, default_title, language)
 
     def find_report(self, report: Update) -> Original:
         """Returns the text of a report, which ends with its links."""
         links = "\n".join(f"<{link}>" for link in report.links)
-        return self._build_original(
-            TextKind.REPORT, report.id, f"{report.markdown}\n\n{links}".strip(), self._first
-        )
+        recorded = f"{report.markdown}\n\n{links}".strip()
+        return self._build_original(TextKind.REPORT, report.id, recorded, self._first_language)
 
     def find_request(self, report: Update) -> Original:
         """Returns the request to the meeting that a report contains."""
-        return self._build_original(TextKind.REQUEST, report.id, report.request, self._first)
+        return self._build_original(TextKind.REQUEST, report.id, report.request, self._first_language)
 
     def list_report_texts(self, reports: Iterable[Update]) -> Iterator[Original]:
         """Yields the text and any request of each report that is not withdrawn.
@@ -140,13 +140,13 @@ class MinutesTexts:
                 yield self.find_request(report)
 
     def find_discussion(self, item_id: int, notes: Iterable[Entry]) -> Original:
-        return Original(TextKind.DISCUSSION, item_id, join_notes(notes), self._first)
+        return Original(TextKind.DISCUSSION, item_id, join_notes(notes), self._first_language)
 
     def find_decision(self, decision: Entry) -> Original:
-        return Original(TextKind.DECISION, decision.reference, decision.text, self._first)
+        return Original(TextKind.DECISION, decision.reference, decision.text, self._first_language)
 
     def find_action(self, action: ActionPoint) -> Original:
-        return Original(TextKind.ACTION, action.id, action.text, self._first)
+        return Original(TextKind.ACTION, action.id, action.text, self._first_language)
 
     def find_part(self, part: MinutesPart) -> Original | None:
         """Returns the text that replaces a whole part, or None if the part is not replaced."""
@@ -156,4 +156,5 @@ class MinutesTexts:
     def _build_original(self, kind: TextKind, subject: int, recorded: str, language: Language) -> Original:
         """Returns an original with the secretariat's rewording, or else with the `recorded` text."""
         wording = self.find_rewording(kind.of(subject))
-        return Original(kind, subject, (wording.text or "") if wording else recorded, language, recorded)
+        text = (wording.text or "") if wording else recorded
+        return Original(kind, subject, text, language, recorded)

@@ -4,7 +4,9 @@ Where Plenary itself mentions a person, it stores their id. A name that somebody
 report has to be searched for. The public reads a label in its place: “a representative of Cedar Shelter”,
 “the chair” or the like. A label is stored as the name of an organisation, or as a key of `_ROLE_PHRASES`.
 
-A version stores its names with their labels, so that published minutes read the same when members change.
+A version stores its names with their labels in `Content.typed_names`, as in {"the chair": ["Ana Reyes"]}, so
+that published minutes read the same when members change. `tx.days` has the people and organisations as they
+were on the day of the meeting.
 """
 
 from __future__ import annotations
@@ -51,7 +53,11 @@ TextTransform = Callable[[str], str]
 _EMAIL_ADDRESS = re.compile(
     r"(?<![\w.+%\0-])(?:[\w.+%\0-]|\b['’]\b){1,200}(?:@|%40)(?:[\w\0-]+\.)+[^\W\d_][\w\0]+"
 )
-"""Also matches “%40” for “@”, as in a URL, and an address that has a `RUN_SEPARATOR` (character 0) in it."""
+"""Matches “ana@example.org” and “o'neill@example.org”, and also “ana%40example.org”, as in a URL.
+
+An address may contain `RUN_SEPARATOR` (character 0), which separates the differently formatted pieces of a
+line.
+"""
 _WORD = re.compile(r"[^\W\d_]{3,}")
 """A word of at least three letters."""
 _CHAIR = "the chair"
@@ -82,10 +88,9 @@ def record_typed_names(tx: Transaction, meeting_id: int, content: Content) -> Co
     names_by_label: dict[str, list[str]] = {}
     for name in sorted({name for text in texts for name in names.find(text)}):
         names_by_label.setdefault(labels[name], []).append(name)
-    return replace(
-        content,
-        typed_names=names_by_label if names_by_label or any(map(_EMAIL_ADDRESS.search, texts)) else None,
-    )
+    if names_by_label or any(map(_EMAIL_ADDRESS.search, texts)):
+        return replace(content, typed_names=names_by_label)
+    return replace(content, typed_names=None)
 
 
 def hide_typed_names(
@@ -95,7 +100,8 @@ def hide_typed_names(
 
     Published minutes use the names that their version has stored. Others are searched again.
     """
-    if minutes.number is None:
+    is_published = minutes.number is not None
+    if not is_published:
         content = record_typed_names(tx, minutes.meeting_id, content)
     if content.typed_names is None:
         return [*elements]
@@ -106,10 +112,8 @@ def hide_typed_names(
     # Earlier releases stored a list of names without labels. Minutes published with one keep reading
     # “[name]”.
     is_legacy_format = not isinstance(content.typed_names, Mapping)
-    return [
-        _transform_element(element, anonymiser.redact_names if is_legacy_format else anonymiser.label_names)
-        for element in elements
-    ]
+    transform = anonymiser.redact_names if is_legacy_format else anonymiser.label_names
+    return [_transform_element(element, transform) for element in elements]
 
 
 def render_for_visitors(
@@ -123,7 +127,8 @@ def render_for_visitors(
 class _Anonymiser:
     """Rewrites texts for the public edition. `labels` has the label of each name.
 
-    Without `says_representative`, a person is replaced with the bare name of their organisation.
+    Without `says_representative`, a person is replaced with the bare name of their organisation. Minutes that
+    an earlier release published keep that wording.
     """
 
     def __init__(
@@ -137,8 +142,8 @@ class _Anonymiser:
     ) -> None:
         self._says_representative = says_representative
         self._labels = labels
-        self._others = _list_public_names(tx, meeting_id)
-        self._names = NameListMatcher(labels, self._others)
+        self._public_names = _list_public_names(tx, meeting_id)
+        self._names = NameListMatcher(labels, self._public_names)
         self._l10n = l10n
 
     def redact_names(self, text: str) -> str:
@@ -163,16 +168,20 @@ class _Anonymiser:
 
     def _fit_label(self, text: str, mark: str, label: str) -> str:
         """Replaces a mark with its label, and adjusts the words around it."""
-        if label not in _ROLE_PHRASES and self._says_representative:
+        is_organisation = label not in _ROLE_PHRASES
+        if is_organisation and self._says_representative:
             singular = self._l10n.minutes.words("a representative of {organisation}", organisation=label)
             plural = self._l10n.minutes.words("representatives of {organisation}", organisation=label)
             return insert_representatives(text, mark, label, singular, plural)
-        if label not in _ROLE_PHRASES:
-            text = drop_repetitions(drop_organisation(text, mark, label), mark, re.escape(label))
-            return insert_label(text, mark, label, label)
-        if label == _CHAIR:  # “the chair of Cordillera” would be somebody else
-            for name in (name for name in self._others if name.split()[0] in text):
-                text = drop_organisation(text, mark, name)
+        if is_organisation:
+            text = drop_organisation(text, mark, label)
+            text = drop_repetitions(text, mark, re.escape(label))
+            return insert_label(text, mark, capitalised=label, label=label)
+        if label == _CHAIR:
+            # “Ana Reyes of Cordillera” must not become “the chair of Cordillera”, who is somebody else.
+            for name in self._public_names:
+                if name.split()[0] in text:
+                    text = drop_organisation(text, mark, name)
             text = drop_repetitions(text, mark, CHAIR_TITLE_PATTERN)
         role = self._l10n.minutes.words(_ROLE_PHRASES[label])
         return insert_label(text, mark, role, role.lower())
@@ -187,24 +196,30 @@ class _Anonymiser:
 def _label_people(tx: Transaction, meeting_id: int) -> dict[str, str]:
     """Returns the label for each member's and guest's name, by their role and organisation on that day."""
     meeting = read_meeting(tx, meeting_id)
+    # `meeting.chair` is a typed name, which may or may not be that of a member.
     named_chair = find_named_chair(tx, meeting)
     organisations = tx.days.list_organisations(meeting_id)
     labels_by_member: dict[int, list[str]] = defaultdict(list)
     for member_id, organisation_id, role in tx.days.list_people(meeting_id):
-        if (named_chair and named_chair.id == member_id) or (role == "chair" and not meeting.chair):
+        is_named_chair = named_chair is not None and named_chair.id == member_id
+        is_chair_by_office = role == "chair" and not meeting.chair  # nobody has entered who chaired
+        if is_named_chair or is_chair_by_office:
             labels_by_member[member_id].append(_CHAIR)
         elif role == "secretary" and organisation_id is None:
             labels_by_member[member_id].append(_SECRETARIAT)
         else:
             labels_by_member[member_id].append(organisations.get(organisation_id or 0) or _MEMBER)
     pairs = [
+        # The names are those of all members who are not erased, and of their accounts.
         (name, max(labels_by_member[member_id], key=_rank_label))
         for member_id, name in tx.erasures.list_names()
     ]
+    # Anything in brackets after a guest's name is left out.
     guests = (guest.name.partition(" (")[0] for guest in tx.guests.of_meeting(meeting_id))
     pairs += [(name, _GUEST) for name in guests if name and name != meeting.chair]
+    pairs.append((meeting.chair, _CHAIR))
     # A name with “@” is an email address, which is hidden separately.
-    return _resolve_namesakes(pair for pair in (*pairs, (meeting.chair, _CHAIR)) if "@" not in pair[0])
+    return _resolve_namesakes((name, label) for name, label in pairs if "@" not in name)
 
 
 def _rank_label(label: str) -> tuple[bool, bool]:
@@ -223,12 +238,14 @@ def _read_labels(typed_names: Mapping[str, Sequence[str]] | Sequence[str]) -> di
 
 def _resolve_namesakes(pairs: Iterable[tuple[str, str]]) -> dict[str, str]:
     """Turns (name, label) pairs into a dict. A name that has different labels gets the label “a member”."""
-    keys: dict[str, tuple[str, ...]] = {}
+    folded_names: dict[str, tuple[str, ...]] = {}
     labels: dict[tuple[str, ...], str] = {}
     for name, label in pairs:
-        key = keys[name] = fold_name(name)
-        labels[key] = label if labels.get(key, label) == label else _MEMBER
-    return {name: labels[key] for name, key in keys.items()}
+        folded = fold_name(name)
+        folded_names[name] = folded
+        has_other_label = folded in labels and labels[folded] != label
+        labels[folded] = _MEMBER if has_other_label else label
+    return {name: labels[folded] for name, folded in folded_names.items()}
 
 
 def list_possible_names(tx: Transaction, meeting_id: int, elements: Iterable[Element]) -> list[str]:
@@ -238,10 +255,10 @@ def list_possible_names(tx: Transaction, meeting_id: int, elements: Iterable[Ele
     """
     text = "\n".join(_list_texts(elements)).replace(RUN_SEPARATOR, "")
     name_words = {word.casefold() for name in _label_people(tx, meeting_id) for word in _WORD.findall(name)}
-    words = (
-        word for word in _WORD.finditer(text) if not word[0].islower() and word[0].casefold() in name_words
-    )
-    return sorted(set(_drop_words_of_names(text, words, set(_list_public_names(tx, meeting_id)))))
+    capitalised = (word for word in _WORD.finditer(text) if not word.group().islower())
+    candidates = (word for word in capitalised if word.group().casefold() in name_words)
+    public_names = set(_list_public_names(tx, meeting_id))
+    return sorted(set(_drop_words_of_names(text, candidates, public_names)))
 
 
 def _drop_words_of_names(text: str, words: Iterable[re.Match[str]], names: set[str]) -> Iterator[str]:
@@ -327,11 +344,11 @@ def _transform_span(span: Span, transform: TextTransform) -> Span:
 def _transform_line(line: ProseLine, transform: TextTransform) -> ProseLine:
     """Applies `transform` to a line as a whole, because only a part of a name may be bold.
 
-    A link is dropped if its URL would change.
+    A run is a piece of the line with one style. The runs are joined with `RUN_SEPARATOR`, which `transform`
+    keeps, and are split there again. A link is dropped if its URL would change.
     """
-    texts = transform(RUN_SEPARATOR.join(run.text.replace(RUN_SEPARATOR, "") for run in line.runs)).split(
-        RUN_SEPARATOR
-    )
+    whole_line = RUN_SEPARATOR.join(run.text.replace(RUN_SEPARATOR, "") for run in line.runs)
+    texts = transform(whole_line).split(RUN_SEPARATOR)
     runs = (
         replace(run, text=text, url=run.url if transform(run.url) == run.url else "")
         for run, text in zip(line.runs, texts, strict=False)

@@ -1,7 +1,11 @@
 """Finds what has been corrected in the minutes since they were sent for review, and where.
 
-Each fact that differs from the latest version is classified by its part, its kind of change and its agenda
-item. Messages list these corrections, and `sent_content.py` drafts only the affected parts again.
+With the latest version, Plenary has saved a snapshot of the facts behind it, such as the chair, each decision
+and each reworded text. A `Difference` is one fact as it was then (`before`) and as it is now (`after`). The
+`key` of a decision, a note or an action item is its id.
+
+Each difference is classified by its part of the minutes, its kind of change and its agenda item. Messages
+list these corrections, and `sent_content.py` drafts only the affected parts again.
 """
 
 from __future__ import annotations
@@ -59,9 +63,13 @@ def find_unsent_corrections(tx: Transaction, minutes: Minutes) -> UnsentCorrecti
             (part, CorrectionKind.RESULTS, None) for part in (MinutesPart.VOTES, MinutesPart.ELECTIONS)
         ]
     numbers = number_items(tx, meeting)
-    numbered = [(part, Correction(change, int(numbers.get(item_id, 0)))) for part, change, item_id in changes]
-    corrections = sorted({correction for _, correction in numbered}, key=_sort_key)
-    return UnsentCorrections(corrections, {(part, correction.item) for part, correction in numbered})
+    corrections = set()
+    locations = set()
+    for part, change, item_id in changes:
+        item_number = int(numbers.get(item_id, 0))
+        corrections.add(Correction(change, item_number))
+        locations.add((part, item_number))
+    return UnsentCorrections(sorted(corrections, key=_sort_key), locations)
 
 
 def _sort_key(correction: Correction) -> tuple[bool, int, int]:
@@ -80,7 +88,9 @@ def _classify_difference(tx: Transaction, meeting: Meeting, difference: Differen
         change = _choose_change(
             difference, CorrectionKind.NEW_ACTION, CorrectionKind.ACTION, CorrectionKind.WITHDRAWN_ACTION
         )
-        return MinutesPart.ACTIONS, change, expect(tx.actions.get_including_withdrawn(int(fact.key))).item_id
+        action = expect(tx.actions.get_including_withdrawn(int(fact.key)))
+        return MinutesPart.ACTIONS, change, action.item_id
+    # The fact is an entry: a decision, or the notes on a discussion.
     entry = expect(tx.decisions.get_by_id(int(fact.key)))
     if not entry.is_decision:
         return MinutesPart.AGENDA, CorrectionKind.DISCUSSION, entry.item_id
@@ -107,11 +117,8 @@ def _classify_text(tx: Transaction, meeting: Meeting, kind: TextKind, subject: s
         case TextKind.TITLE | TextKind.DISCUSSION:
             return MinutesPart.AGENDA, CorrectionKind(kind.value), int(subject)
         case TextKind.ACTION:
-            return (
-                MinutesPart.ACTIONS,
-                CorrectionKind.ACTION,
-                expect(tx.actions.get_including_withdrawn(int(subject))).item_id,
-            )
+            action = expect(tx.actions.get_including_withdrawn(int(subject)))
+            return MinutesPart.ACTIONS, CorrectionKind.ACTION, action.item_id
         case TextKind.DECISION:
             decisions = (entry for entry in tx.decisions.of_meeting(meeting.id) if entry.is_decision)
             item_ids = {entry.reference: entry.item_id for entry in decisions}
@@ -120,4 +127,5 @@ def _classify_text(tx: Transaction, meeting: Meeting, kind: TextKind, subject: s
             for minuted in list_minuted_items(tx, meeting):
                 if any(report.id == int(subject) for report in minuted.reports):
                     return MinutesPart.AGENDA, CorrectionKind.REPORT, minuted.item.id
+            # The part `UPDATES` has the reports that belong to no agenda item.
             return MinutesPart.UPDATES, CorrectionKind.REPORT, None

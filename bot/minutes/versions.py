@@ -1,8 +1,12 @@
 """Stores and publishes versions of the minutes, and notifies the people concerned.
 
 Minutes are drafted, sent for review in a consensus call (a vote that passes unless somebody objects), agreed
-and published. Changes after they were sent are collected, until the secretariat sends them as corrections. In
-some communities Plenary takes routine steps, such as publishing, by itself.
+and published. Changes after they were sent are collected, until the secretariat sends them as corrections. To
+find them, each version saves a snapshot of the meeting's facts, and `list_differences` compares that with the
+current data. In some communities (`runs_itself`) Plenary takes routine steps, such as publishing, by itself.
+
+A version's `typed_names` are the names in its texts that the public must not read, each under the label that
+replaces it, such as “the chair”. In stored keys and log events, "note" means the minutes.
 
 Commands, timers and the end of a vote call these functions. `by` is the id of the acting member, or None if
 Plenary acts.
@@ -78,13 +82,13 @@ def send_corrections(
     The authors of the `answered` objections are asked whether the corrections resolve them.
     """
     meeting = read_meeting(tx, before.meeting_id)
-    content = apply_unsent_corrections(
-        tx, meeting, before, [localizers(code) for code in tx.community.languages]
-    )
+    all_localizers = [localizers(code) for code in tx.community.languages]
+    content = apply_unsent_corrections(tx, meeting, before, all_localizers)
     _store_legacy_corrections(tx, before, localizers, by)
     _notify_action_owners(tx, before, by)
     save_current_facts(tx, meeting.id)
     minutes = _store_version(tx, meeting, record_typed_names(tx, meeting.id, content), by)
+    # The latest vote about the minutes: their consensus call, or a motion that has followed an objection.
     vote = list_minutes_calls(tx, minutes)[-1]
     if vote.rule.kind is Kind.CONSENSUS and vote_facts.is_open(tx, vote):
         _circulate_again(tx, minutes, vote, by, answered)
@@ -121,12 +125,13 @@ def _circulate_again(
 ) -> None:
     """Notifies the voters of a correction. They get at least 48 hours to object, as after an objection."""
     call = vote_facts.read_consensus_call(tx, vote)
+    # While there are objections, the call has their deadline instead of `closes_at`.
     if not call.objections and call.closes_at < tx.now + MIN_TIME_LEFT:
         tx.votes.set_deadline(vote.id, tx.now + MIN_TIME_LEFT)
         tx.timers.set(Key.VOTE.of(vote.id, "close"), TimerKind.VOTE_CLOSE, vote.id, tx.now + MIN_TIME_LEFT)
     key = join_key("note-corrected", minutes.meeting_id, minutes.latest.number)
-    objectors = ask_objectors(tx, vote, answered, minutes.latest.number, by)
-    readers = vote_facts.list_asked_member_ids(tx, vote) - objectors - {by}
+    asked_objector_ids = ask_objectors(tx, vote, answered, minutes.latest.number, by)
+    readers = vote_facts.list_asked_member_ids(tx, vote) - asked_objector_ids - {by}
     MinutesCorrected(minutes.meeting_id, minutes.latest.number).send(tx, readers, key=key)
 
 
@@ -140,7 +145,8 @@ def _notify_action_owners(tx: Transaction, minutes: Minutes, by: int | None) -> 
         if action.done_at:
             continue
         key = Key.ACTION.of(action.id, "corrected", minutes.latest.number)
-        owners = {action.member_id} if difference.after else set()
+        is_withdrawn = difference.after is None
+        owners = set() if is_withdrawn else {action.member_id}
         ActionAssigned(action.id).send(tx, owners - {by}, key=key, deadline=action.due_at)
         if difference.before:
             former_owners = {difference.before.member_id or action.member_id, action.member_id}
@@ -148,16 +154,19 @@ def _notify_action_owners(tx: Transaction, minutes: Minutes, by: int | None) -> 
 
 
 def publish_minutes(tx: Transaction, meeting: Meeting, localizers: Localizers, by: int | None) -> Minutes:
-    """Publishes the agreed version. The caller must have checked `find_obstacle`."""
+    """Publishes the agreed version. The caller must have checked `find_publication_obstacle`."""
     minutes = expect(tx.minutes.get(meeting.id))
     _notify_action_owners(tx, minutes, by)  # an action that stays out of the minutes still has to be done
     agreed = parse_content(minutes.latest.content)
-    if agreed.has_earlier_layout:  # it has members' updates, and results that cannot be marked as final
-        draft_minutes(tx, meeting, localizers, None)
+    # A version from an early release prints members' updates, and its results cannot be marked as final. So
+    # it is drafted again.
+    if agreed.has_earlier_layout:
+        draft_minutes(tx, meeting, localizers, by=None)
     else:
+        # Marks the results as final, and removes withdrawn reports.
         content = apply_automatic_changes(tx, meeting, agreed, localizers)
-        _store_version(tx, meeting, _hide_new_names(tx, meeting, content), None)
-    tx.minutes.set_facts(meeting.id, ())
+        _store_version(tx, meeting, _hide_new_names(tx, meeting, content), by=None)
+    tx.minutes.set_facts(meeting.id, ())  # published minutes get no corrections, so they need no snapshot
     published = tx.minutes.publish(meeting.id, to_local(meeting.starts_at, meeting.zone).year)
     key = Key.MINUTES.of(meeting.id)
     facts = {"number": format_minutes_number(tx, published), "hash": published.latest.hash}
@@ -174,6 +183,7 @@ def _hide_new_names(tx: Transaction, meeting: Meeting, agreed: Content) -> Conte
     The other names keep their agreed labels.
     """
     updated = record_typed_names(tx, meeting.id, agreed)
+    # Only a mapping has labels. Otherwise it is None, or the plain list of an earlier release.
     if not (isinstance(agreed.typed_names, Mapping) and isinstance(updated.typed_names, Mapping)):
         return updated
     agreed_labels = {name: label for label, names in agreed.typed_names.items() for name in names}
@@ -202,7 +212,11 @@ def handle_changed_participants(tx: Transaction, meeting: Meeting, localizers: L
 
 
 def schedule_minutes_draft(tx: Transaction, meeting: Meeting) -> None:
-    """Sets the timer that drafts the minutes, unless somebody does it earlier. It is idempotent."""
+    """Sets the timer that drafts the minutes, unless somebody does it earlier. It is idempotent.
+
+    A phase is a deadline that depends on the meeting's date. `Phase.RECORD` is the one for drafting the
+    minutes.
+    """
     due = find_phases(tx, meeting)[Phase.RECORD]
     # Each time has its own key, because a timer that has fired cannot be set again.
     tx.timers.set(
@@ -218,22 +232,29 @@ def draft_minutes_when_due(
 ) -> None:
     """Drafts the minutes, unless their deadline has moved, and asks the secretariat to check them."""
     meeting = tx.meetings.get(meeting_id)
-    if meeting is None or meeting.dropped_at is not None or find_phases(tx, meeting)[Phase.RECORD] != due_at:
+    if meeting is None or meeting.dropped_at is not None:
         return
-    if tx.minutes.get(meeting_id) is None:
-        draft_minutes(tx, meeting, localizers, None)
+    has_deadline_moved = find_phases(tx, meeting)[Phase.RECORD] != due_at
+    if not has_deadline_moved and tx.minutes.get(meeting_id) is None:
+        draft_minutes(tx, meeting, localizers, by=None)
         request_minutes_step(tx, meeting_id, "drafted")
 
 
 def request_minutes_step_after_vote(tx: Transaction, vote: Vote) -> None:
-    """Asks the secretariat for the next step after a vote that the minutes have waited for."""
-    if minutes := find_minutes_of(tx, vote):
+    """Asks the secretariat for the next step after a vote that the minutes have waited for.
+
+    That is either the review of the minutes, or a vote of their meeting.
+    """
+    if reviewed_minutes := find_minutes_of(tx, vote):
+        request_minutes_step(tx, reviewed_minutes.meeting_id, f"vote-{vote.id}")
+        return
+    minutes = tx.minutes.get(vote.meeting_id) if vote.meeting_id else None
+    if minutes is None:
+        return
+    if can_publish(tx, minutes):
         request_minutes_step(tx, minutes.meeting_id, f"vote-{vote.id}")
-    elif vote.meeting_id and (minutes := tx.minutes.get(vote.meeting_id)):
-        if can_publish(tx, minutes):
-            request_minutes_step(tx, minutes.meeting_id, f"vote-{vote.id}")
-        elif tx.community.runs_itself and _is_ready_for_first_review(tx, minutes):
-            request_minutes_step(tx, minutes.meeting_id, "counted")
+    elif tx.community.runs_itself and _is_ready_for_first_review(tx, minutes):
+        request_minutes_step(tx, minutes.meeting_id, "counted")
 
 
 def _is_ready_for_first_review(tx: Transaction, minutes: Minutes) -> bool:
@@ -258,9 +279,10 @@ def request_minutes_step(tx: Transaction, meeting_id: int, occasion: str) -> Non
     ):
         return
     deliveries = tx.deliveries.list_about(MinutesStepDue.list_names(), meeting_id)
-    # A message that is still to be sent will show this step too.
+    # A message is rendered when it is sent, so one that still waits in the outbox will show this step too.
     pending_reader_ids = {
         delivery.prompt.member_id for delivery in deliveries if delivery.state is PromptState.NEW
     }
+    # The certifiers are the secretaries, or the chair if there are none.
     readers = (member.id for member in list_certifiers(tx) if member.id not in pending_reader_ids)
     MinutesStepDue(meeting_id).send(tx, readers, key=Key.MINUTES.of(meeting_id, occasion))

@@ -1,7 +1,8 @@
-"""Removes the reports from a stored version that were withdrawn or hidden after it was stored.
+"""Removes the reports from a stored version of the minutes that were withdrawn or hidden after it was stored.
 
-In a version, a group's report is in a section of its own, between the heading and a signature (“Reported by
-…”). A withdrawn report is replaced with the notice “The report was withdrawn.”
+A version has one card per part and language. In such a card, a group's report is in a section of its own,
+between the heading and a signature (“Reported by …”). A withdrawn report is replaced with the notice “The
+report was withdrawn.”
 """
 
 from __future__ import annotations
@@ -37,15 +38,17 @@ def drop_withdrawn_reports(
         for card in content.parts[part]:
             l10n = localizers(card.language)
             key = (part, card.language)
-            if key in content.replaced:
+            if key in content.replaced:  # the secretariat's own text, which may have copied from the reports
                 cleaned = drop_copied_reports(MinutesTexts(tx, meeting.id), card, withdrawn, l10n)
             else:
-                sections = (_drop_report(tx, meeting, item, reports, l10n) for item in split_sections(card))
-                cleaned = join_sections(card, sections)
-            if key in corrections and cleaned != card:
-                dropped = (
-                    item for item in card.body if item not in cleaned.body and not read_heading([item])
+                sections = (
+                    _drop_report(tx, meeting, section, reports, l10n) for section in split_sections(card)
                 )
+                cleaned = join_sections(card, sections)
+            # An earlier release may have stored a corrected copy of the part's text.
+            if key in corrections and cleaned != card:
+                removed = (element for element in card.body if element not in cleaned.body)
+                dropped = (element for element in removed if not read_heading([element]))
                 corrections[key] = drop_from_correction(corrections[key], card, dropped)
             cards.append(cleaned)
         parts[part] = cards
@@ -57,12 +60,12 @@ def _drop_report(
 ) -> Section:
     """Returns the section with a notice in place of its report, if that was withdrawn.
 
-    A section has a notice for each report that was already withdrawn, and at most one signed report. So that
-    report was withdrawn if its group has more withdrawn reports than the section has notices.
+    A section prints at most one report, and has a notice for each report of the group that was already
+    withdrawn when the version was stored. So if the group now has more withdrawn reports than the section has
+    notices, the printed report must be one of them.
     """
-    report_end = next(
-        (position for position, element in enumerate(section, 1) if is_signature(element)), None
-    )
+    signature_ends = (index + 1 for index, element in enumerate(section) if is_signature(element))
+    report_end = next(signature_ends, None)
     heading = section[0]
     if report_end is None or not isinstance(heading, Text):
         return section
@@ -71,7 +74,8 @@ def _drop_report(
     withdrawn = [report for report in reports if report.group_id == group_id and report.withdrawn_at]
     if len(withdrawn) <= section.count(notice):
         return section
-    if heading.spans[-2:-1] == (" — ",):  # the group's state comes from its report
+    # The heading may end with " — " and the group's state, which comes from its report.
+    if heading.spans[-2:-1] == (" — ",):
         heading = replace(heading, spans=heading.spans[:-2])
     earlier_notices = (element for element in section[:report_end] if element == notice)
     return [heading, *earlier_notices, notice, *section[report_end:]]

@@ -1,6 +1,7 @@
 """Renders action items, and the messages and reminders for their owners (RULES §3).
 
 An action item (`ActionPoint`) is a task with a deadline. Its owner is the member to whom it is assigned.
+`has_owner` is false once that member has left the organisation for which they took it on.
 """
 
 from __future__ import annotations
@@ -75,17 +76,20 @@ class OwnActionMessage(Notification):
         if action is None or action.done_at or action.member_id != ctx.reader.id or not has_owner(tx, action):
             return None
         card = _render_own_action(ctx, action)
+        # The message is being redrawn, and the deadline has passed since it was sent.
         if ctx.sent_at < action.due_at <= tx.now:
             return mark_outdated(card, ctx.l10n.say("The deadline has passed."), *card.buttons)
         return card
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
+        """Renders what a sent message shows once `render` returns None.
+
+        It shows the same card, and says why it is closed.
+        """
         action = ctx.tx.actions.get_including_withdrawn(self.action_id)
-        return (
-            mark_outdated(_render_own_action(ctx, action), _describe_why_closed(action, ctx.l10n))
-            if action
-            else None
-        )
+        if action is None:
+            return None
+        return mark_outdated(_render_own_action(ctx, action), _describe_why_closed(action, ctx.l10n))
 
 
 def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:
@@ -99,7 +103,7 @@ def _render_own_action(ctx: RenderContext, action: ActionPoint) -> Card:
     meeting = ctx.tx.meetings.get(action.meeting_id) if action.meeting_id else None
     return l10n.card(
         title,
-        l10n.paragraph(action.text) if task != action.text else None,
+        l10n.paragraph(action.text) if task != action.text else None,  # the title has only an excerpt
         l10n.text("Agreed at {meeting}.", Style.MUTED, meeting=meeting) if meeting else None,
         deadline_line,
         l10n.button("Done", "done", str(action.id)),

@@ -1,20 +1,25 @@
 """Renders the attendance of a meeting for its minutes.
 
-A version stores the attendance as a table with people's ids (`render_attendance`). When the minutes are read,
-`render_participants` turns that table into one line per list, such as “In the room: …”.
+A version of the minutes stores the attendance as a table with people's ids (`render_attendance`). When the
+minutes are read, `render_participants` turns that table into one line per list, such as “In the room: …”.
+Only the members' edition names people; the public edition does not.
 
 Attendance is counted by organisation. In a community of people, each member is an organisation with a
-`person_id`. A roll-call marks a whole organisation, without saying which of its people came.
+`person_id`. A presence is in the room, online or absent, and a mark records one. A roll-call marks a whole
+organisation, without saying which of its people came. `tx.days` has the organisations as they were on the day
+of the meeting.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.meetings.attendance import Presence
 from bot.domain.meetings.meetings import Meeting
 from bot.domain.meetings.minutes import Edition
+from bot.domain.meetings.places import Party
+from bot.domain.people.organisations import Organisation
 from bot.facts.hall import find_minuted_presences
 from bot.facts.participants import list_participants
 from bot.facts.places import find_person_presences, read_parties
@@ -45,26 +50,42 @@ def _find_present(tx: Transaction, meeting: Meeting) -> Mapping[int, Presence]:
 def _group_by_presence(tx: Transaction, meeting: Meeting) -> dict[int, dict[Presence | None, list[int]]]:
     """Returns the member ids of each organisation that came or was expected, by organisation id and presence.
 
-    A list is empty if no names are known, as after a roll-call. The presence None means signed up, but not
-    marked.
+    For example, {4: {IN: [7, 9], ONLINE: [8]}} means that organisation 4 had two people in the room and one
+    online. A list is empty if no names are known, as after a roll-call. The presence None means signed up,
+    but not marked. If nobody took attendance, the presences are those of the sign-ups.
     """
     presences = find_minuted_presences(tx, meeting)
-    if not tx.attendance.of_meeting(meeting.id):
+    was_attendance_taken = bool(tx.attendance.of_meeting(meeting.id))
+    if not was_attendance_taken:
         return {organisation_id: {presence: []} for organisation_id, presence in presences.items()}
-    parties = read_parties(tx, meeting)
-    places = find_person_presences(parties)
+    parties = read_parties(tx, meeting)  # a party is one organisation's people, with their marks
+    person_presences = find_person_presences(parties)
     grouped: dict[int, dict[Presence | None, list[int]]] = {}
     for organisation_id, presence in presences.items():
-        people = places.get(organisation_id, {})
+        presence_by_member = person_presences.get(organisation_id, {})
         person_id = tx.organisations.get(organisation_id).person_id
-        if person_id or not people:
-            grouped[organisation_id] = {people.get(person_id or 0, presence): []}
-            continue
-        was_in_roll_call = presence in parties[organisation_id].find_roll_calls().values()
-        grouped[organisation_id] = {presence: []} if was_in_roll_call else {}
-        for member_id, own_presence in sorted(people.items()):
-            grouped[organisation_id].setdefault(own_presence, []).append(member_id)
+        if person_id:  # it is one person, so it needs no list of names
+            grouped[organisation_id] = {presence_by_member.get(person_id, presence): []}
+        elif presence_by_member:
+            grouped[organisation_id] = _group_people(parties[organisation_id], presence, presence_by_member)
+        else:
+            grouped[organisation_id] = {presence: []}
     return grouped
+
+
+def _group_people(
+    party: Party, organisation_presence: Presence | None, presence_by_member: Mapping[int, Presence]
+) -> dict[Presence | None, list[int]]:
+    """Returns the member ids of one organisation by presence.
+
+    If a roll-call confirms the organisation's presence, that is listed even without names.
+    """
+    member_ids: dict[Presence | None, list[int]] = {}
+    if organisation_presence in party.find_roll_calls().values():
+        member_ids[organisation_presence] = []
+    for member_id, presence in sorted(presence_by_member.items()):
+        member_ids.setdefault(presence, []).append(member_id)
+    return member_ids
 
 
 def was_anybody_online(tx: Transaction, meeting: Meeting) -> bool:
@@ -105,29 +126,15 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     participants = list_participants(tx, meeting)
     excused = [row for row in participants if row.is_excused]
     excused_ids = {row.member_id for row in excused}
-    names = tx.days.list_organisations(meeting.id)
-    with_names_of_day = (
-        replace(organisation, name=names.get(organisation.id) or organisation.name)
-        for organisation in map(tx.organisations.get, presences)
-    )
-    listed = (organisation for organisation in with_names_of_day if organisation.person_id not in excused_ids)
-    organisations = sorted(listed, key=lambda organisation: (organisation.name.casefold(), organisation.id))
+    organisations = _list_organisations(tx, meeting, presences.keys(), excused_ids)
     rows: list[tuple[Cell, ...]] = []
     for presence in _PRESENCE_LABELS:
         label = l10n.minutes.words(_PRESENCE_LABELS[presence]).capitalize()
-        for organisation in (
-            organisation for organisation in organisations if presence in presences[organisation.id]
-        ):
-            member_ids = (
-                [organisation.person_id] if organisation.person_id else presences[organisation.id][presence]
-            )
-            rows.append(
-                (
-                    label,
-                    "" if organisation.is_person else organisation.name,
-                    tuple(map(build_members_only_span, member_ids)),
-                )
-            )
+        rows += (
+            _build_row(label, organisation, presences[organisation.id][presence])
+            for organisation in organisations
+            if presence in presences[organisation.id]
+        )
     rows += [
         (l10n.minutes.words("Apologies"), "", (Person(row.organisation, member_id=row.member_id),))
         for row in excused
@@ -150,17 +157,46 @@ def render_attendance(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     ]
 
 
+def _list_organisations(
+    tx: Transaction, meeting: Meeting, organisation_ids: Iterable[int], excused_ids: Collection[int | None]
+) -> list[Organisation]:
+    """Returns the organisations with the names that they had on the meeting's day, sorted by name.
+
+    It leaves out those that are one person who has sent apologies.
+    """
+    names = tx.days.list_organisations(meeting.id)
+    with_names_of_day = (
+        replace(organisation, name=names.get(organisation.id) or organisation.name)
+        for organisation in map(tx.organisations.get, organisation_ids)
+    )
+    listed = (organisation for organisation in with_names_of_day if organisation.person_id not in excused_ids)
+    return sorted(listed, key=lambda organisation: (organisation.name.casefold(), organisation.id))
+
+
+def _build_row(label: str, organisation: Organisation, member_ids: list[int]) -> tuple[Cell, ...]:
+    """Builds a row of the stored table.
+
+    An organisation that is one person appears only in the column of people.
+    """
+    name = "" if organisation.is_person else organisation.name
+    listed_ids = [organisation.person_id] if organisation.person_id else member_ids
+    return label, name, tuple(map(build_members_only_span, listed_ids))
+
+
 def render_participants(tx: Transaction, table: Table, edition: Edition, l10n: Localizer) -> Iterator[Text]:
     """Yields a line for each label in the stored table, such as “In the room: Harbour Aid (Tomas Reyes), …”.
 
     Rows that have nothing to show in this edition are counted, so a community of people gets just a number in
     the public edition.
     """
-    for label in dict.fromkeys(plain(row[0]) for row in table.rows):
-        rows = [row for row in table.rows if plain(row[0]) == label]
+    rows_by_label: dict[str, list[Sequence[Spans]]] = {}
+    for row in table.rows:
+        rows_by_label.setdefault(plain(row[0]), []).append(row)
+    for label, rows in rows_by_label.items():
         entries = [_describe_participant(tx, row, edition) for row in rows]
         listed = join_list(filter(None, entries))
-        if unnamed_count := entries.count(()):
+        unnamed_count = sum(not entry for entry in entries)
+        if unnamed_count:
             more = l10n.minutes.say("{names} and {number} more", names=listed, number=unnamed_count)
             listed = more if listed else (str(unnamed_count),)
         yield l10n.minutes.text("{label}: {text}", label=Strong(label), text=listed)

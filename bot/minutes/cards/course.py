@@ -36,20 +36,19 @@ class AgendaProgress:
 def read_agenda_progress(tx: Transaction, meeting: Meeting, l10n: Localizer) -> AgendaProgress:
     items = list_minuted_items(tx, meeting)
     sessions = tx.sessions.of_meeting(meeting.id)
-    unreached = {
-        str(unreached_item.number): build_heading_spans(
-            tx, unreached_item.item, format_item_heading(tx, unreached_item, l10n), l10n
-        )
-        for unreached_item in _list_unreached(items, sessions)
-    }
+    unreached = {}
+    for minuted in _list_unreached(items, sessions):
+        heading = format_item_heading(tx, minuted, l10n)
+        unreached[str(minuted.number)] = build_heading_spans(tx, minuted.item, heading, l10n)
     sessions_by_id: Mapping[int | None, Session] = {session.id: session for session in sessions}
     days = {}
     for minuted in items:
         number = str(minuted.number)
+        session = sessions_by_id.get(minuted.item.session_id)
         if minuted.item.begun_at:
             day = to_local(minuted.item.begun_at, meeting.zone).date()
             days[number] = Day(day, _format_day(day, l10n))
-        elif number not in unreached and (session := sessions_by_id.get(minuted.item.session_id)):
+        elif session and number not in unreached:
             day = to_local(session.starts_at, meeting.zone).date()
             days[number] = Day(day, l10n.minutes.words("On the agenda for {day}", day=l10n.day(day)))
     return AgendaProgress(days, unreached)
@@ -63,19 +62,24 @@ def _format_day(day: date, l10n: Localizer) -> str:
 def _list_unreached(items: Sequence[MinutedItem], sessions: Sequence[Session]) -> list[MinutedItem]:
     """Returns the items that were never started, and have no notes, decisions, votes or action items.
 
-    This is only known if the chair started items at the desk, the page for running the meeting. So the list
-    is empty unless the desk was used in the last session, and it has no items from before the first one that
-    was started.
+    Plenary only knows this while the chair starts each item on the page for running the meeting. So the list
+    is empty if no item was started in the last session, and it has no item that comes before the first
+    started one.
     """
     start_times = {minuted.number: minuted.item.begun_at for minuted in items if minuted.item.begun_at}
-    if not start_times or any(
-        max(start_times.values()) < session.starts_at - CHECK_IN_WINDOW for session in sessions
-    ):
+    if not start_times:
         return []
-    # Item numbers start at 1, so the slice begins after the first item that was started.
+    last_start = max(start_times.values())
+    # An item that was started during the check-in before a session belongs to that session.
+    has_later_session = any(last_start < session.starts_at - CHECK_IN_WINDOW for session in sessions)
+    if has_later_session:
+        return []
+    first_started_number = min(start_times)
+    later_items = items[first_started_number:]  # item numbers start at 1
     skipped = (
         minuted
-        for minuted in items[min(start_times) :]
-        if minuted.number not in start_times and not minuted.item.is_pending
+        for minuted in later_items
+        if minuted.number not in start_times and not minuted.item.is_pending  # pending means only proposed
     )
+    # A group's report does not show that its item was discussed.
     return [minuted for minuted in skipped if replace(minuted, reports=()).is_empty]

@@ -2,6 +2,9 @@
 
 Such a decision is recorded without a formal vote. It can have a `count`, the result of a show of hands, and a
 `headcount`, the number of voters who were present. Without a `count`, the room simply agreed.
+
+There are two minimums: `headcount.quorum` is how many had to be present, and `count.needed` is how many had
+to take part in the show of hands. Each is 0 if there is none.
 """
 
 from __future__ import annotations
@@ -30,7 +33,9 @@ def format_decision_outcome(decision: Entry, l10n: Localizer) -> str:
 def build_decision_badge(decision: Entry, l10n: Localizer) -> tuple[str, str]:
     """Returns the label and the tone (the style) of a decision's badge on a web page."""
     is_carried = decision.count.result is Result.PASSED if decision.count else not decision.lacks_quorum
-    return format_decision_outcome(decision, l10n) or l10n.words("Decided"), "good" if is_carried else ""
+    label = format_decision_outcome(decision, l10n) or l10n.words("Decided")
+    tone = "good" if is_carried else ""
+    return label, tone
 
 
 def label_with_outcome(decision: Entry, text: Spans, l10n: Localizer) -> Spans:
@@ -70,9 +75,10 @@ def describe_decision_numbers(tx: Transaction, decision: Entry, l10n: Localizer)
     if headcount:
         sentences.append(describe_headcount(tx, headcount, l10n))
     if count and count.needed and not decision.lacks_quorum:
-        # The votes needed are stated if no quorum was stated above, or if too few votes were cast.
-        has_own_quorum = not (headcount and headcount.quorum) or count.result is Result.NO_QUORUM
-        sentences.append(describe_votes_needed(count.needed, l10n) if has_own_quorum else ())
+        is_quorum_stated = headcount and headcount.quorum
+        has_too_few_votes = count.result is Result.NO_QUORUM
+        if has_too_few_votes or not is_quorum_stated:
+            sentences.append(describe_votes_needed(count.needed, l10n))
     return join_sentences(*sentences)
 
 
@@ -111,8 +117,8 @@ def describe_headcount(tx: Transaction, headcount: Headcount, l10n: Localizer) -
 def describe_number_present(tx: Transaction, headcount: Headcount, l10n: Localizer) -> Spans:
     """Describes how many were present, as in “12 members were present”.
 
-    For a decision recorded after the meeting, Plenary only knows who attended, and not who was there for this
-    decision.
+    For a decision recorded after the meeting (`is_late`), Plenary only knows who attended, and not who was
+    there for this decision.
     """
     count = headcount.present
     if tx.community.is_club and headcount.is_late:

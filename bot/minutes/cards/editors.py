@@ -61,8 +61,9 @@ class EditorRow:
 def get_field_name(original: Original) -> str:
     """Returns the name of the input field for a text.
 
-    A discussion is one item's share of the agenda's text, so its field has the same name as that of the
-    agenda.
+    The field of a whole part of the minutes is “text-PART”. An item's discussion belongs to the agenda, so it
+    uses the field “text-agenda”. A passage can have several decisions and action items, so these use their
+    keys, such as “action-7”.
     """
     match original.kind:
         case TextKind.DISCUSSION:
@@ -77,10 +78,8 @@ def get_field_name(original: Original) -> str:
 
 def get_length_limit(original: Original) -> int:
     """Returns how many characters a text may have after editing."""
-    return max(
-        MAX_NOTES_LENGTH if original.kind is TextKind.DISCUSSION else MAX_TEXT_LENGTH,
-        len(original.text) + MAX_LENGTH_INCREASE,
-    )
+    usual_limit = MAX_NOTES_LENGTH if original.kind is TextKind.DISCUSSION else MAX_TEXT_LENGTH
+    return max(usual_limit, len(original.text) + MAX_LENGTH_INCREASE)
 
 
 def build_text_field(original: Original, value: str, l10n: Localizer) -> Line | Paragraph:
@@ -123,18 +122,15 @@ def list_outcome_rows(tx: Transaction, passage: Passage, l10n: Localizer) -> Ite
             meeting_id, number = map(int, subject.split("."))
             entries = tx.decisions.of_meeting(meeting_id)
             decision = next(entry for entry in entries if entry.is_decision and entry.number == number)
-            yield EditorRow(
-                *build_decision_badge(decision, l10n),
-                describe_decision_with_hands(decision, l10n),
-                (change, withdraw),
-            )
+            badge, tone = build_decision_badge(decision, l10n)
+            yield EditorRow(badge, tone, describe_decision_with_hands(decision, l10n), (change, withdraw))
         else:
             change = l10n.button("Change", "change-action", subject)
             withdraw = l10n.button("Withdraw", "withdraw-action", subject)
             yield EditorRow(l10n.words("Action item"), "info", (outcome.text,), (change, withdraw))
     for vote in passage.votes:
         result = join_sentences(describe_vote_result(tx, vote, l10n), l10n.say("Results cannot be edited."))
-        yield EditorRow(l10n.words("Vote"), "", result)
+        yield EditorRow(l10n.words("Vote"), tone="", text=result)
 
 
 def build_adding_buttons(passage: Passage, l10n: Localizer) -> list[Button]:

@@ -1,8 +1,9 @@
 """Renders the elections in the minutes: who has won, and the turnout of each vote.
 
 An election fills one or more seats, and can take several votes. Their counts are on the votes' pages. Winners
-are provisional, and get their seats only when the whole election is final. Candidates become `Person` spans,
-which a version stores by id, so that the public edition can leave out their names.
+are provisional, and get their seats only when the whole election is final (`SETTLED`). Candidates become
+`Person` spans, which a stored version of the minutes keeps as ids, so that the public edition can leave out
+their names.
 """
 
 from __future__ import annotations
@@ -74,7 +75,7 @@ def _describe_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
         return l10n.minutes.say("Cancelled.")
     if vote.result is None:
         return l10n.minutes.say("It is open until {at}.", at=vote.closes_at)
-    if find_disclosure(tx, vote) is Disclosure.NOTHING:
+    if find_disclosure(tx, vote) is Disclosure.NOTHING:  # nothing of the result may be shown
         return results.describe_count(tx, vote, l10n)
     turnout = tx.ballots.count_turnout(vote.id)
     return join_sentences(
@@ -91,9 +92,9 @@ def render_seats(tx: Transaction, election: Election, l10n: Localizer) -> Table:
     """Renders the table of seats, each with its winner or with the reason why it has none."""
     holders = {candidate.seat: candidate for candidate in _list_seated(tx, election)}
     is_over = election.state is ElectionState.SETTLED
-    vacancy_label = _describe_pending_state(tx, election, l10n) or (
-        l10n.minutes.words("not filled") if is_over else l10n.minutes.words("Not decided")
-    )
+    vacancy_label = _describe_pending_state(tx, election, l10n)
+    if not vacancy_label:
+        vacancy_label = l10n.minutes.words("not filled") if is_over else l10n.minutes.words("Not decided")
     rows: list[tuple[Cell, ...]] = [
         (
             name_seat(tx, slug, l10n),
@@ -159,7 +160,10 @@ def _build_candidate_span(
 
 
 def map_candidate_labels(tx: Transaction, election: Election, l10n: Localizer) -> dict[str, Person]:
-    """Maps each candidate's current name, and their options in the votes, to their `Person` span."""
+    """Maps each text that can name a candidate to their `Person` span.
+
+    These texts are the candidate's current name, and the label of their option in each vote and language.
+    """
     labels: dict[str, Person] = {}
     votes = [tx.votes.get(election_vote.vote_id) for election_vote in tx.elections.list_votes(election.id)]
     for candidate in tx.elections.list_candidates(election.id):

@@ -2,6 +2,9 @@
 
 The list is built each time the minutes are read. No version and no search index stores it, so a file that is
 removed later leaves no name behind.
+
+A background is the explanatory text of a meeting, an agenda item or a vote, and files can be attached to it.
+`BackgroundSubject` says which of the three it belongs to.
 """
 
 from __future__ import annotations
@@ -49,8 +52,8 @@ def _list_topics(
 ) -> Iterator[tuple[str, list[Text]]]:
     """Yields titles, each with the links to its files.
 
-    The briefing's introduction comes first, then the agenda items, and then the votes and reports that have
-    no item.
+    The files for the meeting as a whole come first, then the agenda items, and then the votes and reports
+    that have no item.
     """
 
     def link_files(about: BackgroundSubject, subject_id: int) -> list[Text]:
@@ -59,23 +62,23 @@ def _list_topics(
         For a vote about a version of a document, that version's file comes first.
         """
         attachments = render_file_links(tx.files.list_attached(about.build_key(subject_id)), l10n, url)
-        vote_subject = read_vote(tx, subject_id).rule.subject if about is BackgroundSubject.VOTE else ""
-        return (
-            [*render_version_file(tx, EndorsementSubject.parse(vote_subject), l10n, url), *attachments]
-            if vote_subject
-            else attachments
-        )
+        if about is not BackgroundSubject.VOTE:
+            return attachments
+        # The version that the vote is to endorse, such as "output:3:2". It is empty for other votes.
+        endorsed_key = read_vote(tx, subject_id).rule.subject
+        if not endorsed_key:
+            return attachments
+        return [*render_version_file(tx, EndorsementSubject.parse(endorsed_key), l10n, url), *attachments]
 
     yield l10n.minutes.words("From the secretariat"), link_files(BackgroundSubject.MEETING, meeting.id)
     items = list_minuted_items(tx, meeting)
     for minuted in items:
+        title = name_item(tx, minuted.item, l10n)
+        about, subject_id = locate_background(minuted.item)  # the item of a vote shares that vote's files
         report_links = (
             line for report in minuted.reports for line in _link_report_files(tx, report, l10n, url)
         )
-        yield (
-            name_item(tx, minuted.item, l10n),
-            [*link_files(*locate_background(minuted.item)), *report_links],
-        )
+        yield title, [*link_files(about, subject_id), *report_links]
     listed = {locate_background(minuted.item) for minuted in items}
     for vote in list_minuted_votes(tx, meeting):
         if (BackgroundSubject.VOTE, vote.id) not in listed:

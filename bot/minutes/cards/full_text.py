@@ -2,7 +2,12 @@
 
 A version is one stored text of the minutes, and its fingerprint is the hash of that text. Where `version` is
 None, the content is a preview that is not stored. An edition is the text for one audience: members or the
-public. A call is the consensus call in which the voters review the minutes.
+public. A call is the consensus call in which the voters review the minutes; the minutes are `CIRCULATED`
+during that review.
+
+A version consists of parts, such as the agenda and the votes, and a `Summary` that says what was decided
+under which agenda item. `Sheet` lays them out as one document. Versions from early releases have no `Summary`
+(`has_earlier_layout`), and are printed part by part.
 """
 
 from __future__ import annotations
@@ -51,8 +56,11 @@ def _list_version_fields(
     tx: Transaction, minutes: Minutes, version: MinutesVersion | None, l10n: Localizer
 ) -> list[tuple[str, Spans]]:
     """Returns the reference and the state, and for a stored version also its number and hash."""
-    reference, state = format_minutes_number(tx, minutes), read_minutes_state(tx, minutes)
-    pairs: list[tuple[str, Spans]] = [(l10n.minutes.words("Reference"), (reference,))] if reference else []
+    reference = format_minutes_number(tx, minutes)
+    state = read_minutes_state(tx, minutes)
+    pairs: list[tuple[str, Spans]] = []
+    if reference:
+        pairs.append((l10n.minutes.words("Reference"), (reference,)))
     pairs.append((l10n.minutes.words("State"), (l10n.words(STATE_LABELS[state]),)))
     if version:
         dated = l10n.minutes.say("{number}, of {at}", number=version.number, at=version.at)
@@ -77,7 +85,9 @@ def render_edition(
 
     Without a `url`, it has no links to Plenary's pages.
     """
+    # Everything is printed in the wording for minutes, which never changes.
     l10n = l10n.minutes
+    # For the public, this removes members' updates and the names of guests.
     content = select_edition(tx, minutes.meeting_id, content, edition, l10n)
     body = _render_sheet(tx, minutes, content, version, edition, l10n, url=url)
     if edition is Edition.PUBLIC:
@@ -102,8 +112,9 @@ def _render_sheet(
     if summary is None:
         return _render_by_part(tx, minutes, content, version, edition, l10n)
     parts = {part: content.render_part(part, l10n.language) for part in MinutesPart}
+    # The secretariat can replace all agenda items with one text of its own.
     is_replaced = (MinutesPart.AGENDA, parts[MinutesPart.AGENDA].language) in content.replaced
-    sheet = Sheet(tx, parts, summary, edition, l10n, url, is_replaced)
+    sheet = Sheet(tx, parts, summary, edition, l10n, url, has_replaced_agenda=is_replaced)
     head = sheet.render_head(_describe_state(tx, minutes, version, l10n))
     erasure = render_erasure_notice(minutes, version, edition, l10n)
     fingerprint = _describe_fingerprint(minutes, version, l10n, url)
@@ -184,7 +195,8 @@ def _describe_fingerprint(
             hash=Code(version.hash[:16]),
         )
     page_url = f"{url}/notes/{minutes.meeting_id}/{version.number}"
-    link = Link(page_url.partition("://")[2] or page_url, f"{page_url}#fingerprint")
+    _, _, without_scheme = page_url.partition("://")
+    link = Link(without_scheme or page_url, f"{page_url}#fingerprint")
     return l10n.minutes.say(
         "Version {number}; its fingerprint is at {link}.", number=version.number, link=link
     )
@@ -208,7 +220,9 @@ def _render_by_part(
     body += render_erasure_notice(minutes, version, edition, l10n)
     if outcomes := content.find_outcomes(l10n.language):
         figures, *decided = resolve_persons(tx, outcomes.body, edition)
-        body += [figures, *([_render_heading(outcomes), *decided] if decided else ())]
+        body.append(figures)
+        if decided:
+            body += [_render_heading(outcomes), *decided]
     for _, card in content.list_parts(l10n.language):
         body += [_render_heading(card), *resolve_persons(tx, card.body, edition)]
     version_fields = _list_version_fields(tx, minutes, version, l10n)

@@ -63,10 +63,12 @@ def render_minutes_head(tx: Transaction, meeting: Meeting, l10n: Localizer) -> l
 
 
 def _build_chair_spans(tx: Transaction, meeting: Meeting) -> Spans:
-    """Returns the chair as a version stores them, or nothing if they are unknown or only an email address.
+    """Returns the chair as a version of the minutes stores them.
 
-    A member is stored by id, so that the public may download the bytes that are hashed. A guest has no id,
-    and is stored by name.
+    It returns nothing if the chair is unknown, or is only an email address.
+
+    `meeting.chair` is the name that somebody has entered, if any. A member is stored by id, because the
+    public may download the stored version to check its hash. A guest has no id, and is stored by name.
     """
     if not meeting.chair:
         member_id = infer_chair(tx, meeting)

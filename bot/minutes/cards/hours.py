@@ -2,6 +2,8 @@
 
 The actual times are known if the chair started the first item and ended the meeting in Plenary. Otherwise the
 minutes give the scheduled times, and say so.
+
+A meeting has one or more sessions. A session's `sitting` holds its scheduled times and its time zone.
 """
 
 from __future__ import annotations
@@ -41,14 +43,15 @@ def describe_meeting_hours(tx: Transaction, meeting: Meeting, l10n: Localizer) -
             l10n.minutes.say("Start: {at}.", at=start_text) if began_at else (),
             l10n.minutes.say("End: {at}.", at=end_text) if ended_at else (),
         )
-    return join_sentences(
-        l10n.minutes.say("Start: {at}.", at=start_text)
-        if began_at
-        else l10n.minutes.say("Scheduled start: {at}.", at=start_text),
-        l10n.minutes.say("End: {at}.", at=end_text)
-        if ended_at
-        else l10n.minutes.say("Scheduled end: {at}.", at=end_text),
-    )
+    if began_at:
+        start_sentence = l10n.minutes.say("Start: {at}.", at=start_text)
+    else:
+        start_sentence = l10n.minutes.say("Scheduled start: {at}.", at=start_text)
+    if ended_at:
+        end_sentence = l10n.minutes.say("End: {at}.", at=end_text)
+    else:
+        end_sentence = l10n.minutes.say("Scheduled end: {at}.", at=end_text)
+    return join_sentences(start_sentence, end_sentence)
 
 
 def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime | None:
@@ -56,10 +59,12 @@ def _find_start(tx: Transaction, meeting: Meeting, first: Session) -> datetime |
 
     None if the chair only began to follow the agenda at a later item, or outside the first session.
     """
+    # A pending item is only proposed, and not accepted for the agenda.
     items = [item for item in list_agenda_items(tx, meeting) if not item.is_pending]
     if not items or items[0].begun_at is None:
         return None
     began_at = min(item.begun_at for item in items if item.begun_at)
+    # Check-in is open from shortly before the session until its end.
     return began_at if first.is_open_for_check_in(began_at) else None
 
 

@@ -12,7 +12,10 @@ from bot.votes.cards import questions
 
 
 def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
-    """Returns the item's own title, or else a name for its source, such as a vote's question."""
+    """Returns the item's own title, or else a name for its source, such as a vote's question.
+
+    An item has a source if Plenary has added it to the agenda automatically.
+    """
     if item.title or item.source is None:
         return item.title
     match item.source.kind:
@@ -27,6 +30,7 @@ def name_item(tx: Transaction, item: Item, l10n: Localizer) -> str:
         case SourceKind.GROUP:
             group = tx.groups.get(item.source.id)
             report = tx.updates.find_report(group.id, item.meeting_id)
+            # A meeting from before Plenary had reports has an ordinary update in place of the report.
             if group.kind is GroupKind.ADVISORY or report is None or report.is_report:
                 return l10n.minutes.words("Report of {group}", group=group)
             return l10n.minutes.words("Update of {group}", group=group)

@@ -2,7 +2,14 @@
 
 A version is one stored text of the minutes, and its fingerprint is the hash of that text. Where `version` is
 None, the content is a preview that is not stored. An edition is the text for one audience, members or the
-public; `full_text.py` renders it. A call is the consensus call in which the voters review the minutes.
+public; `full_text.py` renders it. Only published minutes have a `number`.
+
+The voters review the minutes in a consensus call, a vote that passes unless somebody objects.
+`list_minutes_calls` returns the last such call, and then any motion that has followed an objection to it.
+`list_review_rounds` also includes the earlier calls.
+
+`community.record` has the community's own name for its minutes and the prefix of their numbers. In stored
+names and URLs, "note" means the minutes, and “NFR” stands for “Note for the Record”.
 """
 
 from __future__ import annotations
@@ -43,8 +50,9 @@ def format_minutes_title(
     tx: Transaction, minutes: Minutes, l10n: Localizer, *, has_number: bool = True
 ) -> str:
     name = name_minutes(tx, l10n)
+    # Minutes of early releases, which stored no `results`, keep the name under which they were published.
     if minutes.number and not tx.community.record and minutes.latest.results is None:
-        name = l10n.minutes.words("Note for the Record")  # the name under which early minutes were published
+        name = l10n.minutes.words("Note for the Record")
     if has_number:
         name = f"{name} {format_minutes_number(tx, minutes)}".strip()
     return l10n.minutes.words("{note}: {meeting}", note=name, meeting=read_meeting(tx, minutes.meeting_id))
@@ -64,14 +72,13 @@ def render_erasure_notice(
     """Renders the notice that a name was erased after publication, if that affects this edition."""
     if minutes.erased is None or version != minutes.latest:
         return []
+    # The erased person was only stored by id, so the public edition never had their name.
     if minutes.erased is ErasureScope.PERSON and edition is Edition.PUBLIC:
         return []
     spans = l10n.say("A name was erased from these minutes after they were published.")
     if minutes.erased is ErasureScope.TEXT:
-        spans += (
-            " ",
-            *l10n.say("The digital fingerprint of the minutes has changed because of the erasure."),
-        )
+        consequence = l10n.say("The digital fingerprint of the minutes has changed because of the erasure.")
+        spans = (*spans, " ", *consequence)
     return [l10n.paragraph(*spans, style=Style.NOTICE)]
 
 
@@ -103,10 +110,6 @@ def render_minutes_overview(tx: Transaction, minutes: Minutes, l10n: Localizer, 
     """Renders a short card with the version, the state, and links to the review and the full text."""
     state = read_minutes_state(tx, minutes)
     opened = [vote for vote in list_minutes_calls(tx, minutes) if vote.opened_at]  # a draft has no page
-    call_link = (
-        l10n.paragraph(Link(_format_call_link_label(tx, vote, l10n), f"{url}/votes/{vote.id}"))
-        for vote in opened[-1:]
-    )
     fingerprint = (l10n.words("Fingerprint"), (Code(minutes.latest.hash),))
     return l10n.card(
         format_minutes_title(tx, minutes, l10n),
@@ -115,9 +118,13 @@ def render_minutes_overview(tx: Transaction, minutes: Minutes, l10n: Localizer, 
         ),
         l10n.fields([fingerprint]) if minutes.number and shows_verification_codes(tx) else None,
         *render_erasure_notice(minutes, minutes.latest, Edition.PUBLIC, l10n),
-        *call_link,
+        _link_call(tx, opened[-1], l10n, url) if opened else None,
         endorsements.render_minutes_link(minutes.meeting_id, l10n, url),
     )
+
+
+def _link_call(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> Text:
+    return l10n.paragraph(Link(_format_call_link_label(tx, vote, l10n), f"{url}/votes/{vote.id}"))
 
 
 def _format_call_link_label(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
@@ -170,15 +177,19 @@ class MinutesCorrected(Notification):
         tx = ctx.tx
         l10n = ctx.l10n
         minutes = tx.minutes.get(self.meeting_id)
-        calls = list_minutes_calls(tx, minutes)[-1:] if minutes else []
-        if minutes is None or not calls or not vote_facts.is_open(tx, calls[0]):
+        if minutes is None:
             return None
+        calls = list_minutes_calls(tx, minutes)
+        if not calls or not vote_facts.is_open(tx, calls[-1]):
+            return None
+        call = calls[-1]
         title = l10n.words(
             "The minutes of {meeting} have been corrected", meeting=read_meeting(tx, minutes.meeting_id)
         )
-        card = consensus.render_minutes_call(tx, calls[0], minutes.meeting_id, title, ctx.reader, l10n)
-        # A redraw changes only the buttons, so the text must not mention objections, which can end.
-        if vote_facts.read_consensus_call(tx, calls[0]).objections:
+        card = consensus.render_minutes_call(tx, call, minutes.meeting_id, title, ctx.reader, l10n)
+        # An objection can be withdrawn, but a redraw changes only the buttons. So while there are objections,
+        # the text about the call is left out.
+        if vote_facts.read_consensus_call(tx, call).objections:
             card = l10n.card(title, *card.buttons)
         changes = next(
             (version.changes for version in minutes.versions if version.number == self.version), []

@@ -1,8 +1,12 @@
 """Drafts each part of the minutes from the meeting's records and the secretariat's texts.
 
-A version stores these cards. Votes, decisions and action items are in parts of their own, and `sheet.py` puts
-them under their agenda items when the minutes are read. `texts` supplies the secretariat's rewordings and
-translations; an `Original` is such a text before translation.
+A version of the minutes stores these cards. Votes, decisions and action items are in parts of their own, and
+`sheet.py` puts them under their agenda items when the minutes are read. The part `UPDATES` has the groups'
+reports that have no agenda item.
+
+`texts` supplies the secretariat's rewordings and translations. Its `find_…` methods return an `Original`, the
+text before translation, and `read` returns that in the reader's language. `l10n.minutes` translates Plenary's
+own phrases in the minutes, whose wording never changes.
 """
 
 from __future__ import annotations
@@ -64,11 +68,10 @@ def render_minutes_part(
 ) -> Card:
     """Renders a part of the minutes from the current data. Its body may be empty. People are stored by id."""
     l10n = l10n.minutes
-    body = (
-        _RENDERERS_WITH_TEXTS[part](tx, meeting, texts, l10n)
-        if part in _RENDERERS_WITH_TEXTS
-        else _RENDERERS_WITHOUT_TEXTS[part](tx, meeting, l10n)
-    )
+    if part in _RENDERERS_WITH_TEXTS:
+        body = _RENDERERS_WITH_TEXTS[part](tx, meeting, texts, l10n)
+    else:
+        body = _RENDERERS_WITHOUT_TEXTS[part](tx, meeting, l10n)
     return l10n.card(l10n.minutes.words(PART_TITLES[part]), *body)
 
 
@@ -120,11 +123,12 @@ def list_dropped_items(tx: Transaction, meeting: Meeting) -> list[MinutedItem]:
     """Returns the items that have notes but were removed from the agenda."""
     # The key None has everything that belongs to no item on the agenda.
     notes = read_proceedings(tx, meeting)[None].discussion
-    return [
-        MinutedItem(item, 0, (), Proceedings(item_notes, (), (), ()))
-        for item in tx.agenda.of_meeting(meeting.id)
-        if (item_notes := [entry for entry in notes if entry.item_id == item.id])
-    ]
+    dropped = []
+    for item in tx.agenda.of_meeting(meeting.id):
+        if item_notes := [entry for entry in notes if entry.item_id == item.id]:
+            proceedings = Proceedings(discussion=item_notes, decisions=(), votes=(), actions=())
+            dropped.append(MinutedItem(item, number=0, reports=(), proceedings=proceedings))
+    return dropped
 
 
 def list_reports_without_item(tx: Transaction, meeting: Meeting) -> list[Update]:
@@ -161,7 +165,10 @@ def format_item_heading(tx: Transaction, minuted: MinutedItem, l10n: Localizer) 
 
 
 def _list_minuted_reports(tx: Transaction, meeting: Meeting) -> list[Update]:
-    """Returns the groups' reports. Minutes print no update, not even in place of a missing report."""
+    """Returns the groups' reports, including withdrawn ones.
+
+    Old meetings have ordinary updates in place of reports. The minutes never print those.
+    """
     return [report for report in tx.updates.list_reports(meeting.id) if report.is_report]
 
 
@@ -218,19 +225,19 @@ def build_heading_spans(tx: Transaction, item: Item, heading: str, l10n: Localiz
 
     The question of an election can name a candidate, who must be stored by id.
     """
-    is_vote = item.source is not None and item.source.kind is SourceKind.VOTE
-    election = tx.elections.of_vote(item.source.id) if item.source and is_vote else None
-    return (
-        replace_labels_with_persons((heading,), map_candidate_labels(tx, election, l10n))
-        if election
-        else (heading,)
-    )
+    if item.source is None or item.source.kind is not SourceKind.VOTE:
+        return (heading,)
+    election = tx.elections.of_vote(item.source.id)
+    if election is None:
+        return (heading,)
+    return replace_labels_with_persons((heading,), map_candidate_labels(tx, election, l10n))
 
 
 def _render_other_reports(
     tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n: Localizer
 ) -> Iterator[Element]:
-    for group_id, (*reports,) in groupby(list_reports_without_item(tx, meeting), attrgetter("group_id")):
+    for group_id, group_reports in groupby(list_reports_without_item(tx, meeting), attrgetter("group_id")):
+        reports = list(group_reports)
         name = tx.groups.get(group_id).name_in(l10n.language)
         yield from _render_reports(tx, (name,), reports, texts, l10n)
         yield from _render_notice_if_untranslated(texts.list_report_texts(reports), texts, l10n)
@@ -239,10 +246,14 @@ def _render_other_reports(
 def _render_reports(
     tx: Transaction, heading: Spans, reports: Sequence[Update], texts: MinutesTexts, l10n: Localizer
 ) -> Iterator[Element]:
-    """Yields a heading that ends with the group's state, and the reports below it."""
+    """Yields a heading, and the reports below it.
+
+    The heading ends with how the group is doing, such as “on track”.
+    """
     states = (report.state for report in reports if report.withdrawn_at is None)
     state_label = next((name_report_state(state, l10n) for state in states if state), "")
-    yield l10n.paragraph(*heading, *((" — ", state_label) if state_label else ()), style=Style.SUBHEADING)
+    state_suffix = (" — ", state_label) if state_label else ()
+    yield l10n.paragraph(*heading, *state_suffix, style=Style.SUBHEADING)
     for report in reports:
         if report.withdrawn_at is not None:
             yield l10n.minutes.text("The report was withdrawn.", Style.MUTED)
@@ -262,7 +273,10 @@ def _reword_report(report: Update, texts: MinutesTexts, l10n: Localizer) -> Upda
     original = texts.find_report(report)
     text = texts.read(original, l10n.language)
     minuted = replace(report, request=texts.read(texts.find_request(report), l10n.language))
-    return minuted if text == original.recorded else replace(minuted, text=text, markdown_from=1, links=())
+    if text == original.recorded:
+        return minuted
+    # `markdown_from=1` marks the text as Markdown, even if the report itself was plain text.
+    return replace(minuted, text=text, markdown_from=1, links=())
 
 
 def _format_outcome(original: Original, texts: MinutesTexts, l10n: Localizer) -> str:
@@ -295,6 +309,7 @@ def _render_actions(tx: Transaction, meeting: Meeting, texts: MinutesTexts, l10n
             _format_outcome(texts.find_action(action), texts, l10n),
             _describe_owner_and_deadline(tx, action, l10n),
         )
+        # These have the owners from the day of the meeting, even after a hand-over.
         for action in tx.days.list_actions(meeting.id)
     )
     header = (l10n.minutes.words("Item"), l10n.minutes.words("Action"), l10n.minutes.words("Owner"))

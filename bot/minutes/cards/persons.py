@@ -47,10 +47,9 @@ def build_person_span(
     """Returns the span that stores a member by id, with their public label: usually their organisation."""
     if organisation_id is None:
         return Person(l10n.minutes.words("the secretariat"), member_id=member_id)
-    name = tx.days.list_organisations(meeting_id).get(organisation_id)
-    return Person(
-        name or name_organisation(tx, organisation_id) or l10n.minutes.words("a member"), member_id=member_id
-    )
+    name_on_meeting_day = tx.days.list_organisations(meeting_id).get(organisation_id)
+    label = name_on_meeting_day or name_organisation(tx, organisation_id) or l10n.minutes.words("a member")
+    return Person(label, member_id=member_id)
 
 
 def build_members_only_span(member_id: int) -> Person:
@@ -84,7 +83,7 @@ def hide_persons(elements: Iterable[Element]) -> tuple[Element, ...]:
 
 
 def _is_for_members(element: Element) -> bool:
-    """Whether it is a table with a person who has no public label."""
+    """Whether it is a table with a person who has no public label, such as the table of attendance."""
     rows = element.rows if isinstance(element, Table) else ()
     return any(isinstance(span, Person) and not span.name for row in rows for cell in row for span in cell)
 
@@ -134,7 +133,7 @@ def _replace_labels_in_span(labels: Mapping[str, Person], span: Span) -> Spans:
     match span:
         case str():
             return tuple(_split_at_labels(span, labels))
-        case Strong(text=text):
+        case Strong(text=text):  # the rest stays bold, except for the commas between people
             return tuple(
                 Strong(piece) if isinstance(piece, str) and piece != ", " else piece
                 for piece in _split_at_labels(text, labels)

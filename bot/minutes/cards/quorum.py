@@ -38,26 +38,34 @@ def describe_meeting_quorum(tx: Transaction, meeting: Meeting, l10n: Localizer) 
 
 
 def _describe_session(session: SessionCount | None, needed: int, l10n: Localizer) -> Spans:
-    """Describes whether a session met the quorum, and whether it lost it because people left early."""
+    """Describes whether a session met the quorum, and whether it lost it because people left early.
+
+    `present` counts everybody who came, `peak` the most who were there at the same time, and `remaining`
+    those who stayed to the end.
+    """
     if session is None:
         return l10n.minutes.say("Attendance was not taken.")
     if session.present < needed:
         return l10n.minutes.count(
             "It was not met, with {count} present.", "It was not met, with {count} present.", session.present
         )
-    met = _describe_quorum_met(session, l10n)
-    lost = l10n.minutes.count(
-        "After some had left early, only {count} was present.",
-        "After some had left early, only {count} were present.",
-        session.remaining,
-    )
-    return join_sentences(met if session.peak >= needed else (), lost if session.remaining < needed else ())
+    sentences = []
+    if session.peak >= needed:
+        sentences.append(_describe_quorum_met(session, l10n))
+    if session.remaining < needed:
+        lost = l10n.minutes.count(
+            "After some had left early, only {count} was present.",
+            "After some had left early, only {count} were present.",
+            session.remaining,
+        )
+        sentences.append(lost)
+    return join_sentences(*sentences)
 
 
 def _describe_quorum_met(session: SessionCount, l10n: Localizer) -> Spans:
-    """Gives the number who were there at the same time.
+    """Says that the quorum was met, with the most who were there at the same time.
 
-    It is below the total if some left before others came.
+    That number is below the total if some left before others came.
     """
     if session.peak < session.present:
         return l10n.minutes.count(

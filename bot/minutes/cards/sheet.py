@@ -1,9 +1,14 @@
 """Lays out the stored parts of the minutes as one document, with each outcome under its agenda item.
 
-A version stores votes, elections, decisions and action items in separate parts, and its `Summary` says to
-which item each vote, election and decision belongs. The document has the head, the tables of decisions and
-action items, the agenda items, the other reports and the attendance. The tables are made from the same texts
-as the items, so the two never disagree.
+A version stores votes, elections, decisions and action items in separate parts. Its `Summary` has an
+`Outcome` for each vote, election and decision, with the item's number, the result and the link to the count.
+The summary's `course` has the day of each item, and the items that the meeting did not reach. People are
+stored by id, and `resolve_persons` shows them as the edition allows: by name for members, and by organisation
+for the public.
+
+The document has the head, the tables of decisions and action items, the agenda items, the other reports (the
+part `UPDATES`) and the attendance. The tables are made from the same texts as the items, so the two never
+disagree.
 """
 
 from __future__ import annotations
@@ -103,14 +108,11 @@ class Sheet:
 
     def render_body(self) -> list[Element]:
         decided = [*self._list_votes(), *self._list_elections(), *self._list_decisions()]
+        render_agenda = self._render_replaced_agenda if self.has_replaced_agenda else self._render_items
         body = (
             *self._render_decision_table(decided),
             *self._render_part(self.parts[MinutesPart.ACTIONS]),
-            *(
-                self._render_replaced_agenda(decided)
-                if self.has_replaced_agenda
-                else self._render_items(decided)
-            ),
+            *render_agenda(decided),
             *self._render_unreached(),
             *self._render_part(self.parts[MinutesPart.UPDATES]),
         )
@@ -121,7 +123,8 @@ class Sheet:
         """Returns a sentence that explains gaps in the item numbers, or nothing if there are none."""
         headings = (section.heading for section in _split_sections(self.parts[MinutesPart.AGENDA].body))
         numbers = {*filter(None, map(read_item_number, headings)), *self.summary.course.unreached}
-        if all(str(index + 1) in numbers for index in range(len(numbers))):
+        numbers_without_gaps = {str(number) for number in range(1, len(numbers) + 1)}
+        if numbers == numbers_without_gaps:
             return ()
         return self.l10n.minutes.say("Items keep their numbers from the agenda; empty ones are left out.")
 
@@ -129,9 +132,9 @@ class Sheet:
         # Item numbers are strings, so they are padded to sort as numbers. Matters without an item come last.
         ordered = sorted(matters, key=lambda matter: (matter.item == NO_ITEM, matter.item.zfill(9)))
         rows = [
-            (entry.item, entry.statement or entry.question or entry.name, entry.result)
-            for entry in ordered
-            if entry.result
+            (matter.item, matter.statement or matter.question or matter.name, matter.result)
+            for matter in ordered
+            if matter.result
         ]
         header = (
             self.l10n.minutes.words("Item"),
@@ -149,7 +152,7 @@ class Sheet:
         return self.l10n.paragraph(*spans, style=Style.HEADING)
 
     def _render_replaced_agenda(self, decided: Sequence[_Matter]) -> list[Element]:
-        outcomes = (element for matter in decided for element in self._render_matter(matter, ""))
+        outcomes = (element for matter in decided for element in self._render_matter(matter, heading=""))
         outcomes_card = self.l10n.card(self.l10n.minutes.words("Votes and decisions"), *outcomes)
         return [*self._render_part(outcomes_card), *self._render_part(self.parts[MinutesPart.AGENDA])]
 
@@ -168,27 +171,34 @@ class Sheet:
             yield from _merge_bold_labels(section.body)
             for matter in item_matters:
                 yield from self._render_matter(matter, plain(section.heading))
+        # The remaining action items are only in their table.
         if others := [matter for matter in remaining if matter in decided]:
             yield self.l10n.minutes.text("Other votes and decisions", Style.HEADING)
             for matter in others:
-                yield from self._render_matter(matter, "")
+                yield from self._render_matter(matter, heading="")
 
     def _order_by_day(self, sections: Sequence[_Section]) -> Iterator[tuple[list[Element], _Section]]:
-        """Yields the sections sorted by day, each after the elements that are printed before it.
+        """Yields (day header, section) for each section, sorted by day.
 
-        These are a divider and the day's title for the first section of a day, if there are several days. A
-        section without a day stays after the one before it.
+        If there are several days, the first section of each has a header: a divider and the day's title. All
+        other headers are empty. A section without a day stays after the one before it.
         """
-        days: dict[date, tuple[Day, list[_Section]]] = {}
-        day = Day(date.min, "")
+        titles: dict[date, str] = {}
+        sections_by_date: dict[date, list[_Section]] = {}
+        day = Day(date.min, title="")  # for the sections before the first one that has a day
         for section in sections:
             day = self.summary.course.days.get(read_item_number(section.heading), day)
-            days.setdefault(day.date, (day, []))[1].append(section)
-        has_several_days = len(days.keys() - {date.min}) > 1
-        for _, (day, (first, *others)) in sorted(days.items()):
-            day_header: list[Element] = [Divider(), self.l10n.paragraph(Strong(day.title))]
-            yield day_header if has_several_days and day.title else [], first
-            yield from (([], section) for section in others)
+            titles.setdefault(day.date, day.title)
+            sections_by_date.setdefault(day.date, []).append(section)
+        has_several_days = len(titles.keys() - {date.min}) > 1
+        for day_date, title in sorted(titles.items()):
+            day_header: list[Element] = []
+            if has_several_days and title:
+                day_header = [Divider(), self.l10n.paragraph(Strong(title))]
+            first, *others = sections_by_date[day_date]
+            yield day_header, first
+            for section in others:
+                yield [], section
 
     def _render_unreached(self) -> Iterator[Element]:
         if headings := self.summary.course.unreached.values():
@@ -209,27 +219,30 @@ class Sheet:
     def _list_votes(self) -> Iterator[_Matter]:
         for section, outcome in _pair_with_outcomes(self.parts[MinutesPart.VOTES], self.summary.votes):
             name = plain(section.heading)
+            if outcome is None:
+                yield _Matter(NO_ITEM, section.body, name=name)
+                continue
             match section.body:
-                case _ if outcome is None:
-                    yield _Matter(NO_ITEM, section.body, name=name)
-                # As drafted, a vote's section begins with its question and its result. A correction can
-                # change that.
+                # As drafted, a vote's section begins with its question and its result.
                 case [Text(spans=question), Text() as result, *rest]:
                     body = (*self._add_count_links(result, outcome), *rest)
                     yield _Matter(outcome.item, body, question, outcome.result, name, outcome.statement)
+                # A correction has changed the form of the section, so the result comes from the summary.
                 case _:
                     counted = self._add_count_links(self.l10n.paragraph(*outcome.result), outcome)
-                    yield _Matter(outcome.item, (*section.body, *counted), (), outcome.result, name)
+                    yield _Matter(outcome.item, (*section.body, *counted), result=outcome.result, name=name)
 
     def _list_elections(self) -> Iterator[_Matter]:
-        for section, outcome in _pair_with_outcomes(
-            self.parts[MinutesPart.ELECTIONS], self.summary.elections
-        ):
+        part = self.parts[MinutesPart.ELECTIONS]
+        for section, outcome in _pair_with_outcomes(part, self.summary.elections):
             title = plain(section.heading)
             if outcome:
-                body = (*section.body, *self._add_count_links(self.l10n.paragraph(), outcome))
-                yield _Matter(outcome.item, body, section.heading, outcome.result, title=title)
-            elif title != self._get_counts_heading():
+                links = self._add_count_links(self.l10n.paragraph(), outcome)
+                body = (*section.body, *links)
+                yield _Matter(
+                    outcome.item, body, question=section.heading, result=outcome.result, title=title
+                )
+            elif title != self._get_counts_heading():  # `_render_counts` prints that section
                 yield _Matter(NO_ITEM, section.body, title=title)
 
     def _get_counts_heading(self) -> str:
@@ -243,9 +256,9 @@ class Sheet:
                 yield from section.body
 
     def _add_count_links(self, result: Text, outcome: Outcome) -> list[Text]:
-        """Returns the result with links to its count, if the reader can follow them.
+        """Returns the paragraph `result`, extended with links to its count if the reader can follow them.
 
-        The list is empty if there is neither.
+        The list is empty if the paragraph has neither text nor links.
         """
         links = [
             Link(span.text, self.url + span.url)
@@ -262,13 +275,12 @@ class Sheet:
             label = Strong(outcome.label or self.l10n.minutes.words("Decision"))
             lines = filter(None, (self._format_labelled(label, (text,)), outcome.numbers))
             body = [self.l10n.paragraph(*line) for line in lines]
-            yield _Matter(outcome.item, body, (text,), outcome.result)
+            yield _Matter(outcome.item, body, question=(text,), result=outcome.result)
 
     def _list_actions(self) -> Iterator[_Matter]:
         label = Strong(self.l10n.minutes.words("Action"))
-        for table in (
-            element for element in self.parts[MinutesPart.ACTIONS].body if isinstance(element, Table)
-        ):
+        tables = (element for element in self.parts[MinutesPart.ACTIONS].body if isinstance(element, Table))
+        for table in tables:
             for item, text, owner in table.rows:
                 line = self.l10n.paragraph(*self._format_labelled(label, (*text, " — ", *owner)))
                 yield _Matter(plain(item), (line,))
@@ -285,7 +297,7 @@ class Sheet:
 
 
 def _split_sections(body: Sequence[Element]) -> list[_Section]:
-    sections = [_Section(())]
+    sections = [_Section(heading=())]
     for element in body:
         if isinstance(element, Text) and element.style is Style.SUBHEADING:
             sections.append(_Section(element.spans))
@@ -313,8 +325,9 @@ def _merge_bold_labels(body: Sequence[Element]) -> list[Element]:
     """Puts a bold line such as “Discussion.” at the beginning of the paragraph below it."""
     joined: list[Element] = []
     for element in body:
-        match joined[-1:], element:
-            case [Text(spans=(Strong(text=label),))], Prose(lines=(first, *rest)) if _can_take_label(first):
+        previous = joined[-1] if joined else None
+        match previous, element:
+            case Text(spans=(Strong(text=label),)), Prose(lines=(first, *rest)) if _can_take_label(first):
                 line = replace(first, runs=(Run(label, bold=True), Run(" "), *first.runs))
                 joined[-1] = replace(element, lines=(line, *rest))
             case _:
@@ -323,9 +336,13 @@ def _merge_bold_labels(body: Sequence[Element]) -> list[Element]:
 
 
 def _can_take_label(line: ProseLine) -> bool:
-    """Whether a bold label can begin this line: it is an ordinary line that runs from left to right.
+    """Whether a bold label can begin this line.
 
-    The label would give its own direction to a paragraph that runs from right to left.
+    The line must not be a list item, heading or table row, and must run from left to right.
+
+    A paragraph takes its direction from its first letters, so the label would reverse one that runs from
+    right to left.
     """
-    is_right_to_left = bidirectional((line.plain_text or " ")[0]) in ("R", "AL")
+    first_character = line.plain_text[:1] or " "
+    is_right_to_left = bidirectional(first_character) in ("R", "AL")  # the classes of Hebrew and Arabic
     return not (line.marker or line.is_heading or line.is_row or is_right_to_left)

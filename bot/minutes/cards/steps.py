@@ -1,7 +1,11 @@
 """Finds the secretariat's next step with the minutes: draft, send for review, or publish (RULES §3).
 
-The review is a consensus call: a vote that passes unless somebody objects. The command `note` takes each
-step. Its step `DRAFT` also sends the corrections to minutes that are already under review or agreed.
+The review is a consensus call: a vote that passes unless somebody objects. After an objection, a motion can
+decide instead. `minutes.calls` has the ids of the consensus calls only, while `list_minutes_calls` returns
+the last call and then any such motion. To certify a vote is to make its result final.
+
+The command for the minutes is called `note`, and takes each step. Its step `DRAFT` also sends the corrections
+to minutes that are already under review or agreed.
 """
 
 from __future__ import annotations
@@ -53,17 +57,19 @@ class NextStep:
 def find_next_minutes_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -> NextStep | None:
     """Returns the next step, or None before the meeting and once its minutes are published."""
     minutes = tx.minutes.get(meeting.id)
-    if not meeting.has_begun(tx.now) or (minutes and minutes.number):
+    is_published = minutes is not None and minutes.number is not None
+    if not meeting.has_begun(tx.now) or is_published:
         return None
     if minutes is None:
         return _build_drafting_step(tx, meeting, l10n)
+    # The obstacle's `wait` says what the minutes wait for. Its `vote` is set if that is the result of one of
+    # the meeting's votes.
     obstacle = facts.find_publication_obstacle(tx, minutes)
-    if (
-        obstacle
-        and obstacle.wait is facts.PublicationBlocker.NEW_VERSION
-        and not facts.find_deciding_vote(tx, minutes)
-    ):
+    is_outdated = obstacle is not None and obstacle.wait is facts.PublicationBlocker.NEW_VERSION
+    # While a motion decides on the minutes, they cannot be corrected.
+    if is_outdated and not facts.find_deciding_vote(tx, minutes):
         return _build_correcting_step(tx, minutes, l10n)
+    # Results that publishing itself makes final are no obstacle.
     if obstacle is None or facts.list_votes_to_make_final(tx, minutes):
         return _build_publishing_step(tx, meeting, l10n)
     if obstacle.vote:
@@ -93,8 +99,8 @@ def _build_review_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
     """Describes how the review of the minutes is going. This step has no button."""
     vote = list_minutes_calls(tx, minutes)[-1]
     title = l10n.words("The minutes are under review")
-    # It is not a consensus call, but the motion that follows an objection.
-    if vote.id not in minutes.calls:
+    is_motion_after_objection = vote.id not in minutes.calls
+    if is_motion_after_objection:
         return NextStep(title, (questions.name_vote(vote, l10n),))
     call = read_consensus_call(tx, vote)
     if not call.objections:
@@ -107,7 +113,7 @@ def _build_review_step(tx: Transaction, minutes: Minutes, l10n: Localizer) -> Ne
         consensus.render_paused_countdown(call, l10n),
     )
     description = join_sentences(*(text.spans for text in texts))
-    if not call.blocking:
+    if not call.blocking:  # corrections have answered every objection
         return NextStep(l10n.words("The corrections have been sent"), description)
     return NextStep(l10n.words("Someone has objected to the minutes"), description, fails_at=call.ends_at)
 
@@ -131,7 +137,8 @@ def _build_publishing_step(tx: Transaction, meeting: Meeting, l10n: Localizer) -
         )
     advice = l10n.say("The minutes have been agreed. Once published, they cannot be changed.")
     calls = list_minutes_calls(tx, expect(tx.minutes.get(meeting.id)))
-    warnings = (text.spans for call in calls[-1:] for text in render_outage_note(tx, call, l10n))
+    outage_notes = render_outage_note(tx, calls[-1], l10n) if calls else ()
+    warnings = (note.spans for note in outage_notes)
     return NextStep(l10n.words("Publish the minutes"), join_sentences(advice, *warnings), publish)
 
 
@@ -193,7 +200,7 @@ def build_step_buttons(tx: Transaction, minutes: Minutes, l10n: Localizer) -> li
 
 
 def render_unreadable_version(tx: Transaction, minutes: Minutes, l10n: Localizer, url: str) -> Card:
-    """Renders the reply to a member who asks for a draft, or for a version that members may not read."""
+    """Renders the reply to a member who is not allowed to read a draft or a certain version."""
     title = format_minutes_title(tx, minutes, l10n)
     if find_members_version(tx, minutes):
         reason = l10n.text(
@@ -232,7 +239,7 @@ class MinutesStepDue(Notification):
         if minutes is None or meeting is None or step is None or state not in _MESSAGE_TITLES:
             return None
         if facts.has_unsent_corrections(tx, minutes):
-            state = MinutesState.DRAFT
+            state = MinutesState.DRAFT  # for the title “Minutes to correct”
         return l10n.card(
             l10n.words(_MESSAGE_TITLES[state], meeting=meeting),
             l10n.paragraph(f"{step.title}. ", *step.text),
@@ -247,11 +254,12 @@ class MinutesStepDue(Notification):
 def render_publication_status(tx: Transaction, meeting_id: int, l10n: Localizer) -> Card:
     """Renders what replaces an expired message about the minutes: whether they have been published."""
     minutes = tx.minutes.get(meeting_id)
-    is_published = minutes is not None and minutes.number is not None
+    if minutes is not None and minutes.number is not None:
+        title = l10n.words("The minutes have been published")
+    else:
+        title = l10n.words("The minutes have not been published yet")
     return l10n.card(
-        l10n.words("The minutes have been published")
-        if is_published
-        else l10n.words("The minutes have not been published yet"),
+        title,
         l10n.paragraph(l10n.title(read_meeting(tx, meeting_id))),
         l10n.button("Read the minutes", "note", str(meeting_id)),
     )

@@ -71,6 +71,7 @@ class Summary:
     elections: Mapping[str, Outcome]
     decisions: Mapping[str, Outcome]
     course: AgendaProgress
+    """The day of each agenda item, and the items that were not reached."""
 
 
 def build_summary_card(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Card:
@@ -86,12 +87,11 @@ def build_summary_card(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Ca
         for vote in list_non_election_votes(tx, meeting)
     }
     item_numbers = number_items(tx, meeting)
-    elections = {
-        name_election(tx, election, l10n): _summarise_election(
-            tx, meeting, election, item_by_vote_id, item_numbers.get(election.item_id, NO_ITEM), l10n
-        )
-        for election in list_minuted_elections(tx, meeting)
-    }
+    elections = {}
+    for election in list_minuted_elections(tx, meeting):
+        name = name_election(tx, election, l10n)
+        own_item = item_numbers.get(election.item_id, NO_ITEM)
+        elections[name] = _summarise_election(tx, meeting, election, item_by_vote_id, own_item, l10n)
     decisions = {
         entry.reference: _summarise_decision(tx, entry, item_numbers.get(entry.item_id, NO_ITEM), l10n)
         for entry in list_decisions(tx, meeting)
@@ -114,10 +114,15 @@ def replace_summary(card: Card, summary: Summary) -> Card:
 
 
 def _encode_summary(summary: Summary, language: Language) -> tuple[Element, ...]:
-    outcomes = map(_encode_outcomes, (summary.votes, summary.elections, summary.decisions))
     days = ((number, (day.date.isoformat(), day.title)) for number, day in summary.course.days.items())
-    lists = (Fields(tuple(pairs), language) for pairs in (*outcomes, days, summary.course.unreached.items()))
-    return Text(summary.participation, language), *lists
+    return (
+        Text(summary.participation, language),
+        Fields(tuple(_encode_outcomes(summary.votes)), language),
+        Fields(tuple(_encode_outcomes(summary.elections)), language),
+        Fields(tuple(_encode_outcomes(summary.decisions)), language),
+        Fields(tuple(days), language),
+        Fields(tuple(summary.course.unreached.items()), language),
+    )
 
 
 def _decode_agenda_progress(stored: Sequence[Element]) -> AgendaProgress:
@@ -127,7 +132,10 @@ def _decode_agenda_progress(stored: Sequence[Element]) -> AgendaProgress:
     """
     match stored:
         case (Fields(pairs=pairs), Fields(pairs=unreached)):
-            days = {key: Day(date.fromisoformat(plain(day[:1])), plain(day[1:])) for key, day in pairs}
+            days = {
+                number: Day(date=date.fromisoformat(plain(spans[:1])), title=plain(spans[1:]))
+                for number, spans in pairs
+            }
             return AgendaProgress(days, dict(unreached))
         case _:
             return AgendaProgress({}, {})
@@ -141,14 +149,18 @@ def _encode_outcomes(outcomes: Mapping[str, Outcome]) -> Iterator[tuple[str, Spa
         yield "result", outcome.result
         yield "link", outcome.link
         yield "statement", outcome.statement
-        if outcome.numbers:  # other outcomes keep the stored form of earlier releases
+        # Only decisions have numbers. Without these two keys, all other outcomes are stored exactly as in
+        # earlier releases.
+        if outcome.numbers:
             yield "label", (outcome.label,)
             yield "numbers", outcome.numbers
 
 
 def read_summary(card: Card | None) -> Summary | None:
     """Decodes a summary's card. Returns None for a version that was drafted without item numbers."""
-    match card.body if card else ():
+    if card is None:
+        return None
+    match card.body:
         case (
             Text(spans=participation),
             Fields() as votes,
@@ -195,11 +207,11 @@ def _summarise_vote(tx: Transaction, vote: Vote, item: str, l10n: Localizer) -> 
     if vote.state not in COUNTED_STATES:
         return Outcome(item, result)
     statement = describe_endorsement(tx, vote, l10n)
+    # “The meeting endorsed …” already says that the vote has passed, so the result is just the numbers.
     if statement and gives_endorsement(vote):
         result = describe_tally(tx, vote, l10n) or result
-    return Outcome(
-        item, result, (Link(l10n.minutes.words("Check this result"), f"/votes/{vote.id}"),), statement
-    )
+    link = Link(l10n.minutes.words("Check this result"), f"/votes/{vote.id}")
+    return Outcome(item, result, (link,), statement)
 
 
 def _summarise_election(
@@ -221,9 +233,7 @@ def _summarise_election(
     if len(counted) == 1:
         return Outcome(item, result, (Link(l10n.minutes.words("See the count"), f"/votes/{counted[0].id}"),))
     links = (
-        Link(
-            l10n.minutes.words("Count of vote {number}", number=counted_vote.id), f"/votes/{counted_vote.id}"
-        )
-        for counted_vote in counted
+        Link(l10n.minutes.words("Count of vote {number}", number=vote.id), f"/votes/{vote.id}")
+        for vote in counted
     )
     return Outcome(item, result, tuple(links))

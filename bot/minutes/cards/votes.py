@@ -1,7 +1,10 @@
 """Renders the votes in the minutes: each with its name, its question and its result.
 
 A vote can endorse a subject, such as a group's mandate or a version of a document. It is then called
-“Endorsement of …”, and its result reads “Endorsed” once it is final.
+“Endorsement of …”, and its result reads “Endorsed” once it is final (certified). A void vote was cancelled.
+
+A vote's figures are a `Tally` of yes, no and abstentions, or a `Contest` between options. They are None if
+they may not be shown.
 """
 
 from __future__ import annotations
@@ -68,6 +71,7 @@ def _format_motion(tx: Transaction, vote: Vote, l10n: Localizer) -> str:
 
 
 def _seeks_endorsement(vote: Vote) -> bool:
+    """Whether the vote is to endorse a subject, as opposed to withdrawing an endorsement or anything else."""
     return bool(vote.rule.endorses and vote.rule.subject and not vote.rule.withdraws)
 
 
@@ -100,15 +104,20 @@ def _render_result(tx: Transaction, vote: Vote, l10n: Localizer) -> tuple[Elemen
     body: list[Element] = [l10n.paragraph(*sentences)]
     if vote.state in COUNTED_STATES and vote.rule.kind is Kind.CONSENSUS:
         body += consensus.render_objections(tx, vote, l10n)
-    elif vote.state in COUNTED_STATES and (figures := find_shown_figures(tx, vote)):
-        body += history.render_vetoes(tx, vote, l10n)
+    elif vote.state in COUNTED_STATES:
+        figures = find_shown_figures(tx, vote)
+        if figures:
+            body += history.render_vetoes(tx, vote, l10n)
         if isinstance(figures, Contest):
             body.append(_render_options(vote, figures, l10n))
     if vote.rule.subject:
         subject = endorsements.describe_subject(tx, EndorsementSubject.parse(vote.rule.subject), l10n)
         body.append(l10n.paragraph(*subject, style=Style.MUTED))
-    render_history = history.render_state if vote.state is VoteState.VOID else history.render_reruns
-    return anonymise_voters((*body, *render_history(tx, vote, l10n)), l10n)
+    if vote.state is VoteState.VOID:
+        body += history.render_state(tx, vote, l10n)
+    else:
+        body += history.render_reruns(tx, vote, l10n)
+    return anonymise_voters(body, l10n)
 
 
 def _render_options(vote: Vote, contest: Contest, l10n: Localizer) -> Text:
@@ -177,10 +186,15 @@ def _describe_turnout(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 
 def _describe_quorum(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
+    """Describes the quorum.
+
+    It does not if the vote has no count, or if secrecy forbids showing anything of its result.
+    """
     if not _has_count(vote) or find_disclosure(tx, vote) is Disclosure.NOTHING:
         return ()
     return describe_vote_quorum(vote, tx.ballots.count_turnout(vote.id).eligible, l10n)
 
 
 def _has_count(vote: Vote) -> bool:
+    """Whether ballots were counted. A consensus call has only objections."""
     return vote.state in COUNTED_STATES and vote.rule.kind is not Kind.CONSENSUS

@@ -1,7 +1,18 @@
 """Finds the minutes that a command names, and shows their state or their full text (RULES §3).
 
-The command `note` in `steps.py` replies with their state, and `read-minutes` with their text. Their review is
-a consensus call, which is a vote that passes unless somebody objects.
+The command `note`, whose name means the minutes, replies with their state by calling `show_minutes`. The
+command `read-minutes` replies with their text.
+
+A version is one stored text of the minutes. `find_members_version` returns the latest one that ordinary
+members may read. Each version has two editions: the members' edition names people, and the public one does
+not. Messages call the members' edition the “members’ version”.
+
+The minutes are reviewed in a consensus call, which is a vote that passes unless somebody objects. After an
+objection, a motion can decide instead. `list_minutes_calls` returns the last call and any such motion, and
+`list_review_rounds` also includes the earlier ones.
+
+Secretaries and the chair (`Action.DECIDE`) may read drafts. Only secretaries (`Action.ADMINISTER`) change the
+minutes.
 """
 
 from __future__ import annotations
@@ -39,19 +50,20 @@ MINUTES_MEETING_PARAM = Param(
     Takes.MEETING,
     "Meeting",
     options=lambda ctx: [
-        (str(n.meeting_id), cards.format_minutes_title(ctx.tx, n, ctx.l10n))
-        for n in ctx.tx.minutes.list_latest()
+        (str(minutes.meeting_id), cards.format_minutes_title(ctx.tx, minutes, ctx.l10n))
+        for minutes in ctx.tx.minutes.list_latest()
     ],
 )
 
 
 def _build_review_buttons(ctx: Context, minutes: Minutes) -> tuple[Button, ...]:
     """Returns the sender's buttons for the review, such as the one to object, while it is open."""
-    for call in list_minutes_calls(ctx.tx, minutes)[-1:]:
-        is_under_review = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
-        if is_under_review:
-            return build_reader_buttons(ctx.tx, call, ctx.member, ctx.l10n)
-    return ()
+    calls = list_minutes_calls(ctx.tx, minutes)
+    if not calls:
+        return ()
+    call = calls[-1]
+    is_under_review = call.rule.kind is Kind.CONSENSUS and is_open(ctx.tx, call)
+    return build_reader_buttons(ctx.tx, call, ctx.member, ctx.l10n) if is_under_review else ()
 
 
 def _is_too_early(ctx: Context, minutes: Minutes) -> bool:
@@ -64,16 +76,17 @@ def show_minutes(ctx: Context, minutes: Minutes, *intro: Text) -> Reply:
     if _is_too_early(ctx, minutes):
         return Reply(render_unreadable_version(ctx.tx, minutes, ctx.l10n, ctx.url))
     card = cards.render_minutes_overview(ctx.tx, minutes, ctx.l10n, ctx.url)
+    # The sender is in a chat, and can reach Plenary's web pages.
     may_sign_in = ctx.has_pages and ctx.in_chat
     sign_in_hint = (
         ctx.muted("Names appear only in the members’ version. Sign in to read it.") if may_sign_in else None
     )
     buttons = build_step_buttons(ctx.tx, minutes, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else []
     buttons = [*buttons, *_build_review_buttons(ctx, minutes)]
-    notes = (_explain_wait(ctx, minutes), sign_in_hint)
+    hints = (_explain_wait(ctx, minutes), sign_in_hint)
     sign_in = ctx.button("Sign in", "web", f"notes/{minutes.meeting_id}") if may_sign_in else None
     return ctx.show(
-        card.title, *intro, *card.body, *notes, *buttons, *_build_comments_buttons(ctx, minutes), sign_in
+        card.title, *intro, *card.body, *hints, *buttons, *_build_comments_buttons(ctx, minutes), sign_in
     )
 
 
@@ -83,7 +96,9 @@ def _build_comments_buttons(ctx: Context, minutes: Minutes) -> list[Button]:
     discussed = [
         vote for vote in rounds if any(remark.is_visible for remark in ctx.tx.remarks.of_vote(vote.id))
     ]
-    return [ctx.button("Read comments", "comments", str(vote.id)) for vote in discussed[-1:]]
+    if not discussed:
+        return []
+    return [ctx.button("Read comments", "comments", str(discussed[-1].id))]
 
 
 def render_unsent_corrections_notice(ctx: Context, meeting_id: int) -> list[Element | Button]:
@@ -100,7 +115,12 @@ def render_unsent_corrections_notice(ctx: Context, meeting_id: int) -> list[Elem
 
 
 def _explain_wait(ctx: Context, minutes: Minutes) -> Text | None:
-    """Explains to a secretary what the minutes wait for, if the next step has no button or several."""
+    """Explains the next step to a secretary, or returns None if its one button says enough.
+
+    A step without a button means that the secretary has to wait, so its text says for what. A step with
+    `others` has further buttons, such as “Discard corrections” next to “Send corrections”, so its title and
+    text explain the choice.
+    """
     if not ctx.is_allowed(Action.ADMINISTER):
         return None
     step = find_next_minutes_step(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
@@ -129,15 +149,15 @@ def read_minutes(ctx: Context) -> Reply:
     is_draft = are_minutes_unsent(ctx.tx, minutes.meeting_id)
     shows_preview = ctx.is_allowed(Action.DECIDE) and (is_draft or has_unsent_corrections(ctx.tx, minutes))
     version = None if shows_preview else find_members_version(ctx.tx, minutes)
-    content = (
-        parse_content(version.content)
-        if version
-        else preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
-    )
+    if version:
+        content = parse_content(version.content)
+    else:
+        content = preview_content(ctx.tx, read_meeting(ctx.tx, minutes.meeting_id), ctx.l10n)
     card = full_text.render_edition(ctx.tx, minutes, content, version, Edition.MEMBERS, ctx.l10n)
     comments = _build_comments_buttons(ctx, minutes)
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.show(card.title, *card.body, *comments)
+    # “Add a note” adds to the notes on the discussion of an agenda item.
     additions = (
         ctx.button("Add a note", "discussion", form=True),
         ctx.button("Record a decision", "decide", str(minutes.meeting_id)),

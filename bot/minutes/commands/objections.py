@@ -1,7 +1,8 @@
 """Asks a secretary who sends corrections to the minutes which of the objections they address.
 
-The question is part of the confirmation, with a checkbox for each objection. An objection is a `Step` in the
-history of the consensus call, and its `unit` is the voter who raised it.
+The minutes are reviewed in a consensus call, a vote that passes unless somebody objects. The question is part
+of the confirmation, with a checkbox for each objection. An objection is a `Step` in the history of that vote,
+and its `unit` is the voter who raised it.
 """
 
 from __future__ import annotations
@@ -40,7 +41,8 @@ def _build_checkbox_value(objection: Step) -> str:
 def list_ticked(ctx: Context, objections: Sequence[Step]) -> list[Step]:
     """Returns the objections that the secretary has ticked. Until they confirm, it returns the default."""
     if not ctx.has_confirmed:
-        return [*objections] if len(objections) == 1 else []  # among several, corrections seldom answer all
+        # A single objection is ticked by default. Of several, the corrections seldom answer all.
+        return [*objections] if len(objections) == 1 else []
     ticked = ctx.request.args.by_name.get(ANSWERED_FIELD, "").split(",")
     return [objection for objection in objections if _build_checkbox_value(objection) in ticked]
 

@@ -4,8 +4,14 @@
 and pages offer `edit-minutes` instead, which edits one item. `correct-passage` opens that editor by an item's
 number. These commands also accept the forms that earlier releases showed.
 
-A submitted text is either the part's new original, or a translation of it. Decisions cannot be replaced in
-this way: they can only be translated, or changed in their own form.
+`ctx.request.args.fields` has the fields of a submitted form, and is empty otherwise. `by_name` has those
+fields or else the named arguments, and `tokens` has the positional arguments. "note part" is the context in
+which the names of the parts are translated.
+
+A submitted text is either the part's new `Original`, the text before any translation, or a translation of it.
+An original's `language` is empty while it is Plenary's own draft. The text “-” (`RESET_TEXT`) undoes a
+correction. Decisions cannot be replaced in this way: they can only be translated, or changed in their own
+form.
 """
 
 from __future__ import annotations
@@ -34,6 +40,7 @@ from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minutes
 from bot.minutes.commands.saving import MinutesEdit, open_editing, require_editable
 from bot.minutes.commands.texts import MAX_FIELD_LENGTH, PART_TEXT_PARAMS
 from bot.minutes.content import parse_content
+from bot.minutes.passages import Passage
 from bot.minutes.references import parse_decisions
 from bot.minutes.replaced_parts import get_part_original
 from bot.minutes.texts import Original, TextKind, digest_text, tidy_lines
@@ -54,24 +61,26 @@ TRANSLATION_PARAM = Param(
     options=lambda ctx: [(YES, ctx.l10n.words("Keep other languages unchanged (this is a translation)"))],
 )
 _TEXT_PARAM = Param("text", Takes.TEXT, "Text", optional=True, is_rich_text=True, limit=MAX_FIELD_LENGTH)
-_KEY_PARAMS = (
-    replace(MINUTES_MEETING_PARAM, key=True),
-    Param(
-        "part",
-        Takes.WORD,
-        "Section",
-        optional=True,
-        key=True,
-        options=build_translated_options("note part", MinutesPart),
-    ),
-    Param("language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options),
+_MEETING_PARAM = replace(MINUTES_MEETING_PARAM, key=True)
+_PART_PARAM = Param(
+    "part",
+    Takes.WORD,
+    "Section",
+    optional=True,
+    key=True,
+    options=build_translated_options("note part", MinutesPart),
 )
-"""The parameters that say which text is edited: the meeting, the part and the language."""
+_LANGUAGE_PARAM = Param(
+    "language", Takes.WORD, "Language", optional=True, key=True, options=list_language_options
+)
+_KEY_PARAMS = (_MEETING_PARAM, _PART_PARAM, _LANGUAGE_PARAM)
+"""The parameters that say which text is edited (`key=True`). A form hides them once they are known."""
 
 
 def _choose_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Returns the editor of single items for `correct` without arguments, otherwise that of whole parts."""
-    if not (ctx.request.args.tokens or ctx.request.args.by_name):  # as in “correct the minutes”
+    has_arguments = ctx.request.args.tokens or ctx.request.args.by_name
+    if not has_arguments:  # as in “correct the minutes”
         return open_subcommand_form(ctx, "edit-minutes", values)
     if not ctx.text("meeting"):
         return build_form(ctx, ctx.command, values)
@@ -109,10 +118,11 @@ def correct(ctx: Context) -> Reply:
     language = _read_language(ctx)
     if not (part and ctx.text("text")):
         return correct_parts(ctx)
+    # If the sender is asked to confirm, the question's button repeats the command with this language.
     ctx.pinned_values["language"] = language
     text = ctx.text("text")
-    if part is MinutesPart.DECISIONS:
-        text = spell_out_lines(ctx.l10n.prose(text).lines) if text != editors.RESET_TEXT else text
+    if part is MinutesPart.DECISIONS and text != editors.RESET_TEXT:
+        text = spell_out_lines(ctx.l10n.prose(text).lines)  # decisions are plain text, not Markdown
     return _save_parts(editing, {part: text})
 
 
@@ -123,10 +133,10 @@ def _open_minutes(ctx: Context) -> MinutesEdit:
 
 
 def _read_part(ctx: Context) -> MinutesPart | None:
+    if not ctx.text("part"):
+        return None
     unknown = gettext_noop("The minutes have no section called “{word}”.")
-    return (
-        ctx.require_choice("note part", MinutesPart, ctx.text("part"), unknown) if ctx.text("part") else None
-    )
+    return ctx.require_choice("note part", MinutesPart, ctx.text("part"), unknown)
 
 
 def _read_language(ctx: Context) -> str:
@@ -144,6 +154,7 @@ def _read_language(ctx: Context) -> str:
 
 
 def _find_original(editing: MinutesEdit, part: MinutesPart) -> Original:
+    """Returns the untranslated text of a part: the secretariat's replacement, or else Plenary's draft."""
     l10n = editing.ctx.localizers(_read_language(editing.ctx))
     drafted = render_minutes_part(editing.ctx.tx, editing.meeting, part, editing.texts, l10n)
     return get_part_original(editing.texts, part, drafted, l10n)
@@ -167,8 +178,8 @@ def _format_field_value(editing: MinutesEdit, part: MinutesPart) -> str:
 
 def _is_replaced_in_other_language(editing: MinutesEdit, part: MinutesPart | None) -> bool:
     """Whether a part has its original in another language, so that a text is a translation by default."""
-    original = part and editing.texts.find_part(part)
-    return bool(original and original.language != _read_language(editing.ctx))
+    original = editing.texts.find_part(part) if part else None
+    return original is not None and original.language != _read_language(editing.ctx)
 
 
 def _read_saved(ctx: Context) -> StoredValues:
@@ -192,16 +203,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     editing = _open_minutes(ctx)
     text_fields = (
-        Paragraph(
-            name,
-            ctx.l10n.minutes.words(PART_TITLES[part]),
-            values[name],
-            optional=True,
-            limit=editors.get_length_limit(_find_original(editing, part)),
-            shaped=part is not MinutesPart.DECISIONS,
-        )
-        for part in MinutesPart
-        if (name := f"text-{part}") in values
+        _build_part_field(editing, part, values) for part in MinutesPart if f"text-{part}" in values
     )
     translation_default = YES if _is_replaced_in_other_language(editing, _read_part(ctx)) else ""
     intro = (
@@ -213,6 +215,20 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     initial_values = {TRANSLATION_PARAM.name: translation_default, **values, "language": _read_language(ctx)}
     form = build_form(ctx, replace(ctx.command, params=params), initial_values, intro)
     return replace(form, inputs=(*text_fields, *form.inputs))
+
+
+def _build_part_field(editing: MinutesEdit, part: MinutesPart, values: Mapping[str, str]) -> Paragraph:
+    ctx = editing.ctx
+    name = f"text-{part}"
+    is_markdown = part is not MinutesPart.DECISIONS
+    return Paragraph(
+        name,
+        ctx.l10n.minutes.words(PART_TITLES[part]),
+        values[name],
+        optional=True,
+        limit=editors.get_length_limit(_find_original(editing, part)),
+        shaped=is_markdown,
+    )
 
 
 @router.command(
@@ -231,15 +247,15 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def correct_parts(ctx: Context) -> Reply:
     """Saves the parts that were changed in the form, or opens the form if none was submitted."""
     fields = ctx.request.args.fields
-    submitted = {
-        part: ctx.text(name) or fields[name] for part in MinutesPart if (name := f"text-{part}") in fields
-    }
+    field_names = {part: f"text-{part}" for part in MinutesPart}
+    submitted = {part: ctx.text(name) or fields[name] for part, name in field_names.items() if name in fields}
     if not submitted:
         return Reply(open_form(ctx, ctx.raw_values))
     editing = _open_minutes(ctx)
     changes = {part: text for part, text in submitted.items() if _was_edited(editing, part)}
     if not changes:
-        with blame_parameter(f"text-{next(iter(submitted))}"):
+        first_part = next(iter(submitted))
+        with blame_parameter(field_names[first_part]):
             raise Refusal(
                 "Nothing has changed since version {number}.", number=require_minutes(ctx).latest.number
             )
@@ -259,6 +275,8 @@ def _was_edited(editing: MinutesEdit, part: MinutesPart) -> bool:
     if digest_text(fields[f"text-{part}"]) in (initial_digest, current_digest):
         return False
     stored = parse_content(require_minutes(ctx).latest.content).render_part(part, _read_language(ctx))
+    # Such a form may have shown the stored part as plain text, so the digest of that text also counts as
+    # unchanged.
     if initial_digest not in (current_digest, digest_text(legacy_corrections.format_plain_part(stored))):
         raise Refusal(
             "“{part}” was changed while you were editing it.",
@@ -274,7 +292,7 @@ def _save_parts(editing: MinutesEdit, changes: Mapping[MinutesPart, str]) -> Rep
     For changed decisions it opens their own form instead.
     """
     ctx = editing.ctx
-    form = None
+    decision_form = None
     for part, text in changes.items():
         default = YES if _is_replaced_in_other_language(editing, part) else ""
         is_translation = ctx.request.args.by_name.get(TRANSLATION_PARAM.name, default) == YES
@@ -283,16 +301,18 @@ def _save_parts(editing: MinutesEdit, changes: Mapping[MinutesPart, str]) -> Rep
         elif is_translation or text == editors.RESET_TEXT:
             _translate_decisions(editing, text)
         else:
-            form = _open_decision_form(editing, text)
-    if form and len(changes) == 1:
-        return Reply(form)
-    typed_text = (
-        [ctx.l10n.prose(ctx.text("text"))] if ctx.text("text") not in ("", editors.RESET_TEXT) else []
-    )
-    receipt = editing.finish(TextKind.PART.of(next(iter(changes))), *typed_text)
-    if form is None:
+            decision_form = _open_decision_form(editing, text)
+    if decision_form and len(changes) == 1:  # nothing was saved
+        return Reply(decision_form)
+    has_typed_text = ctx.text("text") not in ("", editors.RESET_TEXT)
+    details = [ctx.l10n.prose(ctx.text("text"))] if has_typed_text else []
+    first_part = next(iter(changes))
+    # `finish` also stores the new version, so it is needed even if its receipt is not shown.
+    receipt = editing.finish(TextKind.PART.of(first_part), *details)
+    if decision_form is None:
         return receipt
-    return Reply(replace(form, intro=(ctx.l10n.text("Your other changes have been saved."), *form.intro)))
+    intro = (ctx.l10n.text("Your other changes have been saved."), *decision_form.intro)
+    return Reply(replace(decision_form, intro=intro))
 
 
 def _replace_part(editing: MinutesEdit, original: Original, text: str, *, is_translation: bool) -> None:
@@ -301,8 +321,8 @@ def _replace_part(editing: MinutesEdit, original: Original, text: str, *, is_tra
     if is_translation and original.language != language:
         editing.save_translation(original, language, text)
         return
-    if original.language not in ("", language):
-        editing.store(MinuteText(original.key, original.language, None))
+    if original.language not in ("", language):  # withdraws the original in the other language
+        editing.store(MinuteText(original.key, original.language, text=None))
     editing.save_original(replace(original, language=language), text)
 
 
@@ -315,21 +335,23 @@ def _translate_decisions(editing: MinutesEdit, text: str) -> None:
     """Saves each decision in the text as a translation. An empty text or “-” withdraws the translations."""
     language = _read_language(editing.ctx)
     decisions = _read_decisions(editing)
-    lines = _split_decisions(editing.ctx, "" if text == editors.RESET_TEXT else text)
-    if lines and sorted(reference for reference, _ in lines) != sorted(
-        str(decision.subject) for decision in decisions
-    ):
+    if text == editors.RESET_TEXT:
+        text = ""
+    lines = _split_decisions(editing.ctx, text)
+    typed_references = sorted(reference for reference, _ in lines)
+    recorded_references = sorted(str(decision.subject) for decision in decisions)
+    if lines and typed_references != recorded_references:
         raise Refusal(
             "The translation must include each decision exactly once, with no extra decisions.",
             remedy="Begin each decision with its number.",
         )
     # Withdraws any translation of the part as a whole.
-    editing.save_translation(_find_original(editing, MinutesPart.DECISIONS), language, "")
+    editing.save_translation(_find_original(editing, MinutesPart.DECISIONS), language, text="")
     for original in decisions:
         translation = dict(lines).get(str(original.subject), "")
-        editing.save_translation(
-            original, language, "" if translation == tidy_lines(original.text) else translation
-        )
+        if translation == tidy_lines(original.text):  # it was left untranslated
+            translation = ""
+        editing.save_translation(original, language, translation)
 
 
 def _open_decision_form(editing: MinutesEdit, text: str) -> Form:
@@ -340,18 +362,21 @@ def _open_decision_form(editing: MinutesEdit, text: str) -> Form:
     ctx = editing.ctx
     lines = _split_decisions(ctx, text)
     current_texts = {str(original.subject): wording for original, wording in _read_decisions(editing).items()}
-    new_text = "\n".join(wording for reference, wording in lines if wording != current_texts.get(reference))
     changed_references = [
         reference for reference, wording in current_texts.items() if (reference, wording) not in lines
     ]
     if changed_references:
-        typed_text = dict(lines).get(changed_references[0]) or dict(lines).get("")
-        form = open_other_form(
-            ctx,
-            "correct-decision",
-            {"entry": changed_references[0], **({"text": typed_text} if typed_text else {})},
-        )
+        first_changed = changed_references[0]
+        typed_texts = dict(lines)
+        values = {"entry": first_changed}
+        # A line that was typed without a reference has the key "".
+        if typed_text := typed_texts.get(first_changed) or typed_texts.get(""):
+            values["text"] = typed_text
+        form = open_other_form(ctx, "correct-decision", values)
     else:
+        new_text = "\n".join(
+            wording for reference, wording in lines if wording != current_texts.get(reference)
+        )
         form = open_other_form(ctx, "decide", {"meeting": str(editing.meeting.id), "text": new_text})
     notice = ctx.l10n.text(
         "Decisions can only be edited in the decision form, so this text was not saved:", Style.NOTICE
@@ -367,9 +392,9 @@ def _open_decision_form(editing: MinutesEdit, text: str) -> Form:
     summary="Correct an item in the minutes",
     example="correct-passage 1 2",
     params=(
-        _KEY_PARAMS[0],
+        _MEETING_PARAM,
         Param("number", Takes.NUMBER, "Item", key=True),
-        _KEY_PARAMS[2],
+        _LANGUAGE_PARAM,
         _TEXT_PARAM,
         TRANSLATION_PARAM,
     ),
@@ -384,30 +409,41 @@ def correct_passage(ctx: Context) -> Reply:
     report is emptied.
     """
     editing = _open_minutes(ctx)
-    passage = next(
-        (candidate for candidate in editing.list_passages() if candidate.number == ctx.number("number") > 0),
-        None,
-    )
+    # A passage is a group of texts that share one form. Only an item on the agenda has a number above 0.
+    items = (passage for passage in editing.list_passages() if passage.number > 0)
+    passage = next((item for item in items if item.number == ctx.number("number")), None)
     keys = {"meeting": str(editing.meeting.id)}
     if editing.texts.find_part(MinutesPart.AGENDA):
         return Reply(_open_replaced_agenda(editing, keys))
     if passage is None:
         refusal = Refusal("Item {number} was not found in the minutes.", number=ctx.text("number"))
         raise refusal.offer("Read the minutes", "note", ctx.text("meeting"))
-    *others, discussion = passage.editable_texts
     text = ctx.text("text")
-    if "text" not in ctx.request.args.fields or text == editors.RESET_TEXT:
-        initial_values = (
-            {editors.get_field_name(discussion): text} if text not in ("", editors.RESET_TEXT) else {}
-        )
-        return Reply(open_other_form(ctx, "edit-minutes", {**keys, "passage": passage.key, **initial_values}))
-    if ctx.text(TRANSLATION_PARAM.name) == YES:
-        editing.save_translation(discussion if discussion.text else others[-1], _read_language(ctx), text)
+    is_from_form = "text" in ctx.request.args.fields
+    if is_from_form and text != editors.RESET_TEXT:
+        _save_single_field(editing, passage, text)
         return editing.finish(passage.key)
-    # The first text is the item's title, which stays.
-    for original in passage.editable_texts[1:]:
-        editing.save_original(original, text if original is discussion else "")
-    return editing.finish(passage.key)
+    initial_values = {**keys, "passage": passage.key}
+    if text not in ("", editors.RESET_TEXT):
+        discussion = passage.editable_texts[-1]
+        initial_values[editors.get_field_name(discussion)] = text
+    return Reply(open_other_form(ctx, "edit-minutes", initial_values))
+
+
+def _save_single_field(editing: MinutesEdit, passage: Passage, text: str) -> None:
+    """Saves the one text that the form of an earlier release has for a whole agenda item."""
+    ctx = editing.ctx
+    title, *report_texts, discussion = passage.editable_texts
+    if ctx.text(TRANSLATION_PARAM.name) == YES:
+        # The text is saved as the translation of the item's last text: the discussion, or else what is above
+        # it.
+        text_above_discussion = report_texts[-1] if report_texts else title
+        original = discussion if discussion.text else text_above_discussion
+        editing.save_translation(original, _read_language(ctx), text)
+        return
+    for report_text in report_texts:
+        editing.save_original(report_text, text="")
+    editing.save_original(discussion, text)
 
 
 def _open_replaced_agenda(editing: MinutesEdit, keys: Mapping[str, str]) -> Form:

@@ -1,7 +1,11 @@
 """Refuses the steps that the minutes cannot take in their current state.
 
 Each `refuse_…` function raises a `Refusal` if its condition applies, and otherwise returns. A call is the
-consensus call in which the voters review the minutes.
+consensus call in which the voters review the minutes: a vote that passes unless somebody objects. After an
+objection, a motion can decide instead (`find_deciding_vote`).
+
+The buttons run `note`, the command for the minutes. For minutes that were already sent for review, its step
+`DRAFT` sends the corrections.
 """
 
 from __future__ import annotations
@@ -40,8 +44,8 @@ def refuse_if_frozen(ctx: Context, minutes: Minutes) -> None:
 
     Locks the last call about them until the change is stored.
     """
-    for call_id in minutes.calls[-1:]:
-        ctx.tx.votes.lock(call_id)
+    if minutes.calls:
+        ctx.tx.votes.lock(minutes.calls[-1])
     if minutes.number:
         raise Refusal(
             "The minutes have been published as {number} and cannot be changed.",
@@ -91,9 +95,10 @@ def build_unsent_refusal(minutes: Minutes) -> Refusal:
 
 def build_waiting_refusal(ctx: Context, minutes: Minutes) -> Refusal:
     """Returns a refusal that says what the minutes wait for, and offers the step that helps."""
+    # `by_hand` ignores unsent corrections, unless they change a decision or a note.
     obstacle = expect(find_publication_obstacle(ctx.tx, minutes, by_hand=True))
     vote = obstacle.vote
-    if vote is None:
+    if vote is None:  # the minutes wait for no vote, but for a new version
         message = (
             gettext_noop("The result of a vote has changed since version {number} of the minutes.")
             if has_changed_result(ctx.tx, minutes)

@@ -1,8 +1,12 @@
 """Saves reworded and translated texts of the minutes, and builds the receipt.
 
-A command calls `open_editing`, saves its texts, and returns the reply of `MinutesEdit.finish`. An `Original`
-is a text before translation, and a passage is a group of texts that share one form, usually an agenda item.
-Storing a `MinuteText` whose text is None withdraws a rewording or a translation.
+A command calls `open_editing`, saves its texts, and returns the reply of `MinutesEdit.finish`. A passage is a
+group of texts that share one form, usually an agenda item. A text of the kind `PART` replaces a whole part of
+the minutes, such as the agenda.
+
+An `Original` is a text before translation. For a title or a report, its `recorded` is the text without the
+secretariat's rewording. Storing a `MinuteText` whose text is None withdraws a rewording or a translation,
+which is what typing “-” (`RESET_TEXT`) does.
 """
 
 from __future__ import annotations
@@ -58,9 +62,9 @@ class MinutesEdit:
 
     def render_sending_hint(self) -> list[Text]:
         """Renders the hint that corrections have to be sent, if the minutes were already sent for review."""
-        if not are_minutes_unsent(self.ctx.tx, self.meeting.id):
-            return [self.ctx.l10n.text("Your corrections are saved as a draft until you send them.")]
-        return []
+        if are_minutes_unsent(self.ctx.tx, self.meeting.id):
+            return []
+        return [self.ctx.l10n.text("Your corrections are saved as a draft until you send them.")]
 
     def save_original(self, original: Original, text: str) -> None:
         """Saves a new wording of a text. For a discussion, it changes the item's notes themselves.
@@ -69,7 +73,8 @@ class MinutesEdit:
         minutes.
         """
         text = _check_length(original, text)
-        if text == original.text and original.kind is not TextKind.PART:  # a part may change its language
+        # An unchanged part is still saved, because its language may have changed.
+        if text == original.text and original.kind is not TextKind.PART:
             return
         if original.kind is TextKind.DISCUSSION:
             item = expect(self.ctx.tx.agenda.get(int(original.subject)))
@@ -77,8 +82,10 @@ class MinutesEdit:
             return
         is_emptied = not text and original.kind in (TextKind.TITLE, TextKind.PART)
         is_reset = is_emptied or text in (editors.RESET_TEXT, original.recorded)
+        # A reworded title or report has no language, because it replaces the text in all of them.
         language = original.language if original.kind is TextKind.PART else ""
-        self.store(MinuteText(original.key, language, None if is_reset else text))
+        rewording = None if is_reset else text
+        self.store(MinuteText(original.key, language, rewording))
 
     def save_translation(self, original: Original, language: Language, text: str, digest: str = "") -> None:
         """Saves a translation. An empty text or “-” withdraws it.
@@ -89,7 +96,7 @@ class MinutesEdit:
         if text not in ("", editors.RESET_TEXT):
             self.store(MinuteText(original.key, language, text, digest or digest_text(original.text)))
         elif self.texts.find_translation(original, language):
-            self.store(MinuteText(original.key, language, None))
+            self.store(MinuteText(original.key, language, text=None))
 
     def store(self, text: MinuteText) -> None:
         self.ctx.tx.minute_texts.set(self.meeting.id, text, self.ctx.member.id)
@@ -103,6 +110,7 @@ class MinutesEdit:
         ctx = self.ctx
         body: list[Element | Button] = []
         if not are_minutes_unsent(ctx.tx, self.meeting.id):
+            # The correction may withdraw Plenary's notice that it will publish the minutes.
             recheck_automatic_publishing(ctx.tx, self.meeting.id)
             body += (*details, *render_unsent_corrections_notice(ctx, self.meeting.id))
         elif self.minutes:
@@ -112,13 +120,8 @@ class MinutesEdit:
                 *details,
                 *editors.render_replaced_part_warnings(parse_content(latest.content), ctx.l10n),
             )
-        updated = MinutesEdit(ctx, self.meeting, None, MinutesTexts(ctx.tx, self.meeting.id))
-        passages = (passage for passage in updated.list_passages() if passage.key == passage_key)
-        # The tone "good" means that the translation is up to date.
-        untranslated_rows = [
-            row for passage in passages for row in updated.list_language_rows(passage) if row.tone != "good"
-        ]
-        if untranslated_rows:
+        translate_buttons = self._list_translate_buttons(passage_key)
+        if translate_buttons:
             body.append(
                 ctx.muted(
                     "Until you add a translation, readers in other languages will see the original text."
@@ -128,8 +131,17 @@ class MinutesEdit:
             "Correction saved",
             *body,
             ctx.button("Read the minutes", "note", str(self.meeting.id)) if self.minutes else None,
-            *(row.buttons[0] for row in untranslated_rows),
+            *translate_buttons,
         )
+
+    def _list_translate_buttons(self, passage_key: str) -> list[Button]:
+        """Returns a button for each language in which the saved passage lacks an up-to-date translation."""
+        saved_texts = MinutesTexts(self.ctx.tx, self.meeting.id)
+        updated = MinutesEdit(self.ctx, self.meeting, minutes=None, texts=saved_texts)
+        passages = (passage for passage in updated.list_passages() if passage.key == passage_key)
+        rows = (row for passage in passages for row in updated.list_language_rows(passage))
+        # The tone "good" means that the translation is up to date. A row's only button is “Translate”.
+        return [row.buttons[0] for row in rows if row.tone != "good"]
 
 
 def require_editable(ctx: Context) -> None:
@@ -142,7 +154,7 @@ def require_editable(ctx: Context) -> None:
 
 def open_editing(ctx: Context) -> MinutesEdit:
     """Checks that the minutes of the command's meeting can be changed, and loads their texts."""
-    require_editable(ctx)  # a form can be built without `requires`
+    require_editable(ctx)  # A form can be built without checking the command's `requires`.
     meeting = require_minuted_meeting(ctx)
     minutes = ctx.tx.minutes.get(meeting.id)
     return MinutesEdit(ctx, meeting, minutes, read_minutes_texts(ctx.tx, meeting.id, minutes, ctx.l10n))

@@ -1,10 +1,12 @@
 """The command `note`, which drafts the minutes, sends them for review and publishes them (RULES §3).
 
 `note MEETING` shows the state of the minutes, and `note MEETING STEP` takes a step. To circulate them is to
-open their review: a consensus call, which is a vote that passes unless somebody objects.
+open their review: a consensus call, which is a vote that passes unless somebody objects. `are_minutes_unsent`
+means that they are a draft, and `needs_new_version` that something has changed since their latest version.
 
-A step makes its changes first, and then calls `ctx.confirm` or `ctx.propose`. If the sender has to be asked,
-the transaction is rolled back, and the command runs again after their answer.
+A step makes its changes first, and then prepares its question. `ctx.confirm` always asks it. After
+`ctx.propose`, it is only asked if the command was guessed or would notify many people. If the sender has to
+be asked, the transaction is rolled back, and the command runs again after their answer.
 """
 
 from __future__ import annotations
@@ -87,15 +89,17 @@ STEP_PARAM = Param(
     params=(replace(MINUTES_MEETING_PARAM, optional=True), STEP_PARAM),
     title="Minutes",
     submit="Continue",
-    shows_numbered=True,
+    shows_numbered=True,  # with only a meeting's number, it changes nothing
 )
 def handle_minutes(ctx: Context) -> Reply:
     if not ctx.text("step"):
         ctx.authorise(Action.SEE)
-        return show_minutes(ctx, require_minutes(ctx) if ctx.text("meeting") else require_latest_minutes(ctx))
+        minutes = require_minutes(ctx) if ctx.text("meeting") else require_latest_minutes(ctx)
+        return show_minutes(ctx, minutes)
     ctx.authorise(Action.ADMINISTER)
     unknown = gettext_noop("“{word}” is not a valid command for the minutes.")
-    return _STEPS[ctx.require_choice("note step", MinutesStep, ctx.text("step"), unknown)](ctx)
+    step = ctx.require_choice("note step", MinutesStep, ctx.text("step"), unknown)
+    return _STEPS[step](ctx)
 
 
 def _draft(ctx: Context) -> Reply:
@@ -114,13 +118,11 @@ def _draft(ctx: Context) -> Reply:
     minutes = draft_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     question = ctx.l10n.words("Draft the minutes of {meeting}?", meeting=meeting)
     ctx.propose(question, yes=ctx.l10n.words("Draft the minutes"))
-    headline = (
-        ctx.l10n.text("Nothing has changed since version {number}.", number=minutes.latest.number)
-        if existing and minutes.latest == existing.latest
-        else ctx.l10n.text(
-            "Version {number} has been drafted from the meeting records.", number=minutes.latest.number
-        )
-    )
+    number = minutes.latest.number
+    if existing and minutes.latest == existing.latest:
+        headline = ctx.l10n.text("Nothing has changed since version {number}.", number=number)
+    else:
+        headline = ctx.l10n.text("Version {number} has been drafted from the meeting records.", number=number)
     return show_minutes(ctx, minutes, headline)
 
 
@@ -137,6 +139,7 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
     refuse_if_call_ended(ctx, before)
     refuse_if_votes_pending(ctx, before)
     call = objections.lock_open_call(ctx, before)
+    # The objections that no earlier corrections have addressed.
     unanswered = read_consensus_call(ctx.tx, call).unanswered if call else ()
     answered = objections.list_ticked(ctx, unanswered)
     minutes = send_corrections(ctx.tx, before, ctx.localizers, ctx.member.id, answered)
@@ -161,9 +164,9 @@ def _send_corrections(ctx: Context, before: Minutes) -> Reply:
             reach=reach,
         )
     elif call and unanswered:
-        choice = objections.render_explanation(ctx, call, unanswered)
+        explanation = objections.render_explanation(ctx, call, unanswered)
         checkboxes = objections.build_checkboxes(ctx, call, unanswered)
-        ctx.confirm(question, correction_list, *warnings, *choice, yes=yes_label, inputs=(checkboxes,))
+        ctx.confirm(question, correction_list, *warnings, *explanation, yes=yes_label, inputs=(checkboxes,))
         if answered:
             return objections.show_receipt(ctx, call, answered, correction_list)
     else:
@@ -222,10 +225,10 @@ def _open_call(ctx: Context, draft: Minutes) -> Minutes:
         ctx.tx.groups.plenary.id,
         ctx.member.id,
         draft_rule(profile, question, ()),
-        ctx.now + profile.window,
-        None,
-        draft.meeting_id,
-        chose_close=False,
+        closes_at=ctx.now + profile.window,
+        opens_at=None,
+        meeting_id=draft.meeting_id,
+        chose_close=False,  # the deadline is the usual one, not the sender's choice
     )
     ctx.tx.vote_history.add_step(call.id, StepKind.DRAFTED, ctx.member.id)
     ctx.tx.minutes.add_consensus_call(draft.meeting_id, call.id)
@@ -235,7 +238,10 @@ def _open_call(ctx: Context, draft: Minutes) -> Minutes:
 
 
 def _lock_plenary(ctx: Context) -> None:
-    """Locks the plenary, so that two steps cannot happen at the same time."""
+    """Locks the row of the plenary, so that two steps cannot happen at the same time.
+
+    The plenary is the group of all members.
+    """
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
 
 
@@ -259,7 +265,7 @@ def _publish(ctx: Context) -> Reply:
     minutes = require_minutes(ctx)
     state = read_minutes_state(ctx.tx, minutes)
     if state is MinutesState.PUBLISHED:
-        refuse_if_frozen(ctx, minutes)
+        refuse_if_frozen(ctx, minutes)  # it always refuses published minutes
     if state is MinutesState.DRAFT:
         raise Refusal(
             "The minutes cannot be published until they have been agreed.",
@@ -274,24 +280,29 @@ def _publish(ctx: Context) -> Reply:
     pending = list_votes_to_make_final(ctx.tx, minutes)
     for vote in pending:
         certify_result(ctx.tx, vote, ctx.seals, ctx.after_vote, ctx.member.id)
+    # `by_hand` lets a secretary publish without the unsent corrections, unless they change a decision or a
+    # note.
     if find_publication_obstacle(ctx.tx, minutes, by_hand=True):
         raise build_waiting_refusal(ctx, minutes)
     has_unsent = has_unsent_corrections(ctx.tx, minutes)
-    if has_unsent and parse_content(minutes.latest.content).has_earlier_layout:  # publishing drafts it again
+    # A version in the layout of an earlier release is drafted again when it is published. The unsent
+    # corrections would then get into it without a review.
+    if has_unsent and parse_content(minutes.latest.content).has_earlier_layout:
         raise build_unsent_refusal(minutes)
     published = publish_minutes(ctx.tx, meeting, ctx.localizers, ctx.member.id)
     reference = cards.format_minutes_number(ctx.tx, published)
+    finality_notices = (
+        ctx.l10n.text(
+            "The result of the following vote will also become final: {vote}",
+            vote=describe_numbered_question(vote, ctx.l10n),
+        )
+        for vote in pending
+    )
     ctx.confirm(
         ctx.l10n.words("Publish the minutes of {meeting}?", meeting=meeting),
         ctx.l10n.text("Once published, the minutes will be given a reference number and cannot be changed."),
         ctx.l10n.text("Unsent corrections will not be included.", Style.NOTICE) if has_unsent else None,
-        *(
-            ctx.l10n.text(
-                "The result of the following vote will also become final: {vote}",
-                vote=describe_numbered_question(vote, ctx.l10n),
-            )
-            for vote in pending
-        ),
+        *finality_notices,
         *render_replaced_part_warnings(parse_content(published.latest.content), ctx.l10n),
         cards.link_public_edition(meeting.id, ctx.l10n, ctx.url),
         yes=ctx.l10n.words("Publish the minutes"),

@@ -1,8 +1,12 @@
 """The commands that edit and translate one passage of the minutes.
 
 A passage is a group of texts that share one form, usually an agenda item with its title, report and
-discussion. Each text is an `Original`, and has one input field. Both commands first ask for the meeting and
-the passage, if these are missing.
+discussion. Its `outcomes` are its decisions and action items. Each text is an `Original`, the text before
+translation, and has one input field.
+
+The parameters with `key=True` say what is edited: the meeting, the passage and any language. Both commands
+first ask for these, if they are missing. A command's `stored` function then reads the initial values, and its
+`form` function builds the form.
 """
 
 from __future__ import annotations
@@ -29,7 +33,7 @@ from bot.minutes.item_notes import append_to_item_notes
 from bot.minutes.passages import NEW_ITEM_KEY, Passage
 from bot.minutes.texts import Original, TextKind, digest_text
 from bot.requests import Reply
-from bot.views import Element, Form, Strong, Style
+from bot.views import Button, Element, Form, Strong, Style
 
 router = Router()
 
@@ -65,12 +69,12 @@ def _read_submitted_texts(ctx: Context, originals: Sequence[Original]) -> dict[O
 
     It also reads the raw fields: decisions and action items have no parameter, because their number varies.
     """
-    submitted = {**ctx.request.args.fields, **ctx.raw_values} if ctx.request.args.fields else {}
-    return {
-        original: submitted[name].strip()
-        for original in originals
-        if (name := editors.get_field_name(original)) in submitted
-    }
+    form_fields = ctx.request.args.fields
+    if not form_fields:
+        return {}
+    submitted = {**form_fields, **ctx.raw_values}
+    field_names = {original: editors.get_field_name(original) for original in originals}
+    return {original: submitted[name].strip() for original, name in field_names.items() if name in submitted}
 
 
 def _build_selection_form(ctx: Context, values: Mapping[str, str]) -> Form | None:
@@ -81,18 +85,25 @@ def _build_selection_form(ctx: Context, values: Mapping[str, str]) -> Form | Non
     key_params = [replace(param, optional=False) for param in ctx.command.params if param.key]
     if all(ctx.text(param.name) for param in key_params):
         return None
+    meeting_param, passage_param, *language_params = key_params
+    params = [meeting_param]
     if ctx.text("meeting"):
-        passages = open_editing(ctx).list_passages()
-        is_translating = _LANGUAGE_PARAM in ctx.command.params
-        names = [
-            (passage.key, passage.name) for passage in passages if passage.translatable or not is_translating
-        ]
-        if not names:
-            raise Refusal("There is nothing to translate here.")
-        # The second key is the passage.
-        key_params[1] = replace(key_params[1], options=lambda _: names)
-    params = (*(key_params if ctx.text("meeting") else key_params[:1]), *_TEXT_PARAMS)
-    return build_form(ctx, replace(ctx.command, params=params), values)
+        options = _list_passage_options(ctx)
+        params += [replace(passage_param, options=lambda _: options), *language_params]
+    # While a key is missing, `build_form` shows a text parameter only if it has a value, so typed text is
+    # kept.
+    return build_form(ctx, replace(ctx.command, params=(*params, *_TEXT_PARAMS)), values)
+
+
+def _list_passage_options(ctx: Context) -> list[tuple[str, str]]:
+    """Returns the key and the name of each passage that can be chosen, or refuses if there is none."""
+    passages = open_editing(ctx).list_passages()
+    is_translating = _LANGUAGE_PARAM in ctx.command.params
+    if is_translating:
+        passages = [passage for passage in passages if passage.translatable]
+    if not passages:
+        raise Refusal("There is nothing to translate here.")
+    return [(passage.key, passage.name) for passage in passages]
 
 
 def _add_attendance_and_chair_buttons(ctx: Context, form: Form) -> Form:
@@ -109,12 +120,8 @@ def _read_saved(ctx: Context) -> StoredValues | None:
     ctx.authorise_command()
     if not ctx.text("passage"):
         return None
-    return StoredValues(
-        {
-            editors.get_field_name(original): original.text
-            for original in open_editing(ctx).require_passage().editable_texts
-        }
-    )
+    originals = open_editing(ctx).require_passage().editable_texts
+    return StoredValues({editors.get_field_name(original): original.text for original in originals})
 
 
 def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -125,30 +132,33 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
     outcome_rows = list(editors.list_outcome_rows(ctx.tx, passage, ctx.l10n))
     language_rows = editing.list_language_rows(passage)
     intro = (ctx.l10n.text("{label}: {text}", label=Strong(row.badge), text=row.text) for row in outcome_rows)
-    # A row's first button changes it. The rows of votes come last and have none, so `zip` leaves them out.
+    fields = (
+        editors.build_text_field(original, values.get(editors.get_field_name(original), ""), ctx.l10n)
+        for original in passage.editable_texts
+    )
+    translate_buttons = (row.buttons[0] for row in language_rows)
+    # The rows of votes come last and have no buttons. `zip` leaves them out.
     correct_buttons = (
-        replace(
-            row.buttons[0], label=ctx.l10n.words("Correct “{part}”", part=ctx.l10n.excerpt(original.text, 20))
-        )
-        for original, row in zip(passage.outcomes, outcome_rows, strict=False)
+        _build_correct_button(ctx, outcome, row)
+        for outcome, row in zip(passage.outcomes, outcome_rows, strict=False)
     )
     return Form(
         editors.format_editor_title(passage, ctx.l10n),
         ctx.command.name,
-        tuple(
-            editors.build_text_field(original, values.get(editors.get_field_name(original), ""), ctx.l10n)
-            for original in passage.editable_texts
-        ),
+        tuple(fields),
         editors.format_save_label(passage, ctx.l10n),
         ctx.language,
         args=(("meeting", str(editing.meeting.id)), ("passage", passage.key)),
         intro=(*intro, *editing.render_sending_hint()),
-        others=(
-            *(row.buttons[0] for row in language_rows),
-            *correct_buttons,
-            *editors.build_adding_buttons(passage, ctx.l10n),
-        ),
+        others=(*translate_buttons, *correct_buttons, *editors.build_adding_buttons(passage, ctx.l10n)),
     )
+
+
+def _build_correct_button(ctx: Context, outcome: Original, row: editors.EditorRow) -> Button:
+    """Returns the “Change” button of a decision or an action item, with a label that quotes its text."""
+    change_button = row.buttons[0]
+    label = ctx.l10n.words("Correct “{part}”", part=ctx.l10n.excerpt(outcome.text, 20))
+    return replace(change_button, label=label)
 
 
 @router.command(
@@ -166,9 +176,9 @@ def _build_editor(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def edit_minutes(ctx: Context) -> Reply:
     editing = open_editing(ctx)
-    submitted = (
-        _read_submitted_texts(ctx, editing.require_passage().editable_texts) if ctx.text("passage") else {}
-    )
+    if not ctx.text("passage"):
+        return Reply(open_form(ctx, ctx.raw_values))
+    submitted = _read_submitted_texts(ctx, editing.require_passage().editable_texts)
     if not submitted:
         return Reply(open_form(ctx, ctx.raw_values))
     if ctx.text("passage") == NEW_ITEM_KEY:
@@ -185,13 +195,13 @@ def _add_item(editing: MinutesEdit) -> str:
     ctx = editing.ctx
     with blame_parameter("title"):
         title = check_title(ctx.text("title"), MAX_ITEM_TITLE_LENGTH, Refusal("Enter a title first."))
+    # This is the field of the item's discussion.
     field_name = f"text-{MinutesPart.AGENDA}"
     with blame_parameter(field_name):
         notes = check_text_has_words(ctx.text(field_name), MAX_NOTES_LENGTH)
     item = ctx.tx.agenda.propose(editing.meeting.id, title, ItemKind.DISCUSSION, ctx.member.id)
-    append_to_item_notes(
-        ctx.tx, ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED), notes, ctx.member.id
-    )
+    accepted_item = ctx.tx.agenda.change(item.id, state=ItemState.ACCEPTED)
+    append_to_item_notes(ctx.tx, accepted_item, notes, ctx.member.id)
     return f"item-{item.id}"
 
 
@@ -215,24 +225,22 @@ def _require_translatable(editing: MinutesEdit) -> tuple[Passage, list[Original]
 def _read_saved_translation(ctx: Context) -> StoredValues | None:
     """Returns the translation form's initial values, or None until a passage and a language are chosen.
 
-    An outdated translation counts as a draft, because saving it unchanged confirms that it is still right.
+    With `is_draft`, a form can be submitted unchanged. It is set for an outdated translation, because saving
+    that unchanged confirms that it is still right.
     """
     ctx.authorise_command()
     if not (ctx.text("passage") and ctx.text("language")):
         return None
     editing = open_editing(ctx)
     _, originals, language = _require_translatable(editing)
-    translations = {original: editing.texts.find_translation(original, language) for original in originals}
-    return StoredValues(
-        {
-            editors.get_field_name(original): (row.text or "") if row else ""
-            for original, row in translations.items()
-        },
-        is_draft=any(
-            row and not editing.texts.is_translated(original, language)
-            for original, row in translations.items()
-        ),
-    )
+    values = {}
+    has_outdated = False
+    for original in originals:
+        translation = editing.texts.find_translation(original, language)
+        values[editors.get_field_name(original)] = (translation.text or "") if translation else ""
+        if translation and not editing.texts.is_translated(original, language):
+            has_outdated = True
+    return StoredValues(values, is_draft=has_outdated)
 
 
 def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -247,12 +255,8 @@ def _build_translation_form(ctx: Context, values: Mapping[str, str]) -> Form:
     for original in originals:
         field = editors.build_text_field(original, values.get(editors.get_field_name(original), ""), l10n)
         is_outdated = field.value and not editing.texts.is_translated(original, language)
-        fields.append(
-            replace(
-                field,
-                hint=l10n.words("The original has changed since it was translated.") if is_outdated else "",
-            )
-        )
+        hint = l10n.words("The original has changed since it was translated.") if is_outdated else ""
+        fields.append(replace(field, hint=hint))
         intro += (l10n.paragraph(field.label, style=Style.MUTED), editors.render_original(original, l10n))
         args.append((f"{field.name}-of", digest_text(original.text)))
     return Form(
