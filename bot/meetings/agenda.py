@@ -1,7 +1,10 @@
 """Starts the agenda of a meeting, orders its items, and closes it at its deadline or earlier.
 
-“Freezing” an agenda means closing it, after which ordinary members cannot change it. `Phase.FREEZE` is the
-deadline for that, and `Phase.PAPERS` is the deadline for reports and papers.
+“Freezing” an agenda means closing it, after which ordinary members cannot change it. A “phase” is one of a
+meeting's deadlines: `Phase.FREEZE` closes the agenda, and at `Phase.PAPERS` reports and papers are due. The
+“briefing” is the message in which members get the agenda and the reports.
+
+Plenary adds the “automatic” items itself, such as the opening, the groups' reports and the meeting's votes.
 """
 
 from __future__ import annotations
@@ -26,8 +29,10 @@ def plan_agenda(tx: Transaction, meeting: Meeting) -> None:
     An agenda that has closed automatically opens again if its deadline has moved into the future.
     """
     closes_at = find_phases(tx, meeting)[Phase.FREEZE]
+    # When the agenda was closed and by whom, or None while it is open.
     freeze = tx.agenda.get_freeze(meeting.id)
-    if closes_at > tx.now and freeze is not None and freeze.member_id is None:
+    has_closed_automatically = freeze is not None and freeze.member_id is None
+    if has_closed_automatically and closes_at > tx.now:
         tx.agenda.unfreeze(meeting.id)
     add_automatic_items(tx, meeting.id)
     if closes_at <= tx.now:
@@ -42,6 +47,7 @@ def save_manual_order(tx: Transaction, meeting: Meeting, session_ids: Mapping[in
     tx.agenda.set_order(list(session_ids))
     tx.agenda.mark_ordered_by_hand(meeting.id)
     pin_items_to_sessions(tx, meeting, session_ids)
+    # Plenary may open votes by itself when their items begin, and these times have now changed.
     replan_routine_steps(tx)
 
 
@@ -54,12 +60,12 @@ def pin_items_to_sessions(tx: Transaction, meeting: Meeting, session_ids: Mappin
     if len(tx.sessions.of_meeting(meeting.id)) == 1:
         return
     for item in tx.agenda.of_meeting(meeting.id):
-        if session_ids.get(item.id, item.session_id) != item.session_id:
+        if item.id in session_ids and session_ids[item.id] != item.session_id:
             tx.agenda.change(item.id, session_id=session_ids[item.id])
 
 
 def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
-    """Closes an agenda if its deadline is still the time for which the timer was set."""
+    """Closes an agenda, unless the meeting is cancelled or the deadline is no longer the timer's `due_at`."""
     meeting = tx.meetings.get(meeting_id)
     if meeting and meeting.dropped_at is None and find_phases(tx, meeting)[Phase.FREEZE] == due_at:
         freeze_agenda(tx, meeting.id)
@@ -68,7 +74,8 @@ def freeze_when_due(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
 def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None) -> None:
     """Closes an agenda and posts it in the channels. `member_id` is None if it closes at its deadline."""
     add_automatic_items(tx, meeting_id)
-    if not tx.agenda.freeze(meeting_id, member_id):
+    was_open = tx.agenda.freeze(meeting_id, member_id)
+    if not was_open:
         return
     show_to_community(tx, Key.AGENDA.of(meeting_id))
     tx.log.append("agenda-closed", Key.MEETING.of(meeting_id), {}, member_id)
@@ -77,7 +84,8 @@ def freeze_agenda(tx: Transaction, meeting_id: int, member_id: int | None = None
 def keep_agenda_open(tx: Transaction, meeting: Meeting) -> None:
     """Extends the deadlines of a meeting that is too soon for the usual ones.
 
-    Its agenda then closes when it starts.
+    If the agenda's deadline has passed, the agenda closes when the meeting starts. Papers are postponed if
+    their deadline has passed, or comes too soon after the previous meeting (`has_no_time_for_papers`).
     """
     if meeting.starts_at <= tx.now:
         return

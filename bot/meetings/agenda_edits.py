@@ -26,9 +26,9 @@ ROWS_FIELD = "rows"
 DEFAULT_ITEM_MINUTES = 15
 """The duration of a new item for which none was entered."""
 _ROW = re.compile(r"(\d{1,9})\.(\d{1,9})\.(\w*)\.(\d{0,9})", re.ASCII)
-"""One row in `ROWS_FIELD`: "ITEM_ID.SESSION_ID.TITLE_DIGEST.MINUTES"."""
+"""One row in `ROWS_FIELD`: "ITEM_ID.SESSION_ID.TITLE_DIGEST.MINUTES", such as "7.3.a1b2c3.15"."""
 _NEW_TITLE = re.compile(r"t(\d{1,9})-\d{1,3}", re.ASCII)
-"""The name of a new row's title input. The group is the session's id."""
+"""The name of a new row's title input, such as "t3-1". The first number is the session's id."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +59,7 @@ class AgendaEdits:
     """The changes in a submitted form. If there are `errors`, nothing may be saved."""
 
     titles: dict[int, str] = field(default_factory=dict)
-    """The new titles by item id. "" means that the item is named after its source again."""
+    """The new titles by item id. With "", an automatic item gets its default name again."""
     minutes: dict[int, int | None] = field(default_factory=dict)
     """The new durations by item id. None removes the duration."""
     repeats: dict[int, bool] = field(default_factory=dict)
@@ -99,9 +99,14 @@ def list_new_rows(fields: Mapping[str, str]) -> Iterator[tuple[int, str]]:
     The key is the part of the inputs' names after the letter, such as "3-1".
     """
     for name, title in fields.items():
-        key = name[1:]
-        if (row := _NEW_TITLE.fullmatch(name)) and (title + fields.get(f"m{key}", "")).strip():
-            yield int(row[1]), key
+        match = _NEW_TITLE.fullmatch(name)
+        if match is None:
+            continue
+        session_id = int(match[1])
+        key = name.removeprefix("t")
+        minutes = fields.get(f"m{key}", "")
+        if title.strip() or minutes.strip():
+            yield session_id, key
 
 
 def parse_agenda_edits(
@@ -111,33 +116,51 @@ def parse_agenda_edits(
     edits = AgendaEdits()
     items_by_id = {item.id: item for item in items}
     for row in parse_shown_rows(fields):
-        item = items_by_id.get(row.id)
-        name = f"t{row.id}"
-        title = _collapse_whitespace(fields.get(name, ""))
-        if name in fields and _hash_title(title) != row.digest:
-            edits.changed_inputs.add(name)
-            with _collect_error(edits, name):
-                _collect_title_edit(edits, row, _require_item(item, title), title, tx, l10n)
-        name = f"m{row.id}"
-        minutes = fields.get(name, row.minutes).strip()
-        if minutes != row.minutes:
-            edits.changed_inputs.add(name)
-            with _collect_error(edits, name):
-                _collect_minutes_edit(edits, row, _require_item(item, title), minutes)
-        name = f"r{row.id}"
-        is_ticked = bool(fields.get(name))
-        if is_ticked != bool(fields.get(f"s{row.id}")):
-            with _collect_error(edits, name):
-                edits.repeats[_require_item(item, title).id] = is_ticked
+        _collect_row_edits(edits, row, items_by_id.get(row.id), fields, tx, l10n)
     for session_id, key in list_new_rows(fields):
-        length = None
-        with _collect_error(edits, f"m{key}"):
-            length = check_item_duration(fields.get(f"m{key}", ""))
-        with _collect_error(edits, f"t{key}"):
-            edits.new_items.append(
-                NewItem(session_id, check_item_title(fields[f"t{key}"]), length or DEFAULT_ITEM_MINUTES)
-            )
+        _collect_new_item(edits, session_id, key, fields)
     return edits
+
+
+def _collect_row_edits(
+    edits: AgendaEdits,
+    row: ShownRow,
+    item: Item | None,
+    fields: Mapping[str, str],
+    tx: Transaction,
+    l10n: Localizer,
+) -> None:
+    """Adds the changes in one row to `edits`. `item` is None if it has left the agenda in the meantime."""
+    title_input = f"t{row.id}"
+    title = _collapse_whitespace(fields.get(title_input, ""))
+    if title_input in fields and _hash_title(title) != row.digest:
+        edits.changed_inputs.add(title_input)
+        with _collect_error(edits, title_input):
+            _collect_title_edit(edits, row, _require_item(item, title), title, tx, l10n)
+
+    minutes_input = f"m{row.id}"
+    minutes = fields.get(minutes_input, row.minutes).strip()
+    if minutes != row.minutes:
+        edits.changed_inputs.add(minutes_input)
+        with _collect_error(edits, minutes_input):
+            _collect_minutes_edit(edits, row, _require_item(item, title), minutes)
+
+    repeats_input = f"r{row.id}"
+    is_ticked = bool(fields.get(repeats_input))
+    was_ticked = bool(fields.get(f"s{row.id}"))
+    if is_ticked != was_ticked:
+        with _collect_error(edits, repeats_input):
+            item_id = _require_item(item, title).id
+            edits.repeats[item_id] = is_ticked
+
+
+def _collect_new_item(edits: AgendaEdits, session_id: int, key: str, fields: Mapping[str, str]) -> None:
+    minutes = None
+    with _collect_error(edits, f"m{key}"):
+        minutes = check_item_duration(fields.get(f"m{key}", ""))
+    with _collect_error(edits, f"t{key}"):
+        title = check_item_title(fields[f"t{key}"])
+        edits.new_items.append(NewItem(session_id, title, minutes or DEFAULT_ITEM_MINUTES))
 
 
 def _collect_title_edit(
@@ -149,8 +172,12 @@ def _collect_title_edit(
         return
     if _hash_title(stored_title) != row.digest:
         raise _build_conflict_refusal(stored_title)
-    # Only an automatic item may have an empty title. It is then named after its source.
-    edits.titles[item.id] = check_item_title(title) if title or item.source is None else ""
+    # Only an item that Plenary has added automatically may have an empty title. It is then named after its
+    # `source`, such as the vote for which it was added.
+    if not title and item.source is not None:
+        edits.titles[item.id] = ""
+    else:
+        edits.titles[item.id] = check_item_title(title)
 
 
 def _collect_minutes_edit(edits: AgendaEdits, row: ShownRow, item: Item, text: str) -> None:

@@ -1,10 +1,23 @@
 """Defines the private messages that announce a meeting, its sessions, its outcome and its minutes.
 
 Each class says when its message is due and who gets it; `cards/announcements.py` has most of the wording.
-Once a sent reminder is out of date, `render_expired` shows it with a line that says what has happened since.
+Once `render` returns None, an unsent message is skipped, and a sent one is replaced by `render_expired`. That
+usually adds a line that says what has happened since.
 
 The “briefing” is the message with the agenda and the reports that members get before a meeting. The “last
-call” is the last request to sign up.
+call” is the last request to sign up. The “attendees” are the people who have said that they are coming.
+
+A `Deadline` has a subject's id, and the start (`runs_from`) and end (`at`) of the period for its messages.
+While a message is rendered, `ctx.deadline` is the end for which it was planned.
+
+The classes declare:
+
+- `whom`: the word that the community file uses for the readers. Only `recipients` selects them.
+- `label`: the name under *What Plenary will do* on a meeting's page. `belongs_to` says which deadlines are
+  listed there.
+- `asks_nothing`: the message only informs, and so is on nobody's to-do list.
+- `has_start`: a rule may send the message at the start of the period.
+- `Audience(is_optional=True)`: people who have asked for fewer messages are left out.
 """
 
 from __future__ import annotations
@@ -79,14 +92,15 @@ class MeetingStartReminder(Reminder):
         attendees = list_attendees(tx, meeting)
         if tx.community.is_club:
             return list(_exclude_briefed(ctx, meeting, list_recipients(tx, attendees)))
-        # A message counts as recent from half a day before this rule's first reminder.
+        # Only a recent message replaces the reminder. The rule's first reminder is due `max(ctx.rule.before)`
+        # before the meeting, and a message is recent from half a day before that (`RESEND_THRESHOLD` is a
+        # day).
         recent_since = deadline.at - max(ctx.rule.before) - RESEND_THRESHOLD / 2
         recent_deliveries = tx.deliveries.list_recent(
             [LateBriefing.name, SignUpLastCall.name], deadline, recent_since
         )
-        return list_recipients(
-            tx, attendees.keys() - {delivery.prompt.member_id for delivery in recent_deliveries}
-        )
+        informed_ids = {delivery.prompt.member_id for delivery in recent_deliveries}
+        return list_recipients(tx, attendees.keys() - informed_ids)
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = find_unmoved_meeting(ctx, self.meeting_id)
@@ -100,23 +114,28 @@ class MeetingStartReminder(Reminder):
         l10n = ctx.l10n
         meeting = read_meeting(ctx.tx, self.meeting_id)
         card = cards.render_start_reminder(ctx.tx, meeting, ctx.reader, ctx.sent_at, l10n)
-        fate = describe_meeting_status(meeting, ctx.deadline, ctx.tx.now, l10n)
+        status = describe_meeting_status(meeting, ctx.deadline, ctx.tx.now, l10n)
+        # A meeting that is over or cancelled needs no buttons.
         if not meeting.is_ahead(ctx.tx.now):
-            return mark_outdated(card, fate)
+            return mark_outdated(card, status)
         if not _is_coming(ctx, meeting):
             change = l10n.button("Change", "attend", str(meeting.id), form=True)
             return mark_outdated(card, l10n.say("You are not attending."), change)
-        return mark_outdated(card, fate, *card.buttons)
+        return mark_outdated(card, status, *card.buttons)
 
     def explain(self, ctx: RenderContext) -> Text:
         return explain_meeting_message(ctx, self.meeting_id)
 
 
 def _exclude_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recipient]) -> Iterator[Recipient]:
-    """Yields the readers who still need the reminder.
+    """Yields the readers who still need the reminder, because no briefing replaces it.
 
-    A reader is left out if their briefing is planned for the day of their reminder, or if they have got or
-    will get one on that day or later.
+    A reader is left out in two cases:
+
+    - They have a briefing, sent or in the outbox, on the day of their reminder or later.
+    - The planned briefing will reach them on the day of their reminder.
+
+    Both messages are moved into the reader's working hours, so the days are calculated for each reader.
     """
     tx = ctx.tx
     briefing_times = list_briefing_times(tx, meeting)
@@ -129,13 +148,11 @@ def _exclude_briefed(ctx: PlanningContext, meeting: Meeting, readers: list[Recip
             count_calendar_days(remind_at, sent_at, member.zone) >= 0
             for sent_at in briefing_times.get(member.id, ())
         )
-        briefing_at = planned_briefing_at and choose_send_time(
-            planned_briefing_at, meeting.starts_at, member.zone, member.hours
-        )
-        is_same_day = (
-            briefing_at is not None and count_calendar_days(remind_at, briefing_at, member.zone) == 0
-        )
-        if not (is_briefed or is_same_day):
+        is_planned_for_same_day = False
+        if planned_briefing_at:
+            briefing_at = choose_send_time(planned_briefing_at, meeting.starts_at, member.zone, member.hours)
+            is_planned_for_same_day = count_calendar_days(remind_at, briefing_at, member.zone) == 0
+        if not (is_briefed or is_planned_for_same_day):
             yield reader
 
 
@@ -168,22 +185,21 @@ class SessionStartReminder(Reminder):
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
         for meeting in tx.meetings.upcoming():
-            sessions = (
-                session for session in tx.sessions.of_meeting(meeting.id) if session.starts_at > tx.now
-            )
-            yield from (Deadline(session.id, BEGINNING_OF_TIME, session.starts_at) for session in sessions)
+            for session in tx.sessions.of_meeting(meeting.id):
+                if session.starts_at > tx.now:
+                    yield Deadline(session.id, runs_from=BEGINNING_OF_TIME, at=session.starts_at)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
         tx = ctx.tx
         session = tx.sessions.get(ctx.deadline.subject_id)
         attendees = list_attendees(tx, read_meeting(tx, session.meeting_id)) if session else {}
-        return list_recipients(
-            tx, [member_id for member_id, attendance in attendees.items() if attendance is Attendance.ONLINE]
-        )
+        online_ids = [member_id for member_id, answer in attendees.items() if answer is Attendance.ONLINE]
+        return list_recipients(tx, online_ids)
 
     @classmethod
     def build_channel_key(cls, _tx: Transaction, deadline: Deadline) -> str:
+        """Returns the key of the reminder that is also posted in the global meeting's channels."""
         return join_key("session", deadline.subject_id, format_stamp(deadline.at))
 
     @classmethod
@@ -194,7 +210,10 @@ class SessionStartReminder(Reminder):
         """Returns None once the session has begun, so that the message is skipped after an outage."""
         tx = ctx.tx
         session = tx.sessions.get(self.session_id)
-        if session is None or session.dropped_at or not tx.now < session.starts_at == ctx.deadline:
+        if session is None or session.dropped_at:
+            return None
+        has_moved = session.starts_at != ctx.deadline
+        if has_moved or session.starts_at <= tx.now:
             return None
         if find_own_answer(tx, read_meeting(tx, session.meeting_id), ctx.reader) is not Attendance.ONLINE:
             return None
@@ -211,7 +230,7 @@ class SessionStartReminder(Reminder):
 def render_session_notice(tx: Transaction, session: Session, key: str, l10n: Localizer) -> Card:
     """Renders a session's reminder for a channel. `key` ends with the start that it announced."""
     has_moved = not key.endswith(format_stamp(session.starts_at))
-    return cards.render_session_reminder(tx, session, None, l10n, has_moved=has_moved)
+    return cards.render_session_reminder(tx, session, reader=None, l10n=l10n, has_moved=has_moved)
 
 
 def is_stale_session_notice(tx: Transaction, key: str) -> bool:
@@ -240,6 +259,10 @@ class MeetingOutcome(Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
+        """Yields the week (`NEWS_LIFETIME`) after the outcome of the last meeting and of each coming one.
+
+        The outcome is known once the meeting is over and its last vote has a result.
+        """
         meetings = [*tx.meetings.upcoming()]
         last_meeting = tx.meetings.current_or_last()
         if last_meeting and last_meeting not in meetings:
@@ -254,9 +277,13 @@ class MeetingOutcome(Reminder):
         tx = ctx.tx
         outcome_at = ctx.deadline.runs_from
         meeting = read_meeting(tx, ctx.deadline.subject_id)
-        outcome_queries = (facts.list_motions, facts.list_unopposed_winners, facts.list_decisions)
-        has_outcome = any(list_outcomes(tx, meeting) for list_outcomes in outcome_queries)
+        has_outcome = bool(
+            facts.list_motions(tx, meeting)
+            or facts.list_unopposed_winners(tx, meeting)
+            or facts.list_decisions(tx, meeting)
+        )
         people = list_community_member_ids(tx) if has_outcome else ()
+        # If the outcome's time has moved by less than `RESEND_THRESHOLD`, nobody gets the message again.
         member_ids = list_unnotified(tx, (cls,), meeting.id, outcome_at - RESEND_THRESHOLD, people)
         return list_recipients(tx, member_ids, cls(meeting.id, format_stamp(outcome_at)))
 
@@ -271,9 +298,8 @@ class MeetingOutcome(Reminder):
         return cards.render_meeting_outcome(ctx.tx, meeting, ctx.reader, ctx.l10n) if is_due else None
 
     def render_expired(self, ctx: RenderContext) -> Card | None:
-        return cards.render_meeting_outcome(
-            ctx.tx, read_meeting(ctx.tx, self.meeting_id), ctx.reader, ctx.l10n
-        )
+        meeting = read_meeting(ctx.tx, self.meeting_id)
+        return cards.render_meeting_outcome(ctx.tx, meeting, ctx.reader, ctx.l10n)
 
 
 class MinutesPublished(Reminder):
@@ -291,15 +317,16 @@ class MinutesPublished(Reminder):
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> Iterator[Deadline]:
-        for minutes in tx.minutes.list_latest(3):
+        for minutes in tx.minutes.list_latest(limit=3):
             if minutes.published_at and tx.now < minutes.published_at + NEWS_LIFETIME:
                 yield Deadline(minutes.meeting_id, minutes.published_at, minutes.published_at + NEWS_LIFETIME)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> list[Recipient]:
-        """Returns everybody. Delegates and participants get their own message, even if they are in a channel.
+        """Returns everybody, except the secretaries whom Plenary has told that it will publish these minutes.
 
-        Secretaries need none if Plenary has told them that it will publish these minutes.
+        People who see the announcement in a channel usually get no private message. Delegates and
+        participants get one all the same (`despite_channel`).
         """
         tx = ctx.tx
         meeting_id = ctx.deadline.subject_id
@@ -314,6 +341,7 @@ class MinutesPublished(Reminder):
 
     @classmethod
     def list_channel_groups(cls, tx: Transaction, _subject_id: int) -> tuple[int]:
+        """Returns the id of the group whose channels show the same announcement."""
         return (tx.groups.plenary.id,)
 
     def render(self, ctx: RenderContext) -> Card | None:

@@ -1,8 +1,12 @@
 """Builds and parses the form in which a secretary takes attendance, during a meeting or afterwards.
 
-The form has a checkbox for each `Entry`, which is an organisation or one of its people. In a club, each
-member is stored as an organisation. Entries that are not present yet can be ticked, and those that are
-already present can be unticked. A “mark” is one stored record of attendance.
+The form has a checkbox for each `Entry`, which is an organisation or, with a `person_id`, one of its people.
+In a club, each member is stored as an organisation. Entries that are not present yet can be ticked, and those
+that are already present can be unticked.
+
+A “mark” is one stored record of attendance. An entry's `presence` is what its mark says (in the room, online
+or absent), and its `answer` is its sign-up or apology. Either can be None. An entry that `has_come` keeps
+that flag when it `has_left`.
 
 A long list is split alphabetically into parts. The form shows one part, and has buttons for the others.
 """
@@ -87,7 +91,10 @@ class AttendanceForm:
 
     @property
     def can_leave(self) -> bool:
-        """Whether unticking an entry means that they have left, and not that they were never present."""
+        """Whether unticking an entry means that they have left, and not that they were never present.
+
+        People can leave a session that is in progress or, during a break, the last one.
+        """
         return self.session in list_sessions_to_leave(self.ctx.tx, self.meeting)
 
     def build(self, title: str, typed_keys: Sequence[str] = (), presence: str = AS_SIGNED_UP) -> Form:
@@ -102,65 +109,99 @@ class AttendanceForm:
         if not parts:
             raise Refusal("No one is on the attendance list yet.").offer("People", "people")
         part_index = min(read_part_index(ctx), len(parts) - 1)
-        args = {name: text for name, text in self.reopen_args.items() if name != ORGANISATIONS_FIELD}
-        args[PART_FIELD] = str(part_index)
-        if self.can_leave:
-            args[LEAVING_FIELD] = "yes"
-        part_heading = (ctx.l10n.paragraph(_format_part_label(parts[part_index])),) if len(parts) > 1 else ()
-        submit_label = format_submit_label(ctx.command, ctx.l10n)
-        empty_form = Form(
-            title, ctx.command.name, (), submit_label, ctx.language, tuple(args.items()), part_heading
-        )
-        form = self._add_inputs(
-            empty_form,
-            parts[part_index],
-            part_index,
-            [entry for entry in entries if entry.key in typed_keys],
-            presence,
-        )
+        typed = [entry for entry in entries if entry.key in typed_keys]
+        form = self._build_empty_form(title, parts, part_index)
+        form = self._add_inputs(form, parts[part_index], part_index, typed, presence)
         form = drop_online_option(ctx.tx, self.meeting, form, PRESENCE_FIELD)
         part_buttons = (
             self.build_button(_format_part_label(part), index)
             for index, part in enumerate(parts)
             if index != part_index
         )
+        # A form's `others` are the buttons next to the one that submits it.
         return replace(form, others=(*form.others, *part_buttons))
+
+    def _build_empty_form(self, title: str, parts: Sequence[Sequence[Entry]], part_index: int) -> Form:
+        """Returns a form with the hidden fields and the heading of a part, but no inputs."""
+        ctx = self.ctx
+        hidden = {name: text for name, text in self.reopen_args.items() if name != ORGANISATIONS_FIELD}
+        hidden[PART_FIELD] = str(part_index)
+        if self.can_leave:
+            hidden[LEAVING_FIELD] = "yes"
+        part_heading = (ctx.l10n.paragraph(_format_part_label(parts[part_index])),) if len(parts) > 1 else ()
+        # A form's `args` are its hidden fields.
+        return Form(
+            title,
+            ctx.command.name,
+            inputs=(),
+            submit=format_submit_label(ctx.command, ctx.l10n),
+            language=ctx.language,
+            args=tuple(hidden.items()),
+            intro=part_heading,
+        )
 
     def _add_inputs(
         self, form: Form, part: Sequence[Entry], part_index: int, typed: Sequence[Entry], presence: str
     ) -> Form:
-        """Adds the checkboxes and buttons of one part. The `typed` entries are included from any part."""
-        l10n = self.ctx.l10n
+        """Adds the checkboxes and buttons of one part. The `typed` entries are included from any part.
+
+        Each visible entry of the part is either `present` or `missing`. If the secretary has pressed “Switch
+        between in person and online”, the form gets the inputs for that instead.
+        """
         fields = self.ctx.request.args.by_name
         can_leave = self.can_leave
         entries = [entry for entry in _list_visible_entries(part) if entry not in typed]
         present = [entry for entry in entries if entry.has_come and not (can_leave and entry.has_left)]
-        # After “Switch between in person and online”, the form lists only those who are present.
         if _SWITCH_FIELD in fields and present:
-            switch_inputs = (*self._build_entry_inputs(present, ()), self._build_presence_menu(""))
-            return replace(form, inputs=switch_inputs, args=(*form.args, (_INITIALLY_PRESENT_FIELD, _NOBODY)))
+            return self._add_switching_inputs(form, present)
+
+        # The missing entries can be ticked. The “awaited” among them have signed up. They are ticked in
+        # advance when attendance is first taken or on request, unless the secretary has typed names.
         missing = [entry for entry in entries if entry not in present]
         awaited = _list_awaited(missing, part)
         preticks_awaited = not typed and (_TICK_ALL_FIELD in fields or self._is_first_roll_call(part))
-        # A voter can leave, but cannot be marked as never present.
-        voters = [] if can_leave else [entry for entry in present if entry.has_voted]
-        removable = [entry for entry in present if entry not in voters]
-        # Only the first part lists the guests.
-        guests = [
-            guest for guest in self.ctx.tx.guests.of_meeting(self.meeting.id) if guest.name and not part_index
-        ]
+        ticked = awaited if preticks_awaited else typed
+
+        # The present entries can be unticked. Somebody who has voted can leave, but cannot be marked as never
+        # present.
+        fixed_voters = [] if can_leave else [entry for entry in present if entry.has_voted]
+        removable = [entry for entry in present if entry not in fixed_voters]
+
+        guests = self._list_guests(part_index)
         inputs = (
-            *self._build_entry_inputs([*typed, *missing], awaited if preticks_awaited else typed),
+            *self._build_entry_inputs([*typed, *missing], ticked),
             *self._build_guests_input(guests, preticks_awaited=preticks_awaited),
             self._build_presence_menu(presence),
             *self._build_present_input(removable),
         )
-        present_keys = [
-            *(entry.key for entry in removable),
-            *(_build_guest_key(one) for one in guests if one.has_come),
-        ]
+        buttons = self._build_shortcut_buttons(
+            part_index, present, has_unticked_awaited=bool(awaited) and not preticks_awaited
+        )
+        intro = self._render_intro(fixed_voters, is_prefilled=bool(awaited) and preticks_awaited)
+        return replace(
+            form,
+            inputs=inputs,
+            args=(*form.args, (_INITIALLY_PRESENT_FIELD, _join_present_keys(removable, guests))),
+            intro=(*form.intro, *intro),
+            others=tuple(buttons),
+        )
+
+    def _add_switching_inputs(self, form: Form, present: Sequence[Entry]) -> Form:
+        """Adds the inputs for “Switch between in person and online”, which lists only those present."""
+        inputs = (*self._build_entry_inputs(present, ticked=()), self._build_presence_menu(chosen=""))
+        return replace(form, inputs=inputs, args=(*form.args, (_INITIALLY_PRESENT_FIELD, _NOBODY)))
+
+    def _list_guests(self, part_index: int) -> list[Guest]:
+        """Returns the guests who have a name. Only the first part lists them."""
+        guests = self.ctx.tx.guests.of_meeting(self.meeting.id)
+        return [guest for guest in guests if guest.name] if part_index == 0 else []
+
+    def _build_shortcut_buttons(
+        self, part_index: int, present: Sequence[Entry], *, has_unticked_awaited: bool
+    ) -> list[Button]:
+        l10n = self.ctx.l10n
         buttons = []
-        if awaited and not preticks_awaited:
+        if has_unticked_awaited:
             buttons.append(
                 self.build_button(l10n.words("Tick everyone who signed up"), part_index, tick="yes")
             )
@@ -169,13 +210,7 @@ class AttendanceForm:
             buttons.append(
                 self.build_button(l10n.words("Switch between in person and online"), part_index, move="yes")
             )
-        return replace(
-            form,
-            inputs=inputs,
-            args=(*form.args, (_INITIALLY_PRESENT_FIELD, ",".join(present_keys) or _NOBODY)),
-            intro=(*form.intro, *self._render_intro(voters, is_prefilled=bool(awaited) and preticks_awaited)),
-            others=tuple(buttons),
-        )
+        return buttons
 
     def build_button(self, label: str, part: int, **extra_args: str) -> Button:
         """Returns a button that runs the form's command for the part with this index."""
@@ -185,7 +220,8 @@ class AttendanceForm:
     def _is_first_roll_call(self, part: Sequence[Entry]) -> bool:
         """Whether no secretary has marked anybody in this part yet.
 
-        Once one has, those without a mark have not come, and so are not ticked in advance.
+        After a secretary has taken attendance, an entry without a mark has not come, and so is not ticked in
+        advance. For a whole meeting, any mark counts.
         """
         marks = self.ctx.tx.attendance.of_meeting(self.meeting.id)
         if self.session is None:
@@ -194,7 +230,7 @@ class AttendanceForm:
         part_marks = (
             m for m in marks if m.session_id == self.session.id and m.organisation_id in organisation_ids
         )
-        # People who have checked themselves in do not count.
+        # `said_by` is who made the mark. People who have checked themselves in do not count.
         return all(mark.said_by == mark.member_id for mark in part_marks)
 
     def _render_intro(self, voters: Sequence[Entry], *, is_prefilled: bool) -> Iterator[Text]:
@@ -210,17 +246,21 @@ class AttendanceForm:
     def _build_entry_inputs(self, entries: Sequence[Entry], ticked: Sequence[Entry]) -> Iterator[Input]:
         """Yields one list of checkboxes for the people among `entries`, and one for the organisations."""
         l10n = self.ctx.l10n
-        people = [entry for entry in entries if entry.person_id]
-        organisations = [entry for entry in entries if not entry.person_id]
+        person_entries = [entry for entry in entries if entry.person_id]
+        organisation_entries = [entry for entry in entries if not entry.person_id]
         hint = l10n.words("Marking someone as present also signs them up.")
-        if people:
+        if person_entries:
             yield self._build_checkboxes(
-                PEOPLE_FIELD, l10n.words("People"), _sort_entries(people), ticked, hint
+                PEOPLE_FIELD, l10n.words("People"), _sort_entries(person_entries), ticked, hint
             )
             hint = l10n.words("Only tick an organisation if the person representing it is not on the list.")
-        if organisations:
+        if organisation_entries:
             yield self._build_checkboxes(
-                ORGANISATIONS_FIELD, l10n.words("Organisations"), _sort_entries(organisations), ticked, hint
+                ORGANISATIONS_FIELD,
+                l10n.words("Organisations"),
+                _sort_entries(organisation_entries),
+                ticked,
+                hint,
             )
 
     def _build_present_input(self, entries: Sequence[Entry]) -> Iterator[Input]:
@@ -231,7 +271,7 @@ class AttendanceForm:
             hint = l10n.words("Untick anyone who did not attend.")
         if entries:
             yield self._build_checkboxes(
-                _PRESENT_FIELD, l10n.words("Already present"), entries, entries, hint
+                _PRESENT_FIELD, l10n.words("Already present"), entries, ticked=entries, hint=hint
             )
 
     def _build_checkboxes(
@@ -244,17 +284,14 @@ class AttendanceForm:
     def _build_guests_input(self, guests: Sequence[Guest], *, preticks_awaited: bool) -> Iterator[Input]:
         l10n = self.ctx.l10n
         options = tuple((_build_guest_key(guest), guest.name) for guest in guests)
-        ticked = (one for one in guests if one.has_come or (preticks_awaited and one.presence is None))
+        ticked_keys = tuple(
+            _build_guest_key(guest)
+            for guest in guests
+            if guest.has_come or (preticks_awaited and guest.presence is None)
+        )
         hint = l10n.words("Ticked guests are listed in the minutes, so do not untick guests who leave early.")
         if guests:
-            yield Several(
-                _GUESTS_FIELD,
-                l10n.words("Guests"),
-                options,
-                tuple(map(_build_guest_key, ticked)),
-                hint,
-                optional=True,
-            )
+            yield Several(_GUESTS_FIELD, l10n.words("Guests"), options, ticked_keys, hint, optional=True)
 
     def _build_presence_menu(self, chosen: str) -> Choice:
         l10n = self.ctx.l10n
@@ -285,18 +322,19 @@ def read_attendance_changes(
     """
     entries_by_key = {entry.key: entry for entry in entries}
     ticked_keys = _read_keys(ctx, *fields)
-    if not entries_by_key.keys() >= set(ticked_keys):
+    if any(key not in entries_by_key for key in ticked_keys):
         raise Refusal(
             "The list of members has changed, so nothing was saved.", remedy="Open the attendance form again."
         )
     initial_keys = _read_keys(ctx, _INITIALLY_PRESENT_FIELD)
     kept_keys = set(_read_keys(ctx, _PRESENT_FIELD, _GUESTS_FIELD))
     unticked = [entries_by_key[key] for key in initial_keys if key in entries_by_key and key not in kept_keys]
-    guests = {
-        guest: _build_guest_key(guest) in kept_keys
-        for guest in ctx.tx.guests.of_meeting(meeting.id)
-        if (_build_guest_key(guest) in kept_keys) != (_build_guest_key(guest) in initial_keys)
-    }
+    guests: dict[Guest, bool] = {}
+    for guest in ctx.tx.guests.of_meeting(meeting.id):
+        was_ticked = _build_guest_key(guest) in initial_keys
+        is_ticked = _build_guest_key(guest) in kept_keys
+        if is_ticked != was_ticked:
+            guests[guest] = is_ticked
     return AttendanceChanges([entries_by_key[key] for key in ticked_keys], unticked, guests)
 
 
@@ -332,43 +370,55 @@ def _build_guest_key(guest: Guest) -> str:
     return f"g{guest.id}"
 
 
+def _join_present_keys(entries: Sequence[Entry], guests: Sequence[Guest]) -> str:
+    """Returns the value of `_INITIALLY_PRESENT_FIELD`: these entries, and the guests who have come."""
+    keys = [entry.key for entry in entries]
+    keys += [_build_guest_key(guest) for guest in guests if guest.has_come]
+    return ",".join(keys) or _NOBODY
+
+
 def _split_into_parts(entries: Iterable[Entry]) -> list[list[Entry]]:
     """Splits the list alphabetically into parts that fit a form. An organisation stays with its people."""
     by_organisation: defaultdict[int, list[Entry]] = defaultdict(list)
     for entry in sorted(entries, key=lambda one: (fold_text(one.organisation.name), fold_text(one.name))):
         by_organisation[entry.organisation.id].append(entry)
     parts: list[list[Entry]] = []
-    organisation_count = 0
+    organisations_in_part = 0
+    people_in_part = 0
     for organisation_entries in by_organisation.values():
-        is_full = organisation_count == MAX_ORGANISATIONS_PER_FORM
-        # Each organisation has one entry for itself, which is subtracted to count only the people.
-        if (
-            not parts
-            or is_full
-            or len(parts[-1]) - organisation_count + len(organisation_entries) - 1 > MAX_PEOPLE_PER_FORM
-        ):
+        people_count = len(organisation_entries) - 1  # one entry is the organisation itself
+        is_full = (
+            organisations_in_part == MAX_ORGANISATIONS_PER_FORM
+            or people_in_part + people_count > MAX_PEOPLE_PER_FORM
+        )
+        if not parts or is_full:
             parts.append([])
-            organisation_count = 0
+            organisations_in_part = 0
+            people_in_part = 0
         parts[-1] += organisation_entries
-        organisation_count += 1
+        organisations_in_part += 1
+        people_in_part += people_count
     return parts
 
 
 def _list_visible_entries(part: Sequence[Entry]) -> list[Entry]:
-    """Returns the entries that get a checkbox.
+    """Returns the entries that get a checkbox, which every person does.
 
-    An organisation gets none while one of its people is present. If it has left, it gets none if one of its
-    people has attended.
+    An organisation gets none while one of its people is present. An organisation that has left gets none if
+    any of its people has attended.
     """
     people = [entry for entry in part if entry.person_id and entry.has_come]
     with_person_present = {entry.organisation.id for entry in people if not entry.has_left}
     with_attendee = {entry.organisation.id for entry in people}
-    return [
-        entry
-        for entry in part
-        if entry.person_id
-        or entry.organisation.id not in (with_attendee if entry.has_left else with_person_present)
-    ]
+
+    def is_visible(entry: Entry) -> bool:
+        if entry.person_id:
+            return True
+        if entry.has_left:
+            return entry.organisation.id not in with_attendee
+        return entry.organisation.id not in with_person_present
+
+    return [entry for entry in part if is_visible(entry)]
 
 
 def _list_awaited(missing: Sequence[Entry], part: Sequence[Entry]) -> list[Entry]:
@@ -386,12 +436,15 @@ def _sort_entries(entries: Iterable[Entry]) -> list[Entry]:
 
     def rank(entry: Entry) -> tuple[bool, bool]:
         is_person = entry.person_id is not None or entry.organisation.is_person
-        return entry.presence is not None, not (is_person and entry.is_awaited)
+        is_marked = entry.presence is not None
+        is_awaited_person = is_person and entry.is_awaited
+        return is_marked, not is_awaited_person
 
     return sorted(entries, key=rank)
 
 
 def _format_part_label(part: Sequence[Entry]) -> str:
     """Returns the first and the last organisation's name, as on the spine of a dictionary."""
-    first, last = (part[index].organisation.name[:PART_LABEL_NAME_LENGTH].strip() for index in (0, -1))
+    first = part[0].organisation.name[:PART_LABEL_NAME_LENGTH].strip()
+    last = part[-1].organisation.name[:PART_LABEL_NAME_LENGTH].strip()
     return f"{first} – {last}"

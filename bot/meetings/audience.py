@@ -29,24 +29,24 @@ def list_unnotified(
 ) -> set[int]:
     """Returns those of `member_ids` who have got no message of these kinds about the meeting since `since`.
 
-    A late briefing or a secretary's copy of the briefing also counts while it is still in the outbox.
+    Two kinds of briefing (the message with the agenda and the reports) already count while they are in the
+    outbox: the one for somebody who signs up late, and the copy for the secretary who sends the briefing.
     """
-    informed = {
-        delivery.prompt.member_id
-        for delivery in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id)
-        if (delivery.sent_at or BEGINNING_OF_TIME) >= since
-        or (
-            delivery.state is PromptState.NEW
-            and delivery.prompt.kind in (LATE_BRIEFING_KIND, BRIEFING_COPY_KIND)
-        )
-    }
+    informed = set()
+    for delivery in tx.deliveries.list_about([kind.name for kind in kinds], meeting_id):
+        is_sent_since = (delivery.sent_at or BEGINNING_OF_TIME) >= since
+        is_queued = delivery.state is PromptState.NEW
+        if is_sent_since or (is_queued and delivery.prompt.kind in (LATE_BRIEFING_KIND, BRIEFING_COPY_KIND)):
+            informed.add(delivery.prompt.member_id)
     return {*member_ids} - informed
 
 
 def find_unmoved_meeting(ctx: RenderContext, meeting_id: int) -> Meeting | None:
     """Returns the meeting of a reminder, or None if it has begun, moved or been cancelled."""
     meeting = read_meeting(ctx.tx, meeting_id)
-    return meeting if meeting.dropped_at is None and ctx.tx.now < meeting.starts_at == ctx.deadline else None
+    has_begun = meeting.starts_at <= ctx.tx.now
+    has_moved = meeting.starts_at != ctx.deadline  # the start for which the reminder was planned
+    return None if meeting.dropped_at or has_begun or has_moved else meeting
 
 
 def explain_meeting_message(ctx: RenderContext, meeting_id: int) -> Text:

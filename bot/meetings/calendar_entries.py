@@ -4,6 +4,13 @@ An `Appointment` is a group's call or a meeting's session as it is now. A `Calen
 member was last sent about it. Both have a digest of the time, place and link, and an entry's digest is empty
 if the event is not in the member's calendar. Where the two disagree, there is a `CalendarDifference`, which
 needs one email.
+
+An entry's `sequence` increases with every email about the event, and a calendar keeps the version with the
+highest number. Its `is_asked` says that the member has asked for an invitation without being in the group or
+signed up for the meeting.
+
+Earlier releases emailed plain calendar files instead of invitations. The entry for such a file has
+`EMAILED_FILE_DIGEST` in place of a real digest, and the event's `revision` as its `sequence`.
 """
 
 from __future__ import annotations
@@ -78,9 +85,8 @@ def _list_calls(tx: Transaction) -> Iterator[Appointment]:
     # The list is reversed so that the first call of each series wins.
     next_calls = {call.series_id: call for call in reversed(calls)}
     for call in calls:
-        participation = dict.fromkeys(people_by_group[call.group_id], True) | dict.fromkeys(
-            absences[call.id], False
-        )
+        participation = dict.fromkeys(people_by_group[call.group_id], True)
+        participation |= dict.fromkeys(absences[call.id], False)
         is_later = call.series_id is not None and call != next_calls[call.series_id]
         is_distant = is_later and call.starts_at > tx.now + SERIES_INVITATION_LEAD_TIME
         places = [call.place] if call.place else []
@@ -131,6 +137,8 @@ def list_all_calendar_differences(tx: Transaction) -> Iterator[CalendarDifferenc
 
     People who have stopped getting new events still get the changes of those that they already have.
     """
+    # New events go to the people who get their messages by email, and to those who have asked for
+    # invitations.
     subscribers = {*tx.mailboxes.list_email_readers(), *tx.calendar_entries.list_subscribers()}
     appointments = list_appointments(tx)
     calendars: dict[int, list[CalendarEntry]] = {reader: [] for reader in subscribers}
@@ -154,6 +162,7 @@ def _list_entries(
     A session whose meeting has been ended early is left out, so that it stays in the calendar.
     """
     entries = tx.calendar_entries.list_current(appointments, member_id)
+    # An entry without a `group_id` is about a session.
     missing_session_uids = {entry.uid for entry in entries if entry.group_id is None} - appointments.keys()
     held_uids = {uid for uid in missing_session_uids if _was_held(tx, uid)}
     return [entry for entry in entries if entry.uid not in held_uids]
@@ -177,8 +186,9 @@ def _compare_calendar(
 ) -> list[CalendarDifference]:
     """Returns the differences between the appointments and one member's entries, the earliest first."""
     entries_by_uid = {entry.uid: entry for entry in entries}
+    # These events are in the member's calendar, but have been cancelled.
     differences = [
-        _build_cancellation(entry, None)
+        _build_cancellation(entry, subject=None)
         for entry in entries
         if entry.digest and entry.uid not in appointments
     ]
@@ -187,9 +197,11 @@ def _compare_calendar(
             continue
         entry = entries_by_uid.get(uid) or appointment.build_entry(member.id)
         is_wanted = member.is_in_community and appointment.participation.get(member.id, entry.is_asked)
-        if not is_wanted and entry.digest:
-            differences.append(_build_cancellation(entry, appointment.subject))
-        elif is_wanted and (entry.digest or gets_new_events) and not _is_up_to_date(entry, appointment, now):
+        is_in_calendar = bool(entry.digest)
+        if not is_wanted:
+            if is_in_calendar:
+                differences.append(_build_cancellation(entry, appointment.subject))
+        elif (is_in_calendar or gets_new_events) and not _is_up_to_date(entry, appointment, now):
             differences.append(_build_invitation_difference(entry, appointment))
     return sorted(differences, key=lambda difference: (difference.entry.starts_at, difference.entry.uid))
 
@@ -197,8 +209,8 @@ def _compare_calendar(
 def _is_up_to_date(entry: CalendarEntry, appointment: Appointment, now: datetime) -> bool:
     if entry.digest != EMAILED_FILE_DIGEST:
         return entry.digest == appointment.digest
-    # The event was sent as a plain file, so there is no real digest. An invitation replaces it at
-    # `invite_at`.
+    # The event was sent as a plain file, which has no digest to compare. An invitation replaces the file when
+    # the event gets a new revision, or at `invite_at`.
     is_due = entry.invite_at is not None and entry.invite_at <= now
     return entry.sequence == appointment.subject.revision and not is_due
 
@@ -206,7 +218,8 @@ def _is_up_to_date(entry: CalendarEntry, appointment: Appointment, now: datetime
 def _build_invitation_difference(entry: CalendarEntry, appointment: Appointment) -> CalendarDifference:
     """Returns the difference that adds an event to a calendar, or updates it.
 
-    The sequence is never below the event's revision, which feeds and downloads show with the same UID.
+    Feeds and downloads show the same event with its `revision` as the sequence, so the invitation's sequence
+    is never lower than that.
     """
     new_entry = replace(
         appointment.build_entry(entry.member_id),
@@ -214,7 +227,7 @@ def _build_invitation_difference(entry: CalendarEntry, appointment: Appointment)
         digest=appointment.digest,
         is_asked=entry.is_asked,
     )
-    return CalendarDifference(new_entry, appointment.subject, entry if entry.digest else None)
+    return CalendarDifference(new_entry, appointment.subject, before=entry if entry.digest else None)
 
 
 def _build_cancellation(entry: CalendarEntry, subject: Call | Session | None) -> CalendarDifference:
@@ -232,6 +245,7 @@ def request_invitations(tx: Transaction, member_id: int, appointments: Sequence[
     entries_by_uid = {entry.uid: entry for entry in tx.calendar_entries.list_current(uids, member_id)}
     for appointment in appointments:
         entry = entries_by_uid.get(appointment.subject.uid) or appointment.build_entry(member_id)
+        # An event that was sent as a plain file then counts as missing, so that it gets an invitation.
         digest = "" if entry.digest == EMAILED_FILE_DIGEST else entry.digest
         tx.calendar_entries.save(
             replace(entry, digest=digest, is_asked=member_id not in appointment.participation)

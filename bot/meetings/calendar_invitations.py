@@ -44,11 +44,15 @@ class CalendarInvitation(Notification):
     name = "calendar-invitation"
     topic = gettext_noop("Calendar invitation")
     reason = gettext_noop("This email keeps your calendar up to date.")
-    audience = Audience(right=Action.HELP)  # somebody who has left gets the cancellations
+    # Everybody has the permission `HELP`, so that somebody who has left still gets the cancellations.
+    audience = Audience(right=Action.HELP)
 
     uid: str
+    """Identifies the event in calendars."""
     sequence: int
+    """Increases with every email to this reader about the event."""
     digest: str
+    """A hash of the event's time, place and link, or "" for a cancellation."""
 
     @classmethod
     def of(cls, difference: CalendarDifference) -> Self:
@@ -67,6 +71,7 @@ class CalendarInvitation(Notification):
         return render_invitation(ctx.tx, difference, event, ctx.reader.zone, ctx.l10n)
 
     def dump(self) -> tuple[int, str]:
+        """Returns the subject's id and the data for the outbox. An invitation has no such id, so it is 0."""
         return 0, f"{self.uid} {self.sequence} {self.digest}"
 
     @classmethod
@@ -84,20 +89,18 @@ def build_invitation_prompts(tx: Transaction) -> list[Prompt]:
     stored = tx.calendar_entries.list_unsent(CalendarInvitation.name)
     unsent = {(member_id, CalendarInvitation.load(0, data)) for member_id, data in stored}
     awake_ids = tx.calendar_entries.list_members_active_since(tx.now - AWAKE_WINDOW)
-    return [
-        _build_prompt(
-            difference,
-            _find_due_time(tx, difference, is_awake=difference.entry.member_id in awake_ids),
-            tx.now,
-        )
-        for difference in differences
-        if (difference.entry.member_id, CalendarInvitation.of(difference)) not in unsent
-    ]
+    prompts = []
+    for difference in differences:
+        member_id = difference.entry.member_id
+        if (member_id, CalendarInvitation.of(difference)) not in unsent:
+            due_at = _find_due_time(tx, difference, is_awake=member_id in awake_ids)
+            prompts.append(_build_prompt(difference, due_at, tx.now))
+    return prompts
 
 
 def invite_now(tx: Transaction, differences: Iterable[CalendarDifference]) -> None:
     """Queues invitations that their reader has just asked for, to be sent at once."""
-    tx.deliveries.plan([_build_prompt(difference, tx.now, tx.now) for difference in differences])
+    tx.deliveries.plan([_build_prompt(difference, due_at=tx.now, now=tx.now) for difference in differences])
 
 
 def _find_due_time(tx: Transaction, difference: CalendarDifference, *, is_awake: bool) -> datetime:

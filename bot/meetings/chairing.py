@@ -1,7 +1,7 @@
 """Builds the replies for the person who chairs a meeting: the current agenda item and the next steps.
 
-On the web, the meeting's page has a “chair's desk” with these controls. In a chat they are added to the
-replies. “The room” means the people who are at the meeting.
+On the web, the meeting's page has these controls, in a panel called the “chair's desk”. In a chat they are
+added to the replies. The “question buttons” are those for voting, such as *Ask the room*.
 """
 
 from __future__ import annotations
@@ -32,7 +32,8 @@ from bot.votes.lookup import may_open_vote, may_see_vote
 def show_progress(ctx: Context, meeting: Meeting) -> Reply:
     """Returns the reply that shows the current item. In a chat it has the buttons of the chair's desk."""
     item = read_progress(ctx.tx, meeting).current
-    if item and ctx.request.args.pressed and not ctx.in_chat:  # the page has the rest
+    is_button_on_page = ctx.request.args.pressed and not ctx.in_chat
+    if item and is_button_on_page:  # the web page already shows the next item and the buttons
         title = ctx.l10n.words("Now: {title}", title=name_item(ctx.tx, item, ctx.l10n))
         return ctx.show(title, *_render_unopposed(ctx, meeting, item))
     buttons = list(build_next_buttons(ctx.tx, meeting, ctx.l10n))
@@ -95,15 +96,15 @@ def add_chair_controls(ctx: Context, reply: Reply, *, noted_item_id: int | None 
     button_rows = [part for part in card.body if isinstance(part, Actions)]
     body = [part for part in card.body if part not in button_rows]
     if item.id == noted_item_id:
-        number = [other.id for other in list_agenda_items(ctx.tx, meeting)].index(item.id) + 1
+        item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
+        number = item_ids.index(item.id) + 1
         title = ctx.l10n.words("Saved under agenda item {number}: {title}", number=number, title=name)
     else:
         body.append(ctx.l10n.text("Now: {title}", title=Strong(name)))
-    # A result must not replace this card, because the chair presses several of its buttons.
-    return replace(
-        reply,
-        view=replace(card, title=title, body=(*body, Actions(step_buttons), *button_rows), is_step=False),
-    )
+    # A card with `is_step` is replaced by the result of its first pressed button. This one must stay, because
+    # the chair presses several of its buttons.
+    new_card = replace(card, title=title, body=(*body, Actions(step_buttons), *button_rows), is_step=False)
+    return replace(reply, view=new_card)
 
 
 def find_chaired_item(ctx: Context) -> Item | None:
@@ -111,5 +112,8 @@ def find_chaired_item(ctx: Context) -> Item | None:
 
     The web pages have the chair's desk instead.
     """
-    meeting = find_current_meeting(ctx.tx) if ctx.in_chat and ctx.is_allowed(Action.DECIDE) else None
+    # The chair and the secretaries have the permission `DECIDE`.
+    if not (ctx.in_chat and ctx.is_allowed(Action.DECIDE)):
+        return None
+    meeting = find_current_meeting(ctx.tx)
     return find_current_item(ctx.tx, meeting.id) if meeting else None

@@ -3,6 +3,9 @@
 `Facts` is a snapshot of a meeting as a map of texts, such as "start" to a time. A message about a change
 stores the old values of the facts that have changed. When it is rendered, it names only those that still
 differ from the meeting. Messages are delayed a little, so that quick corrections share one.
+
+For private messages, the base class `ChangeNotice` does this merging. For channels, the old values are
+collected in the meeting's “pending” change, which a timer then posts.
 """
 
 from __future__ import annotations
@@ -45,9 +48,8 @@ class MeetingChangeMessage(Notification):
 
     def render(self, ctx: RenderContext) -> Card | None:
         meeting_id, old_facts = self.read_change(ctx.tx)
-        return render_meeting_change(
-            ctx.tx, read_meeting(ctx.tx, meeting_id), old_facts, ctx.reader, ctx.l10n
-        )
+        meeting = read_meeting(ctx.tx, meeting_id)
+        return render_meeting_change(ctx.tx, meeting, old_facts, ctx.reader, ctx.l10n)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting_id, _ = self.read_change(ctx.tx)
@@ -59,7 +61,10 @@ class MeetingChangeMessage(Notification):
 
 
 class MeetingChanged(ChangeNotice, MeetingChangeMessage):
-    """Tells the people who know of a meeting that it has changed or is cancelled."""
+    """Tells the people who know of a meeting that it has changed or is cancelled.
+
+    It inherits two fields: `subject_id` is the meeting's id, and `previous_facts` has the old values.
+    """
 
     name = "meeting-changed"
     reason = gettext_noop(
@@ -145,10 +150,9 @@ def list_informed(tx: Transaction, meeting: Meeting, *, with_declined: bool) -> 
     They have got a message about it, answered whether they are coming, or proposed a vote or an agenda item.
     """
     answers = tx.sign_ups.answers(meeting.id)
+    kind_names = [name for kind in _MEETING_MESSAGE_KINDS for name in kind.list_names()]
     people = {
-        *tx.messages.list_readers(
-            [name for kind in _MEETING_MESSAGE_KINDS for name in kind.list_names()], meeting.id
-        ),
+        *tx.messages.list_readers(kind_names, meeting.id),
         *answers,
         *(vote.mover_id for vote in list_unopened_votes(tx, meeting)),
         *(item.member_id for item in tx.agenda.of_meeting(meeting.id) if item.member_id),
@@ -160,7 +164,7 @@ def announce_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, ac
     """Notifies everybody who knows of a meeting, except the actor, of what differs from `before`.
 
     It also sets the timer that posts the change in channels. People who have declined are notified only if
-    the change affects travel.
+    the change affects travel, that is, the date or the location.
     """
     after = collect_meeting_facts(tx, meeting)
     changed = find_differences(before, after)
@@ -170,10 +174,12 @@ def announce_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, ac
     readers = list_informed(tx, meeting, with_declined=is_major) - {actor_id}
     starts_at = _find_first_affected_start(tx, meeting, changed, after)
     lead_time = TRAVEL_LEAD_TIME if is_major else timedelta(0)
+    # The message waits for its reader's working hours only if they begin more than `lead_time` before
+    # `starts_at`.
     MeetingChanged.send_change(tx, meeting.id, before, after, readers, starts_at, lead_time)
     tx.meeting_changes.add_to_pending(meeting.id, changed)
     key = Key.MEETING.of(meeting.id, "changed")
-    tx.timers.cancel(key)
+    tx.timers.cancel(key)  # to restart the wait, because `ensure_due_by` never moves a timer to later
     tx.timers.ensure_due_by(
         key, TimerKind.MEETING_CHANGED, meeting.id, find_change_notice_time(tx.now, starts_at)
     )
@@ -182,13 +188,13 @@ def announce_meeting_change(tx: Transaction, meeting: Meeting, before: Facts, ac
 def _find_first_affected_start(tx: Transaction, meeting: Meeting, changed: Facts, after: Facts) -> datetime:
     """Returns the earliest old or new start of the sessions that a change affects."""
     coming_sessions = [session for session in tx.sessions.of_meeting(meeting.id) if session.ends_at > tx.now]
-    times = [
-        datetime.fromisoformat(start)
-        for session_id, old_start in Fact.SESSION.select(changed)
-        for start in (old_start, after.get(Fact.SESSION.of(session_id)))
-        if start
-    ]
-    if affects_travel(changed) or Fact.LINK in changed or not times:
+    times: list[datetime] = []
+    # `changed` has the old values, such as "session:7" with the old start of session 7, or "" if it is new.
+    for session_id, old_start in Fact.SESSION.select(changed):
+        new_start = after.get(Fact.SESSION.of(session_id))
+        times += [datetime.fromisoformat(start) for start in (old_start, new_start) if start]
+    affects_all_sessions = affects_travel(changed) or Fact.LINK in changed
+    if affects_all_sessions or not times:
         times += [session.starts_at for session in coming_sessions]
     return min(times, default=tx.now)
 
@@ -203,14 +209,23 @@ def post_meeting_change(tx: Transaction, meeting_id: int) -> None:
     channel_ids: set[int] = set()
     for key in _list_shown_keys(tx, meeting_id, session_ids):
         channel_ids.update(tx.slots.conversations_showing(key))
-    if change and find_outdated_facts(change.heard, collect_meeting_facts(tx, read_meeting(tx, meeting_id))):
-        for channel in tx.conversations.list_followers(tx.groups.plenary.id):
-            if channel.id in channel_ids:
-                tx.slots.show(Key.CHANGE.of(change.id), channel.id)
+    if not change:
+        return
+    # These are the values that the channels were last told.
+    old_facts = change.heard
+    current_facts = collect_meeting_facts(tx, read_meeting(tx, meeting_id))
+    if not find_outdated_facts(old_facts, current_facts):  # the changes have been undone
+        return
+    for channel in tx.conversations.list_followers(tx.groups.plenary.id):
+        if channel.id in channel_ids:
+            tx.slots.show(Key.CHANGE.of(change.id), channel.id)
 
 
 def _list_shown_keys(tx: Transaction, meeting_id: int, session_ids: list[int]) -> list[str]:
-    """Returns the keys of the channel messages that are about this meeting or its sessions."""
+    """Returns the keys of the channel messages (“slots”) that are about this meeting or its sessions.
+
+    A key begins with a kind and an id, such as "session:7".
+    """
     subjects = {
         *((kind, str(meeting_id)) for kind in (Key.AGENDA, "briefing", "digest")),
         *(("session", str(session_id)) for session_id in session_ids),

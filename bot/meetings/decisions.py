@@ -37,8 +37,10 @@ def correct_entry(tx: Transaction, before: Entry, text: str, count: HandCount | 
 
 
 def _log_entry_change(tx: Transaction, entry: Entry, event: str, subject: str, actor_id: int) -> None:
-    """Logs a new or corrected entry, and withdraws any notice that the minutes will be published."""
+    """Logs a new or corrected entry."""
+    # If Plenary has announced that it will publish these minutes, it has to check again whether it still can.
     recheck_automatic_publishing(tx, entry.meeting_id)
+    # The log gets only a digest. `store_quote` keeps the text elsewhere, where it can be erased later.
     facts = {"number": entry.reference, "text": tx.log.store_quote(entry.text, actor_id)}
     if entry.count and not entry.is_withdrawn:
         facts["hands"] = entry.count.to_json()

@@ -1,8 +1,14 @@
 """Parses the show of hands in a decision's form, and works out its result (RULES §3).
 
-A secretary counts the hands and enters three numbers. They are judged by the voting rule of *Ask the room*,
-the command for a quick vote during a meeting. The `Headcount` says how many voters are present, and is None
-if attendance was not taken. A “roll” is the list of those who may vote.
+A secretary counts the hands and enters three numbers (`RaisedHands`). They are judged by the voting rule of
+*Ask the room*, the command for a quick vote during a meeting. A `HandCount` has the numbers with their
+result.
+
+The `Headcount` says how many voters are present, and is None if attendance was not taken. A rule's `Roll`
+says who may vote: everybody, those who have signed up, or those who are present.
+
+Two quorums apply. Enough voters must be present, which the headcount checks in a club, and enough must raise
+a hand, which is the rule's `quorum`.
 """
 
 from __future__ import annotations
@@ -139,16 +145,16 @@ def count_hands(
 ) -> HandCount:
     """Returns the hands with their result.
 
-    A tie rejects the motion, because only a body of elected seats has a casting vote. `remedy` is the advice
-    in the refusal if there are more hands than voters present.
+    A tie rejects the motion, because the chair can only break a tie in a body of elected seats. `remedy` is
+    the advice in the refusal if there are more hands than voters present.
     """
     _check_total(ctx, meeting, hands, headcount, remedy)
+    # The threshold is raised only if the form's checkbox for two thirds is ticked.
     rule = apply_two_thirds(ctx, _find_rule(ctx.tx))
     eligible = max(_count_eligible(ctx.tx, meeting, rule.roll, headcount), hands.total)
     present = headcount.present if headcount else hands.total
-    result = determine_motion_result(
-        rule, Tally(eligible, hands.yes, hands.no, hands.abstain, present=present)
-    )
+    tally = Tally(eligible, hands.yes, hands.no, hands.abstain, present=present)
+    result = determine_motion_result(rule, tally)
     if headcount and headcount.lacks_quorum:
         result = Result.NO_QUORUM
     return HandCount(hands, result, count_needed(rule.quorum, eligible), headcount)
@@ -166,7 +172,7 @@ def _check_total(
             present=headcount.present,
             remedy=remedy,
         )
-    voters = _count_eligible(ctx.tx, meeting, Roll.EVERYBODY, None)
+    voters = _count_eligible(ctx.tx, meeting, Roll.EVERYBODY, headcount=None)
     if headcount is None and hands.total > voters:
         raise Refusal(
             "You entered more votes ({hands}) than there are members who can vote ({voters}).",
@@ -177,7 +183,10 @@ def _check_total(
 
 
 def confirm_without_quorum(ctx: Context, decision: Entry) -> None:
-    """Asks for confirmation if too few voters are present, or if too few have raised a hand."""
+    """Asks for confirmation if too few voters are present, or if too few have raised a hand.
+
+    The decision is already stored. Asking rolls that back, and the question's button runs the command again.
+    """
     l10n = ctx.l10n
     count = decision.count
     headcount = decision.headcount
@@ -203,7 +212,8 @@ def confirm_without_quorum(ctx: Context, decision: Entry) -> None:
 def _find_rule(tx: Transaction) -> Rule:
     """Returns the rule of *Ask the room*.
 
-    Without one, the plenary's usual rule for motions applies, and otherwise a simple majority.
+    If the community has none, the plenary's first rule for motions applies, and otherwise a simple majority.
+    Rules for endorsing a document are left out.
     """
     motions = (
         candidate
@@ -211,12 +221,15 @@ def _find_rule(tx: Transaction) -> Rule:
         if candidate.kind is Kind.MOTION and not candidate.endorses
     )
     profile = find_show_of_hands_profile(tx) or next(motions, None)
-    return draft_rule(profile, (), ()) if profile else _SIMPLE_MAJORITY
+    return draft_rule(profile, question=(), options=()) if profile else _SIMPLE_MAJORITY
 
 
 def _count_eligible(tx: Transaction, meeting: Meeting, roll: Roll, headcount: Headcount | None) -> int:
     """Returns how many could vote. Without a headcount, a roll of those present counts all members."""
-    if roll is Roll.PRESENT and headcount:
-        return headcount.present
-    units = list_plenary_units(tx, Roll.EVERYBODY if roll is Roll.PRESENT else roll, meeting.id)
+    if roll is Roll.PRESENT:
+        if headcount:
+            return headcount.present
+        roll = Roll.EVERYBODY
+    units = list_plenary_units(tx, roll, meeting.id)
+    # A club does not count members who may have left and can no longer sign in.
     return len({unit.id for unit in units} - list_locked_out_units(tx))

@@ -18,6 +18,8 @@ _ITEM_AT_HAND_FIELD = "at-item"
 
 def is_typed_request(ctx: Context) -> bool:
     """Whether the sender has typed the arguments, and they do not come from a button or a form."""
+    # `line` has the typed words after a command's name. A guess is a command that was read from a typed
+    # sentence.
     return bool(ctx.request.args.line) or ctx.request.is_guess
 
 
@@ -34,14 +36,15 @@ def find_item_at_hand(
     if item is None or item.meeting_id != meeting_id:
         item = find_current_item(ctx.tx, meeting_id)
     if item:
-        ctx.pinned_values[_ITEM_AT_HAND_FIELD] = str(item.id)
+        ctx.pinned_values[_ITEM_AT_HAND_FIELD] = str(item.id)  # the confirmation's button sends these values
     return item
 
 
 def require_agenda_item(ctx: Context, text: str, meeting: Meeting | None) -> rules.Item:
     """Returns the item with the number in `text`, or refuses.
 
-    A typed number is a position on the agenda of `meeting`. Buttons and forms send the item's id.
+    A typed number is a position on the agenda of `meeting`. Buttons and forms send the item's id. The item
+    has the state and the duration that its agenda shows, which can differ from the stored ones.
     """
     number = read_number(text)
     if is_typed_request(ctx):
@@ -62,10 +65,8 @@ def require_item_and_meeting(
     A typed number refers to the meeting that the request names. Otherwise it refers to `default_meeting`, the
     next meeting or the last one.
     """
-    default_meeting = (
-        default_meeting or ctx.tx.meetings.current_or_next() or ctx.tx.meetings.current_or_last()
-    )
-    item = require_agenda_item(
-        ctx, number, require_named_meeting(ctx) if ctx.text("meeting") else default_meeting
-    )
+    meeting = default_meeting or ctx.tx.meetings.current_or_next() or ctx.tx.meetings.current_or_last()
+    if ctx.text("meeting"):
+        meeting = require_named_meeting(ctx)
+    item = require_agenda_item(ctx, number, meeting)
     return item, read_meeting(ctx.tx, item.meeting_id)

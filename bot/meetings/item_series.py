@@ -48,7 +48,8 @@ def start_series(ctx: Context, item: Item) -> Item:
         )
     if any(fold_text(series.title) == fold_text(item.title) for series in tx.agenda.list_series()):
         raise Refusal("A repeating item with this title already exists: {title}", title=item.title)
-    # A series that starts again keeps its id, so that it does not return where somebody has removed it.
+    # A series that starts again keeps its old id, so that it is not added again to an agenda from which
+    # somebody has removed its copy.
     series = ItemSeries(item.series_id or item.id, item.title, item.kind, item.minutes)
     tx.agenda.add_series(series)
     item = tx.agenda.change(item.id, series_id=series.id)
@@ -70,6 +71,7 @@ def stop_series(ctx: Context, item: Item) -> None:
         return
     tx.agenda.delete_series(series.id)
     since = max(read_meeting(tx, item.meeting_id).starts_at, tx.now)
+    # `get_freeze` is None while an agenda is open.
     for meeting in tx.meetings.upcoming():
         if meeting.starts_at <= since or tx.agenda.get_freeze(meeting.id):
             continue
@@ -88,8 +90,12 @@ def _authorise_and_lock(ctx: Context, item: Item) -> None:
 
 
 def _is_untouched_copy(tx: Transaction, item: Item, series: ItemSeries) -> bool:
-    """Whether an item was added automatically from this series, and nobody has changed or annotated it."""
+    """Whether an item was added automatically from this series, and nobody has changed or annotated it.
+
+    An item has a `member_id` if a person proposed it, and a `timed_at` if a person changed its duration.
+    """
     if item.series_id != series.id or item.member_id or item.state is ItemState.DROPPED:
         return False
-    is_edited = item.title != series.title or item.timed_at is not None
+    has_own_duration = item.timed_at is not None
+    is_edited = item.title != series.title or has_own_duration
     return not (is_edited or read_background(tx, item) or tx.decisions.list_notes(item.id))

@@ -1,7 +1,8 @@
 """Records that people have left early. They took part, but stop counting for the quorum (RULES §3).
 
-A “mark” is one record of attendance. It is either about one person, or it is a roll-call, which is about a
-whole organisation and has no `member_id`. A `Party` has the marks of one organisation.
+A “mark” is one record of attendance. It is either about one person, or it is a “roll-call”: a mark for a
+whole organisation, which has no `member_id`. A `Party` has the marks of one organisation, and its
+`only_person` is set if that organisation has only one member.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ def list_sessions_to_leave(tx: Transaction, meeting: Meeting) -> list[Session]:
     if not is_under_way(meeting, tx.now):
         return []
     begun = [session for session in tx.sessions.of_meeting(meeting.id) if session.has_begun(tx.now)]
+    # Check-in is open until a session ends, so these are the sessions in progress.
     return [session for session in begun if session.is_open_for_check_in(tx.now)] or begun[-1:]
 
 
@@ -30,8 +32,9 @@ def mark_person_as_left(
 ) -> None:
     """Records that a person has left a session. `actor_id` is the member who reports it.
 
-    If they are their organisation's only member and a roll-call has it as present, the organisation is marked
-    as having left. Otherwise the roll-call would keep them in the room.
+    A roll-call of an organisation with only one member also says where that person is. So if such a roll-call
+    has the organisation as present, the organisation is marked as having left. With a mark for the person
+    alone, the roll-call would keep them in the room.
     """
     mark = party.find_attendees(session_id)[person_id]
     roll_call = party.find_roll_calls().get(session_id, Presence.ABSENT)

@@ -37,7 +37,7 @@ def drop_online_option(tx: Transaction, meeting: Meeting, form: Form, menu_name:
         if field.name != menu_name or not isinstance(field, Choice) or field.value == Attendance.ONLINE:
             inputs.append(field)
             continue
-        options = tuple(option for option in field.options if option[0] != Attendance.ONLINE)
+        options = tuple((value, label) for value, label in field.options if value != Attendance.ONLINE)
         if len(options) > 1:
             inputs.append(replace(field, options=options))
     return replace(form, inputs=tuple(inputs))

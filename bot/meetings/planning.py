@@ -1,8 +1,10 @@
 """Sets the timers for everything that is due before, during and after one meeting.
 
-These concern the organisations' standing (whether they count as active), the agenda, the minutes and
-nominations. A meeting also gets a snapshot in `tx.days`, so that its minutes have the members and the quorum
-rule as they were on its day.
+These concern the organisations' standing (whether they count as active), the agenda, the minutes,
+nominations, and the “routine steps” that Plenary can take by itself, such as opening a vote.
+
+A meeting also gets a snapshot in `tx.days`, so that its minutes have the members and the quorum rule as they
+were on its day. The timer `MEETING_DAY` calls `store_meeting_snapshot` for that.
 """
 
 from __future__ import annotations
@@ -47,12 +49,17 @@ def _plan_snapshots(tx: Transaction, meeting: Meeting) -> None:
 
 
 def store_meeting_snapshot(tx: Transaction, meeting_id: int, due_at: datetime) -> None:
-    """Stores what the minutes need to know about the day of a meeting: its members and its quorum rule."""
+    """Stores what the minutes need to know about the day of a meeting: its members and its quorum rule.
+
+    It runs after the meeting's end, and in a club also at its start. Members are stored only once the meeting
+    has ended. Only a club has a quorum rule for a whole meeting, and `save_quorum` keeps the first one that
+    is stored.
+    """
     tx.days.snapshot_ended_meetings()
     meeting = tx.meetings.get(meeting_id)
     if meeting is None or not meeting.has_begun(tx.now):
         return
-    if due_at == meeting.starts_at:  # a postponed meeting begins a second time
+    if due_at == meeting.starts_at:  # a postponed meeting begins again, so replace its rule
         tx.days.delete_quorum(meeting_id)
     if rule := read_current_quorum_rule(tx):
         tx.days.save_quorum(meeting_id, rule)

@@ -25,15 +25,18 @@ def store_answer(
 ) -> None:
     """Stores a person's answer, and updates their organisation's registration.
 
-    `is_entered` means that a secretary has entered the answer. Such an apology never declines for the
-    organisation.
+    `is_entered` means that a secretary has entered the answer for the person. If that answer is “no”, it
+    never declines for the whole organisation.
+
+    A person who answers after the briefing (the agenda and the reports) has gone out gets it now, unless they
+    decline.
     """
     organisation = ctx.tx.organisations.get(expect(person.organisation_id))
     store = ctx.tx.sign_ups
     registration = store.registration(meeting.id, organisation.id)
     answers = dict(store.answers(meeting.id, organisation.id))
-    # A registration from an earlier release may be the only record of its author's answer, so save that
-    # first.
+    # Earlier releases stored only registrations, so `answers` also counts a registration as its author's
+    # answer. The registration may be replaced below, so that answer is first stored on its own.
     if registration and registration.member_id in answers:
         store.set_answer(meeting.id, organisation.id, answers[registration.member_id], registration.member_id)
     store.set_answer(meeting.id, organisation.id, attendance, person.id)
@@ -43,6 +46,7 @@ def store_answer(
     if combined_answer is not Attendance.NO or organisation.is_person:
         is_changed = registration is None or registration.attendance is not combined_answer
     else:
+        # All answers are “no”. They can decline for the organisation, but never undo its sign-up.
         is_changed = (
             registration is None
             and not is_entered
@@ -54,12 +58,13 @@ def store_answer(
 
 
 def _has_everybody_declined(ctx: Context, organisation: Organisation, declined_ids: set[int]) -> bool:
-    """Whether all of the organisation's people who vote for it have declined.
+    """Whether the organisation's own delegate and alternate have all declined.
 
-    If none of its own people votes for it, all of them must have declined.
+    If it has neither among its own people, all of its people must have declined.
     """
     member_ids = {member.id for member in ctx.tx.people.list_confirmed(organisation.id)}
-    return (member_ids.intersection(list_voter_ids(ctx, organisation)) or member_ids) <= declined_ids
+    own_voter_ids = member_ids.intersection(list_voter_ids(ctx, organisation))
+    return declined_ids.issuperset(own_voter_ids or member_ids)
 
 
 def register_organisation(
@@ -88,5 +93,6 @@ def list_voter_ids(ctx: Context, organisation: Organisation) -> list[int]:
     """Returns the ids of an organisation's voters at the global meeting, the delegate first."""
     # Related organisations share one vote, which the delegate of the topmost one casts.
     top_organisation = list_related_organisations(ctx.tx, organisation)[0]
+    # A delegation without a `group_id` is for the global meeting.
     delegations = [d for d in ctx.tx.delegations.of_organisation(top_organisation.id) if d.group_id is None]
     return [d.member_id for d in sorted(delegations, key=lambda d: d.rank is not Rank.DELEGATE)]

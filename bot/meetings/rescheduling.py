@@ -35,9 +35,10 @@ def confirm_move(
     """Asks for confirmation of a new start, if anybody has signed up for the meeting.
 
     `name` is that of the meeting or session that moves, `title` is the question, and `confirm_label` is the
-    label of its button.
+    label of its button. Asking rolls back the command's changes, and the button runs the command again.
     """
     change = describe_proposed_move(name, old_start, new_start, ctx.l10n)
+    # `propose` only prepares the question, in case the command was guessed or notifies many people.
     ctx.propose(title, change, yes=confirm_label)
     if list_coming(ctx.tx.sign_ups.registrations(meeting.id)):
         ctx.confirm(title, change, yes=confirm_label)
@@ -60,15 +61,21 @@ def announce_changes_by(tx: Transaction, meeting: Meeting, actor_id: int | None)
 
 
 def cancel_and_announce(tx: Transaction, meeting: Meeting, reason_digest: str, actor_id: int | None) -> None:
-    """Cancels a meeting. `reason_digest` is what `tx.log.store_quote` returned for the reason, or ""."""
+    """Cancels a meeting and announces that.
+
+    The log holds only digests of members' texts. `reason_digest` is the one that `tx.log.store_quote`
+    returned for the reason, or "".
+    """
     with announce_changes_by(tx, meeting, actor_id):
         tx.meetings.cancel(meeting.id)
+    # This timer plans the next meetings, which is now due at once.
     tx.timers.set(Key.MEETING.of(meeting.id, "over"), TimerKind.MEETING_OVER, meeting.id, tx.now)
     tx.log.append("meeting-dropped", Key.MEETING.of(meeting.id), {"reason": reason_digest}, actor_id)
 
 
 def move_meeting(ctx: Context, meeting_id: int, starts_at: datetime) -> Meeting:
-    return move_dependants(ctx.tx, ctx.tx.meetings.move(meeting_id, starts_at, ctx.member.id), ctx.member.id)
+    move = ctx.tx.meetings.move(meeting_id, starts_at, ctx.member.id)
+    return move_dependants(ctx.tx, move, ctx.member.id)
 
 
 def apply_session_changes(ctx: Context, before: Meeting) -> Meeting:
@@ -87,6 +94,7 @@ def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) ->
     for vote in tx.votes.of_meeting(meeting_id):
         move_vote(tx, vote, move, actor_id)
     meeting = read_meeting(tx, meeting_id)
+    # An agenda that is still open gets later deadlines if the meeting is now too soon for the usual ones.
     if tx.agenda.get_freeze(meeting_id) is None:
         keep_agenda_open(tx, meeting)
     plan_meeting(tx, meeting)
@@ -94,6 +102,7 @@ def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) ->
     times = {"from": move.was.isoformat(), "to": move.becomes.isoformat()}
     tx.log.append("meeting-moved", Key.MEETING.of(meeting_id), times, actor_id)
     officer_ids = {m.id for role in ("chair", "secretary") for m in tx.people.list_with_role(role)}
+    # This message is skipped if the meeting has no open votes.
     MeetingMovedWithOpenVotes(move.id).send(
         tx, officer_ids - {actor_id}, key=join_key("open-at-move", move.id)
     )
@@ -101,7 +110,10 @@ def move_dependants(tx: Transaction, move: MeetingMove, actor_id: int | None) ->
 
 
 def move_vote(tx: Transaction, vote: Vote, move: MeetingMove, actor_id: int | None) -> None:
-    """Moves a vote that opens with the meeting, unless it is opening at this moment."""
+    """Moves the opening and the deadline of a vote by as much as its meeting has moved.
+
+    It does nothing if the vote has no opening time, has already opened, or is opening at this moment.
+    """
     moved = move_with_meeting(vote, move)
     if moved == vote or moved.opens_at is None:
         return

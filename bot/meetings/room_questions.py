@@ -4,7 +4,8 @@ From the preview, a secretary can first take attendance (the “roll-call”), a
 Nothing is stored before the vote opens, so buttons and forms carry the question as arguments.
 
 A `Profile` is a type of vote from the community file, and a “unit” is a voter: an organisation, or a person
-in a club. A `Gathering` compares the number of members present with the quorum.
+in a club. A `Gathering` compares the number of members present with the quorum, and its `missing` is how many
+more are needed.
 """
 
 from __future__ import annotations
@@ -58,7 +59,11 @@ class RoomQuestion:
 
     @property
     def button_values(self) -> dict[str, str]:
-        """The values for a button. If they are too long, it opens the form to enter the options again."""
+        """The `values` as a button can carry them.
+
+        If they are too long for a button, the options are left out. `OPEN_FORM_FIELD` then makes the button
+        open the form, in which the sender enters the options again.
+        """
         if sum(map(len, self.values.values())) <= MAX_BUTTON_ARGUMENT_LENGTH:
             return dict(self.values)
         return {**self.values, "options": "", OPEN_FORM_FIELD: "yes"}
@@ -83,6 +88,7 @@ def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Re
         (
             *_quote_question(question, l10n),
             l10n.text("The question will be sent to {names}.", names=names),
+            # This line appears only if Plenary cannot reach some of the voters.
             render_draft_reach(ctx, _build_unsaved_draft(ctx, question), units, is_short=True),
             _offer_roll_call(ctx, question, Style.NORMAL),
         ),
@@ -92,7 +98,8 @@ def preview_room_question(ctx: Context, question: RoomQuestion) -> Proposal | Re
 
 def _build_unsaved_draft(ctx: Context, question: RoomQuestion) -> Vote:
     """Returns a draft with just enough of the question to work out whom the vote would reach."""
-    rule = draft_rule(question.profile, ((ctx.language, question.values["question"]),), ())
+    wording = (ctx.language, question.values["question"])
+    rule = draft_rule(question.profile, question=(wording,), options=())
     return Vote(
         id=0,
         group_id=ctx.tx.groups.plenary.id,
@@ -124,11 +131,9 @@ def _render_quorum_note(ctx: Context, meeting: Meeting, gathering: Gathering) ->
         "The meeting needs a quorum of {number} to make decisions.", number=gathering.needed
     )
     count = len(list_plenary_units(ctx.tx, Roll.SIGNED_UP, meeting.id))
-    signed_up = (
-        ctx.l10n.count("{count} member has signed up.", "{count} members have signed up.", count)
-        if count
-        else ()
-    )
+    if not count:
+        return ctx.l10n.paragraph(*needed)
+    signed_up = ctx.l10n.count("{count} member has signed up.", "{count} members have signed up.", count)
     return ctx.l10n.paragraph(*join_sentences(needed, signed_up))
 
 
@@ -150,6 +155,7 @@ def _offer_alternatives(ctx: Context, question: RoomQuestion, title: str, *reaso
         *_quote_question(question, ctx.l10n),
         *reasons,
         _offer_roll_call(ctx, question, Style.PRIMARY),
+        # A secretary needs no retry, because the roll-call leads back to the question.
         None if ctx.is_allowed(Action.ADMINISTER) else retry_button,
         _offer_all_members(ctx, question),
     )
@@ -161,6 +167,8 @@ def _offer_roll_call(ctx: Context, question: RoomQuestion, style: Style) -> Butt
     if not ctx.is_allowed(Action.ADMINISTER):
         return ctx.muted("People can check in, or a secretary can take attendance.")
     carried = {_QUESTION_ARG_PREFIX + name: value for name, value in question.button_values.items() if value}
+    # The argument "called" of `attendance` usually lists those who are present. With the value "form", the
+    # command opens its form.
     args = Args.from_names({"meeting": str(question.meeting.id), "called": "form", **carried})
     return ctx.button("Take attendance", "attendance", *args.to_button(), style=style)
 
@@ -197,7 +205,8 @@ def carries_question(args: Args) -> bool:
 def return_to_question(ctx: Context, meeting: Meeting, attendance_lines: Sequence[Text]) -> Reply | None:
     """Returns the new preview after a roll-call, or None if it carries no question that can be asked.
 
-    `attendance_lines` report the result of the roll-call, and are shown below the preview.
+    `attendance_lines` report the result of the roll-call, and are shown below the preview. Because of
+    `as_step`, the reply is replaced by the result when one of its buttons is pressed.
     """
     values = {
         name.removeprefix(_QUESTION_ARG_PREFIX): text for name, text in read_carried_question(ctx).items()
@@ -211,7 +220,7 @@ def return_to_question(ctx: Context, meeting: Meeting, attendance_lines: Sequenc
     if profile is None:
         return None
     preview = preview_room_question(ctx, RoomQuestion(meeting, profile, values))
-    if isinstance(preview, Reply):
+    if isinstance(preview, Reply):  # too few are present
         return Reply(preview.view).as_step()
     notes = (replace(line, style=Style.MUTED) for line in attendance_lines)
     card = ctx.l10n.card(preview.title, _build_open_button(ctx, preview, values), *preview.body, *notes)
@@ -222,7 +231,9 @@ def _build_open_button(ctx: Context, preview: Proposal, values: Mapping[str, str
     """Returns the button that opens the vote, or the form if the options have to be entered again."""
     if OPEN_FORM_FIELD in values:
         return ctx.button("Ask the room", "ask-room", *Args.from_form(values).to_button(), form=True)
-    # These hidden fields make a press count as the confirmation of this preview.
+    # `ask-room` would show its preview again. These hidden fields make a press count as the confirmation
+    # instead: they say that the sender agrees, prevent a second press from acting again, and name what the
+    # sender has seen.
     confirmation = {
         AGREEMENT_FIELD: WARNING_ACCEPTED,
         QUESTION_ID_FIELD: hash_text(ctx.request_key)[:QUESTION_HASH_LENGTH],

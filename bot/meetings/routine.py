@@ -2,10 +2,13 @@
 
 With `runs_itself: yes` in the community file, Plenary takes four kinds of step (`Routine`): it opens a vote
 at its agenda item, makes a result final, drafts the minutes, and publishes them. A step's `subject_id` is the
-id of its vote or meeting.
+id of its vote or meeting, and `at` is its planned time.
 
-A day before a result becomes final or minutes are published, the secretaries get a notice, so that they can
-stop the step and take it themselves.
+A day (`ROUTINE_NOTICE_PERIOD`) before a result becomes final or minutes are published, the secretaries get a
+notice, so that they can stop the step and take it themselves. A `RoutineNotice` records this for one step.
+Its `message_id` is the subject id under which the message is in the outbox.
+
+`Seals` holds the keys that encrypt secret ballots, and is only passed on.
 """
 
 from __future__ import annotations
@@ -64,7 +67,7 @@ def plan_routine(tx: Transaction) -> None:
     wake_times = [tx.now + REPLAN_INTERVAL, *_list_meeting_starts(tx)]
     for step in steps:
         due_at = _find_due_time(tx, step)
-        if due_at is None:
+        if due_at is None:  # wake up to send its notice
             wake_times.append(step.at - ROUTINE_NOTICE_PERIOD)
         elif due_at > tx.now:
             wake_times.append(due_at)
@@ -72,7 +75,7 @@ def plan_routine(tx: Transaction) -> None:
             kind = _TIMER_KINDS[step.routine]
             tx.timers.ensure_due_by(join_key(kind, step.subject_id), kind, step.subject_id, tx.now)
     if tx.community.runs_itself:
-        tx.timers.set(TimerKind.ROUTINE, TimerKind.ROUTINE, 0, min(wake_times))
+        tx.timers.set(key=TimerKind.ROUTINE, kind=TimerKind.ROUTINE, subject_id=0, due_at=min(wake_times))
 
 
 def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
@@ -81,7 +84,10 @@ def _list_meeting_starts(tx: Transaction) -> Iterator[datetime]:
 
 
 def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
-    """Deletes the notices of steps that are done or left to people, and asks people to take the latter."""
+    """Deletes the notices of steps that Plenary will no longer take.
+
+    Such a step is either done or left to the secretaries. In the second case, they are asked to take it.
+    """
     pending_steps = {(step.routine, step.subject_id) for step in steps}
     for notice in tx.routine.list_notices():
         if (notice.routine, notice.subject_id) in pending_steps:
@@ -90,6 +96,7 @@ def _withdraw_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
         if notice.routine is Routine.FINAL:
             remind_to_certify(tx, notice.subject_id)
         else:
+            # The last argument names the occasion. The secretaries are asked once for each occasion.
             request_minutes_step(tx, notice.subject_id, join_key("left", notice.announced_at))
 
 
@@ -111,14 +118,21 @@ def _send_due_notices(tx: Transaction, steps: Sequence[RoutineStep]) -> None:
     readers = [member.id for member in list_certifiers(tx)]
     for start in range(0, len(subject_ids), batch_size):
         batch = subject_ids[start : start + batch_size]
-        for subject_id in batch:
-            tx.routine.save_notice(routine, subject_id, batch[0])
-        notice = (
-            FinalResultsNotice(tuple(batch)) if routine is Routine.FINAL else PublishMinutesNotice(batch[0])
-        )
-        notice.send(
-            tx, readers, key=join_key(notice.name, batch[0], tx.now), deadline=tx.now + ROUTINE_NOTICE_PERIOD
-        )
+        _send_notice(tx, routine, batch, readers)
+
+
+def _send_notice(tx: Transaction, routine: Routine, subject_ids: list[int], readers: list[int]) -> None:
+    """Announces these steps in one message, which is identified by the subject of its first step."""
+    message_id = subject_ids[0]
+    for subject_id in subject_ids:
+        tx.routine.save_notice(routine, subject_id, message_id)
+    notice: Notification
+    if routine is Routine.FINAL:
+        notice = FinalResultsNotice(tuple(subject_ids))
+    else:
+        notice = PublishMinutesNotice(subject_ids[0])
+    key = join_key(notice.name, message_id, tx.now)
+    notice.send(tx, readers, key=key, deadline=tx.now + ROUTINE_NOTICE_PERIOD)
 
 
 def _find_due_time(tx: Transaction, step: RoutineStep) -> datetime | None:
@@ -135,7 +149,7 @@ def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
     That is when the first secretary gets the notice, because sending can be late.
     """
     all_deliveries = tx.deliveries.list_about(_NOTICE_KINDS[notice.routine].list_names(), notice.message_id)
-    # The deadline tells this notice from earlier ones about the same subject.
+    # Earlier notices about the same subject have another deadline, so they are left out.
     deliveries = [
         delivery
         for delivery in all_deliveries
@@ -143,9 +157,8 @@ def _find_notice_start(tx: Transaction, notice: RoutineNotice) -> datetime:
     ]
     if sent_times := [delivery.sent_at for delivery in deliveries if delivery.sent_at]:
         return min(sent_times)
-    return (
-        tx.now if any(delivery.state is PromptState.NEW for delivery in deliveries) else notice.announced_at
-    )
+    is_still_queued = any(delivery.state is PromptState.NEW for delivery in deliveries)
+    return tx.now if is_still_queued else notice.announced_at
 
 
 def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
@@ -159,7 +172,10 @@ def _is_due(tx: Transaction, routine: Routine, subject_id: int) -> bool:
 
 
 def open_vote_at_item(tx: Transaction, item: Item, seals: Seals) -> None:
-    """Opens the vote of an item that has just begun, so that the room does not wait for the timer."""
+    """Opens the vote of an item that has just begun, so that the room does not wait for the timer.
+
+    The `source` of such an item is its vote.
+    """
     if item.source and opens_with_item(tx, item):
         _open_vote_if_due(tx, item.source.id, seals)
 
@@ -174,12 +190,12 @@ def _make_final_if_due(timer: DueTimer) -> None:
     vote = lock_vote(timer.tx, timer.subject_id)
     if _is_due(timer.tx, Routine.FINAL, timer.subject_id):
         timer.tx.log.append("routine-step", Key.VOTE.of(vote.id), {"step": Routine.FINAL.value})
-        certify_result(timer.tx, vote, timer.seals, timer.after_vote, None)
+        certify_result(timer.tx, vote, timer.seals, timer.after_vote, actor_id=None)
 
 
 def _draft_minutes_if_due(timer: DueTimer) -> None:
     if _is_due(timer.tx, Routine.DRAFT, timer.subject_id):
-        draft_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, None)
+        draft_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, by=None)
         timer.tx.log.append("routine-step", Key.MINUTES.of(timer.subject_id), {"step": Routine.DRAFT.value})
         request_minutes_step(timer.tx, timer.subject_id, "drafted")
 
@@ -187,7 +203,7 @@ def _draft_minutes_if_due(timer: DueTimer) -> None:
 def _publish_minutes_if_due(timer: DueTimer) -> None:
     timer.tx.groups.lock(timer.tx.groups.plenary.id)
     if _is_due(timer.tx, Routine.PUBLISH, timer.subject_id):
-        publish_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, None)
+        publish_minutes(timer.tx, read_meeting(timer.tx, timer.subject_id), timer.localizers, by=None)
         timer.tx.log.append("routine-step", Key.MINUTES.of(timer.subject_id), {"step": Routine.PUBLISH.value})
 
 

@@ -3,6 +3,10 @@
 Each person gives their own answer, and their organisation has a “registration” as well. In some communities,
 an organisation that has not signed up cannot vote at the meeting. Once the reader has answered or the meeting
 has changed, `render_expired` replaces the question in the message that was sent.
+
+While a reminder is rendered, `ctx.deadline` is the meeting's start as it was when the reminder was planned. A
+meeting `is_ahead` until it is over or cancelled. A class's `whom` is only the word that the community file
+uses for its readers; `recipients` selects them.
 """
 
 from __future__ import annotations
@@ -64,6 +68,7 @@ class SignUpReminder(Reminder):
 
     @classmethod
     def can_nudge(cls, tx: Transaction, deadline: Deadline) -> bool:
+        """The secretariat can send an extra reminder only for the next meeting."""
         return is_for_next_meeting(tx, deadline)
 
     def render(self, ctx: RenderContext) -> Card | None:
@@ -76,9 +81,9 @@ class SignUpReminder(Reminder):
     def render_expired(self, ctx: RenderContext) -> Card:
         """Shows the answer, or says why the question is out of date."""
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        return _render_answered(ctx, meeting.id) or _add_meeting_status(
-            ctx, meeting, _render_sign_up_request(ctx, meeting)
-        )
+        if answered := _render_answered(ctx, meeting.id):
+            return answered
+        return _add_meeting_status(ctx, meeting, _render_sign_up_request(ctx, meeting))
 
     def render_for_invited(self, ctx: RenderContext) -> Card:
         """Asks the same question of somebody who must accept their invitation first."""
@@ -116,31 +121,32 @@ class SignUpLastCall(Reminder):
         delegate_ids = {
             member_id
             for organisation in organisations
-            for member_id in list_delegates(tx, organisation.id, *Rank)
+            for member_id in list_delegates(tx, organisation.id, *Rank)  # delegates and alternates
         }
         return list_recipients(tx, delegate_ids - tx.sign_ups.answers(ctx.deadline.subject_id).keys())
 
     @classmethod
     def get_question_key(cls) -> str:
+        """This and `SignUpReminder` ask the same question.
+
+        With equal keys, a message shows only the later one.
+        """
         return SignUpReminder.name
 
     def render(self, ctx: RenderContext) -> Card | None:
         """Asks until the reader has answered, also while the meeting takes place."""
         tx = ctx.tx
         meeting = read_meeting(tx, self.meeting_id)
-        if (
-            not meeting.is_ahead(tx.now)
-            or meeting.starts_at != ctx.deadline
-            or not _can_be_asked(ctx, meeting)
-        ):
+        has_moved = meeting.starts_at != ctx.deadline
+        if not meeting.is_ahead(tx.now) or has_moved or not _can_be_asked(ctx, meeting):
             return None
         return _render_last_call(ctx, meeting)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         meeting = read_meeting(ctx.tx, self.meeting_id)
-        return _render_answered(ctx, meeting.id) or _add_meeting_status(
-            ctx, meeting, _render_last_call(ctx, meeting)
-        )
+        if answered := _render_answered(ctx, meeting.id):
+            return answered
+        return _add_meeting_status(ctx, meeting, _render_last_call(ctx, meeting))
 
     def explain(self, ctx: RenderContext) -> Text:
         organisation_id = ctx.reader.organisation_id
@@ -225,7 +231,7 @@ class AnswerEntered(Notification):
 
 
 def is_sign_up_request(tx: Transaction, reference: str, reader_id: int) -> bool:
-    """Whether a private message is only about signing up. Such a message shows the answer by itself.
+    """Whether a private message is only about signing up. Such a message is redrawn with the reader's answer.
 
     `reference` identifies the message on its platform.
     """
@@ -305,10 +311,9 @@ def _render_answered(ctx: RenderContext, meeting_id: int) -> Card | None:
     card = l10n.card(format_sign_up_question(tx, l10n), describe_when_and_where(tx, meeting, l10n), *answers)
     if not meeting.is_ahead(tx.now):
         return mark_outdated(card, describe_meeting_end(meeting, tx.now, l10n))
-    change_button = l10n.button("Change", "attend", str(meeting.id), form=True)
-    return l10n.card(
-        card.title, *card.body, change_button if own_answer else build_registration_buttons(tx, meeting, l10n)
-    )
+    if own_answer:
+        return l10n.card(card.title, *card.body, l10n.button("Change", "attend", str(meeting.id), form=True))
+    return l10n.card(card.title, *card.body, build_registration_buttons(tx, meeting, l10n))
 
 
 def _add_meeting_status(ctx: RenderContext, meeting: Meeting, request: Card) -> Card:
@@ -316,4 +321,5 @@ def _add_meeting_status(ctx: RenderContext, meeting: Meeting, request: Card) -> 
     now = ctx.tx.now
     status = describe_meeting_status(meeting, ctx.deadline, now, ctx.l10n)
     can_answer = ctx.reader.organisation_id is not None and meeting.is_ahead(now)
-    return mark_outdated(request, status, *(request.buttons if can_answer else ()))
+    buttons = request.buttons if can_answer else []
+    return mark_outdated(request, status, *buttons)

@@ -42,19 +42,24 @@ def read_session_times(ctx: Context, before: Sitting, *, is_new: bool, hour: tim
 
     For a new session, `before` has the defaults. A date without a time of day gets `hour`, or else the time
     of day that `before` has.
+
+    `blame_parameter` names the input to which a refusal in its block belongs.
     """
     with blame_parameter("zone"):
         zone = parse_zone(ctx.text("zone")) if ctx.text("zone") else before.zone
+    # “Friday 15:00-16:30” has the start “Friday 15:00” and a length of 90 minutes. If a session `moves`,
+    # “from 2pm to 3pm” may be its old and its new start, and so is not read as a period.
     period = split_period(ctx.text("date"), moves=not is_new)
     starts_at = before.starts_at
-    # A session that has begun keeps its start, although that is in the past.
+    # An unchanged start is not parsed, so that a session that has begun can keep its start in the past.
     if period.start and (is_new or period.start != format_local_time(before.starts_at, zone)):
         with blame_parameter("date"):
-            planned = None if is_new else starts_at
-            date = read_new_time(ctx.with_values(date=period.start), "date", planned, zone)
-            starts_at = parse_new_time(
-                date, starts_at, ctx.now, zone, hour or to_local(starts_at, zone).time()
-            )
+            old_start = None if is_new else before.starts_at
+            # The typed words are first put into a standard form, which is a date or a shift such as “by 2
+            # days”.
+            start_text = read_new_time(ctx.with_values(date=period.start), "date", old_start, zone)
+            default_hour = hour or to_local(before.starts_at, zone).time()
+            starts_at = parse_new_time(start_text, before.starts_at, ctx.now, zone, default_hour)
     ends_at = _read_end(ctx, before, starts_at, zone, period.length)
     if period.length is not None:
         # If the sender is asked to confirm, the button carries these exact times.
@@ -74,8 +79,9 @@ def _read_end(
     if length is None:
         return starts_at + (before.ends_at - before.starts_at)
     stored_length = to_local(before.ends_at, before.zone) - to_local(before.starts_at, before.zone)
-    # The inputs From and To cannot show whole days, so a longer session keeps its days if they are unchanged.
-    if length == stored_length % MAX_DURATION:
+    # The form's inputs From and To are times of day, so a session of 26 hours appears there as one of 2
+    # hours. If the entered length is still that remainder, the session keeps its whole length.
+    if length == stored_length % MAX_DURATION:  # `MAX_DURATION` is one day
         length = stored_length
     ends_at = from_local(to_local(starts_at, zone) + length, zone)
     if ends_at <= starts_at:

@@ -1,7 +1,8 @@
 """Renders the reminders of a meeting and of each session, and the message about its outcome.
 
 A coalition of organisations and a club of individuals (`is_club`) get different reminders. A “site” is a
-venue; a meeting can have several, in different time zones.
+venue; a meeting can have several, in different time zones. A meeting's `place` is its location as free text.
+A session's `sitting` has its times and its time zone.
 """
 
 from __future__ import annotations
@@ -95,18 +96,18 @@ def render_start_reminder(
 def _render_club_reminder(
     tx: Transaction, meeting: Meeting, member: Member, sent_at: datetime, l10n: Localizer
 ) -> Card:
-    template = _CLUB_TITLES.get(
-        count_calendar_days(sent_at, meeting.starts_at, member.zone), _CLUB_LATER_TITLE
-    )
+    days_left = count_calendar_days(sent_at, meeting.starts_at, member.zone)
+    template = _CLUB_TITLES.get(days_left, _CLUB_LATER_TITLE)
     title = l10n.words(
         template,
         meeting=tx.groups.plenary.title_in(l10n.language),
         day=l10n.weekday(_to_local_date(meeting.starts_at, member.zone)),
     )
     place = format_meeting_place(tx, meeting, l10n)
+    where = (f", {place}",) if place else ()
     return l10n.card(
         title,
-        l10n.paragraph(Moment(meeting.starts_at), *((f", {place}",) if place else ())),
+        l10n.paragraph(Moment(meeting.starts_at), *where),
         l10n.button("Agenda", "agenda", str(meeting.id)),
         l10n.button("I can’t come", "attend", str(meeting.id), Attendance.NO.value),
     )
@@ -115,11 +116,14 @@ def _render_club_reminder(
 def _format_venue_time(meeting: Meeting, site: Site | None, zone: str, l10n: Localizer) -> str:
     """Formats the meeting's start in the venue's time, such as “14:00 in Rome”.
 
-    A meeting in Geneva must not be said to be in Zurich, the city after which its time zone is named.
+    Without a `site`, it names the city after which the time zone is named. It leaves the city out if the
+    meeting's location is elsewhere: a meeting in Geneva must not be said to be in Zurich.
     """
     start = to_local(meeting.starts_at, zone)
-    is_elsewhere = bool(meeting.place) and not is_named_in(describe_zone(zone), meeting.place)
-    if site is None and (is_elsewhere or describe_zone(zone).startswith("UTC")):
+    zone_city = describe_zone(zone)
+    is_elsewhere = bool(meeting.place) and not is_named_in(zone_city, meeting.place)
+    has_no_city = zone_city.startswith("UTC")
+    if site is None and (is_elsewhere or has_no_city):
         return l10n.hour(start, zone)
     place = site.name if site else l10n.place(zone)
     return l10n.words("{hour} in {place}", hour=f"{start:%H:%M}", place=place)
@@ -145,30 +149,46 @@ def render_session_reminder(
     name = format_session_name(tx, session, number, l10n)
     zone = reader.zone if reader else session.sitting.zone
     hour = l10n.hour(to_local(session.starts_at, zone), zone)
-    items = list_agenda_items(tx, meeting)
-    remaining_items = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
-    # It is only known where a later session resumes if the chair has started items before it.
-    is_first_item_known = number == 1 or len(remaining_items) < len(items)
-    titles = (
-        " · ".join(name_item(tx, item, l10n) for item in remaining_items[:2]) if is_first_item_known else ""
-    )
-    check_in_labels = {"online": l10n.words("I am here")}
-    if reader is None:
-        check_in_labels = {"in": l10n.words("In the room")}
-        if can_join_online(tx, meeting):
-            check_in_labels["online"] = l10n.words("Online")
+    titles = _format_first_items(tx, meeting, session, number, l10n)
+    check_in_buttons = [
+        Button(label, "attend", (str(meeting.id), presence, "session", str(number)))
+        for presence, label in _choose_check_in_labels(tx, meeting, reader, l10n).items()
+    ]
     card = l10n.card(
         l10n.words("{session} starts at {hour}", session=name, hour=hour),
         l10n.text("First on the agenda: {items}", items=titles) if titles else None,
         link_button(l10n.words("Join the call"), meeting.link, Style.PRIMARY) if meeting.link else None,
-        *(
-            Button(label, "attend", (str(meeting.id), presence, "session", str(number)))
-            for presence, label in check_in_labels.items()
-        ),
+        *check_in_buttons,
         agenda_button,
     )
     status = describe_session_status(tx, meeting, session, l10n, has_moved=has_moved)
     return mark_outdated(card, status, agenda_button) if status else card
+
+
+def _format_first_items(
+    tx: Transaction, meeting: Meeting, session: Session, number: int, l10n: Localizer
+) -> str:
+    """Returns the titles of a session's first two agenda items, or "" if they are not known."""
+    items = list_agenda_items(tx, meeting)
+    remaining_items = [item for item in items if item.begun_at is None or item.begun_at >= session.starts_at]
+    # The first session begins with the first item. Where a later one resumes is known only if the chair has
+    # started items before it.
+    is_first_item_known = number == 1 or len(remaining_items) < len(items)
+    if not is_first_item_known:
+        return ""
+    return " · ".join(name_item(tx, item, l10n) for item in remaining_items[:2])
+
+
+def _choose_check_in_labels(
+    tx: Transaction, meeting: Meeting, reader: Member | None, l10n: Localizer
+) -> dict[str, str]:
+    """Returns the label of each button to check in, by the presence that it records."""
+    if reader is not None:
+        return {"online": l10n.words("I am here")}
+    labels = {"in": l10n.words("In the room")}
+    if can_join_online(tx, meeting):
+        labels["online"] = l10n.words("Online")
+    return labels
 
 
 def _find_session_position(tx: Transaction, session: Session) -> int:
@@ -209,12 +229,14 @@ def _describe_result(tx: Transaction, vote: Vote, l10n: Localizer) -> Text:
     pending = () if is_final(vote) else l10n.say("The result is not final yet.")
     result = join_sentences(describe_outcome(tx, vote, l10n), pending)
     question = questions.name_question(vote.rule, l10n)
-    return l10n.paragraph(
-        *(endorsements.describe_passed_endorsement(tx, vote, l10n) or (question, " ", *result))
-    )
+    # A vote that has endorsed a document gets one sentence in place of its question and result.
+    if endorsement := endorsements.describe_passed_endorsement(tx, vote, l10n):
+        return l10n.paragraph(*endorsement)
+    return l10n.paragraph(question, " ", *result)
 
 
 def _describe_decision(decision: Entry, l10n: Localizer) -> Text:
+    # An outcome is a label such as “Rejected”. A decision to which the room simply agreed has none.
     if format_decision_outcome(decision, l10n):
         return l10n.paragraph(*label_with_outcome(decision, (decision.text,), l10n))
     return l10n.paragraph(Strong(l10n.words("Agreed:")), " ", decision.text)

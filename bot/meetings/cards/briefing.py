@@ -61,10 +61,12 @@ class BriefingTopic:
     label: str = ""
     """Its kind or state, such as “Election” or “No report”."""
     state: ReportState | None = None
+    """How a group says in its report that it is doing, for example that it needs help."""
     background: Background = Background()  # noqa: RUF009 - it is frozen
     request: str = ""
     """What a group's report asks of the meeting."""
     notes: tuple[Element, ...] = ()
+    """Further lines about a vote, such as its options or what it would endorse."""
     byline: Spans = ()
     """A report's author and facts, or the stage of a vote or an election."""
     updates: Sequence[Update] = ()
@@ -79,7 +81,7 @@ class AgendaLine:
     at: datetime | None
     """The item's planned start, if it has one."""
     anchor: str
-    """The anchor of the item's topic, or "" if there is nothing to read."""
+    """The anchor of the item's `BriefingTopic`, or "" if there is nothing to read."""
     papers: int
     """The number of its papers."""
 
@@ -112,11 +114,17 @@ class Briefing:
         """
         days: list[tuple[datetime, list[tuple[str, AgendaLine]]]] = []
         at = self.starts_at
+        current_day = None
+        day_lines: list[tuple[str, AgendaLine]] = []
         for line in self.agenda:
             at = line.at or at
-            if not days or to_local(days[-1][0], zone).date() != to_local(at, zone).date():
-                days.append((at, []))
-            days[-1][1].append((f"{to_local(line.at, zone):%H:%M}" if line.at else "", line))
+            day = to_local(at, zone).date()
+            if day != current_day:
+                current_day = day
+                day_lines = []
+                days.append((at, day_lines))
+            hour = f"{to_local(line.at, zone):%H:%M}" if line.at else ""
+            day_lines.append((hour, line))
         return days
 
 
@@ -130,23 +138,26 @@ def collect_briefing(tx: Transaction, meeting: Meeting, l10n: Localizer, url: st
     ]
     reports = list(_build_report_topics(tx, meeting, l10n, url))
     topics_by_anchor = {topic.anchor: topic for topic in (*votes, *reports)}
-    items, agenda_lines = [], []
+    item_topics = []
+    agenda_lines = []
     for item, starts_at in build_timetable(tx, meeting):
         title = format_agenda_line(tx, item, l10n)
         background = read_background(tx, item)
+        # Plenary adds items for votes and groups itself. Such an item links to the topic of its `source`,
+        # such as "vote-12" or "group-3".
         topic = topics_by_anchor.get(f"{item.source.kind}-{item.source.id}") if item.source else None
-        # A vote's own topic already has its background.
-        if background and not (item.source and item.source.kind is SourceKind.VOTE):
-            items.append(BriefingTopic(f"item-{item.id}", title, background=background))
-            topic = topic or items[-1]
-        agenda_lines.append(
-            AgendaLine(title, starts_at, topic.anchor if topic else "", background.count_papers())
-        )
+        is_vote = item.source is not None and item.source.kind is SourceKind.VOTE
+        if background and not is_vote:  # a vote's own topic already has its background
+            item_topic = BriefingTopic(f"item-{item.id}", title, background=background)
+            item_topics.append(item_topic)
+            topic = topic or item_topic
+        anchor = topic.anchor if topic else ""
+        agenda_lines.append(AgendaLine(title, starts_at, anchor, background.count_papers()))
     return Briefing(
         tx.backgrounds.get(BackgroundSubject.MEETING, meeting.id),
         votes,
         reports,
-        items,
+        item_topics,
         agenda_lines,
         meeting.starts_at,
     )
@@ -161,21 +172,24 @@ def format_agenda_line(tx: Transaction, item: Item, l10n: Localizer) -> str:
 
 
 def _build_vote_topic(tx: Transaction, vote: Vote, l10n: Localizer, url: str) -> BriefingTopic:
-    profile, rule = tx.community.find_profile(vote.rule.profile), vote.rule
-    background, notes = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id), []
-    if rule.subject and (paper := _find_paper(tx, EndorsementSubject.parse(rule.subject), l10n, url)):
-        background = replace(background, papers=(paper, *background.papers))
-    if rule.subject:
-        notes.append(endorsements.render_endorsement(tx, EndorsementSubject.parse(rule.subject), l10n, url))
+    rule = vote.rule
+    profile = tx.community.find_profile(rule.profile)
+    background = tx.backgrounds.get(BackgroundSubject.VOTE, vote.id)
+    notes = []
+    if rule.subject:  # the mandate or document that the vote would endorse
+        subject = EndorsementSubject.parse(rule.subject)
+        if paper := _find_paper(tx, subject, l10n, url):
+            background = replace(background, papers=(paper, *background.papers))
+        notes.append(endorsements.render_endorsement(tx, subject, l10n, url))
         notes += endorsements.render_version_warnings(tx, vote, l10n)
     if rule.kind not in (Kind.MOTION, Kind.CONSENSUS):
         options = " · ".join(name_option(rule, option.key, l10n.language) for option in rule.options)
         notes.append(l10n.text("Options: {options}", options=options))
     return BriefingTopic(
-        f"vote-{vote.id}",
-        plain(describe_question(rule, l10n)),
-        "" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
-        choose_name(profile.names, l10n.language) if profile else name_vote(vote, l10n),
+        anchor=f"vote-{vote.id}",
+        title=plain(describe_question(rule, l10n)),
+        path="" if vote.state is VoteState.DRAFT else f"/votes/{vote.id}",
+        label=choose_name(profile.names, l10n.language) if profile else name_vote(vote, l10n),
         background=background,
         notes=tuple(notes),
         byline=_describe_stage(tx, vote, l10n),
@@ -222,9 +236,9 @@ def _build_report_topics(
     """Yields the reports, those of groups that need help first, and then the groups without a report."""
     reported_group_ids = set()
     for report in list_reports(tx, meeting):
-        anchor = (
-            f"update-{report.id}" if report.group_id in reported_group_ids else f"group-{report.group_id}"
-        )
+        # The group's agenda item links to "group-ID". A further post of the same group needs another anchor.
+        is_first_of_group = report.group_id not in reported_group_ids
+        anchor = f"group-{report.group_id}" if is_first_of_group else f"update-{report.id}"
         reported_group_ids.add(report.group_id)
         yield replace(
             build_report_topic(tx, report, meeting, l10n, url, anchor),
@@ -247,6 +261,8 @@ def build_report_topic(
     group = tx.groups.get(report.group_id)
     member = tx.people.member(report.member_id)
     author = name_in_document(member, l10n)
+    # These say what the group has done, such as its outputs and calls. An older meeting has ordinary updates
+    # in place of reports, and they get no such lines.
     fact_lines = (
         describe_facts(tx, collect_group_activity(tx, group, meeting), l10n, url) if report.is_report else ()
     )
@@ -255,13 +271,13 @@ def build_report_topic(
     label = name_report_state(report.state, l10n) if report.state else ""
     files = tx.files.list_attached(Key.UPDATE.of(report.id))
     return BriefingTopic(
-        anchor,
-        group.name_in(l10n.language),
-        f"/updates/{report.id}",
-        l10n.words("Nothing to report") if report.is_nothing_to_report else label,
-        report.state,
-        Background(report.markdown, tuple(map(Paper, report.links)), tuple(files)),
-        report.request,
+        anchor=anchor,
+        title=group.name_in(l10n.language),
+        path=f"/updates/{report.id}",
+        label=l10n.words("Nothing to report") if report.is_nothing_to_report else label,
+        state=report.state,
+        background=Background(report.markdown, tuple(map(Paper, report.links)), tuple(files)),
+        request=report.request,
         byline=(author, *(span for line in fact_lines for span in (" · ", *line))),
     )
 

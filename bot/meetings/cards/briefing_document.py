@@ -42,13 +42,15 @@ def render_briefing_document(
     briefing = collect_briefing(tx, meeting, l10n, url)
     place = format_meeting_place(tx, meeting, l10n)
     dates = l10n.say("{begins} to {ends}", begins=meeting.starts_at, ends=meeting.ends_at)
+    where = (" · ", place) if place else ()
     body: list[Element] = [
-        l10n.paragraph(*dates, *((" · ", place) if place else ()), style=Style.MUTED),
+        l10n.paragraph(*dates, *where, style=Style.MUTED),
         *render_background(briefing.introduction, l10n, url),
         l10n.text("Summary", Style.HEADING),
         *summarise_briefing(tx, meeting, l10n),
         *_render_topics(l10n.words("For decision"), briefing.votes, l10n, url),
         *_render_topics(l10n.words("Group reports"), briefing.reports, l10n, url),
+        # The note “Shared, not endorsed”.
         *(endorsements.render_shared_note(tx, l10n) if briefing.reports else ()),
         *_render_topics(l10n.words("Background and papers"), briefing.items, l10n, url),
     ]
@@ -56,7 +58,9 @@ def render_briefing_document(
         day = l10n.day(to_local(at, zone).date())
         body.append(l10n.paragraph(f"{l10n.words('Agenda')} · {day}", style=Style.HEADING))
         body.append(l10n.paragraph(*describe_time_zone(zone, l10n), style=Style.MUTED))
-        body += (l10n.paragraph(*((Strong(hour), " ") if hour else ()), line.title) for hour, line in lines)
+        for hour, line in lines:
+            start = (Strong(hour), " ") if hour else ()
+            body.append(l10n.paragraph(*start, line.title))
     body += _render_updates(tx, briefing.reports, l10n, url, is_file=is_file)
     return l10n.card(l10n.words("Briefing: {meeting}", meeting=meeting), *body)
 
@@ -69,9 +73,8 @@ def _render_updates(
     attached = [report.updates for report in reports]
     if reports:
         yield l10n.text("Updates attached to the reports", Style.HEADING)
-    for report, printed in zip(
-        reports, choose_printed_updates(attached) if is_file else attached, strict=True
-    ):
+    printed_by_report = choose_printed_updates(attached) if is_file else attached
+    for report, printed in zip(reports, printed_by_report, strict=True):
         yield l10n.paragraph(report.title, style=Style.SUBHEADING)
         if len(printed) < len(report.updates):
             yield l10n.text(
@@ -91,9 +94,11 @@ def _render_topics(
         yield l10n.paragraph(heading, style=Style.HEADING)
     for topic in topics:
         yield l10n.paragraph(topic.title, style=Style.SUBHEADING)
-        if topic.label or topic.byline:
-            label = (Strong(topic.label), " · " if topic.byline else "") if topic.label else ()
-            yield l10n.paragraph(*label, *topic.byline, style=Style.MUTED)
+        if topic.label:
+            separator = " · " if topic.byline else ""
+            yield l10n.paragraph(Strong(topic.label), separator, *topic.byline, style=Style.MUTED)
+        elif topic.byline:
+            yield l10n.paragraph(*topic.byline, style=Style.MUTED)
         yield from render_background(topic.background, l10n, url)
         if topic.request:
             yield l10n.paragraph(Strong(l10n.words("Request to the meeting:")), " ", topic.request)
@@ -105,8 +110,9 @@ def summarise_briefing(
 ) -> Iterator[Text]:
     """Renders what the meeting will vote on, and which groups need its attention.
 
-    `sent_at` is when a private message was sent. That message leaves out the number of reports once a later
-    report arrives, because otherwise each report would edit it for every reader.
+    `sent_at` is when the private message with this summary was sent. Once a report arrives after that time,
+    the summary leaves out the number of reports. Otherwise each new report would cause an edit of every
+    reader's message.
     """
     questions = [
         *(name_question(vote.rule, l10n) for vote in list_announced_votes(tx, meeting)),
@@ -116,8 +122,9 @@ def summarise_briefing(
         ),
     ]
     if questions:
-        # The slice keeps the ellipsis only if some questions are left out.
-        question_list = " · ".join([*questions[:MAX_NAMES_IN_SUMMARY], "…"][: len(questions)])
+        question_list = " · ".join(questions[:MAX_NAMES_IN_SUMMARY])
+        if len(questions) > MAX_NAMES_IN_SUMMARY:
+            question_list += " · …"
         yield l10n.count_text(
             "{count} vote: {questions}", "{count} votes: {questions}", len(questions), questions=question_list
         )
@@ -127,6 +134,7 @@ def summarise_briefing(
         sentences.append(l10n.say("No reports yet."))
     elif sent_at is None or all(report.posted_at <= sent_at for report in reports):
         sentences.append(l10n.count("{count} report.", "{count} reports.", len(reports)))
+    # The groups that need help, and then those that are stalled.
     for state in TROUBLED_STATES:
         if names := [tx.groups.get(r.group_id).name_in(l10n.language) for r in reports if r.state is state]:
             groups = l10n.join_some(names[:MAX_NAMES_IN_SUMMARY], len(names))

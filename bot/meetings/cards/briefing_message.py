@@ -1,7 +1,10 @@
 """Renders the briefing of a meeting as a chat message, as an email, and as a digest of group reports.
 
 The briefing is what members read before a meeting. A chat message has a short summary and a button for the
-rest. An email also has the reader's own part, the agenda and the beginning of each report.
+rest. An email also has the agenda, the beginning of each report, and the reader's “own part”: how they
+attend, for whom they vote and what they present.
+
+`Prose` is a formatted text of several lines, which `cut` shortens.
 """
 
 from __future__ import annotations
@@ -50,10 +53,15 @@ from bot.votes.cards import endorsements
 
 MAX_TITLE_EXCERPT_LENGTH = 45
 """How many characters of an item's title are quoted in a sentence."""
-MAX_GROUPS, MAX_UPDATES_PER_GROUP, MAX_DIGEST_LENGTH = 10, 2, 2400
-"""What fits into one message on every platform: groups, updates of each, and characters of all texts."""
-REPORT_EXCERPT_LINES, REPORT_EXCERPT_LENGTH = 6, 400
-"""How many lines and characters of each report an email shows."""
+# These three limits make a digest fit into one message on every platform.
+MAX_GROUPS = 10
+MAX_UPDATES_PER_GROUP = 2
+MAX_DIGEST_LENGTH = 2400
+"""The number of characters in all of a digest's texts."""
+REPORT_EXCERPT_LINES = 6
+"""How many lines of each report an email shows."""
+REPORT_EXCERPT_LENGTH = 400
+"""How many characters of each report an email shows."""
 _JOINS_AND_VOTES = {
     Attendance.IN: gettext_noop("You are attending in person and will vote for {organisation}."),
     Attendance.ONLINE: gettext_noop("You are attending online and will vote for {organisation}."),
@@ -85,10 +93,11 @@ def render_early_close_notes(tx: Transaction, meeting: Meeting, l10n: Localizer)
         return []
     titles_by_minutes: dict[int, list[str]] = {}
     for item in list_agenda_items(tx, meeting):
+        # How long the item's vote must be open before the meeting can close it, or 0 if it cannot close
+        # early.
         if minutes := predict_room_minutes(tx, item):
-            titles_by_minutes.setdefault(minutes, []).append(
-                l10n.excerpt(name_item(tx, item, l10n), MAX_TITLE_EXCERPT_LENGTH)
-            )
+            title = l10n.excerpt(name_item(tx, item, l10n), MAX_TITLE_EXCERPT_LENGTH)
+            titles_by_minutes.setdefault(minutes, []).append(title)
     return [
         l10n.text(
             "During the meeting, voting on these items can be closed after {minutes} minutes: {titles}",
@@ -141,16 +150,16 @@ def render_reports_digest(tx: Transaction, meeting: Meeting, l10n: Localizer, ur
     posts: dict[Group, list[Update]] = {}
     for report in list_reports(tx, meeting):
         posts.setdefault(tx.groups.get(report.group_id), []).append(report)
-    updates_by_group, unreported = list_meeting_updates(tx, meeting), list_groups_without_report(tx, meeting)
-    posts |= {
-        group: list(updates_by_group[group.id])
-        for group in unreported
-        if group.id in updates_by_group and group not in posts
-    }
+    updates_by_group = list_meeting_updates(tx, meeting)
+    unreported = list_groups_without_report(tx, meeting)
+    for group in unreported:
+        if group.id in updates_by_group and group not in posts:
+            posts[group] = list(updates_by_group[group.id])
     groups = list(posts)[:MAX_GROUPS]
     max_updates = MAX_UPDATES_PER_GROUP if len(groups) <= MAX_GROUPS // 2 else 1
     # The updates that are shown share the available characters equally.
-    max_length = MAX_DIGEST_LENGTH // max(sum(len(posts[group][-max_updates:]) for group in groups), 1)
+    shown_count = sum(min(len(posts[group]), max_updates) for group in groups)
+    max_length = MAX_DIGEST_LENGTH // max(shown_count, 1)
     body: list[Element] = [
         l10n.paragraph(Link(l10n.words("Read the briefing"), f"{url}/meetings/{meeting.id}/briefing")),
         *endorsements.render_endorsed_mandates(tx, groups, l10n, url),
@@ -187,8 +196,10 @@ def _render_group(
     name = group.name_in(l10n.language)
     yield l10n.paragraph(f"{name} · {name_report_state(state, l10n)}" if state else name, style=Style.HEADING)
     for update in updates[-max_updates:]:
-        for part in render_author_and_content(tx, replace(update, links=(), request=""), l10n, url):
+        bare_update = replace(update, links=(), request="")
+        for part in render_author_and_content(tx, bare_update, l10n, url):
             yield part.cut(lines=6, characters=max_length) if isinstance(part, Prose) else part
+        # A report without a text shows the group's activity instead, such as “12 updates · 3 calls”.
         if not update.text:
             yield from render_figures(tx, update, l10n)
     if earlier_count := len(updates[:-max_updates]):
@@ -233,8 +244,8 @@ def adapt_briefing_for_email(
 ) -> Card:
     """Returns the briefing as an email, which has room for the agenda and the reports.
 
-    Only readers who have not answered get the calendar button. Those who have signed up have their
-    invitation.
+    Only readers who have not answered get the calendar button. Those who have signed up already have a
+    calendar invitation.
     """
     answer = find_own_answer(tx, meeting, member)
     own_part = describe_own_part(tx, meeting, member, answer, l10n).spans if answer else ()
@@ -252,6 +263,7 @@ def _render_agenda(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterat
     titles = [format_agenda_line(tx, item, l10n) for item in list_agenda_items(tx, meeting)]
     if titles:
         yield l10n.text("Agenda", Style.HEADING)
+        # A numbered list. Each line has one piece of text (`Run`) and its number as the marker.
         lines = (ProseLine((Run(title),), f"{number}.") for number, title in enumerate(titles, 1))
         yield Prose(tuple(lines), l10n.language)
 
@@ -266,9 +278,8 @@ def _render_report_excerpts(tx: Transaction, meeting: Meeting, l10n: Localizer) 
         state = f" · {name_report_state(report.state, l10n)}" if report.state else ""
         yield l10n.paragraph(group, state)
         if report.text:
-            yield l10n.prose(report.markdown).cut(
-                lines=REPORT_EXCERPT_LINES, characters=REPORT_EXCERPT_LENGTH
-            )
+            prose = l10n.prose(report.markdown)
+            yield prose.cut(lines=REPORT_EXCERPT_LINES, characters=REPORT_EXCERPT_LENGTH)
 
 
 def describe_own_part(

@@ -77,21 +77,21 @@ def list_session_events(
     join_url = meeting.link if with_link else ""
 
     def build_event(session: Session) -> Event:
-        number = numbers.get(session.id)
+        number = numbers.get(session.id)  # a cancelled session has none
         name = sessions.format_session_name(tx, session, number, l10n) if number else session.sitting.title
         if not name and session.dropped_at and not meeting.dropped_at:  # the meeting itself takes place
             name = l10n.words("Session")
         return Event(
-            session.uid,
-            session.revision,
-            session.changed_at,
-            title if name in ("", title) else f"{title}: {name}",
-            session.starts_at,
-            session.ends_at,
-            ", ".join(list_places(meeting, sites, session)) or join_url,
-            l10n.words("Join online: {link}", link=join_url) if join_url else "",
-            f"{url}/meetings/{meeting.id}",
-            session.dropped_at is not None,
+            uid=session.uid,
+            revision=session.revision,
+            changed_at=session.changed_at,
+            title=title if name in ("", title) else f"{title}: {name}",
+            starts_at=session.starts_at,
+            ends_at=session.ends_at,
+            place=", ".join(list_places(meeting, sites, session)) or join_url,
+            description=l10n.words("Join online: {link}", link=join_url) if join_url else "",
+            url=f"{url}/meetings/{meeting.id}",
+            cancelled=session.dropped_at is not None,
         )
 
     return [build_event(session) for session in tx.sessions.of_meeting(meeting.id, with_cancelled=True)]
@@ -105,11 +105,11 @@ def _list_vote_deadlines(tx: Transaction, member: Member, l10n: Localizer, url: 
         question = plain(questions.describe_question(vote.rule, l10n))
         extensions = list_extensions(tx, vote)
         yield Event(
-            f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",
-            len(extensions),
-            extensions[-1].at if extensions else vote.opened_at,
-            l10n.words("Vote {number} closes: {question}", number=vote.id, question=question),
-            vote.closes_at,
+            uid=f"vote-{vote.id}-{vote.opened_at:%Y%m%dT%H%M%SZ}",
+            revision=len(extensions),
+            changed_at=extensions[-1].at if extensions else vote.opened_at,
+            title=l10n.words("Vote {number} closes: {question}", number=vote.id, question=question),
+            starts_at=vote.closes_at,
             url=f"{url}/votes/{vote.id}",
         )
 
@@ -117,11 +117,11 @@ def _list_vote_deadlines(tx: Transaction, member: Member, l10n: Localizer, url: 
 def _list_action_deadlines(tx: Transaction, member: Member, l10n: Localizer, url: str) -> Iterator[Event]:
     for action in list_own_actions(tx, member):
         yield Event(
-            f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
-            0,
-            action.given_at,
-            l10n.words("Action item due: {text}", text=action.text),
-            action.due_at,
+            uid=f"action-{action.id}-{action.given_at:%Y%m%dT%H%M%SZ}",
+            revision=0,
+            changed_at=action.given_at,
+            title=l10n.words("Action item due: {text}", text=action.text),
+            starts_at=action.due_at,
             url=f"{url}/chat",
         )
 

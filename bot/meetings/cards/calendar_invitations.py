@@ -1,8 +1,8 @@
 """Builds calendar invitations, and renders the email for one that is not attached to another message.
 
 A `CalendarDifference` is one change that a member's calendar needs. `before` is what the calendar has, and
-`entry` is what it will have; an empty `entry.digest` removes the event. `subject` is the group's call or the
-meeting's session, or None if that is cancelled.
+`entry` is what it will have. An entry's `digest` is a hash of the time, place and link, and an empty one
+removes the event. `subject` is the group's call or the meeting's session, or None if that is cancelled.
 """
 
 from __future__ import annotations
@@ -56,10 +56,13 @@ def _format_removed_title(
 
     Somebody who has left the community gets a generic title, because the real one may be new to them.
     """
+    # Only a call has a `group_id`.
     if entry.group_id and is_for_everybody(tx, entry.group_id):
-        recent = tx.calls.list_ending_after([entry.group_id], tx.now) if member.is_in_community else ()
-        names = (calls.name_call(tx, call, l10n) for call in recent if call.uid == entry.uid)
-        return next(names, l10n.words("Call for all members"))
+        if member.is_in_community:
+            for call in tx.calls.list_ending_after([entry.group_id], tx.now):
+                if call.uid == entry.uid:
+                    return calls.name_call(tx, call, l10n)
+        return l10n.words("Call for all members")
     if entry.group_id:
         return l10n.words("{group} call", group=tx.groups.get(entry.group_id))
     if member.is_in_community and (session := tx.sessions.find_by_uid(entry.uid)):
@@ -72,11 +75,12 @@ def render_invitation(
 ) -> Card:
     name = f"{event.title}, {l10n.day_and_hour(event.starts_at, zone)}"
     is_link = event.place.startswith(("https://", "http://"))
+    place = Link(event.place, event.place) if is_link else event.place
     return l10n.card(
         _format_title(tx, difference, name, l10n),
         l10n.text("{begins} to {ends}", begins=event.starts_at, ends=difference.entry.ends_at),
         _describe_change(difference, l10n),
-        l10n.paragraph(Link(event.place, event.place) if is_link else event.place) if event.place else None,
+        l10n.paragraph(place) if event.place else None,
         l10n.paragraph(event.description) if event.description and not is_link else None,
         link_button(l10n.words("Details"), event.url) if event.url else None,
         l10n.button("Stop invitations", "calendar-mails", "off", style=Style.MUTED),
@@ -122,7 +126,10 @@ def _decline_button(
 
 
 def _describe_change(difference: CalendarDifference, l10n: Localizer) -> Text | None:
-    """Says what has changed. Returns None if the event is new, removed, or was sent as a plain file."""
+    """Says what has changed, or returns None if the event is new or removed.
+
+    It also returns None if the invitation replaces a plain calendar file, which earlier releases sent.
+    """
     before = difference.before
     entry = difference.entry
     if before is None or not entry.digest or before.digest == EMAILED_FILE_DIGEST:
@@ -132,12 +139,9 @@ def _describe_change(difference: CalendarDifference, l10n: Localizer) -> Text | 
     if before.ends_at != entry.ends_at:
         return l10n.text("Previous end time: {was}.", was=before.ends_at)
     if isinstance(difference.subject, Call) and not difference.subject.place:
-        link_changed_text = l10n.text("The link to join has changed.")
-        return (
-            link_changed_text
-            if difference.subject.link
-            else l10n.text("The call no longer has a location or a link.")
-        )
+        if difference.subject.link:
+            return l10n.text("The link to join has changed.")
+        return l10n.text("The call no longer has a location or a link.")
     return l10n.text("The location or the link has changed.")
 
 

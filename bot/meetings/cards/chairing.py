@@ -1,7 +1,7 @@
 """Builds the buttons with which the chair moves from one agenda item to the next.
 
-In a community that runs itself, starting an item can also open its vote or hold its election. The label of
-the button then says so.
+With `runs_itself` in the community file, Plenary takes routine steps on its own. Starting an item can then
+also open its vote (`opens_with_item`) or hold its election, and the label of the button says so.
 """
 
 from __future__ import annotations
@@ -68,7 +68,10 @@ def build_next_buttons(
 
 
 def build_question_buttons(tx: Transaction, actor: Actor, item: Item, l10n: Localizer) -> Iterator[Button]:
-    """Yields the actor's buttons for voting: to ask the room, to close votes, and to enter ballots."""
+    """Yields the actor's buttons for voting: to ask the room, to close votes, and to enter ballots.
+
+    *Ask the room* is a quick vote among those present. It needs a voting profile for such yes/no questions.
+    """
     if find_show_of_hands_profile(tx) and is_allowed(actor, Action.OPEN_PLENARY_VOTE):
         yield l10n.button("Ask the room", "ask-room", str(item.id), form=True)
         for vote in tx.votes.of_meeting(item.meeting_id):

@@ -2,7 +2,11 @@
 
 `Facts` maps names such as "start", "site:Rome" and "session:7" to texts. `old_facts` has the values that the
 reader was told, and `changed` has those of them that are out of date. Both have the old values, and "" means
-that the thing did not exist. A “site” is a venue, and its value is its time zone.
+that the thing did not exist.
+
+A meeting has a location (`place`), which is a free text such as “FAO, Rome”, and can also have venues
+(“sites”). The value of a venue's fact is its time zone, and that of a session's fact is its start. A change
+“affects travel” if it concerns the date or the location.
 """
 
 from __future__ import annotations
@@ -42,14 +46,13 @@ def render_meeting_change(
 ) -> Card | None:
     """Renders what differs from `old_facts`, or returns None if nothing does. A channel has no `reader`."""
     if meeting.dropped_at:
-        return (
-            _render_cancellation(tx, meeting, old_facts, reader, l10n)
-            if Fact.CANCELLED in old_facts
-            else None
-        )
+        is_news = Fact.CANCELLED in old_facts
+        return _render_cancellation(tx, meeting, old_facts, reader, l10n) if is_news else None
     changed = find_outdated_facts(old_facts, collect_meeting_facts(tx, meeting))
     session_changes = [*_describe_sessions(tx, meeting, changed, l10n)]
     if meeting.ends_at <= tx.now:
+        # Once a meeting is over, the only news is that it was ended early (`adjourned_at`), which has changed
+        # its sessions.
         has_ended_early = meeting.adjourned_at and session_changes and Fact.START not in changed
         return _render_early_end(meeting, session_changes, l10n) if has_ended_early else None
     start_changes = [*_describe_start(meeting, changed, l10n)]
@@ -63,11 +66,10 @@ def render_meeting_change(
     ]
     if not changes:
         return None
-    title = (
-        l10n.words("New date and location for the meeting")
-        if start_changes and site_changes
-        else changes[0][0]
-    )
+    if start_changes and site_changes:
+        title = l10n.words("New date and location for the meeting")
+    else:
+        title, _ = changes[0]
     body: list[Element] = [sentence for _, sentence in changes]
     body += l10n.count_more(len(session_changes) - MAX_LISTED_SESSIONS)
     if reader and affects_travel(changed):
@@ -99,7 +101,7 @@ def render_invited_change(
 
     It has the text for a channel, and their invitation as the only button.
     """
-    card = render_meeting_change(tx, meeting, old_facts, None, l10n)
+    card = render_meeting_change(tx, meeting, old_facts, reader=None, l10n=l10n)
     if card is None:
         return None
     sentences = (part for part in card.body if isinstance(part, Text))
@@ -108,11 +110,13 @@ def render_invited_change(
 
 
 def render_channel_change(tx: Transaction, change_id: int, l10n: Localizer) -> Card | None:
+    """Renders a stored change for a channel. Its `heard` has the values that the channel was told before."""
     change = tx.meeting_changes.get(change_id)
     if change is None:
         return None
     meeting = read_meeting(tx, change.meeting_id)
-    return render_meeting_change(tx, meeting, change.heard, None, l10n) or render_current_times(meeting, l10n)
+    card = render_meeting_change(tx, meeting, old_facts=change.heard, reader=None, l10n=l10n)
+    return card or render_current_times(meeting, l10n)
 
 
 def _render_cancellation(
@@ -125,9 +129,10 @@ def _render_cancellation(
     body: list[Element] = [
         l10n.text("{meeting} has been cancelled. It was due to start on {at}.", meeting=name, at=old_start)
     ]
-    may_read_reason = reader is not None and reader.is_in_community
-    if may_read_reason and (reason := tx.log.find_reason("meeting-dropped", Key.MEETING.of(meeting.id))):
-        body.append(l10n.text("Reason: {reason}", reason=reason))
+    if reader is not None and reader.is_in_community:
+        reason = tx.log.find_reason("meeting-dropped", Key.MEETING.of(meeting.id))
+        if reason:
+            body.append(l10n.text("Reason: {reason}", reason=reason))
     title = l10n.words("The meeting has been cancelled")
     next_meeting = _find_next_meeting(tx, meeting)
     if next_meeting is None:
@@ -167,38 +172,49 @@ def _describe_end(meeting: Meeting, changed: Facts, l10n: Localizer) -> Iterator
 def _describe_sites(
     tx: Transaction, meeting: Meeting, changed: Facts, l10n: Localizer
 ) -> Iterator[ChangeLine]:
-    """Yields the changes of the location and venues: new ones, removed ones, and new time zones."""
+    """Yields the changes of the location and the venues, in up to three kinds of sentence.
+
+    They say where the meeting now takes place, where it no longer does, and which venues have a new time
+    zone.
+    """
     current_sites = tx.sites.of_meeting(meeting.id)
-    zones = {site.name: site.zone for site in current_sites}
-    places = list_places(meeting, current_sites)
-    old_zones = dict(Fact.SITE.select(changed))
-    old_names = dict.fromkeys((changed.get(Fact.PLACE, ""), *old_zones))
+    current_zones = {site.name: site.zone for site in current_sites}
+    old_zones = dict(Fact.SITE.select(changed))  # of the venues that have changed, by name
+    old_place = changed.get(Fact.PLACE, "")
+    old_names = dict.fromkeys((old_place, *old_zones))  # without duplicates
+    # An old name is not removed if it is still a venue, or is part of the new location.
     removed_names = [
-        name for name in old_names if name and name not in zones and not is_named_in(name, meeting.place)
+        name
+        for name in old_names
+        if name and name not in current_zones and not is_named_in(name, meeting.place)
     ]
-    title = l10n.words("The meeting location has changed")
     has_new_place = Fact.PLACE in changed and bool(meeting.place)
-    # A venue without an old time zone is new.
-    if has_new_place or "" in old_zones.values():
-        sites = Strong(", ".join(places))
-        if not (removed_names or changed.get(Fact.PLACE)) and has_new_place:
-            title = l10n.words("The meeting location has been set")
-        yield (
-            title if removed_names or has_new_place else l10n.words("A venue has been added to the meeting"),
-            l10n.text("{meeting} will now take place in {sites}.", meeting=meeting, sites=sites),
-        )
+    # A venue that did not exist had no time zone.
+    has_new_venue = "" in old_zones.values()
+    if has_new_place and not old_place and not removed_names:
+        title = l10n.words("The meeting location has been set")
+    else:
+        title = l10n.words("The meeting location has changed")
+
+    if has_new_place or has_new_venue:
+        places = Strong(", ".join(list_places(meeting, current_sites)))
+        added_sentence = l10n.text("{meeting} will now take place in {sites}.", meeting=meeting, sites=places)
+        if has_new_place or removed_names:
+            yield title, added_sentence
+        else:
+            yield l10n.words("A venue has been added to the meeting"), added_sentence
     if removed_names:
-        sites = Strong(", ".join(removed_names))
-        yield (
-            title,
-            l10n.text("{meeting} will no longer take place in {sites}.", meeting=meeting, sites=sites),
+        names = Strong(", ".join(removed_names))
+        removed_sentence = l10n.text(
+            "{meeting} will no longer take place in {sites}.", meeting=meeting, sites=names
         )
+        yield title, removed_sentence
     for name, old_zone in old_zones.items():
-        if old_zone and name in zones:
+        if old_zone and name in current_zones:
             sentence = l10n.text(
                 "The time zone for {site} has changed from {was} to {zone}.",
                 site=Strong(name),
-                zone=zones[name],
+                zone=current_zones[name],
                 was=old_zone,
             )
             yield title, sentence
@@ -215,18 +231,18 @@ def _describe_sessions(
         if max(old_start, session.ends_at) <= tx.now:
             continue
         if old_value == "":
-            name = Strong(format_session_with_meeting(tx, session, l10n))
-            added = l10n.text("New session: {name}, starting on {at}.", name=name, at=session.starts_at)
+            name = format_session_with_meeting(tx, session, l10n)
+            added = l10n.text(
+                "New session: {name}, starting on {at}.", name=Strong(name), at=session.starts_at
+            )
             yield l10n.words("A session has been added to the meeting"), added
         elif old_value and session.dropped_at:
-            cancelled = describe_cancelled_session(
-                format_session_with_meeting(tx, session, l10n), old_start, l10n
-            )
+            name = format_session_with_meeting(tx, session, l10n)
+            cancelled = describe_cancelled_session(name, old_start, l10n)
             yield l10n.words("A session has been cancelled"), cancelled
         elif old_value and not _has_moved_with_meeting(session, old_start, meeting, changed):
-            moved = describe_completed_move(
-                format_session_with_meeting(tx, session, l10n), old_start, session.starts_at, l10n
-            )
+            name = format_session_with_meeting(tx, session, l10n)
+            moved = describe_completed_move(name, old_start, session.starts_at, l10n)
             yield l10n.words("A session has been rescheduled"), moved
         if Fact.SESSION_SITES.of(session.id) in changed and not session.dropped_at:
             yield from _describe_session_sites(tx, session, l10n)

@@ -1,7 +1,8 @@
 """Renders the list of a meeting's participants. Only members see the names (RULES §3).
 
-Each participant appears under one heading, such as “In the room” or “Apologies”. Their recorded presence
-decides which, or else their answer to “Are you coming?”.
+A `Participant` is a member, a guest, or an organisation for which no person is named. Each appears under one
+heading, such as “In the room” or “Apologies”. Their recorded `presence` decides which. If there is none, they
+are “unmarked”, and their answer to “Are you coming?” decides.
 """
 
 from __future__ import annotations
@@ -102,16 +103,13 @@ def format_participant(participant: Participant, l10n: Localizer) -> str:
 def _group_participants(tx: Transaction, meeting: Meeting) -> dict[str, Sequence[Participant]]:
     """Returns the participants by untranslated heading, in display order and without empty headings."""
     is_over = not (meeting.is_ahead(tx.now) or is_under_way(meeting, tx.now))
-    unattended = list_unattended(tx, meeting)
+    unattended = list_unattended(tx, meeting)  # signed up, although none of their people is expected
     groups: dict[str, list[Participant]] = {label: [] for label in _HEADING_ORDER}
     for participant in list_participants(tx, meeting):
+        is_unmarked_organisation = participant.member_id is None and participant.presence is None
         if participant.is_guest:
             groups[_choose_guest_heading(participant)].append(participant)
-        elif (
-            participant.member_id is None
-            and participant.presence is None
-            and participant.organisation_id in unattended
-        ):
+        elif is_unmarked_organisation and participant.organisation_id in unattended:
             groups[_UNATTENDED].append(participant)
         else:
             groups[_choose_member_heading(participant, is_over=is_over)].append(participant)
@@ -121,7 +119,8 @@ def _group_participants(tx: Transaction, meeting: Meeting) -> dict[str, Sequence
 def _choose_guest_heading(participant: Participant) -> str:
     if participant.has_come:
         return _GUESTS
-    return _ABSENT_GUESTS if participant.presence else _EXPECTED_GUESTS
+    is_marked_absent = participant.presence is not None
+    return _ABSENT_GUESTS if is_marked_absent else _EXPECTED_GUESTS
 
 
 def _choose_member_heading(participant: Participant, *, is_over: bool) -> str:

@@ -59,8 +59,9 @@ def render_open_votes(tx: Transaction, meeting: Meeting, l10n: Localizer) -> lis
     A consensus call that an objection has stopped has no deadline, and is left out.
     """
     elements: list[Element] = []
-    votes = (vote for vote in tx.votes.of_meeting(meeting.id) if vote.state is VoteState.OPEN)
-    for vote in (vote for vote in votes if not read_consensus_call(tx, vote).objections):
+    for vote in tx.votes.of_meeting(meeting.id):
+        if vote.state is not VoteState.OPEN or read_consensus_call(tx, vote).objections:
+            continue
         elements.append(l10n.paragraph(*questions.describe_question(vote.rule, l10n)))
         elements += _render_unchanged_deadline(vote, meeting, l10n)
     return elements
@@ -103,7 +104,7 @@ class MeetingMovedWithOpenVotes(Notification):
     def render(self, ctx: RenderContext) -> Card | None:
         meeting = read_meeting(ctx.tx, ctx.tx.meetings.get_move(self.move_id).meeting_id)
         open_votes = render_open_votes(ctx.tx, meeting, ctx.l10n)
+        if not open_votes:
+            return None
         title = ctx.l10n.words("The meeting was rescheduled while votes were open")
-        return (
-            ctx.l10n.card(title, render_meeting_line(meeting, ctx.l10n), *open_votes) if open_votes else None
-        )
+        return ctx.l10n.card(title, render_meeting_line(meeting, ctx.l10n), *open_votes)

@@ -20,9 +20,9 @@ def render_latecomers(
 
     A vote's voters (its “units”) are fixed when it opens. It yields nothing if there are no latecomers.
     """
-    units = (
-        build_members_roll(present_ids, tx.organisations.by_id()) if vote.rule.body == Body.PLENARY else ()
-    )
+    if vote.rule.body != Body.PLENARY:
+        return
+    units = build_members_roll(present_ids, tx.organisations.by_id())
     if names := [unit.name for unit in units if unit.id not in vote.rule.units]:
         yield l10n.text(
             "Vote {number} has already opened, so the following cannot take part: {names}.",

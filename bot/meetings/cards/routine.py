@@ -1,4 +1,4 @@
-"""Defines the notices that Plenary will make results final or publish minutes automatically.
+"""Defines the notices that are sent before Plenary makes results final or publishes minutes automatically.
 
 A community that runs itself leaves these routine steps to Plenary. The secretariat gets a day's notice, with
 a button to do the step manually instead. Once the step is done or stopped, `render_expired` shows that.
@@ -38,6 +38,7 @@ def _build_result_buttons(votes: list[Vote], l10n: Localizer) -> Actions | Butto
 
 
 def _render_result(vote: Vote, l10n: Localizer) -> Text:
+    # A vote that `withdraws` ends an endorsement instead of giving one.
     if vote.rule.endorses and not vote.rule.withdraws and vote.result is Result.PASSED:
         return render_vote_line(
             vote, l10n.say("The proposal will be endorsed once the result is final."), l10n
@@ -90,6 +91,7 @@ class FinalResultsNotice(Notification):
         return [read_vote(tx, vote_id) for vote_id in self.vote_ids]
 
     def dump(self) -> tuple[int, str]:
+        """Returns what the outbox stores: the first vote's id as the subject, and all ids as the data."""
         return self.vote_ids[0], ",".join(map(str, self.vote_ids))
 
     @classmethod
@@ -119,12 +121,15 @@ class PublishMinutesNotice(Notification):
             l10n.text("The minutes have been agreed. Once published, they cannot be changed."),
             link_public_edition(self.meeting_id, l10n, ctx.url),
             l10n.button("Do this manually", "hold-step", Routine.PUBLISH.value, number),
-            l10n.button("Read the minutes", "note", number),
+            l10n.button("Read the minutes", "note", number),  # the command `note` shows the minutes
         )
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return render_publication_status(ctx.tx, self.meeting_id, ctx.l10n)
 
     def dump(self) -> tuple[int, str]:
-        """Repeats the id in the stored data, as `FinalResultsNotice` does."""
+        """Returns the subject's id and the data for the outbox, which are both the meeting's id.
+
+        This format is stored, so it cannot change.
+        """
         return self.meeting_id, str(self.meeting_id)

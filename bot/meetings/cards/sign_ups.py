@@ -30,7 +30,11 @@ def render_participation(
     """
     if member.organisation_id is None or not meeting.is_ahead(tx.now):
         return []
-    current_sessions = [(n, s) for n, s in number_sessions(tx, meeting) if s.is_open_for_check_in(tx.now)]
+    current_sessions = [
+        (number, session)
+        for number, session in number_sessions(tx, meeting)
+        if session.is_open_for_check_in(tx.now)
+    ]
     if not current_sessions:
         return render_registration(tx, member, meeting, l10n, is_only_topic=is_only_topic)
     marks = tx.attendance.of_organisation(meeting.id, member.organisation_id)
@@ -61,8 +65,8 @@ def _build_check_in_buttons(
     l10n: Localizer,
 ) -> Actions:
     """Returns the buttons to check in, except the one for the member's current presence."""
-    style = Style.NORMAL if presence else Style.PRIMARY
-    options = [(Presence.IN, l10n.words("In the room"), style)]
+    room_style = Style.NORMAL if presence else Style.PRIMARY
+    options = [(Presence.IN, l10n.words("In the room"), room_style)]
     if can_join_online(tx, meeting):
         options.append((Presence.ONLINE, l10n.words("Online"), Style.NORMAL))
     return Actions(
@@ -79,7 +83,8 @@ def render_registration(
 ) -> list[Element]:
     """Renders the reader's answer and that of their organisation, with buttons to answer.
 
-    Unless the meeting `is_only_topic` of the message, the button to decline names it.
+    If the message is also about other things (`is_only_topic` is false), the button to decline names the
+    meeting.
     """
     if member.organisation_id is None:
         return []
@@ -116,7 +121,10 @@ def build_registration_buttons(
 
 
 def must_sign_up(tx: Transaction, meeting: Meeting, organisation: Organisation) -> bool:
-    """Whether an organisation has a vote that it would lose without a sign-up."""
+    """Whether an organisation has a vote that it would lose without a sign-up.
+
+    Related organisations share one vote, so the sign-up of any of them is enough.
+    """
     related = list_related_organisations(tx, organisation)
     is_at_stake = organisation.votes and tx.community.needs_sign_up
     return is_at_stake and not any(is_signed_up(tx, meeting, other.id) for other in related)

@@ -1,4 +1,8 @@
-"""Builds the line that tells the reader of an old reminder what has become of its meeting or session."""
+"""Builds the line that tells the reader of an old reminder what has become of its meeting or session.
+
+`dropped_at` is when either was cancelled. A meeting `is_ahead` until it is over or cancelled, so also while
+it runs.
+"""
 
 from __future__ import annotations
 

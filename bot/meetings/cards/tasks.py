@@ -1,7 +1,7 @@
 """Lists the secretariat's tasks for one meeting, each from the day on which it becomes relevant.
 
 A `Task` is an entry in the secretaries' to-do list. Its arguments are its kind (`TaskKind`), a title,
-details, a deadline and buttons. `Missing` has what the meeting still lacks: for example, `updates` is the
+details, a deadline and buttons. `MeetingGaps` has what the meeting still lacks: for example, `updates` is the
 groups without a report, and `delegates` is the organisations without a delegate.
 """
 
@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
 
+from bot.domain.expecting import expect
 from bot.domain.groups.groups import Role
 from bot.domain.groups.mandates import find_mandate_end
 from bot.domain.meetings.agenda import Item, ItemState
@@ -50,7 +51,8 @@ def list_meeting_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> li
     its proposed agenda items.
     """
     is_running = is_under_way(meeting, tx.now)
-    if meeting.ends_at <= tx.now or (meeting.starts_at <= tx.now and not is_running):
+    has_stopped = meeting.starts_at <= tx.now and not is_running  # for example, it was ended early
+    if meeting.ends_at <= tx.now or has_stopped:
         stage_tasks = [*_list_minutes_tasks(tx, meeting, l10n)]
     elif is_next_meeting(tx, meeting.starts_at):
         stage_tasks = [*list_preparation_gaps(tx, meeting, l10n), *_list_arrangement_tasks(tx, meeting, l10n)]
@@ -74,10 +76,10 @@ def list_preparation_gaps(tx: Transaction, meeting: Meeting, l10n: Localizer) ->
 
 
 def _is_time_for(tx: Transaction, meeting: Meeting, reminder_name: str) -> bool:
-    """Whether a gap is a task yet. `reminder_name` names the reminders about it, such as "registration".
+    """Whether it is time to show something that is missing as a task.
 
-    It is one once the meeting is near, or those reminders or the secretariat's own have begun. It stops being
-    one when the meeting begins.
+    That is so once the meeting is near, once the reminders with `reminder_name` (such as "registration") have
+    begun, or once the secretariat's own reminders ("missing") have begun. It ends when the meeting begins.
     """
     is_near = meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now < meeting.starts_at
     return (
@@ -95,28 +97,27 @@ def _find_next_deadline(meeting: Meeting, now: datetime, *own_deadlines: datetim
 
 def _list_proposal_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[Task]:
     proposed = [item for item in list_agenda_items(tx, meeting) if item.state is ItemState.PROPOSED]
+    # `Phase.FREEZE` is when the agenda closes.
     until = _find_next_deadline(meeting, tx.now, find_phases(tx, meeting)[Phase.FREEZE])
-    separate_items = [(item, item.member_id) for item in proposed if item.member_id][:MAX_PROPOSAL_TASKS]
-    for item, member_id in separate_items:
-        yield _build_proposal_task(tx, item, member_id, until, l10n)
-    if others := [item for item in proposed if (item, item.member_id) not in separate_items]:
+    proposed_by_members = [item for item in proposed if item.member_id]
+    separate_items = proposed_by_members[:MAX_PROPOSAL_TASKS]
+    for item in separate_items:
+        yield _build_proposal_task(tx, item, until, l10n)
+    if others := [item for item in proposed if item not in separate_items]:
         title = l10n.count_words(
             "{count} proposed agenda item to review", "{count} proposed agenda items to review", len(others)
         )
         titles = [name_item(tx, item, l10n) for item in others]
-        # The button names the items, so that it accepts nothing that was proposed after it was shown.
         label = l10n.words("Accept all") if len(others) > 1 else l10n.words("Add to agenda")
+        # The button names the items, so that it accepts nothing that was proposed after it was shown.
         accept_button = Button(label, "item", (",".join(str(item.id) for item in others), "accept"))
         agenda_button = l10n.button("Agenda", "agenda", str(meeting.id))
-        yield Task(
-            TaskKind.PROPOSALS, title, join_names(titles, l10n, 2), until, (accept_button, agenda_button)
-        )
+        names = join_names(titles, l10n, limit=2)
+        yield Task(TaskKind.PROPOSALS, title, names, until, (accept_button, agenda_button))
 
 
-def _build_proposal_task(
-    tx: Transaction, item: Item, member_id: int, until: datetime, l10n: Localizer
-) -> Task:
-    member = tx.people.member(member_id)
+def _build_proposal_task(tx: Transaction, item: Item, until: datetime, l10n: Localizer) -> Task:
+    member = tx.people.member(expect(item.member_id))
     proposer = name_own_organisation(tx, member, l10n) if member.organisation_id else member.name
     title = l10n.words("{who} has proposed “{title}”", who=proposer, title=name_item(tx, item, l10n))
     add = l10n.button("Add to agenda", "item", str(item.id), "accept")
@@ -185,7 +186,8 @@ def _list_votes_to_open(
     if not due_votes:
         return
     title = l10n.count_words("{count} vote to open", "{count} votes to open", len(due_votes))
-    questions = join_names([plain(describe_numbered_question(vote, l10n)) for vote in due_votes], l10n, 2)
+    all_questions = [plain(describe_numbered_question(vote, l10n)) for vote in due_votes]
+    questions = join_names(all_questions, l10n, limit=2)
     view_button = l10n.button("View draft", *find_draft_command(tx, due_votes[0]))
     yield Task(TaskKind.MEETING, title, questions, _find_next_deadline(meeting, tx.now), (view_button,))
 
@@ -193,7 +195,8 @@ def _list_votes_to_open(
 def _needs_opener(tx: Transaction, vote: Vote, meeting: Meeting) -> bool:
     """Whether a person has to open a draft vote.
 
-    Where Plenary opens votes automatically, a vote whose agenda item is proposed only needs to be accepted.
+    With `runs_itself`, Plenary opens a vote at its agenda item. If that item is still only proposed
+    (`is_pending`), the task is to accept the item, and not to open the vote.
     """
     item = find_vote_item(list_agenda_items(tx, meeting), vote)
     if tx.community.runs_itself and item and item.is_pending:
@@ -234,9 +237,9 @@ def _list_arrangement_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) 
         title = l10n.words("The meeting has no link for joining online")
         add = l10n.button("Add link", "meeting", number, "link")
         yield Task(TaskKind.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(add,))
-    chair = (
-        find_named_chair(tx, meeting) if meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now else None
-    )
+    is_near = meeting.starts_at - MEETING_PREPARATION_PERIOD <= tx.now
+    # A meeting stores only its chair's name. This finds the member with that name, which gives them no role.
+    chair = find_named_chair(tx, meeting) if is_near else None
     if chair and chair.is_in_community and not chair.community_roles:
         title = l10n.words(
             "{person} is chairing the meeting but does not have the chair role in Plenary yet",
@@ -246,7 +249,8 @@ def _list_arrangement_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) 
         yield Task(
             TaskKind.ARRANGEMENTS, title, until=_find_next_deadline(meeting, tx.now), buttons=(appoint,)
         )
-    if closes_at - AGENDA_CHECK_NOTICE < tx.now < closes_at and tx.agenda.get_freeze(meeting.id) is None:
+    closes_soon = closes_at - AGENDA_CHECK_NOTICE < tx.now < closes_at
+    if closes_soon and tx.agenda.get_freeze(meeting.id) is None:  # nobody has closed it early
         preview = l10n.button("Preview briefing", "web", f"meetings/{number}/briefing")
         close = l10n.button("Close agenda", "freeze", number)
         about = l10n.say("The briefing will be sent when the agenda closes.")
@@ -264,7 +268,10 @@ def _lacks_link(tx: Transaction, meeting: Meeting) -> bool:
 
 
 def _build_chairing_task(meeting: Meeting, l10n: Localizer) -> Task:
-    """Returns the task to run the meeting. It links to the meeting's page, so that page does not show it."""
+    """Returns the task to run the meeting.
+
+    A meeting's page shows the tasks with its `meeting_id`. This one has none, because it links to that page.
+    """
     page_button = l10n.button("View meeting", "web", f"meetings/{meeting.id}")
     agenda_button = l10n.button("Agenda", "agenda", str(meeting.id))
     return Task(TaskKind.LEADING, l10n.words("Run the meeting"), buttons=(page_button, agenda_button))
@@ -280,10 +287,12 @@ def _list_minutes_tasks(tx: Transaction, meeting: Meeting, l10n: Localizer) -> I
         return
     about = (l10n.title(meeting), ". ", *step.text)
     read_button = l10n.button("Read the minutes", "web", f"notes/{meeting.id}")
-    # An objection is still open, and the minutes will not be agreed if it remains until then.
+    # A step has `fails_at` if an objection is open. The minutes will not be agreed if it remains until then.
     if step.fails_at:
         correct_button = l10n.button("Correct minutes", "edit-minutes", str(meeting.id))
         yield Task(TaskKind.MINUTES, step.title, about, step.fails_at, (correct_button, read_button))
     elif step.button and step.button.command != "certify":
+        # `step.button` takes the step, and `step.others` are the alternatives. Without minutes yet, only the
+        # first is offered.
         buttons = (step.button, read_button, *step.others) if tx.minutes.get(meeting.id) else (step.button,)
         yield Task(TaskKind.MINUTES, step.title, about, buttons=buttons)

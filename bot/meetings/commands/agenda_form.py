@@ -1,13 +1,17 @@
 """Saves the web form in which the secretariat edits a whole agenda (RULES §3).
 
 The form has one row per item, so its fields are not declared as parameters. `bot.meetings.agenda_edits` reads
-them: a `Row` is an item as the form showed it, and a `NewItem` is a row that the editor has added. Submitting
-the same form twice must not add or move anything twice.
+them: a `ShownRow` is an item as the form showed it, and a `NewItem` is a row that the editor has added.
+Submitting the same form twice must not add or move anything twice.
+
+Items fill the meeting's sessions in order, and overflow into the next one. An item that is “pinned” has a
+stored session, and stays there. In this file, `minutes` is always a duration. An item that repeats at every
+meeting belongs to a “series”.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.commands.context import Context
@@ -23,7 +27,7 @@ from bot.domain.spelling import read_number
 from bot.facts.agenda import choose_editing_right, list_agenda_items
 from bot.facts.routine import replan_routine_steps
 from bot.meetings.agenda import pin_items_to_sessions, save_manual_order
-from bot.meetings.agenda_edits import NewItem, ShownRow, parse_agenda_edits, parse_shown_rows
+from bot.meetings.agenda_edits import AgendaEdits, NewItem, ShownRow, parse_agenda_edits, parse_shown_rows
 from bot.meetings.commands.item_form import rename_item
 from bot.meetings.item_series import start_series, stop_series
 from bot.meetings.meeting_choice import MEETING_PARAM, require_named_meeting
@@ -37,6 +41,7 @@ MAX_AGENDA_ITEMS = 200
 
 def _require_editable_agenda(ctx: Context) -> None:
     meeting = require_named_meeting(ctx)
+    # A secretary may edit the agenda. While the meeting is under way, so may the chair.
     ctx.authorise(choose_editing_right(meeting, ctx.now))
     if not can_be_edited(meeting, ctx.now):
         raise Refusal(
@@ -64,37 +69,44 @@ def save_agenda(ctx: Context) -> Reply:
     edits = parse_agenda_edits(ctx.tx, items_before, fields, ctx.l10n)
     if edits.errors:
         raise next(iter(edits.errors.values()))
-    if edits.minutes or edits.new_items:  # otherwise a longer item would push others into the next session
+    if edits.minutes or edits.new_items:
+        # The existing items are pinned first. Otherwise a longer or new item would push them into the next
+        # session.
         pin_items_to_sessions(ctx.tx, meeting, {item.id: item.session_id for item in items_before})
-    for item in items_before:
-        if item.id in edits.titles:
-            rename_item(ctx, item, edits.titles[item.id])
-        if item.id in edits.minutes:
-            ctx.tx.agenda.set_length(item.id, edits.minutes[item.id])
-    for item_id, repeats in edits.repeats.items():
-        change_series = start_series if repeats else stop_series
-        change_series(ctx, expect(ctx.tx.agenda.get(item_id)))
+    _save_changed_inputs(ctx, items_before, edits)
     _add_items(ctx, meeting, _skip_already_added(edits.new_items, items_before, rows))
-    for row in rows:
-        # The menu “New position” sends "SESSION_ID.ITEM_ID", with the item that this one should follow, or 0.
-        if new_position := fields.get(f"p{row.id}"):
-            session, _, previous_item = new_position.partition(".")
-            _move_item(ctx, meeting, row.id, read_number(session), after=read_number(previous_item))
-    # The pressed button is in the field "do". An arrow sends "up-ITEM_ID" or "down-ITEM_ID".
-    direction, _, number = fields.get("do", "").partition("-")
-    if direction in ("up", "down"):
-        _move_up_or_down(ctx, meeting, rows, read_number(number), -1 if direction == "up" else 1)
+    _move_items(ctx, meeting, rows, fields)
     if list_agenda_items(ctx.tx, meeting) == items_before and ctx.tx.agenda.list_series() == series_before:
         return ctx.done("No changes were made")
+    # The change can affect the steps that Plenary takes automatically, such as opening a vote.
     replan_routine_steps(ctx.tx)
     ctx.log("agenda-saved", Key.MEETING.of(meeting.id))
     return ctx.done("Agenda saved")
 
 
+def _save_changed_inputs(ctx: Context, items: Sequence[Item], edits: AgendaEdits) -> None:
+    """Stores the new titles and durations of existing items, and whether they repeat."""
+    for item in items:
+        if item.id in edits.titles:
+            rename_item(ctx, item, edits.titles[item.id])
+        if item.id in edits.minutes:
+            ctx.tx.agenda.set_length(item.id, edits.minutes[item.id])
+    for item_id, repeats in edits.repeats.items():
+        saved_item = expect(ctx.tx.agenda.get(item_id))
+        if repeats:
+            start_series(ctx, saved_item)
+        else:
+            stop_series(ctx, saved_item)
+
+
 def _skip_already_added(
     new_rows: Sequence[NewItem], items: Sequence[Item], rows: Sequence[ShownRow]
 ) -> list[NewItem]:
-    """Returns the new rows without those that an earlier submission of the same form has added."""
+    """Returns the new rows without those that an earlier submission of the same form has added.
+
+    Such a row is recognised by its title: the agenda has an accepted item with that title, which the form did
+    not show.
+    """
     shown_ids = {row.id for row in rows}
     added_titles = [item.title for item in items if item.id not in shown_ids and not item.is_pending]
     remaining_rows = []
@@ -126,54 +138,71 @@ def _add_items(ctx: Context, meeting: Meeting, new_rows: Sequence[NewItem]) -> N
         )
 
 
-def _move_up_or_down(
-    ctx: Context, meeting: Meeting, rows: Sequence[ShownRow], item_id: int, step: int
-) -> None:
-    """Moves an item one row up (`step` is -1) or down (`step` is 1).
+def _move_items(ctx: Context, meeting: Meeting, rows: Sequence[ShownRow], fields: Mapping[str, str]) -> None:
+    """Moves the items for which a new position was chosen, and then the one whose arrow was pressed."""
+    for row in rows:
+        # The menu “New position” sends "SESSION_ID.ITEM_ID", with the item that this one should follow, or 0.
+        if new_position := fields.get(f"p{row.id}"):
+            session, _, previous_item = new_position.partition(".")
+            _move_item(ctx, meeting, row.id, read_number(session), after=read_number(previous_item))
+    # The pressed button is in the field "do". An arrow sends "up-ITEM_ID" or "down-ITEM_ID".
+    direction, _, number = fields.get("do", "").partition("-")
+    if direction in ("up", "down"):
+        _move_up_or_down(ctx, meeting, rows, read_number(number), is_up=direction == "up")
 
-    It passes the neighbour that the form showed, so a repeated press does not move it further.
+
+def _move_up_or_down(
+    ctx: Context, meeting: Meeting, rows: Sequence[ShownRow], item_id: int, *, is_up: bool
+) -> None:
+    """Moves an item one row up or down.
+
+    The item moves past the neighbour that it had in the form (`rows`), and not past its current neighbour. A
+    repeated press therefore does not move it further.
     """
-    session_ids = [next_session_index.id for next_session_index in ctx.tx.sessions.of_meeting(meeting.id)]
+    session_ids = [session.id for session in ctx.tx.sessions.of_meeting(meeting.id)]
     items = list_agenda_items(ctx.tx, meeting)
     items_by_id = {item.id: item for item in items}
     row = next((row for row in rows if row.id == item_id), None)
     if row is None or row.id not in items_by_id or row.session_id not in session_ids:
         raise Refusal("Someone else has made changes since you opened this form.")
-    same_session_item_ids = [
-        other.id for other in rows if other.session_id == row.session_id and other.id in items_by_id
-    ]
-    neighbour_index = same_session_item_ids.index(item_id) + step
-    next_session_index = session_ids.index(row.session_id) + step
-    others = [item for item in items if item.id != item_id]
-    if 0 <= neighbour_index < len(same_session_item_ids):
-        neighbour = items_by_id[same_session_item_ids[neighbour_index]]
-        # When the item moves down, the neighbour is among the items that will precede it.
-        preceding_items = others[: others.index(neighbour) + (step > 0)]
-        _move_item(
-            ctx,
-            meeting,
-            item_id,
-            neighbour.session_id or 0,
-            after=preceding_items[-1].id if preceding_items else 0,
-        )
-    elif 0 <= next_session_index < len(session_ids):
-        # The item leaves its session, for the end of the previous one or the start of the next.
-        session_items = [item for item in others if item.session_id == session_ids[next_session_index]]
-        previous_id = session_items[-1].id if session_items and step < 0 else 0
-        _move_item(ctx, meeting, item_id, session_ids[next_session_index], after=previous_id)
+    step = -1 if is_up else 1
+    other_items = [item for item in items if item.id != item_id]
+    # The items of the same session, in the order in which the form showed them.
+    shown_ids = [other.id for other in rows if other.session_id == row.session_id and other.id in items_by_id]
+    neighbour_index = shown_ids.index(item_id) + step
+    if 0 <= neighbour_index < len(shown_ids):
+        neighbour = items_by_id[shown_ids[neighbour_index]]
+        id_before_neighbour = _find_previous_id(other_items, neighbour)
+        previous_id = id_before_neighbour if is_up else neighbour.id
+        _move_item(ctx, meeting, item_id, neighbour.session_id or 0, after=previous_id)
+        return
+    # The item leaves its session, for the end of the previous one or the start of the next.
+    new_session_index = session_ids.index(row.session_id) + step
+    if 0 <= new_session_index < len(session_ids):
+        new_session_id = session_ids[new_session_index]
+        session_items = [item for item in other_items if item.session_id == new_session_id]
+        previous_id = session_items[-1].id if is_up and session_items else 0
+        _move_item(ctx, meeting, item_id, new_session_id, after=previous_id)
+
+
+def _find_previous_id(items: Sequence[Item], item: Item) -> int:
+    """Returns the id of the item before `item`, or 0 if it is the first."""
+    index = items.index(item)
+    return items[index - 1].id if index > 0 else 0
 
 
 def _move_item(ctx: Context, meeting: Meeting, item_id: int, session_id: int, *, after: int) -> None:
     """Puts an item into a session, after the item with the id `after`.
 
-    If that item is not in the session, it goes to the session's start.
+    If the session has no item with that id, as with 0, the item becomes the session's first.
     """
     items = list_agenda_items(ctx.tx, meeting)
     session_ids = {session.id for session in ctx.tx.sessions.of_meeting(meeting.id)}
     if session_id not in session_ids or item_id not in {item.id for item in items}:
         raise Refusal("Someone else has made changes since you opened this form.")
     order = [(item.id, item.session_id) for item in items if item.id != item_id]
-    anchor = (after, session_id)
-    order.insert(order.index(anchor) + 1 if anchor in order else 0, (item_id, session_id))
+    predecessor = (after, session_id)
+    index = order.index(predecessor) + 1 if predecessor in order else 0
+    order.insert(index, (item_id, session_id))
     save_manual_order(ctx.tx, meeting, dict(order))
     ctx.log("item-ordered", Key.ITEM.of(item_id), meeting=meeting.id)

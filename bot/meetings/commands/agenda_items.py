@@ -1,8 +1,12 @@
 """Commands that show, accept, reorder, drop and start agenda items (RULES §3).
 
-People reach them through the command `item`, which otherwise proposes a new item. The `Redirect` rules below
-redirect it: “item 3” runs `show-item`, and “item 3 accept” runs `item-step` with the step “accept”. A typed
-number is a position on the agenda, but buttons and forms send the item's id.
+People reach them through the command `item`, which otherwise proposes a new item. A `Redirect` below runs
+another command if the arguments match its patterns: “item 3” runs `show-item`, and “item 3 accept” runs
+`item-step` with the step “accept”. A typed number is a position on the agenda, but buttons and forms send the
+item's id.
+
+The code calls the closing of an agenda its “freeze”. “Routine steps” are unrelated to the steps of an item.
+Plenary takes them automatically, such as opening a vote, and plans them again after a change.
 """
 
 from __future__ import annotations
@@ -45,13 +49,18 @@ ITEM_STEPS = ("accept", "order", "drop", "now")
 """The steps that people can type. “order” moves the item, and “now” starts it."""
 _BUTTON_STEPS = ("start", "next")
 """Steps that only buttons send. “start” starts any item, and “next” only works while its item is next."""
+_START_STEPS = (*_BUTTON_STEPS, "now")
 _NUMBER_PATTERN = r"#?\d{1,9}"
+"""Matches “3” or “#3”."""
 AT_MEETING_PARAM = replace(
     MEETING_PARAM, optional=True, keyword="at", hint="Leave empty for the next meeting"
 )
 
 router.redirects += (
+    # “item 3”
     Redirect("item", "show-item", {"item": _NUMBER_PATTERN}),
+    # “item 3 drop” or “item 3 order 1”. A submitted form is also redirected if its field “title” has these
+    # words. The form that proposes an item is not; it is recognised by its field “kind”.
     Redirect(
         "item",
         "item-step",
@@ -59,6 +68,7 @@ router.redirects += (
         field="title",
         unless_field="kind",
     ),
+    # “item 3,4,7 accept”
     Redirect(
         "item",
         "item-step",
@@ -66,6 +76,8 @@ router.redirects += (
         field="title",
         unless_field="kind",
     ),
+    # “item 3 lasts 20” edits the item. A submitted form is also redirected if it has a field “change”, and
+    # its field “title” has the item's number.
     Redirect("item", "time-item", {"item": _NUMBER_PATTERN}, field="title", if_field="change"),
 )
 
@@ -107,7 +119,11 @@ def show_one_item(ctx: Context) -> Reply:
 
 
 def propose_item_change(ctx: Context, items: Sequence[rules.Item], step: str = "") -> None:
-    """Prepares the question to ask if the command was guessed. Without `step`, it is “Save item?”."""
+    """Prepares the question to ask if the command was guessed. Without `step`, it is “Save item?”.
+
+    Asking rolls back the command's changes. The question's button runs the command again with
+    `ctx.pinned_values`, which has the items' ids instead of their positions.
+    """
     ctx.pinned_values["item"] = ",".join(str(item.id) for item in items)
     label = ctx.l10n.words(_STEP_LABELS[step])
     lines = (cards.summarise_item(ctx.tx, item, ctx.l10n) for item in items)
@@ -151,7 +167,7 @@ def _find_items_to_change(ctx: Context, step: str) -> list[tuple[rules.Item, Mee
 
 def _require_possible_step(ctx: Context) -> None:
     step = _read_step(ctx) if ctx.text("step") else ""
-    if step in (*_BUTTON_STEPS, "now"):
+    if step in _START_STEPS:
         _find_item_to_start(ctx)
     else:
         _find_items_to_change(ctx, step)
@@ -179,32 +195,38 @@ def _require_possible_step(ctx: Context) -> None:
 def take_item_step(ctx: Context) -> Reply:
     """Accepts, moves, drops or starts an item, or accepts several. Repeating a step does no harm."""
     step = _read_step(ctx)
-    if step in (*_BUTTON_STEPS, "now"):
+    if step in _START_STEPS:
         return _start_item(ctx, step)
     items_with_meetings = _find_items_to_change(ctx, step)
     propose_item_change(ctx, [item for item, _ in items_with_meetings], step)
     for item, meeting in items_with_meetings:
         if step == "order":
             _move_item(ctx, item, meeting)
+        elif step == "accept":
+            _set_state(ctx, item, meeting, rules.ItemState.ACCEPTED)
         else:
-            state = rules.ItemState.ACCEPTED if step == "accept" else rules.ItemState.DROPPED
-            _set_state(ctx, item, meeting, state)
+            _set_state(ctx, item, meeting, rules.ItemState.DROPPED)
+    last_item, last_meeting = items_with_meetings[-1]  # only “accept” can have several
     if step == "drop":
-        repeats = find_series(ctx.tx, item) is not None
-        can_stop = repeats and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
-        return ctx.done(
-            "Removed from the agenda",
-            ctx.l10n.text(
-                "This item is no longer on the agenda: {title}", title=name_item(ctx.tx, item, ctx.l10n)
-            ),
-            ctx.muted("This item will still repeat at other meetings.") if repeats else None,
-            ctx.button("Restore item", "item", str(item.id), "accept"),
-            ctx.button("Stop repeating", "stop-repeating", str(item.id)) if can_stop else None,
-            ctx.button("Agenda", "agenda", str(meeting.id)),
-        )
-    if ctx.request.args.fields:
-        return show_agenda_updated(ctx, item)
-    return show_agenda(ctx, meeting, in_full=step == "order")
+        return _show_dropped_item(ctx, last_item, last_meeting)
+    is_from_form = bool(ctx.request.args.fields)
+    if is_from_form:
+        return show_agenda_updated(ctx, last_item)
+    return show_agenda(ctx, last_meeting, in_full=step == "order")
+
+
+def _show_dropped_item(ctx: Context, item: rules.Item, meeting: Meeting) -> Reply:
+    repeats = find_series(ctx.tx, item) is not None
+    can_stop = repeats and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
+    title = name_item(ctx.tx, item, ctx.l10n)
+    return ctx.done(
+        "Removed from the agenda",
+        ctx.l10n.text("This item is no longer on the agenda: {title}", title=title),
+        ctx.muted("This item will still repeat at other meetings.") if repeats else None,
+        ctx.button("Restore item", "item", str(item.id), "accept"),
+        ctx.button("Stop repeating", "stop-repeating", str(item.id)) if can_stop else None,
+        ctx.button("Agenda", "agenda", str(meeting.id)),
+    )
 
 
 def _start_item(ctx: Context, step: str) -> Reply:
@@ -218,10 +240,11 @@ def _start_item(ctx: Context, step: str) -> Reply:
     ctx.propose(ctx.l10n.words("{act}?", act=label), cards.summarise_item(ctx.tx, item, ctx.l10n), yes=label)
     progress = read_progress(ctx.tx, meeting)
     current_item = progress.current
-    if (current_item and current_item.id == item.id) or _is_outdated(ctx, step, item, progress):
+    is_already_current = current_item is not None and current_item.id == item.id
+    if is_already_current or _is_outdated(ctx, step, item, progress):
         return show_progress(ctx, meeting)
     if current_item and step != "next" and _is_left_unfinished(ctx, meeting, current_item, item):
-        ctx.tx.agenda.change(current_item.id, begun_at=None)
+        ctx.tx.agenda.change(current_item.id, begun_at=None)  # so that it no longer counts as started
     ctx.tx.agenda.change(item.id, begun_at=ctx.now)
     replan_routine_steps(ctx.tx)
     ctx.log("item-begun", Key.ITEM.of(item.id), meeting=meeting.id)
@@ -233,8 +256,8 @@ def _start_item(ctx: Context, step: str) -> Reply:
 def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: meeting_progress.Progress) -> bool:
     """Whether the pressed button no longer fits the meeting's progress, and so must be ignored.
 
-    Buttons from earlier releases send “now” for both “Next item” and “Start this item”, so they may only go
-    forward.
+    Buttons from earlier releases send “now” for both “Next item” and “Start this item”. Such a button may
+    therefore only start an item that is still to come.
     """
     if step == "next":
         return progress.next is None or progress.next.id != item.id
@@ -243,10 +266,15 @@ def _is_outdated(ctx: Context, step: str, item: rules.Item, progress: meeting_pr
 
 
 def _is_left_unfinished(ctx: Context, meeting: Meeting, from_item: rules.Item, to_item: rules.Item) -> bool:
-    """Whether `from_item` is unfinished, because it was started by mistake or the meeting goes back."""
+    """Whether `from_item` is unfinished when the meeting moves on to `to_item`.
+
+    It is if it began less than a minute ago (a “false start”), or if the meeting goes back to an earlier
+    item.
+    """
     if meeting_progress.is_false_start(from_item, ctx.now):
         return True
-    # Only the log remembers an item that was left within a minute.
+    # An item loses its `begun_at` after a false start, so only the log shows whether the meeting has been at
+    # `to_item`. Items can be started from the beginning of check-in.
     start_events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, "item-begun")
     was_visited = any(event.subject == Key.ITEM.of(to_item.id) for event in start_events)
     return meeting_progress.is_going_back(
@@ -263,10 +291,10 @@ def show_agenda_updated(ctx: Context, item: rules.Item) -> Reply:
 def find_editable_item(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
     """Returns an item with its meeting, and refuses unless the sender may change it.
 
-    People who may edit the whole agenda always can. Those who run the item's group can until the agenda
-    closes.
+    The secretaries may always change it, and so may the chair while the meeting is under way. The leads of
+    the item's group may change it until the agenda closes.
     """
-    item, meeting = require_item_and_meeting(ctx, number, None)
+    item, meeting = require_item_and_meeting(ctx, number, default_meeting=None)
     if can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         ctx.authorise(Action.DECIDE)
     else:
@@ -278,13 +306,14 @@ def find_editable_item(ctx: Context, number: str) -> tuple[rules.Item, Meeting]:
 def _set_state(ctx: Context, item: rules.Item, meeting: Meeting, state: rules.ItemState) -> None:
     """Accepts or drops an item.
 
-    A dropped item that is accepted again goes to the end, but before “other business”. The opening goes
-    first.
+    A dropped item that is accepted again goes to the end of the agenda, but before the item “other business”.
+    If it is the item that opens the meeting, it goes to the top instead.
     """
     if item.state is state:
         return
     if item.state is rules.ItemState.DROPPED:
         order = [*list_agenda_items(ctx.tx, meeting), item]
+        # Each sort moves the items for which its key is true to the end, and keeps the order otherwise.
         order.sort(key=lambda other: other.source_kind is rules.SourceKind.OTHER_BUSINESS)
         if item.source_kind is rules.SourceKind.OPENING:
             order.sort(key=lambda other: other is not item)
@@ -303,6 +332,7 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
             title=name_item(ctx.tx, item, ctx.l10n),
             remedy="Accept the item first.",
         ).offer("Add to agenda", "item", str(item.id), "accept")
+    place = ctx.number("place")
     with blame_parameter("place"):
         if not ctx.text("place"):
             raise Refusal(
@@ -310,9 +340,9 @@ def _move_item(ctx: Context, item: rules.Item, meeting: Meeting) -> None:
                 title=name_item(ctx.tx, item, ctx.l10n),
                 remedy="Add the position number at the end of the command. The first item is number 1.",
             )
-        order = rules.reorder_items(items, item, ctx.number("place"))
+        order = rules.reorder_items(items, item, place)
     if order != tuple(other.id for other in items):
         session_id_by_item = {other.id: other.session_id for other in items}
-        session_id_by_item[item.id] = items[ctx.number("place") - 1].session_id
+        session_id_by_item[item.id] = items[place - 1].session_id
         save_manual_order(ctx.tx, meeting, {item_id: session_id_by_item[item_id] for item_id in order})
-        ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=ctx.number("place"))
+        ctx.log("item-ordered", Key.ITEM.of(item.id), meeting=meeting.id, place=place)

@@ -1,10 +1,16 @@
 """The command with which the secretariat takes attendance at a session (RULES §3).
 
 A secretary types names (“attendance 1 Harbour Aid, Blue Ridge Relief online”), or ticks boxes in the
-`AttendanceForm`. Each `Entry` of the list is an organisation or one of its people. A “mark” records that an
-entry is in the room, online or absent, and `marking.py` stores it.
+`AttendanceForm`. The attendance list is also called the “roll-call”, and each `Entry` of it is an
+organisation or one of its people. A “mark” records an entry's `Presence`: in the room, online or absent.
+`marking.py` stores the marks.
+
+A long list is split into “parts”, of which the form shows one at a time.
 
 While a session runs, marking somebody who was present as absent means that they have left early.
+
+*Ask the room* opens a short vote among those present. Its preview can lead here, so that the attendance is
+taken first. The form then carries that vote's question, and saving returns to the preview.
 """
 
 from __future__ import annotations
@@ -69,17 +75,18 @@ _ORGANISATIONS_PARAM = Param(ORGANISATIONS_FIELD, Takes.TEXT, "Organisations", o
 
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the attendance form with typed names ticked, or first asks for the meeting."""
-    if not values.get("meeting") and (current_meeting := find_current_meeting(ctx.tx)):
-        values = {**values, "meeting": str(current_meeting.id)}
     if not values.get("meeting"):
-        meeting_form = build_form(ctx, replace(ctx.command, params=(ANY_MEETING_PARAM,)), values)
-        return replace(meeting_form, submit=ctx.l10n.words("Continue"))
+        current_meeting = find_current_meeting(ctx.tx)
+        if current_meeting is None:
+            meeting_form = build_form(ctx, replace(ctx.command, params=(ANY_MEETING_PARAM,)), values)
+            return replace(meeting_form, submit=ctx.l10n.words("Continue"))
+        values = {**values, "meeting": str(current_meeting.id)}
     form_ctx = ctx.with_values(**resolve_values(ctx, values))
     form_ctx.authorise(Action.ADMINISTER)
     meeting = require_named_meeting(form_ctx)
     organisations: list[Organisation] = []
     presence = None
-    with suppress(Refusal):
+    with suppress(Refusal):  # if the typed words cannot be read, the form opens with nobody ticked
         names, presence = _read_names_and_presence(form_ctx)
         organisations = _find_organisations(form_ctx, names)
     return _build_marks_form(
@@ -111,15 +118,20 @@ def attendance(ctx: Context) -> Reply:
     """Opens the form, shows who is present, or stores the marks that were typed or ticked."""
     meeting = require_named_meeting(ctx)
     session = _find_session(ctx, meeting)
-    is_button = ctx.request.args.pressed and not ctx.text(ORGANISATIONS_FIELD)
-    if is_button or ctx.is_word_for("choice", "form", ctx.text(ORGANISATIONS_FIELD)):
+    names = ctx.text(ORGANISATIONS_FIELD)
+    is_button_without_names = ctx.request.args.pressed and not names
+    # The word “form” in place of the names also opens the form.
+    if is_button_without_names or ctx.is_word_for("choice", "form", names):
         return Reply(_build_marks_form(ctx, meeting, session))
-    if not (ctx.text(ORGANISATIONS_FIELD) or is_attendance_submitted(ctx)):
+    if not (names or is_attendance_submitted(ctx)):
         return _show_attendance(ctx, meeting, session)
-    marks, notes = _take_attendance(ctx, meeting, session)
+    mark_lines, notes = _take_attendance(ctx, meeting, session)
+    # If the sender has to confirm, the button names this session, even if the next one has begun by then.
     ctx.pinned_values["session"] = str(find_session_number(ctx.tx, session))
     # If *Ask the room* has led here, the reply is the preview of its question.
-    return return_to_question(ctx, meeting, marks) or _show_attendance(ctx, meeting, session, marks, notes)
+    return return_to_question(ctx, meeting, mark_lines) or _show_attendance(
+        ctx, meeting, session, mark_lines, notes
+    )
 
 
 def _take_attendance(
@@ -130,36 +142,40 @@ def _take_attendance(
     Returns a line for each kind of mark, and the notes and buttons that go below these lines.
     """
     entries = list_roll_call_entries(ctx.tx, meeting, session)
+    # This reads the ticked people and guests, and the entries that were unticked. Ticked organisations arrive
+    # as "#ID" in the argument for typed names, so `_find_organisations` reads them below.
     ticks = read_attendance_changes(ctx, meeting, entries, PEOPLE_FIELD)
     names, chosen_presence = _read_names_and_presence(ctx)
     entries_by_key = {entry.key: entry for entry in entries}
     named_entries = [
         entries_by_key[f"#{organisation.id}"] for organisation in _find_organisations(ctx, names)
     ]
-    entries_by_presence = group_by_presence(
-        replace(ticks, ticked=[*named_entries, *ticks.ticked]), chosen_presence
-    )
+    changes = replace(ticks, ticked=[*named_entries, *ticks.ticked])
+    # Unticked entries are absent. Ticked ones get `chosen_presence`, or else the one of their sign-up.
+    entries_by_presence = group_by_presence(changes, chosen_presence)
     absent_entries = entries_by_presence[Presence.ABSENT]
-    leavers = (
-        [entry for entry in absent_entries if entry.has_come] if _means_leaving(ctx, meeting, session) else []
-    )
+    leavers: list[Entry] = []
+    if _means_leaving(ctx, meeting, session):
+        leavers = [entry for entry in absent_entries if entry.has_come]
     entries_by_presence[Presence.ABSENT] = [entry for entry in absent_entries if entry not in leavers]
-    marks: list[Text] = []
+    mark_lines: list[Text] = []
     notes: list[Text | Button] = []
     if leavers:
-        marks.append(mark_leavers(ctx, meeting, session, leavers))
+        mark_lines.append(mark_leavers(ctx, meeting, session, leavers))
         notes += _explain_leaving(ctx, meeting, session, leavers)
-    for presence, group in entries_by_presence.items():
-        if group:
-            summary, *mark_notes = mark_entries(ctx, meeting, session, group, presence)
-            marks.append(summary)
+    for presence, marked_entries in entries_by_presence.items():
+        if marked_entries:
+            summary, *mark_notes = mark_entries(ctx, meeting, session, marked_entries, presence)
+            mark_lines.append(summary)
             notes += mark_notes
-    return [*marks, *mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)], notes
+    mark_lines += mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)
+    return mark_lines, notes
 
 
 def _means_leaving(ctx: Context, meeting: Meeting, session: Session) -> bool:
     """Whether “absent” means “has left early” for those who are marked as present."""
     fields = ctx.request.args.by_name
+    # A form has `LEAVING_FIELD` if it was opened while the session ran, which may have ended since.
     is_running = LEAVING_FIELD in fields or session in list_sessions_to_leave(ctx.tx, meeting)
     return is_running and _NEVER_CAME_FIELD not in fields
 
@@ -175,35 +191,34 @@ def _explain_leaving(
         "Anyone who has left no longer counts towards the quorum. "
         "The minutes will still list them as present."
     )
+    # By organisation id, a vote in which somebody in the room has entered a ballot on its behalf.
     entered_votes = find_entered_votes(ctx.tx, meeting, session)
     removable_entries = [
         entry for entry in leavers if not (entry.has_voted or entry.organisation.id in entered_votes)
     ]
     if 0 < len(removable_entries) <= MAX_ORGANISATIONS_PER_FORM:
-        label = (
-            ctx.l10n.words("Remove these attendance records")
-            if removable_entries[1:]
-            else ctx.l10n.words("Remove from attendance")
-        )
+        if len(removable_entries) > 1:
+            label = ctx.l10n.words("Remove these attendance records")
+        else:
+            label = ctx.l10n.words("Remove from attendance")
         values = {
             **build_tick_args(removable_entries),
             PRESENCE_FIELD: Presence.ABSENT.value,
             _NEVER_CAME_FIELD: "yes",
         }
-        yield _prepare_attendance_form(ctx, meeting, session).build_button(
-            label, read_part_index(ctx), **values
-        )
+        form = _prepare_attendance_form(ctx, meeting, session)
+        yield form.build_button(label, read_part_index(ctx), **values)
 
 
 def _prepare_attendance_form(ctx: Context, meeting: Meeting, session: Session) -> AttendanceForm:
     number = find_session_number(ctx.tx, session)
-    carried_values = {
+    reopen_args = {
         "meeting": str(meeting.id),
         ORGANISATIONS_FIELD: "form",
         "session": str(number),
-        **read_carried_question(ctx),
+        **read_carried_question(ctx),  # the question of *Ask the room*, if that has led here
     }
-    return AttendanceForm(ctx, meeting, session, carried_values)
+    return AttendanceForm(ctx, meeting, session, reopen_args)
 
 
 def _build_marks_form(
@@ -216,9 +231,8 @@ def _build_marks_form(
     """Builds the attendance form, with `organisations` ticked and `presence` selected."""
     name = format_session_name(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
     title = ctx.l10n.words("Attendance: {session}", session=name)
-    return _prepare_attendance_form(ctx, meeting, session).build(
-        title, [f"#{organisation.id}" for organisation in organisations], presence
-    )
+    ticked_keys = [f"#{organisation.id}" for organisation in organisations]
+    return _prepare_attendance_form(ctx, meeting, session).build(title, ticked_keys, presence)
 
 
 def require_begun_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
@@ -239,21 +253,20 @@ def _find_session(ctx: Context, meeting: Meeting) -> Session:
     begun_sessions = require_begun_sessions(ctx, meeting)
     if ctx.text("session"):
         return choose_session(ctx, meeting, begun_sessions)
-    return choose_session(
-        ctx, meeting, [s for s in begun_sessions if s.is_open_for_check_in(ctx.now)] or begun_sessions[-1:]
-    )
+    current_sessions = [session for session in begun_sessions if session.is_open_for_check_in(ctx.now)]
+    return choose_session(ctx, meeting, current_sessions or [begun_sessions[-1]])
 
 
 def _show_attendance(
     ctx: Context,
     meeting: Meeting,
     session: Session,
-    marks: Sequence[Text] = (),
+    mark_lines: Sequence[Text] = (),
     notes: Sequence[Text | Button] = (),
 ) -> Reply:
     """Returns the session's attendance, below the lines about what has just been marked.
 
-    All of `marks` go into the title, because a web page shows only that.
+    All of `mark_lines` go into the title, because a web page shows only the title.
     """
     number = find_session_number(ctx.tx, session)
     form_button = _prepare_attendance_form(ctx, meeting, session).build_button(
@@ -262,10 +275,12 @@ def _show_attendance(
     heading = ctx.l10n.text(
         "Attendance: {session}", Style.HEADING, session=format_session_name(ctx.tx, session, number, ctx.l10n)
     )
+    title_lines = mark_lines or [heading]
+    title = " ".join(plain(line.spans) for line in title_lines).removesuffix(".")
     return ctx.show(
-        " ".join(plain(line.spans) for line in marks or [heading]).removesuffix("."),
+        title,
         *notes,
-        heading if marks else None,
+        heading if mark_lines else None,
         *render_roll_call(ctx.tx, meeting, session, ctx.l10n),
         ctx.muted(
             "To mark several attendees at once, type: {example}",
@@ -273,7 +288,7 @@ def _show_attendance(
         ),
         replace(form_button, style=Style.PRIMARY),
         ctx.button("View meeting", "meeting", str(meeting.id)),
-    ).as_step()
+    ).as_step()  # the result of a button replaces this card
 
 
 def _read_names_and_presence(ctx: Context) -> tuple[str, Presence | None]:
@@ -281,17 +296,25 @@ def _read_names_and_presence(ctx: Context) -> tuple[str, Presence | None]:
 
     The presence has its own parameter, or else is the last words of the text. None means “as they signed up”.
     """
-    words = ctx.text(ORGANISATIONS_FIELD).split()
-    if ctx.text(PRESENCE_FIELD) == AS_SIGNED_UP or not (words or ctx.text(PRESENCE_FIELD)):
-        return ctx.text(ORGANISATIONS_FIELD), None
+    text = ctx.text(ORGANISATIONS_FIELD)
+    presence_text = ctx.text(PRESENCE_FIELD)
+    words = text.split()
+    if presence_text == AS_SIGNED_UP or not (words or presence_text):
+        return text, None
+    if presence_text:
+        if presence := ctx.find_choice("presence", Presence, presence_text):
+            return text, presence
+        raise _build_unknown_presence_refusal(presence_text)
     for word_count in range(MAX_PRESENCE_WORDS, 0, -1):
-        if presence := ctx.find_choice(
-            "presence", Presence, ctx.text("how") or " ".join(words[-word_count:])
-        ):
-            return ctx.text("called") if ctx.text("how") else " ".join(words[:-word_count]), presence
-    raise Refusal(
+        if presence := ctx.find_choice("presence", Presence, " ".join(words[-word_count:])):
+            return " ".join(words[:-word_count]), presence
+    raise _build_unknown_presence_refusal(words[-1])
+
+
+def _build_unknown_presence_refusal(word: str) -> Refusal:
+    return Refusal(
         "“{word}” is not an attendance status.",
-        word=ctx.text("how") or words[-1],
+        word=word,
         remedy="End the command with “in”, “online” or “absent”.",
     )
 
@@ -299,34 +322,34 @@ def _read_names_and_presence(ctx: Context) -> tuple[str, Presence | None]:
 def _find_organisations(ctx: Context, names: str) -> list[Organisation]:
     """Returns the organisations in a comma-separated list of names or "#ID" keys. Refuses an unknown name.
 
-    A name may itself contain a comma, so the longest sequence of parts that is a name wins.
+    A name may itself contain a comma, so the longest sequence of pieces that is a name wins.
     """
-    parts = (
-        [part.strip(_SPACES_AND_QUOTES) for part in names.split(",")]
-        if names or not is_attendance_submitted(ctx)
-        else []
-    )
+    # Only the form may name nobody. A typed command without names is refused below, for the name "".
+    is_form_without_names = not names and is_attendance_submitted(ctx)
+    pieces = [] if is_form_without_names else [piece.strip(_SPACES_AND_QUOTES) for piece in names.split(",")]
     organisations = []
     organisations_by_key = {f"#{o.id}": o for o in ctx.tx.organisations.all_listed()}
-    while parts:
-        max_length = 1 if parts[0] in organisations_by_key else len(parts)
+    while pieces:
+        max_length = 1 if pieces[0] in organisations_by_key else len(pieces)
         for length in range(max_length, 0, -1):
-            name = ", ".join(parts[:length])
+            name = ", ".join(pieces[:length])
             if organisation := organisations_by_key.get(name) or ctx.tx.organisations.find_by_name(name):
                 organisations.append(organisation)
-                parts = parts[length:]
+                pieces = pieces[length:]
                 break
         else:
-            raise _build_unknown_name_refusal(ctx, parts[0])
+            raise _build_unknown_name_refusal(ctx, pieces[0])
     return list(dict.fromkeys(organisations))
 
 
 def _build_unknown_name_refusal(ctx: Context, name: str) -> Refusal:
     similar_names = ", ".join(similar.name for similar in list_similar_organisations(ctx.tx, name))
+    if similar_names:
+        remedy = phrase("Did you mean: {names}?", names=similar_names)
+    else:
+        remedy = phrase("Separate names with commas, and end the command with “in”, “online” or “absent”.")
     return Refusal(
         "No organisation called “{words}” is on the list. Attendance was not saved.",
         words=name,
-        remedy=phrase("Did you mean: {names}?", names=similar_names)
-        if similar_names
-        else phrase("Separate names with commas, and end the command with “in”, “online” or “absent”."),
+        remedy=remedy,
     )

@@ -2,9 +2,15 @@
 
 The minutes give each person one `Presence` for the whole meeting: in the room, online or absent. It is
 derived from attendance marks, which are stored per session. A mark is about one person, or is a “roll-call”
-about a whole organisation. A correction therefore adds marks until the derived presence is the right one.
+about a whole organisation. A correction adds marks until the derived presence is the right one. It has to
+allow for these rules:
 
-A `Party` has the marks, ballots and sign-ups of one organisation.
+- In each session, the last mark counts. Across sessions, “in the room” beats “online”, which beats “absent”.
+- A person who cast an open (not secret) ballot during a session was present.
+- If an organisation has only one member (`only_person`), its roll-call also says where that person was.
+
+A `Party` has the marks, ballots and sign-ups of one organisation. An `Entry` is one line of the attendance
+list: an organisation or one of its people.
 """
 
 from __future__ import annotations
@@ -53,10 +59,18 @@ from bot.views import Form, Strong, Style, Text
 router = Router()
 
 _UNKNOWN_PRESENCE_MESSAGE = gettext_noop("“{word}” is not an attendance status.")
+_NO_PASSAGE = ""
+"""Tells `editing.finish` that no text of the minutes was edited.
+
+That method stores a new version of the minutes if they are a draft, and returns the receipt.
+"""
 
 
 def _require_ended_meeting(ctx: Context) -> None:
-    """Refuses while the meeting is under way, because a mark then also decides whom *Ask the room* asks."""
+    """Refuses if the minutes can no longer change, or while the meeting is under way.
+
+    During the meeting, a mark also decides who can take part in the short votes of *Ask the room*.
+    """
     require_editable(ctx)
     meeting = require_minuted_meeting(ctx)
     if is_under_way(meeting, ctx.now):
@@ -67,7 +81,8 @@ def _require_ended_meeting(ctx: Context) -> None:
 def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Returns the choice of a meeting, the form for one person, or the whole attendance list."""
     if not ctx.text("meeting"):
-        meeting_form = build_form(ctx, replace(ctx.command, params=ctx.command.params[:1]), values)
+        meeting_param = ctx.command.params[0]
+        meeting_form = build_form(ctx, replace(ctx.command, params=(meeting_param,)), values)
         return replace(meeting_form, submit=ctx.l10n.words("Continue"))
     ctx.authorise_command()
     editing = open_editing(ctx)
@@ -84,9 +99,8 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
         form = build_form(ctx, replace(ctx.command, params=params), values, tuple(intro))
         return drop_online_option(ctx.tx, editing.meeting, form, "where")
     meeting = editing.meeting
-    form = AttendanceForm(ctx, meeting, None, {"meeting": str(meeting.id)}).build(
-        ctx.l10n.words("Correct attendance")
-    )
+    attendance_form = AttendanceForm(ctx, meeting, session=None, reopen_args={"meeting": str(meeting.id)})
+    form = attendance_form.build(ctx.l10n.words("Correct attendance"))
     return replace(form, intro=(*intro, *form.intro))
 
 
@@ -117,7 +131,7 @@ def correct_attendance(ctx: Context) -> Reply:
     editing = open_editing(ctx)
     if is_attendance_submitted(ctx) and "person" not in ctx.values:
         lines = _save_ticks(ctx, editing.meeting)
-        return editing.finish("", *lines) if lines else ctx.done("No changes were made")
+        return editing.finish(_NO_PASSAGE, *lines) if lines else ctx.done("No changes were made")
     if not ("person" in ctx.values and ctx.text("where")):
         return Reply(_build_form(ctx, ctx.raw_values))
     meeting = editing.meeting
@@ -125,38 +139,32 @@ def correct_attendance(ctx: Context) -> Reply:
     presence = ctx.require_choice("presence", Presence, ctx.text("where"), _UNKNOWN_PRESENCE_MESSAGE)
     correction = _Correction(ctx, meeting)
     organisation_ids = correction.correct_person(person.id, person.name, presence)
-    sync_sign_ups_with_marks(
-        ctx,
-        meeting,
-        [ctx.tx.organisations.get(organisation_id) for organisation_id in organisation_ids],
-        presence,
-    )
+    organisations = [ctx.tx.organisations.get(organisation_id) for organisation_id in organisation_ids]
+    sync_sign_ups_with_marks(ctx, meeting, organisations, presence)
     ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=presence.value)
     presence_name = Strong(ctx.l10n.name("presence", presence.value))
-    return editing.finish("", ctx.l10n.text("{label}: {text}", label=person.name, text=presence_name))
+    summary = ctx.l10n.text("{label}: {text}", label=person.name, text=presence_name)
+    return editing.finish(_NO_PASSAGE, summary)
 
 
 def _save_ticks(ctx: Context, meeting: Meeting) -> list[Text]:
     """Stores what was changed in the attendance list. Returns a line for each kind of mark."""
-    ticks = read_attendance_changes(
-        ctx, meeting, list_roll_call_entries(ctx.tx, meeting, None), ORGANISATIONS_FIELD, PEOPLE_FIELD
-    )
+    all_entries = list_roll_call_entries(ctx.tx, meeting, session=None)
+    ticks = read_attendance_changes(ctx, meeting, all_entries, ORGANISATIONS_FIELD, PEOPLE_FIELD)
     presence_text = ctx.request.args.by_name.get(PRESENCE_FIELD) or AS_SIGNED_UP
-    chosen_presence = (
-        None
-        if presence_text == AS_SIGNED_UP
-        else ctx.require_choice("presence", Presence, presence_text, _UNKNOWN_PRESENCE_MESSAGE)
-    )
+    chosen_presence = None  # each entry then gets the presence for which it signed up
+    if presence_text != AS_SIGNED_UP:
+        chosen_presence = ctx.require_choice("presence", Presence, presence_text, _UNKNOWN_PRESENCE_MESSAGE)
     correction = _Correction(ctx, meeting)
     lines = []
+    # Unticked entries become absent.
     for presence, entries in group_by_presence(ticks, chosen_presence).items():
         # Organisations come first, because a roll-call replaces the marks of people.
         for entry in sorted(entries, key=lambda other: other.person_id is not None):
             correction.correct_entry(entry, presence)
         if entries:
-            sync_sign_ups_with_marks(
-                ctx, meeting, list(dict.fromkeys(entry.organisation for entry in entries)), presence
-            )
+            organisations = list(dict.fromkeys(entry.organisation for entry in entries))
+            sync_sign_ups_with_marks(ctx, meeting, organisations, presence)
             ctx.log("attendance-corrected", Key.MEETING.of(meeting.id), how=presence.value)
             lines.append(describe_marks(ctx, [entry.full_name for entry in entries], presence))
     return [*lines, *mark_guests(ctx, meeting, ticks.guests, chosen_presence or Presence.IN)]
@@ -169,8 +177,9 @@ class _Correction:
         self._ctx = ctx
         self._meeting = meeting
         self._parties = read_parties(ctx.tx, meeting)
-        # By organisation id, and then by member id.
+        # The derived presence of each person who attended, by organisation id and then by member id.
         self._presences = find_person_presences(self._parties)
+        # `tx.days` knows to which organisation each person belonged on the day of the meeting.
         self._organisation_id_by_member = {
             member_id: organisation_id
             for member_id, organisation_id, _ in ctx.tx.days.list_people(meeting.id)
@@ -183,7 +192,9 @@ class _Correction:
         An organisation is marked in each session whose roll-call has it as present, or else in the last
         session.
         """
-        if person_id := entry.person_id or entry.organisation.person_id:
+        # In a community of individuals, each person is stored as an organisation.
+        person_id = entry.person_id or entry.organisation.person_id
+        if person_id:
             self.correct_person(person_id, entry.name, presence)
             return
         party = self._parties.get(entry.organisation.id)
@@ -197,9 +208,8 @@ class _Correction:
 
         Refuses to mark them as absent if a ballot shows that they were there.
         """
-        organisation_ids = [
-            organisation for organisation, people in self._presences.items() if person_id in people
-        ]
+        # A proxy can be listed for several organisations.
+        organisation_ids = [party_id for party_id, people in self._presences.items() if person_id in people]
         ballots = (ballot for party_id in organisation_ids for ballot in self._parties[party_id].ballots)
         if presence is Presence.ABSENT and any(ballot.member_id == person_id for ballot in ballots):
             raise Refusal("{person} voted during the meeting, so they count as present.", person=name)
@@ -216,37 +226,51 @@ class _Correction:
         return organisation_ids
 
     def _correct_in_organisation(self, organisation_id: int, person_id: int, presence: Presence) -> None:
-        """Marks the person in each session that they attended, or else in the last one.
-
-        A roll-call of the organisation changes too if it can only have meant this person.
-        """
-        party = self._parties[organisation_id]
-        presences = self._presences[organisation_id]
-        colleague_presences = [
-            other_presence for other, other_presence in presences.items() if other != person_id
-        ]
-        roll_calls = _find_present_roll_calls(party)
-        is_only_person = party.only_person == person_id
-        has_conflicting_roll_call = is_only_person and any(
-            roll_call_presence is not presence for roll_call_presence in roll_calls.values()
-        )
-        # Somebody without a presence counts as absent. The exception is the only person of an organisation
-        # without marks: they may have just signed up, so they always need a mark.
-        default_presence = None if is_only_person and not party.marks else Presence.ABSENT
-        if presences.get(person_id, default_presence) is presence and not has_conflicting_roll_call:
+        """Marks the person in each session that they attended, or else in the last one."""
+        if self._is_already_correct(organisation_id, person_id, presence):
             return
+        party = self._parties[organisation_id]
         session_ids = {
             mark.session_id for mark in (*party.marks, *party.ballots) if mark.member_id == person_id
         }
-        for session_id, roll_call in roll_calls.items():
-            was_alone = roll_call is presences.get(person_id) and roll_call not in colleague_presences
-            if was_alone or is_only_person:
-                self._mark(
-                    session_id, organisation_id, choose_best_presence((presence, *colleague_presences))
-                )
-                session_ids.add(session_id)
+        session_ids |= self._correct_roll_calls(organisation_id, person_id, presence)
         for session_id in sorted(session_ids) or [self._last_session_id]:
             self._mark(session_id, organisation_id, presence, person_id)
+
+    def _is_already_correct(self, organisation_id: int, person_id: int, presence: Presence) -> bool:
+        """Whether the existing marks give the person this presence, so that they need no new one."""
+        party = self._parties[organisation_id]
+        presences = self._presences[organisation_id]
+        if party.only_person == person_id:
+            # A roll-call of the organisation can only mean this person, so it has to agree too.
+            if any(roll_call is not presence for roll_call in _find_present_roll_calls(party).values()):
+                return False
+            # They may count as present just because they signed up, so even “absent” needs a mark.
+            if person_id not in presences and not party.marks:
+                return False
+        return presences.get(person_id, Presence.ABSENT) is presence
+
+    def _correct_roll_calls(self, organisation_id: int, person_id: int, presence: Presence) -> set[int]:
+        """Changes the roll-calls that can only have meant this person, and returns their sessions' ids.
+
+        For example, the roll-call says “in the room”, Ana was in the room, and her colleague was online. If
+        Ana is corrected to “online”, the roll-call becomes “online” too.
+        """
+        party = self._parties[organisation_id]
+        presences = self._presences[organisation_id]
+        old_presence = presences.get(person_id)
+        colleague_presences = [presences[member_id] for member_id in presences if member_id != person_id]
+        # An organisation is in the room if any of its people is, and otherwise online if any of them is.
+        new_roll_call_presence = choose_best_presence((presence, *colleague_presences))
+        session_ids = set()
+        for session_id, roll_call_presence in _find_present_roll_calls(party).items():
+            was_alone_there = (
+                roll_call_presence is old_presence and roll_call_presence not in colleague_presences
+            )
+            if was_alone_there or party.only_person == person_id:
+                self._mark(session_id, organisation_id, new_roll_call_presence)
+                session_ids.add(session_id)
+        return session_ids
 
     def _mark(
         self, session_id: int, organisation_id: int, presence: Presence, person_id: int | None = None

@@ -1,9 +1,11 @@
 """The command that adds background text, links and files to an agenda item, a vote or a briefing.
 
 A `Background` has a text, “papers” (titled links to documents elsewhere) and uploaded files. It is stored
-under a `BackgroundSubject`, which says what kind of thing it belongs to, and that thing's id, the
-`subject_id`. A meeting's background is the introduction of its briefing. The agenda item of a vote shares the
-vote's background.
+under `about`, a `BackgroundSubject` that says what kind of thing it belongs to, and `subject_id`, that
+thing's id. A meeting's background is the introduction of its briefing, the document with which members
+prepare for it. The agenda item of a vote shares the vote's background.
+
+“Offered” files are those that the sender has sent with the request.
 """
 
 from __future__ import annotations
@@ -76,19 +78,17 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if not (ctx.text("about") and ctx.text("number")):
         return _build_subject_form(ctx, values)
     about, subject_id, title = find_background_subject(ctx)
-    key_params = (param for param in ctx.command.params if param.key)
-    text_param = (
-        replace(_TEXT_PARAM, label=gettext_noop("Introduction"))
-        if about is BackgroundSubject.MEETING
-        else _TEXT_PARAM
-    )
+    hidden_params = (param for param in ctx.command.params if param.key)  # “about” and “number”
+    text_param = _TEXT_PARAM
+    if about is BackgroundSubject.MEETING:
+        text_param = replace(_TEXT_PARAM, label=gettext_noop("Introduction"))
     form_values = {**values, "about": about.value, "number": str(subject_id)}
-    command = replace(ctx.command, params=(*key_params, text_param, _PAPERS_PARAM))
-    form = build_form(
-        ctx, command, form_values, (ctx.l10n.paragraph(title), *_render_upload_link(ctx, about, subject_id))
-    )
+    command = replace(ctx.command, params=(*hidden_params, text_param, _PAPERS_PARAM))
+    intro = (ctx.l10n.paragraph(title), *_render_upload_link(ctx, about, subject_id))
+    form = build_form(ctx, command, form_values, intro)
     inputs = (*form.inputs, *_build_removal_inputs(ctx, about, subject_id, values))
-    return replace(form, inputs=inputs, args=(*form.args, (SAVE_FIELD, "yes")))
+    hidden_fields = (*form.args, (SAVE_FIELD, "yes"))
+    return replace(form, inputs=inputs, args=hidden_fields)
 
 
 def _render_upload_link(ctx: Context, about: BackgroundSubject, subject_id: int) -> list[Text]:
@@ -118,14 +118,12 @@ def _build_subject_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
     It offers the agenda items that the sender may edit, unless they have asked for a vote or a meeting.
     """
-    is_item = (
-        ctx.find_choice("verb", BackgroundSubject, values.get("about") or BackgroundSubject.ITEM)
-        is BackgroundSubject.ITEM
-    )
-    if not (is_item and list_editable_items(ctx)):
+    about = ctx.find_choice("verb", BackgroundSubject, values.get("about") or BackgroundSubject.ITEM)
+    if about is not BackgroundSubject.ITEM or not list_editable_items(ctx):
         return build_form(ctx, ctx.command, values)
     item_param = replace(_NUMBER_PARAM, label=gettext_noop("Agenda item"), options=list_editable_items)
-    command = replace(ctx.command, params=(ctx.command.params[0], item_param))
+    about_param = ctx.command.params[0]
+    command = replace(ctx.command, params=(about_param, item_param))
     return build_form(ctx, command, {"about": BackgroundSubject.ITEM.value})
 
 
@@ -161,47 +159,50 @@ def _require_changeable(ctx: Context) -> None:
 def edit_background(ctx: Context) -> Reply:
     """Saves a background. The form replaces the text and the papers; a typed command keeps the papers."""
     about, subject_id, title = find_background_subject(ctx)
-    if SAVE_FIELD in ctx.request.args.fields:
+    new_text = ctx.text("text")
+    is_from_form = SAVE_FIELD in ctx.request.args.fields
+    if is_from_form:
         with blame_parameter("papers"):
             papers = rules.parse_papers(ctx.text("papers"))
         _remove_chosen_files(ctx, about, subject_id)
-        return save_background(ctx, about, subject_id, title, Background(ctx.text("text"), papers))
-    if not (ctx.text("text") or list_offered_files(ctx)):
+        return save_background(ctx, about, subject_id, title, Background(new_text, papers))
+    if not (new_text or list_offered_files(ctx)):
         return Reply(open_form(ctx, ctx.raw_values))
     stored = ctx.tx.backgrounds.get(about, subject_id)
+    # A confirmation's button sends the id, because a typed number may be a position on the agenda.
     ctx.pinned_values.update(about=about.value, number=str(subject_id))
-    name = ctx.l10n.paragraph(Strong(title))
-    if not ctx.text("text"):
-        ctx.propose(
-            ctx.l10n.words("Save this background information?"),
-            name,
-            yes=format_submit_label(ctx.command, ctx.l10n),
-        )
+    _ask_before_saving(ctx, title, stored.text, new_text)
+    if not new_text:  # the message only has files
         return save_background(ctx, about, subject_id, title, stored)
-    text = ctx.l10n.prose(ctx.text("text"))
-    ctx.propose(
-        ctx.l10n.words("Save this background information?"),
-        name,
-        text,
-        yes=format_submit_label(ctx.command, ctx.l10n),
-    )
-    if stored.text not in ("", ctx.text("text")):
+    return save_background(ctx, about, subject_id, title, replace(stored, text=new_text))
+
+
+def _ask_before_saving(ctx: Context, title: str, old_text: str, new_text: str) -> None:
+    """Prepares the question for a guessed command. If the new text replaces a stored one, it always asks."""
+    question = ctx.l10n.words("Save this background information?")
+    yes = format_submit_label(ctx.command, ctx.l10n)
+    name = ctx.l10n.paragraph(Strong(title))
+    if not new_text:
+        ctx.propose(question, name, yes=yes)
+        return
+    preview = ctx.l10n.prose(new_text)
+    ctx.propose(question, name, preview, yes=yes)
+    if old_text not in ("", new_text):
         ctx.confirm(
             ctx.l10n.words("Replace the background information?"),
             name,
-            text,
+            preview,
             ctx.muted("The following text will be lost:"),
-            ctx.l10n.prose(stored.text),
+            ctx.l10n.prose(old_text),
             yes=ctx.l10n.words("Replace text"),
         )
-    return save_background(ctx, about, subject_id, title, replace(stored, text=ctx.text("text")))
 
 
 def _remove_chosen_files(ctx: Context, about: BackgroundSubject, subject_id: int) -> None:
     """Removes the files that are ticked in the form.
 
-    A file that is also attached elsewhere is only detached, so that an earlier vote which this one repeats
-    keeps it.
+    A file that is also attached to something else is only detached from this background. For example, if this
+    vote repeats an earlier one, the earlier vote keeps the file.
     """
     subject = about.build_key(subject_id)
     for file_id in parse_file_ids(ctx.request.args.fields.get(REMOVE_FILES_FIELD, "")):
@@ -212,7 +213,7 @@ def _remove_chosen_files(ctx: Context, about: BackgroundSubject, subject_id: int
         if len(subjects) > 1:
             ctx.tx.files.detach(subject, file_id)
         else:
-            ctx.tx.files.remove(file_id, "")
+            ctx.tx.files.remove(file_id, reason="")
 
 
 def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
@@ -233,15 +234,17 @@ def find_background_subject(ctx: Context) -> tuple[BackgroundSubject, int, str]:
             meeting = require_named_meeting(ctx.with_values(meeting=number))
             return about, meeting.id, ctx.l10n.title(meeting)
         case BackgroundSubject.VOTE:
-            return _require_editable_vote(ctx, require_visible_vote(ctx.with_values(vote=number), NotAllowed))
+            vote = require_visible_vote(ctx.with_values(vote=number), NotAllowed)
+            return _require_editable_vote(ctx, vote)
         case BackgroundSubject.ITEM:
-            return require_editable_item(
-                ctx, require_agenda_item(ctx, number, ctx.tx.meetings.current_or_next())
-            )
+            item = require_agenda_item(ctx, number, ctx.tx.meetings.current_or_next())
+            return require_editable_item(ctx, item)
 
 
 def _require_editable_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject, int, str]:
     """Refuses unless the sender may still edit the vote's background. Returns its kind, id and title."""
+    # The vote's proposer needs only the right to draft it. Anybody else needs the right to open it. Both
+    # rights depend on the body that votes, such as the plenary or a group.
     required_actions = DRAFT_ACTION_BY_BODY if vote.mover_id == ctx.member.id else OPEN_ACTION_BY_BODY
     authorise_vote(ctx, required_actions, vote)
     if lock_vote(ctx.tx, vote.id).state not in UNOPENED_STATES:
@@ -258,6 +261,9 @@ def _require_editable_vote(ctx: Context, vote: Vote) -> tuple[BackgroundSubject,
 
 def require_editable_item(ctx: Context, item: Item) -> tuple[BackgroundSubject, int, str]:
     """Refuses unless the sender may still edit the item's background.
+
+    The secretaries may always do so, and so may the chair while the meeting is under way. The item's proposer
+    and the leads of its group may do so until the agenda closes.
 
     Returns the kind, id and title of the item, or of its vote if it has one.
     """

@@ -41,11 +41,10 @@ DUE_PARAM = Param("due", Takes.FLAG, "Report deadline", optional=True, keyword="
 )
 def digest(ctx: Context) -> Reply:
     if DUE_PARAM.name in ctx.values:
-        meeting = (
-            require_named_meeting(ctx)
-            if ctx.text("meeting")
-            else require_planned(find_coming_meeting(ctx.tx))
-        )
+        if ctx.text("meeting"):
+            meeting = require_named_meeting(ctx)
+        else:
+            meeting = require_planned(find_coming_meeting(ctx.tx))
         return Reply(render_report_deadline(ctx.tx, meeting, ctx.member, ctx.l10n))
     return Reply(render_reports_digest(ctx.tx, require_meeting_or_next(ctx), ctx.l10n, ctx.url))
 
@@ -63,17 +62,16 @@ def briefing(ctx: Context) -> Reply:
     summary = render_briefing(ctx.tx, meeting, ctx.l10n)
     meeting_id = str(meeting.id)
     can_add_introduction = ctx.is_allowed(Action.ADMINISTER) and meeting.is_ahead(ctx.now)
-    can_send = (
-        can_add_introduction and ctx.now < meeting.starts_at and not ctx.has_pages
-    )  # the page has this button
+    introduction_button = ctx.button("Add an introduction", "background", "meeting", meeting_id, form=True)
+    # A sender who can reach the web pages has the button “Send briefing” there.
+    can_send = can_add_introduction and ctx.now < meeting.starts_at and not ctx.has_pages
     return ctx.show(
         summary.title,
+        # The summary's rows of buttons (`Actions`) move to the end, where the other buttons are.
         *(part for part in summary.body if not isinstance(part, Actions)),
         *summary.buttons,
         ctx.button("Reports", "digest", meeting_id),
-        ctx.button("Add an introduction", "background", "meeting", meeting_id, form=True)
-        if can_add_introduction
-        else None,
+        introduction_button if can_add_introduction else None,
         ctx.button("Send briefing", "brief", meeting_id) if can_send else None,
     )
 

@@ -33,6 +33,7 @@ router = Router()
     params=(Param("answer", Takes.WORD, "Answer", optional=True, key=True), CONFIRM_PARAM),
     title="Calendars",
     submit="Continue",
+    # If the parser has only guessed this command, it runs without asking the sender first.
     only_shows=True,
     labels=("Add to calendar",),
 )
@@ -81,7 +82,7 @@ def _render_personal_calendar(ctx: Context) -> list[Element | Button]:
                 "If you create a new link, the old one will stop working.",
                 at=created_at,
             ),
-            # The text above is the warning, so the button confirms in advance.
+            # The text above is the warning, so the button adds the flag “yes”, which skips the confirmation.
             replace(new_link_button, args=(*new_link_button.args, "yes")),
             ctx.button("Turn off calendar", "calendar", "stop"),
         ]
@@ -105,6 +106,7 @@ def _create_private_link(ctx: Context) -> Reply:
     _confirm_losing_link(
         ctx, ctx.l10n.words("Replace your calendar link?"), ctx.l10n.words("New private link")
     )
+    # The reply contains the token, so it must not be stored for a retry.
     ctx.has_secret_reply = True
     token = secrets.token_urlsafe(32)
     ctx.tx.feeds.set_token(ctx.member.id, token)

@@ -2,7 +2,11 @@
 
 Somebody who leaves no longer counts towards the quorum, but the minutes still list them. Cancelling a
 check-in marks them as absent instead. Leaving has no command of its own: `attend` calls `leave_meeting` for
-the answer “no”. A `Party` has the attendance marks and ballots of one organisation.
+the answer “no”.
+
+A “mark” records the attendance of a person or a whole organisation at one session, and `said_by` is the
+member who made it. A `Party` has the marks and ballots of one organisation. People can leave a session that
+is in progress or, during a break, the last one.
 """
 
 from __future__ import annotations
@@ -47,6 +51,7 @@ def leave_meeting(ctx: Context, meeting: Meeting) -> Reply | None:
     for session, organisation_id in attendances:
         mark_person_as_left(ctx.tx, parties[organisation_id], session.id, ctx.member.id, ctx.member.id)
         ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation_id, session=session.id)
+    # If Plenary has to ask this, for example after a guessed command, it rolls back the marks.
     ctx.propose(ctx.l10n.words("Leave {meeting} early?", meeting=meeting), yes=ctx.l10n.words("Leave early"))
     last_session, _ = attendances[-1]
     return _show_leaving_receipt(ctx, meeting, last_session)
@@ -54,6 +59,7 @@ def leave_meeting(ctx: Context, meeting: Meeting) -> Reply | None:
 
 def _show_leaving_receipt(ctx: Context, meeting: Meeting, session: Session) -> Reply:
     organisation = ctx.own_organisation()
+    # In a club, the organisation is the sender alone.
     if organisation.is_person:
         effect = ctx.l10n.text(
             "You no longer count towards the quorum. The minutes will still list you as present."
@@ -73,16 +79,15 @@ def _show_leaving_receipt(ctx: Context, meeting: Meeting, session: Session) -> R
     own_mark = party.find_attendees(session.id).get(ctx.member.id)
     presence = own_mark.presence if own_mark else Presence.IN
     check_in_args = (meeting_id, presence.value, "session", str(find_session_number(ctx.tx, session)))
+    check_in_button = ctx.button("Check in again", "attend", *check_in_args)
     can_cancel = bool(_list_cancellable_sessions(ctx, meeting))
     return ctx.show(
         ctx.l10n.words("You have left {meeting}", meeting=meeting),
         effect,
-        ctx.button("Check in again", "attend", *check_in_args)
-        if session.is_open_for_check_in(ctx.now)
-        else None,
+        check_in_button if session.is_open_for_check_in(ctx.now) else None,
         ctx.button("I did not attend", "cancel-check-in", meeting_id) if can_cancel else None,
         ctx.button("View meeting", "meeting", meeting_id),
-    ).as_step()
+    ).as_step()  # the result of a button replaces this card
 
 
 def _list_cancellable_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
@@ -102,7 +107,8 @@ def _is_only_self_reported(party: Party, session: Session, member_id: int) -> bo
     # A mark for the whole organisation has no member id. It is about this member if they are its only one.
     marked_ids = (member_id, None) if party.only_person == member_id else (member_id,)
     marks = [mark for mark in party.marks if mark.session_id == session.id and mark.member_id in marked_ids]
-    return not has_voted and {mark.said_by for mark in marks} == {member_id}
+    author_ids = {mark.said_by for mark in marks}
+    return not has_voted and author_ids == {member_id}
 
 
 def _require_own_check_in(ctx: Context) -> None:

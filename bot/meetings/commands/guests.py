@@ -58,7 +58,9 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     if ctx.text("meeting") and _has_begun(ctx, require_named_meeting(ctx)):
         form = build_form(ctx, ctx.command, {**values, "how": values.get("how") or Presence.IN.value})
         return drop_online_option(ctx.tx, require_named_meeting(ctx), form, _PRESENCE_PARAM.name)
-    params = tuple(param for param in ctx.command.params if param is not _PRESENCE_PARAM or values.get("how"))
+    params = ctx.command.params
+    if not values.get("how"):  # a presence that was already typed keeps its input
+        params = tuple(param for param in params if param is not _PRESENCE_PARAM)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
 
@@ -84,6 +86,7 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def add_guests(ctx: Context) -> Reply:
     """Adds guests by name. For a name that is already on the list, it only updates the attendance."""
+    # In “Omar Said online”, the last word becomes the argument “how”.
     ctx = split_off_attendance(ctx, "names", "presence", Presence)
     meeting = require_uncancelled_meeting(ctx)
     names = read_guest_names(ctx.text("names"))
@@ -173,27 +176,30 @@ def _require_guests(ctx: Context) -> None:
 def erase_guests(ctx: Context) -> Reply:
     """Erases guests' names, also where the meeting's texts mention them.
 
-    The minutes refer to a guest by id, so their hash changes only if somebody has typed the name into a text.
+    The minutes refer to a guest by id. The hash that identifies a version of the minutes therefore changes
+    only if somebody has typed the name into a text.
     """
     meeting = require_named_meeting(ctx)
     guests = _find_guests(ctx, meeting)
+    # The confirmation's button sends ids instead of names.
     ctx.pinned_values["names"] = ",".join(f"#{guest.id}" for guest in guests)
-    label = ctx.localizers(ctx.tx.community.languages[0]).words("a guest")
+    main_language = ctx.tx.community.languages[0]
+    label = ctx.localizers(main_language).words("a guest")
+    # `erase_name` puts `label` in place of the name, and returns how many of the meeting's texts had it.
     mention_count = sum(ctx.tx.guests.erase_name(guest, label) for guest in guests)
     minutes = ctx.tx.minutes.get(meeting.id)
     is_counted = any(guest.has_come for guest in guests)
     can_mark_absent = is_counted and (minutes is None or can_be_corrected(ctx.tx, minutes))
     l10n = ctx.l10n
+    mention_note = l10n.text(
+        "A guest’s name also appears in the meeting notes. It will be replaced with “{label}”.", label=label
+    )
+    # Until the sender has confirmed, this rolls back the erasure and asks. `variant` is a second button.
     ctx.confirm(
         l10n.words("Erase these names?"),
         l10n.paragraph(_join_names(ctx, [guest.name for guest in guests])),
         l10n.text("Guests who attended will still be counted in the minutes.") if is_counted else None,
-        l10n.text(
-            "A guest’s name also appears in the meeting notes. It will be replaced with “{label}”.",
-            label=label,
-        )
-        if mention_count
-        else None,
+        mention_note if mention_count else None,
         yes=l10n.words("Erase names"),
         erases=True,
         variant=l10n.words("Erase and mark as absent") if can_mark_absent else "",
@@ -203,6 +209,7 @@ def erase_guests(ctx: Context) -> Reply:
         require_editable_participants(ctx)
         for guest in guests:
             ctx.tx.guests.set_presence(guest.id, Presence.ABSENT)
+    # The search index of the minutes has to be updated too.
     schedule_minutes_indexing(ctx.tx)
     ctx.log("guests-erased", Key.MEETING.of(meeting.id), count=len(guests))
     title = l10n.count_words("{count} name erased", "{count} names erased", len(guests))

@@ -2,6 +2,10 @@
 
 An item that repeats at every meeting belongs to a “series”. In this file, `minutes` is always a duration. An
 empty input in the form clears its value, but a value that a typed command leaves out stays as it is.
+
+The commands store a change before they propose it. If Plenary asks the sender, for example after a guessed
+command, the change is rolled back. The question's button runs the command again, with the ids in
+`ctx.pinned_values`.
 """
 
 from __future__ import annotations
@@ -46,10 +50,13 @@ def _read_saved(ctx: Context) -> StoredValues:
     values = {"name": format_title_input(ctx.tx, item, ctx.l10n), "minutes": str(item.minutes or "")}
     session_uids = {session.id: session.uid for session in ctx.tx.sessions.of_meeting(meeting.id)}
     if len(session_uids) > 1:
-        # The stored item may have no session, but `list_agenda_items` assigns one.
+        # The item has a stored session only if a person has chosen one. `list_agenda_items` fills in the
+        # others.
         listed_items = (other for other in list_agenda_items(ctx.tx, meeting) if other.id == item.id)
-        values["session"] = session_uids.get(next(listed_items, item).session_id or 0, "")
+        session_id = next(listed_items, item).session_id
+        values["session"] = session_uids.get(session_id, "") if session_id else ""
     if _has_repeat_box(ctx, item):
+        # A ticked checkbox has its keyword as its value.
         values[REPEAT_PARAM.name] = REPEAT_PARAM.keyword if find_series(ctx.tx, item) else ""
     return StoredValues(values)
 
@@ -81,6 +88,7 @@ def _require_changeable_item(ctx: Context) -> None:
 
 @router.command(
     "time-item",
+    # The permissions that may be checked. `find_editable_item` decides which one the sender needs.
     Action.SEE,
     Action.RUN_GROUP,
     Action.ADMINISTER,
@@ -102,32 +110,49 @@ def _require_changeable_item(ctx: Context) -> None:
     requires=_require_changeable_item,
 )
 def change_item(ctx: Context) -> Reply:
-    fields = ctx.request.args.fields
-    if not (fields or any(ctx.text(name) for name in ("name", "minutes", "session", REPEAT_PARAM.name))):
+    """Changes an item's title, session, length or repetition. Without any new value, it opens the form."""
+    form_fields = ctx.request.args.fields
+    is_from_form = bool(form_fields)
+    has_values = any(ctx.text(name) for name in ("name", "minutes", "session", REPEAT_PARAM.name))
+    if not (is_from_form or has_values):
         return Reply(open_form(ctx, {name: text for name, text in ctx.raw_values.items() if text}))
     item, meeting = find_editable_item(ctx, ctx.text("item"))
-    shown_minutes = item.minutes
-    title = " ".join(ctx.text("name").split())
-    if (title or "name" in fields) and title != format_title_input(ctx.tx, item, ctx.l10n):
-        with blame_parameter("name"):
-            # Only an item that was added automatically may have an empty title.
-            item = rename_item(ctx, item, check_item_title(title) if title or item.source is None else "")
+    old_minutes = item.minutes
+    if ctx.text("name").strip() or "name" in form_fields:
+        item = _save_title(ctx, item)
     if ctx.text("session"):
         _move_to_session(ctx, item, meeting)
     minutes = check_item_duration(ctx.text("minutes"))
-    if (minutes or "minutes" in fields) and minutes != shown_minutes:
+    is_length_given = minutes is not None or "minutes" in form_fields
+    if is_length_given and minutes != old_minutes:
         item = ctx.tx.agenda.set_length(item.id, minutes)
     if ctx.text(REPEAT_PARAM.name):
         item = start_series(ctx, item)
-    elif REPEAT_PARAM.name in fields:
+    elif REPEAT_PARAM.name in form_fields:  # the checkbox is not ticked
         stop_series(ctx, item)
+    # The change can affect the steps that Plenary takes automatically, such as opening a vote.
     replan_routine_steps(ctx.tx)
     propose_item_change(ctx, [item])
-    return show_agenda_updated(ctx, item) if fields else show_item(ctx, item, meeting)
+    if is_from_form:
+        return show_agenda_updated(ctx, item)
+    return show_item(ctx, item, meeting)
+
+
+def _save_title(ctx: Context, item: Item) -> Item:
+    """Stores the title in the request if it is a new one, and returns the item."""
+    title = " ".join(ctx.text("name").split())
+    if title == format_title_input(ctx.tx, item, ctx.l10n):
+        return item
+    with blame_parameter("name"):
+        # Only an item that was added automatically, and so has a source, may have an empty title.
+        if not title and item.source is not None:
+            return rename_item(ctx, item, title="")
+        return rename_item(ctx, item, check_item_title(title))
 
 
 def _require_agenda_editor(ctx: Context) -> None:
-    _, meeting = require_item_and_meeting(ctx, ctx.text("item"), None)
+    _, meeting = require_item_and_meeting(ctx, ctx.text("item"), default_meeting=None)
+    # A secretary may edit the agenda. While the meeting is under way, so may the chair.
     ctx.authorise(choose_editing_right(meeting, ctx.now))
 
 
@@ -143,7 +168,7 @@ def _require_agenda_editor(ctx: Context) -> None:
     requires=_require_agenda_editor,
 )
 def stop_repeating(ctx: Context) -> Reply:
-    item, meeting = require_item_and_meeting(ctx, ctx.text("item"), None)
+    item, meeting = require_item_and_meeting(ctx, ctx.text("item"), default_meeting=None)
     stop_series(ctx, item)
     ctx.pinned_values["item"] = str(item.id)
     title = format_title_input(ctx.tx, item, ctx.l10n)
@@ -169,6 +194,11 @@ def rename_item(ctx: Context, item: Item, title: str) -> Item:
 
 
 def _move_to_session(ctx: Context, item: Item, meeting: Meeting) -> None:
+    """Moves the item to the session in the request.
+
+    Items without a stored session overflow into the next one. So this also stores (“pins”) the current
+    session of every other item, which then stays where it is.
+    """
     with blame_parameter("session"):
         session = choose_session(ctx, meeting, ctx.tx.sessions.of_meeting(meeting.id))
     ctx.pinned_values["session"] = session.uid

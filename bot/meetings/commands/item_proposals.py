@@ -1,4 +1,11 @@
-"""Proposes an item for the agenda of a meeting (RULES §3)."""
+"""Proposes an item for the agenda of a meeting (RULES §3).
+
+A proposed item has to be accepted by the lead of its group or by the secretariat. Once an agenda is closed
+(it has a “freeze”), only its editors can add items: the secretaries and, during the meeting, the chair. An
+editor can also repeat an item at every meeting, which starts a “series”.
+
+In this file, `minutes` is always a duration.
+"""
 
 from __future__ import annotations
 
@@ -40,8 +47,11 @@ def _build_proposal_form(ctx: Context, values: Mapping[str, str]) -> Form:
     meeting = ctx.tx.meetings.current_or_next()
     is_next_closed = meeting is not None and not _can_add_items(ctx, meeting)
     can_edit = meeting is not None and can_edit_agenda(ctx.tx, ctx.actor, meeting.id)
-    params = tuple(param for param in ctx.command.params if can_edit or param is not REPEAT_PARAM)
+    params = ctx.command.params
+    if not can_edit:
+        params = tuple(param for param in params if param is not REPEAT_PARAM)
     if is_next_closed and _has_open_agenda(ctx):
+        # The optional parameter “meeting”, the only one with `is_subject`, becomes a required input.
         params = tuple(MEETING_PARAM if param.is_subject else param for param in params)
     return build_form(ctx, replace(ctx.command, params=params), values)
 
@@ -53,8 +63,9 @@ def _has_open_agenda(ctx: Context) -> bool:
 
 def _require_open_agenda(ctx: Context) -> None:
     ctx.authorise(Action.ADMINISTER if ctx.is_allowed(Action.ADMINISTER) else Action.TAKE_PART)
+    # If the sender has named no meeting, any open agenda is enough, because the form lets them choose it.
     if ctx.text("meeting") or not _has_open_agenda(ctx):
-        _find_meeting(ctx)
+        _find_meeting(ctx)  # refuses if its agenda is closed
 
 
 @router.command(
@@ -87,7 +98,9 @@ def _require_open_agenda(ctx: Context) -> None:
 def propose_item(ctx: Context) -> Reply:
     meeting = _find_meeting(ctx)
     title = rules.check_item_title(ctx.text("title"))
-    if read_number(title) and not ctx.request.args.fields:
+    is_from_form = bool(ctx.request.args.fields)
+    # “item 3” refers to an existing item, so a typed number is not taken as a title.
+    if read_number(title) and not is_from_form:
         raise Refusal("A new agenda item needs a title, not a number.").offer(
             "Agenda", "agenda", str(meeting.id)
         )
@@ -95,6 +108,8 @@ def propose_item(ctx: Context) -> Reply:
     new_item = add_item(ctx, meeting, title, _read_kind(ctx), ctx.optional_group(), minutes)
     if ctx.text(REPEAT_PARAM.name):
         new_item = start_series(ctx, new_item)
+    # If Plenary has to ask, for example after a guessed command, it rolls back the new item. The question's
+    # button runs the command again, with this meeting.
     ctx.pinned_values["meeting"] = str(meeting.id)
     ctx.propose(
         ctx.l10n.words("Propose this item for {meeting}?", meeting=meeting),
@@ -102,11 +117,11 @@ def propose_item(ctx: Context) -> Reply:
         yes=ctx.l10n.words("Propose item"),
     )
     item_ids = [other.id for other in list_agenda_items(ctx.tx, meeting)]
+    position = item_ids.index(new_item.id) + 1
+    is_accepted = new_item.state is rules.ItemState.ACCEPTED
     return ctx.done(
-        gettext_noop("On the agenda")
-        if new_item.state is rules.ItemState.ACCEPTED
-        else gettext_noop("Item proposed"),
-        cards.render_item(ctx.tx, new_item, item_ids.index(new_item.id) + 1, ctx.l10n, ctx.url),
+        gettext_noop("On the agenda") if is_accepted else gettext_noop("Item proposed"),
+        cards.render_item(ctx.tx, new_item, position, ctx.l10n, ctx.url),
         *_render_who_accepts(ctx, new_item),
         ctx.button("Add background", "background", "item", str(new_item.id), form=True),
         upload_button(Key.ITEM.of(new_item.id), ctx.l10n) if ctx.stores_files else None,
@@ -126,11 +141,11 @@ def add_item(
 
     If the sender has already proposed this title for the same group, it returns that item instead.
     """
-    fields = title, ctx.member.id, group.id if group else None
-    for item in list_agenda_items(ctx.tx, meeting):
-        if (item.title, item.member_id, item.group_id) == fields:
-            return item
-    item = ctx.tx.agenda.propose(meeting.id, title, kind, *fields[1:], minutes)
+    group_id = group.id if group else None
+    for existing in list_agenda_items(ctx.tx, meeting):
+        if (existing.title, existing.member_id, existing.group_id) == (title, ctx.member.id, group_id):
+            return existing
+    item = ctx.tx.agenda.propose(meeting.id, title, kind, ctx.member.id, group_id, minutes)
     if ctx.may_run_group(item.group_id) or can_edit_agenda(ctx.tx, ctx.actor, meeting.id):
         item = ctx.tx.agenda.change(item.id, state=rules.ItemState.ACCEPTED.value)
     slug = group.slug if group else ""
@@ -157,11 +172,10 @@ def _render_who_accepts(ctx: Context, new_item: rules.Item) -> tuple[Text, ...]:
 
 def _find_meeting(ctx: Context) -> Meeting:
     """Returns the named or the next meeting. Refuses if the sender can no longer add items to it."""
-    meeting = (
-        require_named_meeting(ctx)
-        if ctx.text("meeting")
-        else require_planned(ctx.tx.meetings.current_or_next())
-    )
+    if ctx.text("meeting"):
+        meeting = require_named_meeting(ctx)
+    else:
+        meeting = require_planned(ctx.tx.meetings.current_or_next())
     if not meeting.is_ahead(ctx.now):
         raise Refusal(
             "{meeting} has ended or been cancelled.", meeting=meeting, remedy="Choose an upcoming meeting."

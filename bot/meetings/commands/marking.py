@@ -2,9 +2,14 @@
 
 The commands in `attendance.py` and `attendance_corrections.py` share this code. A “mark” records a `Presence`
 (in the room, online or absent) in one session. It is about one person, or is a “roll-call” about a whole
-organisation. An `Entry` is one line of the attendance list, and a `Party` has one organisation's marks.
+organisation. An `Entry` is one line of the attendance list, and has a `person_id` only if it is one of an
+organisation's people. A `Party` has one organisation's marks, and its `only_person` is set if the
+organisation has just one member.
 
 Marking an organisation as present also signs it up for the meeting, so that it can vote.
+
+A mark can be a correction of the minutes. `recheck_automatic_publishing` then lets Plenary withdraw its
+notice that it will publish them.
 """
 
 from __future__ import annotations
@@ -43,7 +48,30 @@ def mark_entries(
     ctx: Context, meeting: Meeting, session: Session, entries: Sequence[Entry], presence: Presence
 ) -> list[Text]:
     """Marks organisations and people. Returns a summary line, followed by notes on the consequences."""
-    parties = {}
+    _store_marks(ctx, meeting, session, entries, presence)
+    recheck_automatic_publishing(ctx.tx, meeting.id)
+    organisations = list(dict.fromkeys(entry.organisation for entry in entries))
+    lines = [describe_marks(ctx, [entry.full_name for entry in entries], presence)]
+    changed_organisations = sync_sign_ups_with_marks(ctx, meeting, organisations, presence)
+    names = _join_names(ctx, [organisation.name for organisation in changed_organisations])
+    is_absent = presence is Presence.ABSENT
+    if changed_organisations and is_absent:
+        lines.append(ctx.l10n.text("The sign-up for {names} has also been cancelled.", names=names))
+    elif changed_organisations:
+        lines.append(
+            ctx.l10n.text("The following have also been signed up for the meeting: {names}.", names=names)
+        )
+    present_ids = [] if is_absent else [organisation.id for organisation in organisations]
+    # The voters of an open vote are already fixed, so a note names those who have come too late for it.
+    for vote in list_open_votes(ctx.tx):
+        lines += render_latecomers(ctx.tx, vote, present_ids, ctx.l10n)
+    return lines
+
+
+def _store_marks(
+    ctx: Context, meeting: Meeting, session: Session, entries: Sequence[Entry], presence: Presence
+) -> None:
+    parties = {}  # only needed for absent entries
     if presence is Presence.ABSENT:
         refuse_absence_of_voters(ctx, meeting, [entry.organisation.id for entry in entries], session)
         parties = read_parties(ctx.tx, meeting)
@@ -52,8 +80,8 @@ def mark_entries(
         organisation_id = entry.organisation.id
         party = parties.get(organisation_id)
         # If an organisation's only person is absent, the mark is for the whole organisation.
-        is_only_person = party is not None and party.only_person == entry.person_id
-        member_id = None if is_only_person else entry.person_id
+        is_only_person_absent = party is not None and party.only_person == entry.person_id
+        member_id = None if is_only_person_absent else entry.person_id
         ctx.tx.attendance.mark(session.id, organisation_id, presence, ctx.member.id, member_id=member_id)
         ctx.log(
             "marked",
@@ -62,29 +90,15 @@ def mark_entries(
             session=session.id,
             how=presence.value,
         )
-    recheck_automatic_publishing(ctx.tx, meeting.id)
-    organisations = list(dict.fromkeys(entry.organisation for entry in entries))
-    lines = [describe_marks(ctx, [entry.full_name for entry in entries], presence)]
-    changed_organisations = sync_sign_ups_with_marks(ctx, meeting, organisations, presence)
-    names = _join_names(ctx, [organisation.name for organisation in changed_organisations])
-    if changed_organisations and presence is Presence.ABSENT:
-        lines.append(ctx.l10n.text("The sign-up for {names} has also been cancelled.", names=names))
-    elif changed_organisations:
-        lines.append(
-            ctx.l10n.text("The following have also been signed up for the meeting: {names}.", names=names)
-        )
-    present_ids = [organisation.id for organisation in organisations if presence is not Presence.ABSENT]
-    for vote in list_open_votes(ctx.tx):
-        lines += render_latecomers(ctx.tx, vote, present_ids, ctx.l10n)
-    return lines
 
 
 def refuse_absence_of_voters(
     ctx: Context, meeting: Meeting, absent_ids: Sequence[int], session: Session | None = None
 ) -> None:
-    """Refuses to mark an organisation as absent if a ballot that was entered for it in the room still counts.
+    """Refuses to mark an organisation as absent if somebody in the room has entered a ballot on its behalf.
 
-    `absent_ids` are ids of organisations. Without `session`, the whole meeting is checked.
+    Ballots in cancelled votes do not count. `absent_ids` are ids of organisations. Without `session`, the
+    whole meeting is checked.
     """
     vote_id_by_organisation = find_entered_votes(ctx.tx, meeting, session)
     for organisation_id in absent_ids:
@@ -100,7 +114,7 @@ def refuse_absence_of_voters(
 def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequence[Entry]) -> Text:
     """Marks organisations and people as having left the session early, and returns a line that says so."""
     parties = read_parties(ctx.tx, meeting)
-    attendees = [(party, party.find_attendees(session.id)) for party in parties.values()]
+    parties_with_attendees = [(party, party.find_attendees(session.id)) for party in parties.values()]
     for entry in leavers:
         organisation_id = entry.organisation.id
         if entry.person_id is None:
@@ -108,8 +122,10 @@ def mark_leavers(ctx: Context, meeting: Meeting, session: Session, leavers: Sequ
                 session.id, organisation_id, expect(entry.presence), ctx.member.id, has_left=True
             )
         else:
-            for party in (party for party, people in attendees if entry.person_id in people):
-                mark_person_as_left(ctx.tx, party, session.id, entry.person_id, ctx.member.id)
+            # A proxy can attend for several organisations.
+            for party, attendees in parties_with_attendees:
+                if entry.person_id in attendees:
+                    mark_person_as_left(ctx.tx, party, session.id, entry.person_id, ctx.member.id)
         ctx.log("checked-out", Key.MEETING.of(meeting.id), organisation=organisation_id, session=session.id)
     names = _join_names(ctx, [entry.full_name for entry in leavers])
     return ctx.l10n.text("Marked as having left: {names}.", names=names)
@@ -164,7 +180,9 @@ def sync_sign_ups_with_marks(
     For absent ones, it cancels a sign-up that only came from such a mark. Returns the organisations whose
     sign-up has changed.
     """
-    if not are_minutes_unsent(ctx.tx, meeting.id):  # a correction of the minutes can still be discarded
+    # Once the minutes have been sent for review, a mark is a correction of them. A correction can be
+    # discarded, so it must not change any sign-up.
+    if not are_minutes_unsent(ctx.tx, meeting.id):
         return []
     if presence is Presence.ABSENT:
         mistaken_ids = _list_mistaken_sign_ups(ctx, meeting)
@@ -177,28 +195,31 @@ def sync_sign_ups_with_marks(
         signed_up_ids = set(list_coming(ctx.tx.sign_ups.registrations(meeting.id)))
         changed = [candidate for candidate in organisations if candidate.id not in signed_up_ids]
     for organisation in changed:
-        register_organisation(
-            ctx, meeting, organisation, _ANSWER_BY_PRESENCE[presence], source=_ROLL_CALL_SOURCE
-        )
-        if organisation.person_id is not None:  # their own answer decides if they get meeting updates
+        answer = _ANSWER_BY_PRESENCE[presence]
+        register_organisation(ctx, meeting, organisation, answer, source=_ROLL_CALL_SOURCE)
+        # In a community of individuals, the organisation is one person. Their own answer decides if they get
+        # meeting updates.
+        if organisation.person_id is not None:
             ctx.tx.sign_ups.set_answer_from_attendance(
-                meeting.id, organisation.id, _ANSWER_BY_PRESENCE[presence], organisation.person_id
+                meeting.id, organisation.id, answer, organisation.person_id
             )
     return changed
 
 
 def _list_mistaken_sign_ups(ctx: Context, meeting: Meeting) -> set[int]:
     """Returns the ids of the organisations that a mark has signed up, but that attended no session."""
+    # Only the log says where a sign-up came from. Marks are possible from the beginning of check-in.
     events = ctx.tx.log.list_since(meeting.starts_at - CHECK_IN_WINDOW, REGISTERED_EVENT)
     payloads = (
         event.payload for event in events if event.payload and event.subject == Key.MEETING.of(meeting.id)
     )
-    sources = {int(payload["organisation"]): payload.get("source") for payload in payloads}
+    last_sources = {int(payload["organisation"]): payload.get("source") for payload in payloads}
     signed_up_ids = list_coming(ctx.tx.sign_ups.registrations(meeting.id))
     present_ids = list_present(list_marks_with_voters(ctx.tx, meeting))
-    return {
-        signed_up_id for signed_up_id in signed_up_ids if sources.get(signed_up_id) == _ROLL_CALL_SOURCE
-    } - present_ids
+    signed_up_by_mark = {
+        signed_up_id for signed_up_id in signed_up_ids if last_sources.get(signed_up_id) == _ROLL_CALL_SOURCE
+    }
+    return signed_up_by_mark - present_ids
 
 
 def _expects_people(ctx: Context, meeting: Meeting, organisation: Organisation) -> bool:

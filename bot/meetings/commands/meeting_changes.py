@@ -2,7 +2,10 @@
 
 They are hidden, because people type `meeting …`, which runs them; see `meetings.py` and RULES §3. A `Phase`
 is one of the meeting's deadlines, such as the one for papers. A `Sitting` is the time and time zone of one
-session.
+session. `announce_changes` notifies people of whatever its block changes about the meeting.
+
+The commands store a change before they propose or confirm it. If Plenary asks the sender, the change is
+rolled back. The question's button runs the command again, with the exact dates in `ctx.pinned_values`.
 """
 
 from __future__ import annotations
@@ -61,6 +64,8 @@ from bot.views import Form, Strong
 router = Router()
 
 MAX_UPCOMING_MEETINGS = 50
+_MAX_PHASE_WORDS = 4
+"""The most words that are read as the name of a phase."""
 
 _MEETING_PARAM = replace(MEETING_PARAM, key=True)
 _WHEN_PARAM = Param(
@@ -75,16 +80,16 @@ def _build_meeting_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     has_time = any(param.takes is Takes.MOMENT for param in ctx.command.params)
     zone_note = (". ", *describe_time_zone(meeting.zone, ctx.l10n)) if has_time else ()
-    return build_form(ctx, ctx.command, values, (ctx.l10n.paragraph(ctx.l10n.title(meeting), *zone_note),))
+    intro = (ctx.l10n.paragraph(ctx.l10n.title(meeting), *zone_note),)
+    return build_form(ctx, ctx.command, values, intro)
 
 
 def _read_first_sitting(ctx: Context) -> Sitting:
     """Returns the times of a new meeting's first session. A date alone gets the community's usual hour."""
     community = ctx.tx.community
     hour = community.calendar.at if community.calendar else END_OF_WORKING_DAY
-    return read_session_times(
-        ctx, Sitting(ctx.now, ctx.now + DEFAULT_SESSION_LENGTH, community.zone), is_new=True, hour=hour
-    )
+    defaults = Sitting(ctx.now, ctx.now + DEFAULT_SESSION_LENGTH, community.zone)
+    return read_session_times(ctx, defaults, is_new=True, hour=hour)
 
 
 def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -93,7 +98,7 @@ def _build_plan_form(ctx: Context, values: Mapping[str, str]) -> Form:
         with suppress(Refusal):  # the form then shows the words as they were typed
             sitting = _read_first_sitting(ctx.with_values(**values))
             form_values["date"] = format_period(sitting.starts_at, sitting.ends_at, sitting.zone)
-            form_values.pop("lasts", None)
+            form_values.pop("lasts", None)  # the date now includes the end
     return build_form(ctx, ctx.command, form_values)
 
 
@@ -133,13 +138,14 @@ def add_meeting(ctx: Context) -> Reply:
     details = read_details(ctx)
     sitting = _read_first_sitting(ctx)
     with blame_parameter("days"):
-        sittings = [repeat_sitting(sitting, day) for day in range(check_days(ctx.text("days"), sitting))]
+        day_count = check_days(ctx.text("days"), sitting)
+        sittings = [repeat_sitting(sitting, day) for day in range(day_count)]
     starts_at = sitting.starts_at
     key = join_key("single", fold_text(title), starts_at)  # the same title and start mean the same meeting
     meeting = ctx.tx.meetings.add(title, starts_at, sittings[-1].ends_at, sitting.zone, key, sittings)
     meeting = save_details(ctx, meeting, {name: text for name, text in details.items() if text})
-    keep_agenda_open(ctx.tx, meeting)
-    plan_meeting(ctx.tx, meeting)
+    keep_agenda_open(ctx.tx, meeting)  # in case the meeting is too soon for the usual deadlines
+    plan_meeting(ctx.tx, meeting)  # sets its timers
     ctx.log(
         "meeting-planned",
         Key.MEETING.of(meeting.id),
@@ -194,10 +200,14 @@ def change_date(ctx: Context) -> Reply:
     old_meeting = require_coming_meeting(ctx)
     hour = to_local(old_meeting.starts_at, old_meeting.zone).time()
     # “by” is also the keyword of the parameter “when”, so “earlier by 2 days” arrives in two parts.
-    date_text = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
+    typed_date = " by ".join(filter(None, (ctx.text("date"), ctx.text("when"))))
     with blame_parameter("date"):
-        date = read_new_time(ctx.with_values(date=date_text), "date", old_meeting.starts_at, old_meeting.zone)
-        starts_at = parse_new_time(date, old_meeting.starts_at, ctx.now, old_meeting.zone, hour)
+        # `read_new_time` only normalises the typed words, and `parse_new_time` turns them into a time. A date
+        # without a time of day keeps the meeting's `hour`.
+        date_text = read_new_time(
+            ctx.with_values(date=typed_date), "date", old_meeting.starts_at, old_meeting.zone
+        )
+        starts_at = parse_new_time(date_text, old_meeting.starts_at, ctx.now, old_meeting.zone, hour)
     ctx.pinned_values.update(date=format_local_time(starts_at, old_meeting.zone), when="")
     if starts_at == old_meeting.starts_at:
         raise Refusal(
@@ -209,14 +219,12 @@ def change_date(ctx: Context) -> Reply:
         moved_meeting = move_meeting(ctx, old_meeting.id, starts_at)
     question = ctx.l10n.words("Reschedule {meeting}?", meeting=moved_meeting)
     yes = ctx.l10n.words("Reschedule meeting")
-    confirm_move(
-        ctx, moved_meeting, question, ctx.l10n.title(moved_meeting), old_meeting.starts_at, starts_at, yes
-    )
+    name = ctx.l10n.title(moved_meeting)
+    # This asks for confirmation if anybody has signed up.
+    confirm_move(ctx, moved_meeting, question, name, old_meeting.starts_at, starts_at, yes)
     return ctx.done(
         "Meeting rescheduled",
-        describe_completed_move(
-            ctx.l10n.title(moved_meeting), old_meeting.starts_at, moved_meeting.starts_at, ctx.l10n
-        ),
+        describe_completed_move(name, old_meeting.starts_at, moved_meeting.starts_at, ctx.l10n),
         ctx.l10n.text(
             "The meeting’s sessions, deadlines and reminders have also been moved, along with any votes "
             "that open with it. Everyone who was told about the meeting will be notified."
@@ -238,8 +246,9 @@ def _build_phase_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return _build_meeting_form(ctx, values)
     phase, when = _read_phase(ctx)
     form_values = {**values, "phase": phase.value, "when": when or values["when"]}
-    params = (*(param for param in ctx.command.params if param.key), replace(_WHEN_PARAM, optional=False))
-    form = _build_meeting_form(replace(ctx, command=replace(ctx.command, params=params)), form_values)
+    hidden_params = [param for param in ctx.command.params if param.key]  # the meeting and the phase
+    command = replace(ctx.command, params=(*hidden_params, replace(_WHEN_PARAM, optional=False)))
+    form = _build_meeting_form(replace(ctx, command=command), form_values)
     name = ctx.l10n.paragraph(Strong(ctx.l10n.name("phase", phase.value).capitalize()))
     return replace(form, intro=(name, *form.intro))
 
@@ -273,9 +282,9 @@ def change_phase(ctx: Context) -> Reply:
     if not when:
         return Reply(open_form(ctx, ctx.raw_values))
     deadlines = find_phases(ctx.tx, meeting)
-    phase_ctx = replace(
-        ctx.with_values(when=when), raw_values={**ctx.raw_values, "phase": phase.value, "when": when}
-    )
+    # The time may have been typed as part of the argument “phase”. This context has the two separately.
+    raw_values = {**ctx.raw_values, "phase": phase.value, "when": when}
+    phase_ctx = replace(ctx.with_values(when=when), raw_values=raw_values)
     date_text = read_new_time(phase_ctx, "when", deadlines[phase], meeting.zone)
     at = parse_postponement(date_text, deadlines[phase], ctx.now, meeting.zone, END_OF_WORKING_DAY)
     ctx.pinned_values.update(phase=phase.value, when=format_local_time(at, meeting.zone))
@@ -315,7 +324,7 @@ def _read_phase(ctx: Context) -> tuple[Phase, str]:
     The time has its own parameter, or follows the phase's name in the argument “phase”.
     """
     words = ctx.text("phase").split()
-    for length_of_name in range(min(len(words), 4), 0, -1):
+    for length_of_name in range(min(len(words), _MAX_PHASE_WORDS), 0, -1):
         if phase := ctx.find_choice("phase", Phase, " ".join(words[:length_of_name])):
             return phase, ctx.text("when") or " ".join(words[length_of_name:])
     unknown_message = gettext_noop("“{word}” is not one of the meeting phases.")
@@ -354,14 +363,14 @@ def _require_cancellable(ctx: Context) -> None:
 def cancel_meeting(ctx: Context) -> Reply:
     meeting = require_coming_meeting(ctx)
     reason = ctx.text("drop").strip()
+    # An agenda item has a `member_id` if a member has proposed it.
     has_proposals = any(item.member_id for item in ctx.tx.agenda.of_meeting(meeting.id))
     loses_data = has_proposals or ctx.tx.sign_ups.registrations(meeting.id)
     cancel_and_announce(ctx.tx, meeting, ctx.quote_for_log(reason), ctx.member.id)
+    loss_warning = ctx.l10n.text("The meeting’s agenda and sign-ups will be lost. You cannot undo this.")
     ctx.confirm(
         ctx.l10n.words("Cancel {meeting}?", meeting=meeting),
-        ctx.l10n.text("The meeting’s agenda and sign-ups will be lost. You cannot undo this.")
-        if loses_data
-        else None,
+        loss_warning if loses_data else None,
         ctx.l10n.text("Members will see your reason: {reason}", reason=reason),
         yes=ctx.l10n.words("Cancel meeting"),
         erases=True,

@@ -66,7 +66,9 @@ def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> 
     changed = _find_changed(meeting, details)
     store = ctx.tx.meetings
     subject = Key.MEETING.of(meeting.id)
-    with announce_changes(ctx, meeting) if meeting.is_ahead(ctx.now) else nullcontext():
+    # The changes are announced only while the meeting is not over.
+    announcing = announce_changes(ctx, meeting) if meeting.is_ahead(ctx.now) else nullcontext()
+    with announcing:
         if "place" in changed:
             store.set_place(meeting.id, changed["place"])
             ctx.log("meeting-placed", subject, place=ctx.quote_for_log(changed["place"]))
@@ -76,6 +78,7 @@ def save_details(ctx: Context, meeting: Meeting, details: Mapping[str, str]) -> 
         if "chair" in changed:
             store.set_chair(meeting.id, changed["chair"])
             ctx.log("meeting-chaired", subject, chair=ctx.quote_for_log(changed["chair"]))
+        # The change may correct the minutes, so Plenary may withdraw its notice that it will publish them.
         recheck_automatic_publishing(ctx.tx, meeting.id)
     return read_meeting(ctx.tx, meeting.id)
 
@@ -121,11 +124,12 @@ def change_details(ctx: Context) -> Reply:
     if not details:
         return Reply(open_form(ctx, ctx.raw_values))
     old_meeting = require_uncancelled_meeting(ctx)
-    # The link can change only while the meeting is not over.
+    # The link can change only while the meeting is not over. `require_coming_meeting` refuses otherwise.
     if "link" in _find_changed(old_meeting, details):
         old_meeting = require_coming_meeting(ctx)
     meeting = save_details(ctx, old_meeting, details)
     detail_lines = render_meeting_details(ctx.tx, meeting, ctx.l10n)
+    # Plenary asks this if the command was guessed or notifies many people. It then rolls back the changes.
     question = ctx.l10n.words("Save changes to “{name}”?", name=ctx.l10n.title(meeting))
     ctx.propose(question, *detail_lines, yes=ctx.l10n.words("Save meeting"))
     return ctx.done(

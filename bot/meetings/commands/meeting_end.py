@@ -1,7 +1,8 @@
 """The command that ends a running meeting now (RULES §3).
 
 Its button is on the chair's desk, the page from which a meeting is run. The current session ends, later
-sessions are cancelled, and the agenda items keep their numbers and lengths.
+sessions are cancelled, and the agenda items keep their numbers and lengths. A session's times are in its
+`sitting`.
 """
 
 from __future__ import annotations
@@ -37,6 +38,7 @@ def require_under_way(ctx: Context, meeting: Meeting) -> None:
 
 
 def _find_meeting_to_end(ctx: Context) -> Meeting:
+    """Returns the meeting, which must be under way unless somebody has already ended (“adjourned”) it."""
     default_meeting = find_current_meeting(ctx.tx) or ctx.tx.meetings.current_or_next()
     meeting = require_named_meeting(ctx) if ctx.text("meeting") else require_planned(default_meeting)
     if meeting.adjourned_at is None:
@@ -56,7 +58,7 @@ def _find_meeting_to_end(ctx: Context) -> Meeting:
 def end_meeting(ctx: Context) -> Reply:
     """Ends the running session now, and cancels the later ones."""
     meeting = _find_meeting_to_end(ctx)
-    ctx.pinned_values["meeting"] = str(meeting.id)
+    ctx.pinned_values["meeting"] = str(meeting.id)  # the confirmation's button names this meeting
     if meeting.adjourned_at is None:
         _adjourn(ctx, meeting)
     return ctx.done("The meeting has ended")
@@ -64,18 +66,21 @@ def end_meeting(ctx: Context) -> Reply:
 
 def _adjourn(ctx: Context, meeting: Meeting) -> None:
     """Ends the meeting and asks for confirmation. Without that, the changes are rolled back."""
+    # A meeting already counts as under way during check-in, which opens before its start.
     if ctx.now <= meeting.starts_at:
         raise Refusal("{meeting} has not started yet.", meeting=meeting)
     items = list_agenda_items(ctx.tx, meeting)
     _record_early_start(ctx, meeting)
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
-    _pin_agenda(ctx, items, [session.id for session in sessions if session.starts_at < ctx.now])
+    held_session_ids = [session.id for session in sessions if session.starts_at < ctx.now]
+    _pin_agenda(ctx, items, held_session_ids)
     later_sessions = [
         (number, session) for number, session in enumerate(sessions, 1) if session.starts_at >= ctx.now
     ]
     for session in sessions:
         if session.starts_at < ctx.now < session.ends_at:
             ctx.tx.sessions.change(session, replace(session.sitting, ends_at=ctx.now))
+    # Only the cancelled sessions are announced, and not the earlier end of the running one.
     with announce_changes(ctx, read_meeting(ctx.tx, meeting.id)):
         for _, session in later_sessions:
             ctx.tx.sessions.cancel(session)
@@ -95,9 +100,10 @@ def _adjourn(ctx: Context, meeting: Meeting) -> None:
 
 
 def _record_early_start(ctx: Context, meeting: Meeting) -> None:
-    """Moves the next session's start back if the meeting has already worked during that session's check-in.
+    """Makes the next session start earlier if the meeting has already worked during that session's check-in.
 
-    The session then counts as held, and is not cancelled.
+    Work means, for example, starting an agenda item or recording a decision. The session then counts as held,
+    and is not cancelled.
     """
     sessions = ctx.tx.sessions.of_meeting(meeting.id)
     next_session = next((session for session in sessions if session.starts_at >= ctx.now), None)
@@ -121,8 +127,6 @@ def _pin_agenda(ctx: Context, items: Sequence[Item], held_session_ids: Sequence[
     """
     ctx.tx.agenda.set_order([item.id for item in items])
     for item in items:
-        ctx.tx.agenda.change(
-            item.id,
-            session_id=item.session_id if item.session_id in held_session_ids else held_session_ids[-1],
-        )
+        session_id = item.session_id if item.session_id in held_session_ids else held_session_ids[-1]
+        ctx.tx.agenda.change(item.id, session_id=session_id)
         ctx.tx.agenda.set_length(item.id, item.minutes)

@@ -1,8 +1,12 @@
-"""Commands of the minutes' editor that change the meeting: add an action item, or discard corrections.
+"""Commands of the page that edits the minutes: add an action item, or discard corrections.
 
-When minutes are sent for review, Plenary keeps a snapshot of each fact in them, a `MinutedFact`. A correction
-changes the real decision, action item or attendance. Discarding it therefore writes the snapshot's values
-back.
+Both change the meeting's own data. When minutes are sent for review, Plenary keeps a snapshot of each fact in
+them, a `MinutedFact`. A correction changes the real decision, action item or attendance. Discarding it
+therefore writes the snapshot's values back. Besides its `text`, a fact has one further value, its `detail`,
+whose meaning depends on the fact's kind. A `Difference` has one fact as it was sent (`before`) and as it is
+now (`after`); either is None if the fact did not exist at that time.
+
+In the names of commands and events, “note” means the minutes.
 """
 
 from __future__ import annotations
@@ -50,11 +54,12 @@ router = Router()
     requires=require_editable,
 )
 def add_minuted_action(ctx: Context) -> Reply:
-    """Adds an action item to the minutes that belongs to no agenda item."""
-    return create_action(ctx, require_minuted_meeting(ctx).id, None)
+    """Adds an action item to the minutes. It is not listed under any agenda item."""
+    return create_action(ctx, require_minuted_meeting(ctx).id, item=None)
 
 
 def _require_corrections(ctx: Context) -> None:
+    # Sending and publishing the minutes take this lock too, so neither can run during this command.
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
     minutes = require_minutes(ctx)
     if not has_unsent_corrections(ctx.tx, minutes):
@@ -74,6 +79,7 @@ def _require_corrections(ctx: Context) -> None:
 def discard_corrections(ctx: Context) -> Reply:
     """Undoes all corrections that were made since the minutes were last sent."""
     minutes = require_minutes(ctx)
+    # The question lists these. A changed result of a vote is left out, because discarding does not undo it.
     corrections = [
         correction
         for correction in find_unsent_corrections(ctx.tx, minutes).corrections
@@ -81,9 +87,12 @@ def discard_corrections(ctx: Context) -> Reply:
     ]
     for difference in list_differences(ctx.tx, minutes):
         _restore_fact(ctx, minutes.meeting_id, difference)
+    # The restored facts become the new snapshot. Plenary then plans its automatic steps again, such as
+    # publishing the minutes.
     save_current_facts(ctx.tx, minutes.meeting_id)
     replan_routine_steps(ctx.tx)
     ctx.log("note-corrections-discarded", Key.MINUTES.of(minutes.meeting_id))
+    # Until the sender has confirmed, this rolls back everything above and asks.
     ctx.confirm(
         ctx.l10n.words("Discard corrections?"),
         ctx.l10n.paragraph(*describe_corrections(corrections, ctx.l10n)) if corrections else None,
@@ -114,44 +123,50 @@ def _restore_fact(ctx: Context, meeting_id: int, difference: Difference) -> None
         case FactKind.PLACE:
             ctx.tx.meetings.set_place(meeting_id, expect(sent_fact).text or "")
         case FactKind.ATTENDANCE:
-            # A correction only adds marks, and `detail` is how many there were.
-            ctx.tx.attendance.delete_after_first(meeting_id, int(expect(sent_fact).detail))
+            # A correction only adds attendance marks, and `detail` is their number when the minutes were
+            # sent. The later ones are deleted.
+            sent_mark_count = int(expect(sent_fact).detail)
+            ctx.tx.attendance.delete_after_first(meeting_id, sent_mark_count)
         case FactKind.APOLOGY:
             _restore_apology(ctx, meeting_id, difference)
         case FactKind.GUEST:
-            ctx.tx.guests.set_presence(int(key), Presence(sent_fact.detail) if sent_fact else Presence.ABSENT)
+            # Only guests who came are in the snapshot.
+            sent_presence = Presence(sent_fact.detail) if sent_fact else Presence.ABSENT
+            ctx.tx.guests.set_presence(int(key), sent_presence)
 
 
 def _restore_apology(ctx: Context, meeting_id: int, difference: Difference) -> None:
-    if difference.after:
-        ctx.tx.sign_ups.delete_late_apology(int(difference.after.key))
+    """Deletes an apology that was added since the minutes were sent, or restores one that was withdrawn."""
+    if current_fact := difference.after:
+        ctx.tx.sign_ups.delete_late_apology(int(current_fact.key))
     if sent_fact := difference.before:
-        ctx.tx.sign_ups.add_late_apology(meeting_id, int(sent_fact.detail), expect(sent_fact.member_id))
+        organisation_id = int(sent_fact.detail)
+        ctx.tx.sign_ups.add_late_apology(meeting_id, organisation_id, expect(sent_fact.member_id))
 
 
 def _restore_entry(ctx: Context, entry_id: int, sent_fact: MinutedFact | None) -> None:
-    """Restores a decision or note. One that the sent minutes did not have gets an empty text."""
+    """Restores a decision or discussion note. One that the sent minutes did not have gets an empty text."""
     entry = expect(ctx.tx.decisions.get_by_id(entry_id))
-    text = (sent_fact.text or "") if sent_fact else ""
-    if (
-        sent_fact and sent_fact.detail == PLAIN_TEXT_DETAIL and not entry.is_decision
-    ):  # corrected notes are always Markdown
-        text = escape_plain_text(text)
-    # Any other `detail` is the decision's show of hands, as JSON.
-    count = (
-        HandCount.from_json(sent_fact.detail)
-        if sent_fact and sent_fact.detail not in ("", PLAIN_TEXT_DETAIL)
-        else None
-    )
-    correct_entry(ctx.tx, entry, text, count, ctx.member.id)
+    text = ""
+    hand_count = None
+    if sent_fact:
+        text = sent_fact.text or ""
+        # `detail` is one of three things: `PLAIN_TEXT_DETAIL` if the text is not Markdown, a show of hands as
+        # JSON, or empty.
+        was_plain_text = sent_fact.detail == PLAIN_TEXT_DETAIL
+        if was_plain_text and not entry.is_decision:
+            text = escape_plain_text(text)  # a corrected discussion note is always Markdown
+        if sent_fact.detail and not was_plain_text:
+            hand_count = HandCount.from_json(sent_fact.detail)
+    correct_entry(ctx.tx, entry, text, hand_count, ctx.member.id)
 
 
 def _restore_text(ctx: Context, meeting_id: int, fact_key: str, sent_fact: MinutedFact | None) -> None:
     """Restores or removes a text of the minutes. `fact_key` is its key and language, separated by a space."""
     key, _, language = fact_key.partition(" ")
     if sent_fact:
-        ctx.tx.minute_texts.set(
-            meeting_id, MinuteText(key, language, sent_fact.text, sent_fact.detail), ctx.member.id
-        )
+        # For a translation, `detail` is the digest of its original.
+        sent_text = MinuteText(key, language, sent_fact.text, source=sent_fact.detail)
+        ctx.tx.minute_texts.set(meeting_id, sent_text, ctx.member.id)
     else:
         ctx.tx.minute_texts.delete(meeting_id, key, language)

@@ -2,6 +2,7 @@
 
 The paper is added to an agenda item's `Background`: the text, links and files to read about that item. If the
 sender chooses no item, the command proposes a new one. A `Paper` is a titled link to a document elsewhere.
+“Offered” files are those that the sender has sent with the request.
 """
 
 from __future__ import annotations
@@ -51,9 +52,9 @@ _TITLE_PARAM = Param("title", Takes.LINE, "Title", optional=True)
 def _build_paper_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form_values = dict(values)
     if read_number(values.get("item", "")):
-        form_values["item"] = str(
-            require_agenda_item(ctx, values["item"], ctx.tx.meetings.current_or_next()).id
-        )
+        # A typed number is a position on the agenda, but the form's options are ids.
+        item = require_agenda_item(ctx, values["item"], ctx.tx.meetings.current_or_next())
+        form_values["item"] = str(item.id)
     if not ctx.stores_files:
         params = (_ITEM_PARAM, replace(_LINK_PARAM, optional=False), replace(_TITLE_PARAM, optional=False))
     else:
@@ -83,41 +84,51 @@ def submit_paper(ctx: Context) -> Reply:
     """Adds a link or files to an agenda item, or proposes a new item for them."""
     meeting = require_planned(ctx.tx.meetings.current_or_next())
     with blame_parameter("link"):
+        # Its title and its URL may both be empty.
         linked_paper = rules.check_paper(ctx.text("title"), ctx.text("link"))
     files = list_offered_files(ctx)
     if not _is_paper_complete(ctx, linked_paper):
         return Reply(open_form(ctx, ctx.raw_values))
-    file_title = split_extension(files[0].name)[0] if files else ""
+    file_title = ""
+    if files:
+        file_title, _ = split_extension(files[0].name)
     item = _find_or_add_item(ctx, meeting, linked_paper.title or file_title)
-    about, subject_id, title = require_editable_item(ctx, item)
+    # `about` and `subject_id` say where the background is stored: under the item, or under its vote.
+    about, subject_id, item_title = require_editable_item(ctx, item)
     if item.state is ItemState.PROPOSED:
-        title = ctx.l10n.words("{title} (proposed for the agenda)", title=title)
+        item_title = ctx.l10n.words("{title} (proposed for the agenda)", title=item_title)
     stored = ctx.tx.backgrounds.get(about, subject_id)
     papers = rules.check_papers((*stored.papers, linked_paper)) if linked_paper.url else stored.papers
+    _propose_paper(ctx, meeting, linked_paper, item_title)
+    # The paper's title names the link or a new item. With an existing item and no link, it has no use.
+    is_title_unused = bool(linked_paper.title and ctx.number("item") and not linked_paper.url)
+    note = None
+    if is_title_unused:
+        note = ctx.muted("The title was not saved, because files are listed under their file names.")
+    if linked_paper.url or files:
+        return save_background(ctx, about, subject_id, item_title, replace(stored, papers=papers), note)
+    upload = replace(upload_button(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
+    return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(item_title), note, upload)
+
+
+def _propose_paper(ctx: Context, meeting: Meeting, linked_paper: Paper, item_title: str) -> None:
+    """Prepares the question to ask if the command was guessed. Asking rolls back a new agenda item."""
+    link_line = None
+    if url := linked_paper.url:
+        link_line = ctx.l10n.paragraph(Strong(linked_paper.name), " ", Link(url, url))
     ctx.propose(
         ctx.l10n.words("Submit this paper for {meeting}?", meeting=meeting),
-        ctx.l10n.paragraph(Strong(linked_paper.name), " ", Link(linked_paper.url, linked_paper.url))
-        if linked_paper.url
-        else None,
-        ctx.l10n.fields([(ctx.l10n.words("Agenda item"), title)]),
+        link_line,
+        ctx.l10n.fields([(ctx.l10n.words("Agenda item"), item_title)]),
         yes=format_submit_label(ctx.command, ctx.l10n),
     )
-    is_title_unused = bool(linked_paper.title and ctx.number("item") and not linked_paper.url)
-    note = (
-        ctx.muted("The title was not saved, because files are listed under their file names.")
-        if is_title_unused
-        else None
-    )
-    if linked_paper.url or files:
-        return save_background(ctx, about, subject_id, title, replace(stored, papers=papers), note)
-    upload = replace(upload_button(about.build_key(subject_id), ctx.l10n), style=Style.PRIMARY)
-    return ctx.show(ctx.l10n.words("Now upload your file"), ctx.l10n.paragraph(title), note, upload)
 
 
 def _is_paper_complete(ctx: Context, linked_paper: Paper) -> bool:
     """Whether the request has enough to go on without opening the form.
 
-    A typed link needs a title. A form may have neither a link nor files, because the upload follows it.
+    A typed link needs a title. A submitted form needs neither a link nor files, because its reply offers the
+    upload.
     """
     is_form = bool(ctx.request.args.fields)
     if linked_paper.url:
@@ -131,5 +142,5 @@ def _find_or_add_item(ctx: Context, meeting: Meeting, title: str) -> Item:
         with blame_parameter("title"):
             return add_item(ctx, meeting, check_item_title(title), ItemKind.INFORMATION)
     item = require_agenda_item(ctx, ctx.text("item"), meeting)
-    ctx.pinned_values["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)  # a confirmation's button sends the id, not the position
     return item

@@ -66,11 +66,13 @@ _WAYS_TO_ATTEND = (Attendance.IN, Attendance.ONLINE)
 )
 def show_participants(ctx: Context) -> Reply:
     meeting = require_meeting_or_next(ctx)
+    can_edit = ctx.is_allowed(Action.ADMINISTER)
+    edit_buttons = build_participant_buttons(meeting, ctx.l10n) if can_edit else ()
     return ctx.show(
         ctx.l10n.words("Participants"),
         render_meeting_line(meeting, ctx.l10n),
         *render_participants(ctx.tx, meeting, ctx.l10n, with_names=True),
-        *(build_participant_buttons(meeting, ctx.l10n) if ctx.is_allowed(Action.ADMINISTER) else ()),
+        *edit_buttons,
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
 
@@ -84,12 +86,8 @@ def _list_people_options(ctx: Context) -> list[tuple[str, str]]:
     options = []
     for person in sorted(people, key=lambda member: fold_text(member.name)):
         organisation = organisations[expect(person.organisation_id)]
-        options.append(
-            (
-                f"#{person.id}",
-                person.name if organisation.is_person else f"{person.name} ({organisation.name})",
-            )
-        )
+        label = person.name if organisation.is_person else f"{person.name} ({organisation.name})"
+        options.append((f"#{person.id}", label))
     return options
 
 
@@ -123,9 +121,9 @@ _PEOPLE_PARAM = Param("people", Takes.TEXT, "People", options=_list_people_optio
 
 def _build_sign_up_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form = build_form(ctx, ctx.command, values)
-    return (
-        drop_online_option(ctx.tx, require_named_meeting(ctx), form, "how") if ctx.text("meeting") else form
-    )
+    if not ctx.text("meeting"):
+        return form
+    return drop_online_option(ctx.tx, require_named_meeting(ctx), form, "how")
 
 
 @router.command(
@@ -166,17 +164,20 @@ def enter_sign_up(ctx: Context) -> Reply:
 
 
 def split_off_attendance(ctx: Context, param_name: str, context: str, ways: Iterable[str]) -> Context:
-    """Returns a context in which a way of attending has moved from the end of a list to the argument “how”.
+    """Returns a copy of `ctx` in which a way of attending has moved to the argument “how”.
+
+    The way of attending is taken from a list of names.
 
     For example, “Ana, Ben online” becomes “Ana, Ben” and “online”. Only lower-case words count, because a
-    name has a capital letter. `param_name` is the argument with the list, and `context` is the gettext
-    context of `ways`.
+    name has a capital letter. `param_name` is the argument with the list. `ways` are the ways of attending,
+    and `context` is the gettext context of their translations.
     """
     text = ctx.text(param_name).rstrip()
     if ctx.text("how"):
         return ctx
     for length in range(MAX_ATTENDANCE_WORDS, 0, -1):
-        names, *last_words = text.rsplit(maxsplit=length) or [""]
+        pieces = text.rsplit(maxsplit=length) or [""]  # an empty text has no pieces
+        names, *last_words = pieces
         way = " ".join(last_words)
         if way.islower() and ctx.find_choice(context, ways, way):
             split_values = {param_name: names, "how": way}
@@ -185,7 +186,7 @@ def split_off_attendance(ctx: Context, param_name: str, context: str, ways: Iter
 
 
 def require_editable_participants(ctx: Context) -> None:
-    """Refuses if the meeting is cancelled, or if its minutes can no longer change."""
+    """Refuses if the meeting is cancelled, or if its minutes are “frozen”: published or being voted on."""
     if minutes := ctx.tx.minutes.get(require_uncancelled_meeting(ctx).id):
         refuse_if_frozen(ctx, minutes)
 
@@ -214,7 +215,7 @@ def enter_apology(ctx: Context) -> Reply:
     if meeting.is_ahead(ctx.now):
         _enter_answers(ctx, meeting, people, Attendance.NO)
         sign_up_note = ctx.muted("Sending apologies does not cancel an organisation’s sign-up.")
-        note = None if ctx.tx.community.is_club else sign_up_note
+        note = None if ctx.tx.community.is_club else sign_up_note  # a club's members are individuals
         return show_changed_list(ctx, meeting, title, _render_notification_note(ctx, people), note)
     newly_excused = _enter_late_apologies(ctx, meeting, people)
     ids = ",".join(f"#{person.id}" for person in newly_excused[:MAX_CHECKBOXES])
@@ -274,9 +275,9 @@ def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], att
         for record in ctx.tx.sign_ups.list_explicit_answers(meeting.id)
     }
     changed_people = [
-        record
-        for record in people
-        if previous_answers.get((record.id, expect(record.organisation_id))) is not attendance
+        person
+        for person in people
+        if previous_answers.get((person.id, expect(person.organisation_id))) is not attendance
     ]
     for person in changed_people:
         store_answer(ctx, meeting, person, attendance, is_entered=True)
@@ -284,9 +285,9 @@ def _enter_answers(ctx: Context, meeting: Meeting, people: Sequence[Member], att
 
 
 def _enter_late_apologies(ctx: Context, meeting: Meeting, people: Sequence[Member]) -> list[Member]:
-    """Records apologies after the meeting, and returns the people who were not excused already.
+    """Records apologies after the meeting, and returns the people who had not sent apologies already.
 
-    It changes no sign-up, because the meeting's votes and minutes have counted those.
+    It changes no sign-up, because the meeting's votes and minutes have already counted the sign-ups.
     """
     organisation_id_by_member = {
         member_id: organisation_id for member_id, organisation_id, _ in ctx.tx.days.list_people(meeting.id)

@@ -44,7 +44,7 @@ def find_item(ctx: Context) -> Item:
     item = decisions.find_named_or_current_item(ctx, ctx.text("item"), meeting)
     if item is None:
         raise Refusal("No agenda item has been started yet.").offer("Agenda", "agenda")
-    ctx.pinned_values["item"] = str(item.id)
+    ctx.pinned_values["item"] = str(item.id)  # if the sender has to confirm, the button names this item
     return item
 
 
@@ -58,6 +58,7 @@ def build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 def _refuse_published(ctx: Context) -> None:
     minutes = ctx.tx.minutes.get(find_item(ctx).meeting_id)
+    # Only published minutes have a number.
     if minutes and minutes.number is not None:
         raise Refusal("The minutes have been published, so the notes can no longer be edited.")
 
@@ -65,6 +66,7 @@ def _refuse_published(ctx: Context) -> None:
 @router.command(
     "save-notes",
     Action.DECIDE,
+    # A retried request may simply run again, so its reply is not stored.
     effect=Effect.REPEATS,
     hidden=True,
     summary="Save notes",
@@ -79,18 +81,21 @@ def save_notes(ctx: Context) -> Reply:
     The argument “base” is the text from which the writer began.
     """
     item = find_item(ctx)
+    # Usually one `Entry` has all the notes of an item. Earlier releases stored one for each point.
     notes = ctx.tx.decisions.lock_notes(item)
     stored = join_notes(notes)
     text = merge_notes(stored, ctx.text("base"), ctx.text("text"))
     if text != stored:
-        _store_notes(ctx, item, notes, check_text(text, MAX_NOTES_LENGTH) if text else "")
+        checked_text = check_text(text, MAX_NOTES_LENGTH) if text else ""
+        _store_notes(ctx, item, notes, checked_text)
     return ctx.done("Notes saved")
 
 
 def _store_notes(ctx: Context, item: Item, notes: Sequence[Entry], text: str) -> None:
     """Stores the notes.
 
-    The page saves every few seconds, so only the first save and later corrections leave a trace.
+    The page saves every few seconds, so most saves simply overwrite the text. Only a correction keeps the
+    earlier text in the history. Only the first save and corrections are logged.
     """
     is_over = not is_under_way(read_meeting(ctx.tx, item.meeting_id), ctx.now)
     has_paused = all(ctx.now - (entry.saved_at or entry.at) > CORRECTION_PAUSE for entry in notes)
@@ -101,9 +106,8 @@ def _build_decision_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form = build_item_form(ctx, values)
     if not ctx.text("item"):
         return form
-    return adapt_decision_form(
-        ctx, form, render_meeting_quorum(ctx, read_meeting(ctx.tx, find_item(ctx).meeting_id))
-    )
+    meeting = read_meeting(ctx.tx, find_item(ctx).meeting_id)
+    return adapt_decision_form(ctx, form, render_meeting_quorum(ctx, meeting))
 
 
 @router.command(
@@ -122,7 +126,8 @@ def record_item_decision(ctx: Context) -> Reply:
     decision = decisions.record_decision(ctx, read_meeting(ctx.tx, item.meeting_id), item)
     if ctx.in_chat:
         return decisions.show_entry(ctx, decision)
-    # The page shows its text and its outcome.
+    # The page already shows the decision and its outcome. The reply only offers to cancel any vote on this
+    # item in which nobody has voted, because the decision has replaced it.
     return ctx.done("Decision recorded", *offer_cancelling_motions(ctx, decision))
 
 

@@ -1,8 +1,9 @@
 """The command *Ask the room*, which opens a short vote during a meeting (RULES §3).
 
 Those present answer on their phones. The vote's rules come from a “room profile”, one of the community's
-types of vote. The form carries the id of its agenda item, because the meeting may move on while somebody
-fills it in. `bot/meetings/room_questions.py` builds the preview.
+types of vote. The room profile for a yes/no question is called a “show of hands”. The form carries the id of
+its agenda item, because the meeting may move on while somebody fills it in. `bot/meetings/room_questions.py`
+builds the preview.
 """
 
 from __future__ import annotations
@@ -44,9 +45,10 @@ def _list_voting_periods(ctx: Context) -> list[tuple[str, str]]:
     profile = find_show_of_hands_profile(ctx.tx)
     if profile is None:
         return []
-    usual_minutes = profile.window // timedelta(minutes=1)
+    usual_period = profile.window
+    usual_minutes = usual_period // timedelta(minutes=1)
     shorter_minutes = (
-        n for n in SHORT_VOTE_MINUTES if profile.shortest <= timedelta(minutes=n) < profile.window
+        n for n in SHORT_VOTE_MINUTES if profile.shortest <= timedelta(minutes=n) < usual_period
     )
     return [
         (f"in {n} min", ctx.l10n.words("{minutes} min", minutes=n)) for n in (*shorter_minutes, usual_minutes)
@@ -56,17 +58,21 @@ def _list_voting_periods(ctx: Context) -> list[tuple[str, str]]:
 def _build_question_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form of *Ask the room*.
 
-    It has inputs for options and secrecy only if a room profile allows them, and the box for two thirds only
-    in a community of individuals.
+    It has inputs for options and secrecy only if a room profile allows them. Only a club gets the checkbox
+    that requires a two-thirds majority.
     """
     periods = _list_voting_periods(ctx)
     profiles = list_room_profiles(ctx.tx)
-    form = build_item_form(ctx, {"closes": periods[-1][0] if periods else "", **values})
+    usual_period = ""
+    if periods:
+        usual_period, _ = periods[-1]
+    form = build_item_form(ctx, {"closes": usual_period, **values})
     is_offered = {
         "options": any(map(takes_options, profiles)),
         "secret": any(map(is_secret, profiles)),
         TWO_THIRDS_PARAM.name: ctx.tx.community.is_club,
     }
+    # An input that already has a value stays. `folded` has the names of the collapsed inputs.
     inputs = (field for field in form.inputs if is_offered.get(field.name, True) or values.get(field.name))
     folded = (name for name in form.folded if is_offered.get(name, True))
     return replace(form, inputs=tuple(inputs), folded=tuple(folded))
@@ -83,6 +89,7 @@ def _require_room_can_vote(ctx: Context) -> None:
     "ask-room",
     Action.OPEN_PLENARY_VOTE,
     hidden=True,
+    # The runner need not ask about the many recipients, because the preview names them.
     never_asks=True,
     summary="Ask the room",
     example="ask the room 1 “Shall we take a break?”",
@@ -106,31 +113,32 @@ def _require_room_can_vote(ctx: Context) -> None:
     requires=_require_room_can_vote,
 )
 def ask_room(ctx: Context) -> Reply:
-    """Shows whom a show of hands would ask, and opens it once the sender agrees."""
+    """Shows who would be able to vote, and opens the vote once the sender confirms."""
     item = find_item(ctx)
     profiles = list_room_profiles(ctx.tx)
     plenary = ctx.tx.groups.plenary
     profile = find_room_profile(ctx, profiles)
     rule = read_rule(ctx, plenary, profile)
     plan_draft(ctx, plenary, profile, rule)  # refuses a bad deadline while the form is still open
-    question = RoomQuestion(
-        read_meeting(ctx.tx, item.meeting_id), profile, _build_question_values(ctx, item, rule)
-    )
+    meeting = read_meeting(ctx.tx, item.meeting_id)
+    question = RoomQuestion(meeting, profile, _build_question_values(ctx, item, rule))
     preview = preview_room_question(ctx, question)
-    if isinstance(preview, Reply):
+    if isinstance(preview, Reply):  # too few are present, and the reply says so
         return preview
     ctx.confirm(preview.title, *preview.body, yes=preview.yes)
     draft = create_draft(ctx, plenary, profile, rule)
     ctx.tx.votes.set_agenda_item(draft.id, item.id)
     vote = open_vote(ctx.tx, replace(draft, item_id=item.id), ctx.seals, ctx.member.id)
-    warning = render_secrecy_warning(vote, len(vote.rule.units), ctx.l10n)
+    voter_count = len(vote.rule.units)
+    warning = render_secrecy_warning(vote, voter_count, ctx.l10n)
     return ctx.done("The vote is open", *warning, ctx.button("Details", "vote", str(vote.id)))
 
 
 def _build_question_values(ctx: Context, item: Item, rule: Rule) -> dict[str, str]:
     """Returns the question's values as its form would send them.
 
-    They come from `rule`, because a typed command can have the options inside the question.
+    The preview's buttons carry them. They come from `rule`, because a typed command can have the options
+    inside the question.
     """
     options = rule.options if takes_options(rule) else ()
     return {

@@ -33,8 +33,14 @@ router = Router()
     submit="Do this manually",
 )
 def hold_step(ctx: Context) -> Reply:
-    """Puts a hold on a step. The argument “numbers” has comma-separated ids of votes or meetings."""
-    ctx.authorise(Action.CERTIFY if ctx.tx.people.list_with_role("secretary") else Action.CERTIFY_AS_CHAIR)
+    """Puts a hold on a step.
+
+    The argument “numbers” has comma-separated ids. They are ids of votes for `Routine.FINAL`, which makes a
+    result final, and ids of meetings for `Routine.PUBLISH`, which publishes the minutes.
+    """
+    # The community's chair may do this only if there is no secretary.
+    has_secretary = bool(ctx.tx.people.list_with_role("secretary"))
+    ctx.authorise(Action.CERTIFY if has_secretary else Action.CERTIFY_AS_CHAIR)
     if ctx.text("step") not in (Routine.FINAL, Routine.PUBLISH):
         raise Refusal("“{word}” is not a valid option for this command.", word=ctx.text("step"))
     routine = Routine(ctx.text("step"))
@@ -66,4 +72,4 @@ def _is_pending(ctx: Context, routine: Routine, subject_id: int) -> bool:
         return vote is not None and vote.result is not None and not is_final(vote)
     ctx.tx.groups.lock(ctx.tx.groups.plenary.id)
     minutes = ctx.tx.minutes.get(subject_id)
-    return minutes is not None and minutes.number is None
+    return minutes is not None and minutes.number is None  # only published minutes have a number

@@ -2,7 +2,13 @@
 
 They are hidden, and buttons and forms use them. The typed command `session` in `sessions.py` shares their
 code. A `Session` is the stored record, and its `Sitting` is the part that people edit: times, time zone,
-title and venues (“sites”).
+title and venues (“sites”). A cancelled session is “dropped”.
+
+`announce_changes` notifies people of whatever its block changes about the meeting. `confirm_move` asks the
+sender to confirm a new start if anybody has signed up.
+
+The commands store a change before they propose or confirm it. If Plenary asks the sender, the change is
+rolled back, and the question's button runs the command again.
 """
 
 from __future__ import annotations
@@ -31,17 +37,18 @@ from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.meetings.rescheduling import announce_changes, apply_session_changes, confirm_move
 from bot.meetings.sittings import PERIOD_PARAM, ZONE_PARAM, read_session_times, read_site_ids
 from bot.requests import Reply
-from bot.views import Button, Form, Strong, Style, Text, join_sentences
+from bot.views import Button, Form, Spans, Strong, Style, Text, join_sentences
 
 router = Router()
 
 
 def _list_session_options(ctx: Context) -> list[tuple[str, str]]:
     """Returns options for the sessions of the named meeting, or else of all upcoming meetings."""
+    named_meeting_id = ctx.number("meeting")
     return [
         (str(session.id), format_session_with_day(ctx, session, number))
         for meeting in ctx.tx.meetings.upcoming()
-        if ctx.number("meeting") in (0, meeting.id)
+        if not named_meeting_id or meeting.id == named_meeting_id
         for number, session in number_sessions(ctx.tx, meeting)
     ]
 
@@ -76,7 +83,7 @@ def _build_session_form(ctx: Context, meeting: Meeting, values: Mapping[str, str
     if site_options:
         params.append(replace(_SITES_PARAM, options=lambda _: site_options))
     form = build_form(ctx, replace(ctx.command, params=tuple(params)), values, (note,))
-    return replace(form, folded=("zone", *form.folded))
+    return replace(form, folded=("zone", *form.folded))  # collapses the time zone, although it has a value
 
 
 def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
@@ -86,7 +93,8 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
     form_values = {"zone": meeting.zone, **values, "meeting": str(meeting.id)}
     if not form_values.get("date"):
         # Suggest the hours of the last session, one day later.
-        suggested_sitting = rules.repeat_sitting(ctx.tx.sessions.of_meeting(meeting.id)[-1].sitting, 1)
+        last_session = ctx.tx.sessions.of_meeting(meeting.id)[-1]
+        suggested_sitting = rules.repeat_sitting(last_session.sitting, 1)
         form_values["date"] = format_period(
             suggested_sitting.starts_at, suggested_sitting.ends_at, meeting.zone
         )
@@ -175,25 +183,33 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
         options = _list_session_options(ctx)
         if len(options) == 1:
             # There is only one session to choose, so its form opens at once.
-            return open_subcommand_form(ctx, ctx.command.name, {**values, "session": options[0][0]})
+            session_id, _ = options[0]
+            return open_subcommand_form(ctx, ctx.command.name, {**values, "session": session_id})
         return build_form(ctx, ctx.command, values)
     meeting, session = _find_session(ctx)
-    informed_ids = list_informed(ctx.tx, meeting, with_declined=session.starts_at == meeting.starts_at)
-    recipient_count = len(informed_ids - {ctx.member.id})
-    warning = ctx.l10n.count(
-        "{count} person will be notified if you change the start time.",
-        "{count} people will be notified if you change the start time.",
-        recipient_count,
-    )
+    warning = _warn_of_notifications(ctx, meeting, session)
     zone_note = cards.describe_time_zone(values.get("zone") or session.sitting.zone, ctx.l10n)
-    note = ctx.l10n.paragraph(
-        *join_sentences(zone_note, warning if recipient_count else ()), style=Style.MUTED
-    )
+    note = ctx.l10n.paragraph(*join_sentences(zone_note, warning), style=Style.MUTED)
     cancel = ctx.button("Cancel session", "cancel-session", str(session.id), style=Style.MUTED)
     return replace(
         _build_session_form(ctx, meeting, values, note),
         title=cards.format_edit_title(session, ctx.l10n),
         others=(cancel,) if len(ctx.tx.sessions.of_meeting(meeting.id)) > 1 else (),
+    )
+
+
+def _warn_of_notifications(ctx: Context, meeting: Meeting, session: Session) -> Spans:
+    """Returns a sentence on how many people would be notified of a new start time; empty for nobody."""
+    # Moving the first session moves the meeting's start, which concerns even those who have declined.
+    is_first_session = session.starts_at == meeting.starts_at
+    informed_ids = list_informed(ctx.tx, meeting, with_declined=is_first_session)
+    recipient_count = len(informed_ids - {ctx.member.id})
+    if not recipient_count:
+        return ()
+    return ctx.l10n.count(
+        "{count} person will be notified if you change the start time.",
+        "{count} people will be notified if you change the start time.",
+        recipient_count,
     )
 
 
@@ -216,6 +232,7 @@ def _build_change_form(ctx: Context, values: Mapping[str, str]) -> Form:
 def change_session(ctx: Context) -> Reply:
     meeting, session = _find_session(ctx)
     sitting = read_changed_sitting(ctx, meeting, session, ctx.text("title"))
+    # `read_changed_sitting` keeps what is missing, but an empty input in the form clears its value.
     emptied_fields = {name for name, text in ctx.request.args.fields.items() if not text.strip()}
     if "title" in emptied_fields:
         sitting = replace(sitting, title="")
@@ -227,6 +244,7 @@ def change_session(ctx: Context) -> Reply:
 def read_changed_sitting(ctx: Context, meeting: Meeting, session: Session, title: str) -> Sitting:
     """Returns the session's sitting with the values of the request. Missing ones stay as they are."""
     sitting = read_session_times(ctx, session.sitting, is_new=False)
+    # The form shows an untitled session with a default name, which must not become its title.
     if title and title != _format_title(ctx, session):
         sitting = replace(sitting, title=rules.check_session_title(title))
     return replace(sitting, sites=read_site_ids(ctx, meeting)) if ctx.text("sites") else sitting

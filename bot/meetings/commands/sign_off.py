@@ -23,7 +23,6 @@ from bot.meetings.cards.meetings import MAX_LISTED_NAMES
 from bot.meetings.meeting_choice import MEETING_PARAM, require_coming_meeting
 from bot.meetings.registrations import list_voter_ids, register_organisation
 from bot.meetings.sign_up_reminders import SignUpWithdrawn
-from bot.phrases import gettext_noop
 from bot.requests import Reply
 from bot.views import Button, Strong, Style, Text
 
@@ -37,29 +36,37 @@ def offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation
     """
     if not is_signed_up(ctx.tx, meeting, organisation.id):
         return []
-    note = ctx.l10n.text(
-        gettext_noop(
+    # With `needs_sign_up`, only organisations that have signed up can vote at the meeting.
+    votes_because_signed_up = organisation.votes and ctx.tx.community.needs_sign_up
+    if votes_because_signed_up:
+        note = ctx.l10n.text(
             "{organisation} is still signed up, so it can vote. "
-            "Its delegate or alternate can cancel the sign-up."
+            "Its delegate or alternate can cancel the sign-up.",
+            organisation=organisation.name,
         )
-        if organisation.votes and ctx.tx.community.needs_sign_up
-        else gettext_noop(
-            "{organisation} is still signed up. Its delegate or alternate can cancel the sign-up."
-        ),
-        organisation=organisation.name,
-    )
+    else:
+        note = ctx.l10n.text(
+            "{organisation} is still signed up. Its delegate or alternate can cancel the sign-up.",
+            organisation=organisation.name,
+        )
     if not ctx.is_allowed(Action.SIGN_OFF, _build_sign_off_target(ctx, organisation)):
         return [note]
     return [note, ctx.button("Cancel sign-up", "signoff", str(meeting.id), organisation.name)]
 
 
 def _build_sign_off_target(ctx: Context, organisation: Organisation) -> Target:
-    """Returns the permission target with the delegates and alternates who may cancel the sign-up."""
+    """Returns the `Target` for the permission check, whose `voters` are those who may cancel the sign-up.
+
+    They are the organisation's delegate and alternate (the two values of `Rank`), and whoever votes for it.
+    """
     own_delegate_ids = list_delegates(ctx.tx, organisation.id, *Rank)
+    # Related organisations, such as a parent and its branches, share one vote. So the people who vote for
+    # this organisation may belong to another one.
     return Target(voters=frozenset((*own_delegate_ids, *list_voter_ids(ctx, organisation))))
 
 
 def _explain_signing_off(ctx: Context, refusal: Refusal) -> Refusal:
+    """Returns a more helpful refusal for a member who lacks the permission to cancel a sign-up."""
     if ctx.member.organisation_id is None:
         return refusal
     explanation = NotAllowed(
@@ -110,7 +117,8 @@ def sign_off(ctx: Context) -> Reply:
         ctx.tx.sign_ups.set_answer(meeting.id, organisation.id, Attendance.NO, member_id)
     register_organisation(ctx, meeting, organisation, Attendance.NO)
     if was_signed_up:
-        readers = {*attendee_ids, *_build_sign_off_target(ctx, organisation).voters} - {ctx.member.id}
+        delegate_ids = _build_sign_off_target(ctx, organisation).voters
+        readers = {*attendee_ids, *delegate_ids} - {ctx.member.id}
         SignUpWithdrawn(meeting.id).send(ctx.tx, readers, key=join_key("signed-off", ctx.request_key))
         _confirm_signing_off(ctx, meeting, organisation, list(attendee_ids))
     return ctx.show(
@@ -126,6 +134,7 @@ def sign_off(ctx: Context) -> Reply:
 def _confirm_signing_off(
     ctx: Context, meeting: Meeting, organisation: Organisation, attendee_ids: list[int]
 ) -> None:
+    """Asks for confirmation. Until the sender gives it, the cancellation and its messages are rolled back."""
     l10n = ctx.l10n
     names = [ctx.tx.people.member(member_id).name for member_id in attendee_ids[:MAX_LISTED_NAMES]]
     intro = [

@@ -1,10 +1,15 @@
 """The command `attend`, with which people sign up for a meeting, decline, or check in (RULES §3).
 
-Each person gives an “answer”, an `Attendance`: in person, online or no. One person who comes signs their
-organisation up, which can decide whether it may vote; `bot/meetings/registrations.py` has those rules. The
-sender can also name the organisation's delegate, who votes for it.
+Each person gives an “answer”, an `Attendance`: in person, online or no. As soon as one person is coming,
+their organisation is signed up. If the community `needs_sign_up`, it can only vote then;
+`bot/meetings/registrations.py` has those rules. The sender can also name the organisation's delegate, who
+votes for it.
 
-While a session is open for check-in, `attend` also marks the sender as present.
+While a session is open for check-in, `attend` also stores a “mark”, which records the sender's `Presence` at
+that session.
+
+The answer is stored before `ctx.propose` is called. If Plenary asks the sender, for example after a guessed
+command, the answer is rolled back. The question's button runs the command again, with `ctx.pinned_values`.
 """
 
 from __future__ import annotations
@@ -62,12 +67,8 @@ def _list_delegate_options(ctx: Context) -> list[tuple[str, str]]:
     options = []
     for member in ctx.tx.people.list_confirmed(ctx.member.organisation_id):
         if member.id in voter_ids:
-            options.append(
-                (
-                    f"#{member.id}",
-                    ctx.l10n.words("{name} (currently votes for your organisation)", name=member.name),
-                )
-            )
+            label = ctx.l10n.words("{name} (currently votes for your organisation)", name=member.name)
+            options.append((f"#{member.id}", label))
         elif may_name_another:
             options.append((f"#{member.id}", member.name))
     return options
@@ -100,18 +101,27 @@ def _find_meeting(ctx: Context) -> Meeting:
     In “attend online”, the argument “meeting” has the answer instead of a meeting.
     """
     text = ctx.text("meeting")
-    if text.isdecimal() or (text and not ctx.find_choice("attendance", Attendance, text)):
+    is_number = text.isdecimal()
+    is_name = bool(text) and not is_number and not ctx.find_choice("attendance", Attendance, text)
+    if is_number or is_name:
         return require_coming_meeting(ctx)
-    return require_planned(next(iter(ctx.tx.meetings.upcoming()), None))
+    next_meeting = next(iter(ctx.tx.meetings.upcoming()), None)
+    return require_planned(next_meeting)
+
+
+def _list_open_sessions(ctx: Context, meeting: Meeting) -> list[Session]:
+    """Returns the sessions that are open for check-in."""
+    sessions = ctx.tx.sessions.of_meeting(meeting.id)
+    return [session for session in sessions if session.is_open_for_check_in(ctx.now)]
 
 
 def _read_saved_answer(ctx: Context) -> StoredValues:
     ctx.authorise(Action.TAKE_PART)
     meeting = _find_meeting(ctx)
     answer = find_own_answer(ctx.tx, meeting, ctx.member)
-    is_check_in_open = any(
-        session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)
-    )
+    is_check_in_open = bool(_list_open_sessions(ctx, meeting))
+    # Normally a form that is submitted unchanged does nothing. With `is_draft` the command still runs, and so
+    # checks the sender in.
     return StoredValues({"how": answer.value if answer else ""}, is_draft=is_check_in_open)
 
 
@@ -119,17 +129,17 @@ def _build_form(ctx: Context, values: Mapping[str, str]) -> Form:
     """Builds the form for one meeting, with buttons for other upcoming ones."""
     meeting = _find_meeting(ctx)
     intro = (meetings.render_meeting_line(meeting, ctx.l10n),)
+    # In “attend online”, the answer is in the argument “meeting”.
     attendance = ctx.find_choice("attendance", Attendance, ctx.text("meeting")) or values["how"]
     command = drop_delegate_param(ctx.tx, ctx.command)
     form = build_form(ctx, command, {**values, "meeting": str(meeting.id), "how": attendance}, intro)
     form = drop_online_option(ctx.tx, meeting, form, "how")
     if not (values.get(_DELEGATE_PARAM.name) or _list_delegate_options(ctx)):
-        form = replace(
-            form, inputs=tuple(field for field in form.inputs if field.name != _DELEGATE_PARAM.name)
-        )
+        other_inputs = tuple(field for field in form.inputs if field.name != _DELEGATE_PARAM.name)
+        form = replace(form, inputs=other_inputs)
     others = [other for other in ctx.tx.meetings.upcoming() if other.id != meeting.id][:MAX_OTHER_MEETINGS]
     buttons = (Button(ctx.l10n.title(other), "attend", (str(other.id),), form=True) for other in others)
-    if any(session.is_open_for_check_in(ctx.now) for session in ctx.tx.sessions.of_meeting(meeting.id)):
+    if _list_open_sessions(ctx, meeting):
         check_in = ctx.l10n.words("Check in")
         form = replace(form, title=check_in, submit=check_in)
     return replace(form, others=tuple(buttons))
@@ -169,15 +179,22 @@ def attend(ctx: Context) -> Reply:
     ctx.pinned_values["meeting"] = str(meeting.id)
     if "person" in ctx.values:
         _appoint_chosen_delegate(ctx, organisation)
-    if attendance is Attendance.NO and (leaving_reply := leave_meeting(ctx, meeting)):
-        return leaving_reply
-    open_sessions = [
-        session for session in ctx.tx.sessions.of_meeting(meeting.id) if session.is_open_for_check_in(ctx.now)
-    ]
-    if open_sessions and (attendance is not Attendance.NO or _has_checked_in(ctx, meeting)):
+    is_attending = attendance is not Attendance.NO
+    if not is_attending:
+        leaving_reply = leave_meeting(ctx, meeting)  # None unless they are at a session
+        if leaving_reply:
+            return leaving_reply
+    open_sessions = _list_open_sessions(ctx, meeting)
+    # A “no” from somebody who has checked in before marks them as absent from this session.
+    if open_sessions and (is_attending or _has_checked_in(ctx, meeting)):
         return _check_in(ctx, meeting, choose_session(ctx, meeting, open_sessions), attendance)
     store_answer(ctx, meeting, ctx.member, attendance)
     _propose_answer(ctx, meeting, attendance)
+    return _show_answer(ctx, meeting, organisation, attendance)
+
+
+def _show_answer(ctx: Context, meeting: Meeting, organisation: Organisation, attendance: Attendance) -> Reply:
+    """Returns the receipt for an answer, which also says who votes for the sender's organisation."""
     own_line, *other_lines = render_answers(ctx.tx, ctx.member, meeting, ctx.l10n)
     sign_off_offer = offer_signing_off(ctx, meeting, organisation) if attendance is Attendance.NO else []
     voter_lines = _render_who_votes(ctx, organisation)
@@ -189,18 +206,24 @@ def attend(ctx: Context) -> Reply:
         *voter_lines,
         ctx.button("View meeting", "meeting", str(meeting.id)),
     )
-    if sign_off_offer or any(isinstance(line, Text) and line.style is Style.NOTICE for line in voter_lines):
-        return reply  # the redrawn request would not show these warnings
-    return replace(reply, is_redrawn=is_sign_up_request(ctx.tx, ctx.request.pressed, ctx.member.id))
+    # The sender may have pressed a button in a message that asks them to sign up. The redrawer will edit that
+    # message to show their answer, and with `is_redrawn` this reply is only shown until then. The edited
+    # message has no warning and no offer to cancel the sign-up, so a reply with either must stay.
+    has_voter_warning = any(isinstance(line, Text) and line.style is Style.NOTICE for line in voter_lines)
+    if sign_off_offer or has_voter_warning:
+        return reply
+    pressed_message = ctx.request.pressed
+    return replace(reply, is_redrawn=is_sign_up_request(ctx.tx, pressed_message, ctx.member.id))
 
 
 def _propose_answer(ctx: Context, meeting: Meeting, attendance: Attendance) -> None:
     l10n = ctx.l10n
-    title = l10n.words("Sign up for {meeting}?", meeting=meeting)
-    yes = l10n.words("Sign up")
     if attendance is Attendance.NO:
         title = l10n.words("Not coming to {meeting}?", meeting=meeting)
         yes = format_decline_label(ctx.tx, l10n)
+    else:
+        title = l10n.words("Sign up for {meeting}?", meeting=meeting)
+        yes = l10n.words("Sign up")
     facts = join_facts(l10n.say("{at}", at=meeting.starts_at), (l10n.name("attendance", attendance.value),))
     ctx.propose(title, l10n.paragraph(*facts), _render_chosen_delegate(ctx), yes=yes)
 
@@ -215,19 +238,21 @@ def _has_checked_in(ctx: Context, meeting: Meeting) -> bool:
     return any(mark.member_id == ctx.member.id for mark in ctx.tx.attendance.of_meeting(meeting.id))
 
 
+def _has_promised_to_attend(ctx: Context, meeting: Meeting, organisation: Organisation) -> bool:
+    return ctx.member.id in list_attendees(ctx.tx, meeting, organisation.id)
+
+
 def _check_in(ctx: Context, meeting: Meeting, session: Session, attendance: Attendance) -> Reply:
     """Marks the sender's presence at a session, and returns the reply.
 
-    If they attend, it also signs up them and their organisation where that is still missing.
+    If they attend, it also signs up the sender and their organisation, unless both are signed up already.
     """
     organisation = ctx.own_organisation()
     presence = PRESENCE_BY_ANSWER[attendance]
     name = format_session_name(ctx.tx, session, find_session_number(ctx.tx, session), ctx.l10n)
     is_attending = attendance is not Attendance.NO
     is_new_sign_up = is_attending and not is_signed_up(ctx.tx, meeting, organisation.id)
-    if is_new_sign_up or (
-        is_attending and ctx.member.id not in list_attendees(ctx.tx, meeting, organisation.id)
-    ):
+    if is_new_sign_up or (is_attending and not _has_promised_to_attend(ctx, meeting, organisation)):
         store_answer(ctx, meeting, ctx.member, attendance)
     ctx.tx.attendance.mark(session.id, organisation.id, presence, ctx.member.id, member_id=ctx.member.id)
     ctx.log(
@@ -284,6 +309,8 @@ def _appoint_chosen_delegate(ctx: Context, organisation: Organisation) -> None:
 def _render_who_votes(ctx: Context, organisation: Organisation) -> list[Element | Button]:
     if organisation.is_person:
         return []
+    # Related organisations, such as a parent and its branches, share one vote. If none of them has a vote in
+    # the plenary, there is no voter to name.
     if not any(related.votes for related in list_related_organisations(ctx.tx, organisation)):
         return [render_limited_vote(ctx.tx, organisation, ctx.l10n)]
     voter_ids = list_voter_ids(ctx, organisation)
@@ -296,13 +323,12 @@ def _render_who_votes(ctx: Context, organisation: Organisation) -> list[Element 
             ctx.muted("Voting on behalf of your organisation: {names}.", names=", ".join(names)),
             *buttons,
         ]
-    notice = (
-        ctx.l10n.text("No one has been appointed to vote for your organisation yet.", Style.NOTICE)
-        if buttons
-        else ctx.l10n.text(
+    if buttons:
+        notice = ctx.l10n.text("No one has been appointed to vote for your organisation yet.", Style.NOTICE)
+    else:
+        notice = ctx.l10n.text(
             "No one can vote for your organisation yet. Ask the secretariat to appoint someone.", Style.NOTICE
         )
-    )
     return [notice, *buttons]
 
 

@@ -2,6 +2,9 @@
 
 The code calls a venue a “site”; it has a name and a time zone. People type `site` for all three changes. The
 forms belong to the hidden commands `add-site` and `change-site`.
+
+A change is stored before `ctx.propose` is called. If Plenary asks the sender, it is rolled back, and the
+question's button runs the command again.
 """
 
 from __future__ import annotations
@@ -106,6 +109,7 @@ def _build_new_form(ctx: Context, values: Mapping[str, str]) -> Form:
 )
 def add_site(ctx: Context) -> Reply:
     meeting = require_coming_meeting(ctx)
+    # A venue's name has the same limits as a session's title.
     name = rules.check_session_title(ctx.text("name"))
     if existing := _find_site(ctx, meeting, name):
         with blame_parameter("name"):
@@ -174,6 +178,7 @@ def change_site(ctx: Context) -> Reply:
 
 def _remove_site(ctx: Context, meeting: Meeting) -> Reply:
     existing = _require_site(ctx, meeting)
+    # `sitting.sites` has the ids of a session's venues. Left empty, it would mean all venues.
     if any(s.sitting.sites == (existing.id,) for s in ctx.tx.sessions.of_meeting(meeting.id)):
         raise Refusal(
             "This is the only venue for one of the sessions. "
