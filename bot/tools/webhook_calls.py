@@ -35,6 +35,7 @@ class WebhookSender:
     """Plenary's base URL, for the links in events."""
     _retrying: RetryingStore = field(init=False)
     _is_resealed: bool = False
+    """Whether the first round has already encrypted the webhooks' secrets with the newest key."""
     _is_stopping: bool = False
     _tasks: dict[int, asyncio.Task[None]] = field(default_factory=dict)
     """The sending task of each webhook, by the webhook's id."""
@@ -82,8 +83,9 @@ class WebhookSender:
             return False
         call, payload = claimed
         if payload is not None:
+            message_id = f"msg_{call.entry.leaf[:32]}"  # `leaf` is the entry's unique hash
             try:
-                await self.caller.send(call.webhook, f"msg_{call.entry.leaf[:32]}", payload)
+                await self.caller.send(call.webhook, message_id, payload)
             except WebhookCallFailed as failure:
                 await self._handle_failure(call, failure)
                 return False
@@ -93,8 +95,7 @@ class WebhookSender:
     def _claim(
         self, tx: Transaction, webhook_id: int
     ) -> tuple[WebhookCall, Mapping[str, object] | None] | None:
-        """Leases the webhook's next entry, and returns it with its payload, which is None for an entry to
-        skip.
+        """Leases the webhook's next entry, and returns it with its payload. An entry to skip has no payload.
 
         Returns None if there is nothing to lease. If the webhook's owner has left, it pauses the webhook and
         returns None too.
@@ -103,19 +104,23 @@ class WebhookSender:
         if call is None:
             return None
         if not tx.people.member(call.webhook.member_id).is_in_community:
-            tx.webhooks.mark_failed(call, WebhookFailure.LEFT, None)
+            tx.webhooks.mark_failed(call, WebhookFailure.LEFT, next_at=None)
             return None
         return call, build_event_payload(tx, call, self.url)
 
     async def _handle_failure(self, call: WebhookCall, failure: WebhookCallFailed) -> None:
-        """Schedules a retry. Pauses the webhook if it has failed for too long, or its server answers 410."""
+        """Schedules a retry. Pauses the webhook if it has failed for too long, or its server answers 410.
+
+        `failure.trouble` is the reason: an HTTP status, or a `WebhookFailure`.
+        """
         log.warning("a webhook did not hear", extra={"webhook": call.webhook.host, "reason": failure.trouble})
 
         def store_failure(tx: Transaction) -> None:
-            retry_at = schedule_retry(
-                call.attempts, call.webhook.trouble_since or tx.now, tx.now, failure.wait
-            )
-            tx.webhooks.mark_failed(call, failure.trouble, None if failure.trouble == HTTP_GONE else retry_at)
+            failing_since = call.webhook.trouble_since or tx.now
+            retry_at = schedule_retry(call.attempts, failing_since, tx.now, retry_after=failure.wait)
+            if failure.trouble == HTTP_GONE:
+                retry_at = None  # without a retry, the webhook is paused
+            tx.webhooks.mark_failed(call, failure.trouble, retry_at)
 
         await self._retrying.run(store_failure)
 
@@ -129,19 +134,24 @@ def build_event_payload(tx: Transaction, call: WebhookCall, base_url: str) -> Ma
 
     The payload has links, but no text that a member has written.
     """
-    webhook, entry, topic = call.webhook, call.entry, TOPIC_BY_EVENT[call.entry.kind]
-    subject_type, key = split_key(entry.subject)
+    webhook = call.webhook
+    entry = call.entry
+    topic = TOPIC_BY_EVENT[entry.kind]
+    subject_type, key = split_key(entry.subject)  # such as "vote" and "12"
     subject_id = int(key)
-    event = {"type": "ping", "timestamp": entry.at.isoformat(timespec="seconds").replace("+00:00", "Z")}
+    timestamp = entry.at.isoformat(timespec="seconds").replace("+00:00", "Z")
     # An entry without a topic is a test, which only the tested webhook gets.
     if topic is None:
-        return {**event, "data": {}} if subject_id == webhook.id else None
-    if topic not in webhook.news:
+        return {"type": "ping", "timestamp": timestamp, "data": {}} if subject_id == webhook.id else None
+    if topic not in webhook.news:  # the topics that it subscribes to
         return None
-    if topic is WebhookTopic.ENDORSED and not (
-        (vote := tx.votes.get(subject_id)) and gives_endorsement(vote)
-    ):
-        return None
+    # Each entry that makes a result final has the topic `ENDORSED`, even if the vote endorses no document.
+    # Such an entry is skipped.
+    if topic is WebhookTopic.ENDORSED:
+        vote = tx.votes.get(subject_id)
+        if vote is None or not gives_endorsement(vote):
+            return None
+    # A "note" is a meeting's minutes.
     resource = {"note": "meetings", "vote": "results"}.get(subject_type, f"{subject_type}s")
     data = {
         "id": subject_id,
@@ -152,4 +162,4 @@ def build_event_payload(tx: Transaction, call: WebhookCall, base_url: str) -> Ma
     event_type = (
         f"{subject_type}.{topic}" if subject_type in {"vote", "note"} else entry.kind.replace("-", ".")
     )
-    return {**event, "type": event_type, "data": data}
+    return {"type": event_type, "timestamp": timestamp, "data": data}

@@ -98,8 +98,11 @@ def _render_webhook(webhook: Webhook, l10n: Localizer) -> Iterator[Element]:
     number = str(webhook.id)
     yield l10n.text("Webhook {number}: {host}", number=webhook.id, host=Strong(webhook.host))
     topics = ", ".join(l10n.name("news", kind.value) for kind in webhook.news)
-    at = webhook.heard_at
-    last_delivery = l10n.say("Last delivery: {at}", at=at) if at else l10n.say("No events delivered yet")
+    last_delivery = (
+        l10n.say("Last delivery: {at}", at=webhook.heard_at)
+        if webhook.heard_at
+        else l10n.say("No events delivered yet")
+    )
     yield l10n.paragraph(topics, " · ", *last_delivery, style=Style.MUTED)
     delete_button = l10n.button("Delete webhook {number}", "tools", "stop", "webhook", number, number=number)
     if not webhook.trouble:

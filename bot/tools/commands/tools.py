@@ -62,8 +62,8 @@ class ToolAction(StrEnum):
 @router.command(
     "tools",
     Action.ADMINISTER,
-    writes_if=lambda ctx: "step" in ctx.values,
-    effect=Effect.REPEATS,
+    writes_if=lambda ctx: "step" in ctx.values,  # `step` is a `ToolAction`; without one, it only lists
+    effect=Effect.REPEATS,  # if it writes, a retry may simply run again
     summary="Manage integrations (tokens and webhooks)",
     example="tools",
     params=(
@@ -77,16 +77,19 @@ def tools(ctx: Context) -> Reply:
     """Lists the tokens and webhooks, or acts on one: “stop token 3”, “keep token 3”, “try webhook 2”."""
     if "step" not in ctx.values:
         return _show_tools(ctx)
-    number, step = ctx.number("number"), ctx.find_choice("tool step", ToolAction, ctx.text("step"))
-    match step, ctx.find_choice("verb", ("token", "webhook"), ctx.text("what")):
+    number = ctx.number("number")
+    step = ctx.find_choice("tool step", ToolAction, ctx.text("step"))
+    # `find_choice` accepts translations, and its first argument is their context in the catalogue. “token”
+    # and “webhook” are also the names of commands, whose context is "verb".
+    tool_kind = ctx.find_choice("verb", ("token", "webhook"), ctx.text("what"))
+    match step, tool_kind:
         case (ToolAction.STOP | ToolAction.KEEP, "token"):
             return _change_token(ctx, number, step)
         case (ToolAction.STOP | ToolAction.TRY, "webhook"):
             return _change_webhook(ctx, number, step)
         case _:
-            raise Refusal("This is not a valid command for tokens or webhooks.").offer(
-                "See integrations", "tools"
-            )
+            refusal = Refusal("This is not a valid command for tokens or webhooks.")
+            raise refusal.offer("See integrations", "tools")
 
 
 def _show_tools(ctx: Context) -> Reply:
@@ -134,7 +137,8 @@ def _change_webhook(ctx: Context, number: int, step: ToolAction) -> Reply:
     webhook = ctx.tx.webhooks.get(number)
     if webhook is None:
         raise _build_unknown_refusal()
-    host, list_button = Strong(webhook.host), ctx.button("See integrations", "tools")
+    host = Strong(webhook.host)
+    list_button = ctx.button("See integrations", "tools")
     if step is ToolAction.STOP:
         ctx.confirm(
             ctx.l10n.words("Delete webhook {number}?", number=webhook.id),
@@ -150,7 +154,8 @@ def _change_webhook(ctx: Context, number: int, step: ToolAction) -> Reply:
         ctx.tx.webhooks.set_owner(webhook.id, ctx.member.id)
         ctx.log("webhook-kept", Key.WEBHOOK.of(webhook.id), host=webhook.host)
     ctx.tx.webhooks.retry_now(webhook.id)
-    if webhook.trouble:
+    is_failing = bool(webhook.trouble)
+    if is_failing:
         headline = ctx.l10n.text("All pending events are being sent to {host}.", host=host)
         return ctx.done("Retrying delivery", headline, list_button)
     # This log entry is itself the test event that the webhook receives.
@@ -164,9 +169,8 @@ def _change_webhook(ctx: Context, number: int, step: ToolAction) -> Reply:
 
 
 def _build_unknown_refusal() -> Refusal:
-    return Refusal("This token or webhook was not found. It may already have been removed.").offer(
-        "See integrations", "tools"
-    )
+    refusal = Refusal("This token or webhook was not found. It may already have been removed.")
+    return refusal.offer("See integrations", "tools")
 
 
 PREFIX = "plenary_"
@@ -189,7 +193,7 @@ def _list_scopes(ctx: Context) -> list[tuple[str, str]]:
     params=(
         Param("name", Takes.LINE, "Name", hint="Which tool will use this token?"),
         Param(
-            "sees",
+            "sees",  # the token's scope
             Takes.WORD,
             "Access",
             optional=True,
@@ -216,7 +220,8 @@ def token(ctx: Context) -> Reply:
     ends_at = _read_expiry(ctx)
     can_post = scope == POSTING_SCOPE
     read_scope = TokenScope.MEMBERS if can_post else TokenScope(scope)
-    ctx.has_secret_reply, secret = True, PREFIX + secrets.token_urlsafe(32)
+    secret = PREFIX + secrets.token_urlsafe(32)
+    ctx.has_secret_reply = True
     new_token = ctx.tx.tokens.add(name, read_scope, secret, ctx.member.id, ends_at, can_post=can_post)
     ctx.log("token-made", Key.TOKEN.of(new_token.id), sees=scope)
     posting_notice = ctx.l10n.text(
@@ -249,22 +254,22 @@ def _read_token_name(ctx: Context) -> str:
 
 @blame_parameter("sees")
 def _read_scope(ctx: Context) -> str:
-    """Returns the requested access: a `TokenScope` value, or the keyword for posting.
+    """Returns the requested access: a `TokenScope` value, or `POSTING_SCOPE`. The default is public.
 
-    The default is public.
+    A `TokenScope` says what a token can read. A token with `POSTING_SCOPE` reads what members see, and can
+    also post.
     """
     word = fold_text(ctx.text("sees"))
+    if not word:
+        return str(TokenScope.PUBLIC)
     unknown_message = gettext_noop("“{word}” is not one of the available options.")
-    return str(
-        ctx.require_choice("sees", (*TokenScope, POSTING_SCOPE), word, unknown_message)
-        if word
-        else TokenScope.PUBLIC
-    )
+    return str(ctx.require_choice("sees", (*TokenScope, POSTING_SCOPE), word, unknown_message))
 
 
 @blame_parameter("until")
 def _read_expiry(ctx: Context) -> datetime:
-    text, latest_expiry = ctx.text("until"), ctx.now + MAX_TOKEN_LIFETIME
+    text = ctx.text("until")
+    latest_expiry = ctx.now + MAX_TOKEN_LIFETIME
     ends_at = parse_instant(text, ctx.now, ctx.member.zone) if text else ctx.now + DEFAULT_TOKEN_LIFETIME
     if ends_at > latest_expiry:
         raise Refusal(
@@ -287,7 +292,7 @@ def _list_topics(ctx: Context) -> list[tuple[str, str]]:
     params=(
         Param("address", Takes.WORD, "URL", hint="The URL must start with https://"),
         Param(
-            "news",
+            "news",  # the topics that the webhook subscribes to
             Takes.TEXT,
             "Events",
             optional=True,
@@ -300,11 +305,12 @@ def _list_topics(ctx: Context) -> list[tuple[str, str]]:
     submit="Create webhook",
 )
 def webhook(ctx: Context) -> Reply:
-    url, topics = _read_webhook_url(ctx), _read_topics(ctx)
-    ctx.has_secret_reply, secret = True, SECRET_PREFIX + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
-    new_webhook = ctx.tx.webhooks.add(
-        url, topics, expect(ctx.webhook_caller).seal(secret, url), ctx.member.id
-    )
+    url = _read_webhook_url(ctx)
+    topics = _read_topics(ctx)
+    secret = SECRET_PREFIX + b64encode(secrets.token_bytes(SECRET_BYTES)).decode()
+    ctx.has_secret_reply = True
+    encrypted_secret = expect(ctx.webhook_caller).seal(secret, url)
+    new_webhook = ctx.tx.webhooks.add(url, topics, encrypted_secret, ctx.member.id)
     ctx.log("webhook-made", Key.WEBHOOK.of(new_webhook.id), host=new_webhook.host)
     return ctx.done(
         "New webhook",
@@ -348,6 +354,5 @@ def _read_topics(ctx: Context) -> list[WebhookTopic]:
     """Returns the topics that the request names, or all topics if it names none."""
     words = filter(None, re.split(r"[,;\s]+", fold_text(ctx.text("news"))))
     unknown_message = gettext_noop("“{word}” is not one of the available options.")
-    return [ctx.require_choice("news", WebhookTopic, word, unknown_message) for word in words] or list(
-        WebhookTopic
-    )
+    topics = [ctx.require_choice("news", WebhookTopic, word, unknown_message) for word in words]
+    return topics or list(WebhookTopic)
