@@ -1,4 +1,9 @@
-"""Finds out whether reminders and invitations have arrived, are still pending, or cannot be delivered."""
+"""Finds out whether reminders and invitations have arrived, are still pending, or cannot be delivered.
+
+A `PlannedPrompt` is a row of the outbox with its state, which is `PARKED` if it could not be delivered. An
+invitation is the email that invites somebody to Plenary. A message is `POSTPONED` while it waits for its
+reader's working hours, or for the end of their absence or pause.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +46,8 @@ def find_arrival(
     prompt = planned.prompt
     member = tx.people.member(expect(prompt.member_id))
     obstacle = find_unreachable_reason(tx, member, invitations)
-    # Some kinds also reach people who were invited and have never signed in.
+    # `INVITED` means that the member was invited and has never signed in. A kind that overrides
+    # `render_for_invited` reaches them anyway.
     if obstacle is UnreachableReason.INVITED and KINDS_BY_NAME[prompt.kind].overrides("render_for_invited"):
         obstacle = None
     if obstacle or planned.state is PromptState.PARKED:
@@ -55,17 +61,24 @@ def _find_recent_arrivals(tx: Transaction) -> Mapping[int, DeliveryStatus]:
 
     Only reminders that the secretariat can also send with `nudge` count.
     """
-    newest: dict[int, tuple[datetime, PlannedPrompt]] = {}
+    latest_by_reader: dict[int, PlannedPrompt] = {}
+    # A schedule is one reminder rule applied to one deadline.
     for schedule in list_schedules(tx):
-        if schedule.kind.can_nudge(tx, schedule.deadline):
-            for planned in tx.deliveries.list_recent(
-                schedule.kind.list_names(), schedule.deadline, tx.now - DAY
-            ):
-                reader_id = planned.prompt.member_id
-                at = planned.sent_at or planned.prompt.due_at
-                if reader_id is not None and (reader_id not in newest or newest[reader_id][0] <= at):
-                    newest[reader_id] = at, planned
-    return find_arrivals(tx, {reader_id: planned for reader_id, (_, planned) in newest.items()})
+        if not schedule.kind.can_nudge(tx, schedule.deadline):
+            continue
+        for planned in tx.deliveries.list_recent(schedule.kind.list_names(), schedule.deadline, tx.now - DAY):
+            reader_id = planned.prompt.member_id
+            if reader_id is None:
+                continue
+            latest = latest_by_reader.get(reader_id)
+            if latest is None or _get_send_time(latest) <= _get_send_time(planned):
+                latest_by_reader[reader_id] = planned
+    return find_arrivals(tx, latest_by_reader)
+
+
+def _get_send_time(planned: PlannedPrompt) -> datetime:
+    """Returns when a prompt was sent, or when it is due if it is unsent."""
+    return planned.sent_at or planned.prompt.due_at
 
 
 _STAGE_BY_INVITATION_STATE: Mapping[str, DeliveryStage] = {
@@ -79,6 +92,7 @@ def count_recent_deliveries(tx: Transaction) -> tuple[SendingProgress, SendingPr
     """Returns the progress of the last day's reminders, and that of the last day's invitations."""
     invitations = tx.deliveries.map_latest_by_member(InvitationMail.name).values()
     stages = dict(_STAGE_BY_INVITATION_STATE)
+    # Pending invitations count as undeliverable while the email server accepts nothing.
     if EMAIL_CONNECTION in tx.senders.list_broken():
         stages[PromptState.NEW] = DeliveryStage.UNREACHED
     recent_invitations = [

@@ -2,11 +2,19 @@
 
 It simulates `bot.prompts.planning`, which only plans the next hour, and it writes nothing. The `reminders`
 command and `plenary report` show the result.
+
+- A `Schedule` is one reminder rule applied to one deadline, such as the start of a meeting.
+- A `SendTime` (`time`) is one of the rule's times, such as “1 week before”. `time.at` is its instant.
+- A `history` has, by member id, the instants at which they got the schedule's earlier reminders.
+- A pause is a period for which a reader has snoozed their reminders.
+
+`list_needed_times` applies the planner's rules: it drops a time that follows too closely on a reminder that
+was `sent`, and the times after the reader has ignored too many.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from itertools import islice
@@ -31,6 +39,9 @@ from bot.prompts.planning import (
     list_schedules,
 )
 
+_Timetable = tuple[Recipient, tuple[rules.SendTime, ...]]
+"""A reader, and the times of a schedule moved into their working hours."""
+
 
 @dataclass(frozen=True, slots=True)
 class ForecastPrompt:
@@ -41,7 +52,7 @@ class ForecastPrompt:
     rule: str
     """The slug of its rule in the community file."""
     time_name: str
-    """Which of the rule's times it is: a `SendTime.name`."""
+    """Which of the rule's times it is, such as "10080m" for one week before."""
     about: str
     """The `name` of its `Reminder` class."""
     subject_id: int
@@ -59,7 +70,9 @@ def forecast_prompts(
     """
     forecast: list[ForecastPrompt] = []
     for schedule in list_schedules(tx):
-        if schedule.times[0].at - rules.MAX_ADVANCE <= until:
+        # A reminder may be moved forward into its reader's working hours.
+        earliest_possible_at = schedule.times[0].at - rules.MAX_ADVANCE
+        if earliest_possible_at <= until:
             forecast += _forecast_schedule(tx, schedule, until, reader_id, can_send_email=can_send_email)
     return sorted(
         forecast, key=lambda prompt: (prompt.at, prompt.member.name, prompt.about, prompt.subject_id)
@@ -69,45 +82,85 @@ def forecast_prompts(
 def _forecast_schedule(
     tx: Transaction, schedule: Schedule, until: datetime, reader_id: int | None, *, can_send_email: bool
 ) -> Iterator[ForecastPrompt]:
-    """Yields the reminders of one schedule, assuming that nobody acts."""
+    """Yields the reminders of one schedule, assuming that nobody acts.
+
+    The recipients can depend on earlier reminders: for example, a rule may also ask somebody else after two
+    unanswered ones. So they are listed twice: with the real history, and as if all coming reminders had been
+    sent and ignored.
+    """
     history = find_history(tx, schedule)
-    rule = schedule.rule
-    deadline = schedule.deadline
-
-    def list_own_times(sent: ReminderHistory) -> Iterator[tuple[Recipient, tuple[rules.SendTime, ...]]]:
-        audience = list_audience(tx, schedule, sent, at=deadline.at, can_send_email=can_send_email)
-        reached = (
-            candidate
-            for candidate, reachability in audience
-            if reachability.is_reachable and reader_id in (None, candidate.member.id)
-        )
-        return list_reader_times(tx, schedule, reached)
-
-    def list_coming(recipient: Recipient, times: tuple[rules.SendTime, ...]) -> Iterator[ForecastPrompt]:
-        ignored_times = {*history.get(recipient.member.id, ())}
-        for time, at in _list_deliveries(tx, schedule, times, history, recipient):
-            if at <= until and rules.may_remind(rule, deadline, time, ignored_times - {at}):
-                ignored_times.add(at)
-                yield ForecastPrompt(
-                    at, recipient.member, rule.slug, time.name, rule.about,
-                    deadline.subject_id, deadline.at, recipient.stored_data,
-                )  # fmt: skip
-
-    # The recipients can depend on earlier reminders. So they are listed twice: with the real history, and as
-    # if all coming reminders had been sent and ignored.
-    current_readers = list(list_own_times(history))
-    future_history = {member: list(sent) for member, sent in history.items()}
-    for recipient, times in current_readers:
-        sent = future_history.setdefault(recipient.member.id, [])
-        sent += [time.at for time in times if tx.now < time.at <= until]
-    future_readers = list(list_own_times(future_history))
+    current_readers = _list_readers(tx, schedule, history, reader_id, can_send_email=can_send_email)
+    future_history = _extend_history(history, current_readers, tx.now, until)
+    future_readers = _list_readers(tx, schedule, future_history, reader_id, can_send_email=can_send_email)
     for recipient, times in future_readers:
-        yield from list_coming(recipient, times)
-    # Some kinds remind a person only once, such as that of a regular call.
+        yield from _forecast_reader(tx, schedule, times, history, recipient, until)
+
+    # Some kinds remind a person only once, such as the reminder of a group's recurring call. That person is
+    # then not among the future readers, but still gets their next reminder.
     future_reader_ids = {recipient.member.id for recipient, _ in future_readers}
     for recipient, times in current_readers:
         if recipient.member.id not in future_reader_ids:
-            yield from islice(list_coming(recipient, times), 1)
+            yield from islice(_forecast_reader(tx, schedule, times, history, recipient, until), 1)
+
+
+def _list_readers(
+    tx: Transaction,
+    schedule: Schedule,
+    history: ReminderHistory,
+    reader_id: int | None,
+    *,
+    can_send_email: bool,
+) -> list[_Timetable]:
+    """Returns the readers who can be reached, each with their times. `reader_id` limits them to one."""
+    audience = list_audience(tx, schedule, history, at=schedule.deadline.at, can_send_email=can_send_email)
+    reached = (
+        candidate
+        for candidate, reachability in audience
+        if reachability.is_reachable and reader_id in (None, candidate.member.id)
+    )
+    return list(list_reader_times(tx, schedule, reached))
+
+
+def _extend_history(
+    history: ReminderHistory, readers: list[_Timetable], now: datetime, until: datetime
+) -> ReminderHistory:
+    """Returns a copy of the history in which the readers have also got their reminders up to `until`."""
+    extended = {member_id: list(sent) for member_id, sent in history.items()}
+    for recipient, times in readers:
+        coming = [time.at for time in times if now < time.at <= until]
+        extended.setdefault(recipient.member.id, []).extend(coming)
+    return extended
+
+
+def _forecast_reader(
+    tx: Transaction,
+    schedule: Schedule,
+    times: tuple[rules.SendTime, ...],
+    history: ReminderHistory,
+    recipient: Recipient,
+    until: datetime,
+) -> Iterator[ForecastPrompt]:
+    """Yields one reader's reminders up to `until`.
+
+    A rule may limit how many reminders a reader can ignore before they stop. So each one counts as ignored
+    here, and `may_remind` checks that limit.
+    """
+    rule = schedule.rule
+    deadline = schedule.deadline
+    ignored_times = {*history.get(recipient.member.id, ())}
+    for time, at in _list_deliveries(tx, schedule, times, history, recipient):
+        if at <= until and rules.may_remind(rule, deadline, time, ignored_times - {at}):
+            ignored_times.add(at)
+            yield ForecastPrompt(
+                at=at,
+                member=recipient.member,
+                rule=rule.slug,
+                time_name=time.name,
+                about=rule.about,
+                subject_id=deadline.subject_id,
+                deadline=deadline.at,
+                data=recipient.stored_data,
+            )
 
 
 def _list_deliveries(
@@ -119,18 +172,22 @@ def _list_deliveries(
 ) -> Iterator[tuple[rules.SendTime, datetime]]:
     """Yields a reader's coming reminders, each with the time at which it would arrive."""
     member = recipient.member
+    # For a reader who is away, the forecast starts when they are back.
     start = find_return_from_absence(schedule.kind, member, tx.now) or tx.now
-    last_delayed: list[datetime] = []
+    delayed_until: datetime | None = None
     for time in _list_remaining_times(start, schedule, times, history, recipient):
         due_at = max(time.at, start)
-        at = find_delivery_time(tx, build_reminder_prompt(schedule, recipient, time, due_at), member, due_at)
-        # A reminder that a pause has delayed replaces those that would arrive with it or soon after it.
-        if last_delayed and (
-            at == last_delayed[-1] or time not in list_needed_times(schedule, times, last_delayed)
-        ):
+        prompt = build_reminder_prompt(schedule, recipient, time, due_at)
+        at = find_delivery_time(tx, prompt, member, due_at)
+        # `delayed_until` is when the latest delayed reminder arrives, for example after a pause. That
+        # reminder replaces this one if this one would arrive with it or soon after it.
+        is_replaced = delayed_until is not None and (
+            at == delayed_until or time not in list_needed_times(schedule, times, sent=[delayed_until])
+        )
+        if is_replaced:
             continue
         if at > due_at:
-            last_delayed = [at]
+            delayed_until = at
         yield time, at
 
 
@@ -148,18 +205,26 @@ def _list_remaining_times(
     sent = history.get(recipient.member.id, ())
     needed = list_needed_times(schedule, times, sent)
     overdue_count = sum(time.at <= start for time in needed)
-    if overdue_count:  # the overdue reminder is sent at `start`, and may replace the next one
-        needed = [
-            *needed[:overdue_count],
-            *(time for time in needed[overdue_count:] if time in list_needed_times(schedule, times, [start])),
-        ]
-    return [
-        time
-        for time in add_time_after_pause(
-            schedule, recipient, needed[max(overdue_count - 1, 0) :], sent, start
-        )
-        if not any(at >= time.at - MERGE_WINDOW or can_move_to(schedule, recipient, time, at) for at in sent)
-    ]
+    if overdue_count:
+        latest_overdue = needed[overdue_count - 1]
+        later = needed[overdue_count:]
+        # The overdue reminder is sent at `start`, and may replace the next one.
+        still_needed = [time for time in later if time in list_needed_times(schedule, times, sent=[start])]
+        needed = [latest_overdue, *still_needed]
+    # An unanswered question is repeated when the reader's pause ends.
+    remaining = add_time_after_pause(schedule, recipient, needed, sent, start)
+    return [time for time in remaining if not _was_sent(schedule, recipient, time, sent)]
+
+
+def _was_sent(
+    schedule: Schedule, recipient: Recipient, time: rules.SendTime, sent: Sequence[datetime]
+) -> bool:
+    """Whether a message at one of the `sent` times covers this reminder.
+
+    The planner may send a reminder early, together with another message: by up to an hour (`MERGE_WINDOW`),
+    or at an earlier time of the same day (`can_move_to`).
+    """
+    return any(at >= time.at - MERGE_WINDOW or can_move_to(schedule, recipient, time, at) for at in sent)
 
 
 def find_next_sign_up_request_time(tx: Transaction, *, can_send_email: bool) -> datetime | None:
@@ -169,7 +234,7 @@ def find_next_sign_up_request_time(tx: Transaction, *, can_send_email: bool) -> 
         if schedule.kind is SignUpReminder:
             history = find_history(tx, schedule)
             prompts = _forecast_schedule(
-                tx, schedule, schedule.deadline.at, None, can_send_email=can_send_email
+                tx, schedule, until=schedule.deadline.at, reader_id=None, can_send_email=can_send_email
             )
             times += (prompt.at for prompt in prompts if not history.get(prompt.member.id))
     return min(times, default=None)

@@ -36,34 +36,25 @@ def find_time_after_full_week(tx: Transaction, prompts: Sequence[Prompt], member
     if today.weekday() < FRIDAY or not can_wait:
         return None
     monday = datetime.combine(today - timedelta(days=today.weekday()), MIDNIGHT)
-    at = find_next_within_hours(
-        from_local(monday + timedelta(weeks=1), member.zone), member.zone, member.hours
-    )
-    if any(prompt.deadline <= at for prompt in prompts):
+    next_week_start = from_local(monday + timedelta(weeks=1), member.zone)
+    first_working_hour = find_next_within_hours(next_week_start, member.zone, member.hours)
+    if any(prompt.deadline <= first_working_hour for prompt in prompts):
         return None
-    return (
-        at
-        if _count_messages(tx, member, from_local(monday, member.zone)) >= FULL_WEEK_MESSAGE_COUNT
-        else None
-    )
+    message_count = _count_messages(tx, member, since=from_local(monday, member.zone))
+    return first_working_hour if message_count >= FULL_WEEK_MESSAGE_COUNT else None
 
 
 def _count_messages(tx: Transaction, member: Member, since: datetime) -> int:
-    """Counts a member's messages. Prompts that were sent together count as one.
+    """Counts a member's messages since a time. Prompts that were sent together count as one.
 
-    Each calendar invitation counts separately, as soon as it is due.
+    Each calendar invitation counts separately, and it counts as soon as it is due, even if it is not sent
+    yet.
     """
-    sent = [
-        entry
-        for entry in tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, _COUNTED_KINDS)
-        if entry[1] >= since
-    ]
-    pending = (
-        entry.prompt for entry in tx.deliveries.list_pending_for(member.id) if entry.prompt.due_at <= tx.now
-    )
-    invitations = [
-        candidate
-        for candidate in (*pending, *(prompt for prompt, _ in sent))
-        if candidate.kind == CalendarInvitation.name
-    ]
-    return len(invitations) + len({at for prompt, at in sent if prompt.kind != CalendarInvitation.name})
+    recent = tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, _COUNTED_KINDS)
+    sent = [(prompt, sent_at) for prompt, sent_at in recent if sent_at >= since]
+    pending = (planned.prompt for planned in tx.deliveries.list_pending_for(member.id))
+    due = (prompt for prompt in pending if prompt.due_at <= tx.now)
+    due_invitation_count = sum(prompt.kind == CalendarInvitation.name for prompt in due)
+    sent_invitation_count = sum(prompt.kind == CalendarInvitation.name for prompt, _ in sent)
+    other_send_times = {sent_at for prompt, sent_at in sent if prompt.kind != CalendarInvitation.name}
+    return due_invitation_count + sent_invitation_count + len(other_send_times)

@@ -47,7 +47,11 @@ REMINDERS_BY_NAME: Mapping[str, type[Reminder]] = {kind.name: kind for kind in R
 ASKING_REMINDERS: Mapping[str, type[Reminder]] = {
     name: kind for kind in REMINDERS_BY_NAME.values() if not kind.asks_nothing for name in kind.list_names()
 }
-"""The reminders that ask the reader to act, by name. Each is also listed under its `opening_kind`'s name."""
+"""The reminders that ask the reader to act, by name.
+
+Each is also listed under the name of its `opening_kind`, the message that is sent instead of it when a vote
+opens.
+"""
 
 
 def _list_names_with(timing: Timing) -> frozenset[str]:
@@ -64,17 +68,21 @@ URGENT_KINDS = _list_names_with(Timing.URGENT)
 VOTE_REQUEST_KINDS = _list_names_with(Timing.VOTE_REQUEST)
 CHANGE_NOTICE_KINDS = _list_names_with(Timing.AFTER_CORRECTIONS)
 KINDS_WITH_SECRET = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.has_secret)
+"""The emails with a secret, such as a sign-in link."""
 ON_DESK_KINDS = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.to_do is ToDo.ON_DESK)
 """The secretariat's task list shows the same tasks as these messages."""
 QUESTION_KINDS = frozenset(kind.name for kind in KINDS_BY_NAME.values() if kind.is_question())
+"""Messages of these kinds are on their reader's to-do list."""
 KINDS_NOTING_DELIVERY = frozenset(
     kind.name for kind in KINDS_BY_NAME.values() if kind.overrides("note_delivery")
 )
+"""The outbox calls `note_delivery` of these kinds when it has delivered a message."""
 _SOMETIMES_ASKING_KINDS = frozenset(
     kind.name for kind in KINDS_BY_NAME.values() if kind.overrides("asks_reader")
 )
-"""Only some messages of these kinds are questions; see `Notification.asks_reader`."""
+"""Only some messages of these kinds are questions: those whose `asks_reader` is true."""
 _UPDATE_REQUEST_KINDS = frozenset({UpdateRequested.name, ScheduledUpdateRequest.name, UpdateUnposted.name})
+"""These ask the reader to post an update. `list_open_questions` counts them as questions."""
 
 MAX_RECENT_MESSAGES = 50
 """How many of a member's latest messages are searched for open questions."""
@@ -93,8 +101,9 @@ def may_read(tx: Transaction, prompt: Prompt, member: Member) -> bool:
 def render_prompt(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str, *, can_send_email: bool = True
 ) -> Card | None:
-    """Returns the current card of a message; None if it has nothing left to say or the member may not read
-    it.
+    """Returns the current card of a message.
+
+    It returns None if the message has nothing left to say, or if the member may not read it.
     """
     if not may_read(tx, prompt, member):
         return None
@@ -113,8 +122,9 @@ def _render_unless_gone(render: Callable[[], Card | None]) -> Card | None:
 
 
 def name_topic(tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer) -> str:
-    """Returns the topic of a message, or just “Notification” if the member may not read it or naming it
-    fails.
+    """Returns the topic of a message.
+
+    It returns just “Notification” if the member may not read the message, or if naming the topic fails.
     """
     fallback = l10n.words("Notification")
     if not may_read(tx, prompt, member):
@@ -130,9 +140,8 @@ def render_expired_prompt(
     if not may_read(tx, prompt, member):
         return None
     ctx = RenderContext.from_prompt(tx, prompt, member, l10n, url)
-    return render_or_default(
-        partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx)), None
-    )
+    render = partial(_render_unless_gone, lambda: load_notification(prompt).render_expired(ctx))
+    return render_or_default(render, fallback=None)
 
 
 def adapt_for_mail(
@@ -146,23 +155,36 @@ def adapt_for_mail(
 def join_cards(cards: Sequence[tuple[Prompt, Card]], l10n: Localizer, answered: Sequence[Card] = ()) -> Card:
     """Joins the cards of several prompts into one message that asks nothing twice.
 
-    Of reminders with the same question, only the last is shown. A reminder is also dropped if a card with
-    `Position.FIRST`, which announces a change, has all its buttons. `answered` has the cards of questions
-    that are settled.
+    The message has three sections: the cards that announce a change (`Position.FIRST`), the reminders that
+    ask something, and all other cards. `answered` has the cards of questions that are settled, which come
+    last.
+
+    Of reminders with the same question, only the last is shown. A reminder or an answered card is also
+    dropped if the cards about changes already have all its buttons.
     """
-    changes = dict.fromkeys(
-        card for prompt, card in cards if KINDS_BY_NAME[prompt.kind].position is Position.FIRST
-    )
-    cards = sorted(cards, key=lambda pair: KINDS_BY_NAME[pair[0].kind].position is Position.LAST)
-    cards_by_question = {
-        build_part_key(prompt): card for prompt, card in cards if prompt.kind in ASKING_REMINDERS
+    # Each `dict.fromkeys` drops equal cards, and keeps the order.
+    changes = dict.fromkeys(card for prompt, card in cards if _get_position(prompt) is Position.FIRST)
+    ordered = sorted(cards, key=_goes_last)
+
+    latest_by_question = {
+        build_part_key(prompt): card for prompt, card in ordered if prompt.kind in ASKING_REMINDERS
     }
-    questions = dict.fromkeys(_drop_repeated(cards_by_question.values(), changes))
+    questions = dict.fromkeys(_drop_repeated(latest_by_question.values(), shown=changes))
+
     informing = (
-        card for prompt, card in cards if prompt.kind not in ASKING_REMINDERS and card not in changes
+        card for prompt, card in ordered if prompt.kind not in ASKING_REMINDERS and card not in changes
     )
-    notices = dict.fromkeys([*informing, *_drop_repeated(answered, changes)])
+    notices = dict.fromkeys([*informing, *_drop_repeated(answered, shown=changes)])
     return merge_cards(tuple(questions), tuple(notices), l10n, changes=tuple(changes))
+
+
+def _get_position(prompt: Prompt) -> Position:
+    return KINDS_BY_NAME[prompt.kind].position
+
+
+def _goes_last(prompt_and_card: tuple[Prompt, Card]) -> bool:
+    prompt, _ = prompt_and_card
+    return _get_position(prompt) is Position.LAST
 
 
 def _drop_repeated(cards: Iterable[Card], shown: Iterable[Card]) -> Iterator[Card]:
@@ -191,7 +213,8 @@ def list_to_dos(
 
     `excluded_kinds` has the names of kinds to leave out. A card that fails to render is logged and skipped.
     """
-    all_prompts = render_or_default(lambda: [*_list_prompts(tx, member)], [])
+    all_prompts = render_or_default(lambda: [*_list_prompts(tx, member)], fallback=[])
+    # Of several prompts with the same kind and subject, the last one counts.
     latest = {
         (prompt.kind, prompt.subject_id): prompt
         for prompt in all_prompts
@@ -200,9 +223,12 @@ def list_to_dos(
     due_times = {
         prompt: load_notification(prompt).find_due_time(tx, prompt.deadline) for prompt in latest.values()
     }
-    prompts = sorted(due_times, key=due_times.__getitem__)
-    cards = (_render_for_today(tx, to_do, member, l10n, url) for to_do in prompts)
-    return [(due_times[prompt], card) for prompt, card in zip(prompts, cards, strict=True) if card]
+    to_dos = []
+    for prompt in sorted(due_times, key=lambda prompt: due_times[prompt]):
+        card = _render_for_today(tx, prompt, member, l10n, url)
+        if card:
+            to_dos.append((due_times[prompt], card))
+    return to_dos
 
 
 def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Card]:
@@ -226,11 +252,12 @@ def list_open_questions(tx: Transaction, member: Member, l10n: Localizer, url: s
 def _render_for_today(
     tx: Transaction, prompt: Prompt, member: Member, l10n: Localizer, url: str
 ) -> Card | None:
-    """Renders a question as if it were sent now, because a list, unlike an old message, shows no date above
-    it.
+    """Renders a question as if it were sent now, so that a word such as “tomorrow” is relative to today.
+
+    An old message has its date above it, but an entry in a list does not.
     """
     unsent = replace(prompt, sent_at=None)
-    return render_or_default(partial(render_prompt, tx, unsent, member, l10n, url), None)
+    return render_or_default(partial(render_prompt, tx, unsent, member, l10n, url), fallback=None)
 
 
 def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
@@ -242,40 +269,45 @@ def _list_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
     duties = find_open_duties(tx, member)
     meeting = tx.meetings.current_or_next()
     if meeting:
+        # `registration` is set if they have not said whether they are coming.
         if duties.registration:
             yield _build_prompt(SignUpReminder, meeting.id, meeting.starts_at, member)
         elif _is_last_call(tx, meeting, member):
             yield _build_prompt(SignUpLastCall, meeting.id, meeting.starts_at, member)
-        for group in duties.updates:
+        for group in duties.updates:  # the groups that they lead, and that have no report for the meeting
             yield _build_prompt(ReportReminder, group.id, meeting.starts_at, member)
     for action in duties.actions:
         yield _build_prompt(ActionReminder, action.id, action.due_at, member)
     for candidate in tx.elections.list_candidacies(member.id):
+        # A candidate has to answer their nomination, and later the offer of a seat.
         kind = SeatOffered if candidate.seat else CandidateNominated
         yield _build_prompt(kind, candidate.id, tx.now, member)
-    for claim in duties.claims:
+    for claim in duties.claims:  # newcomers who say that they work for the member's organisation
         yield _build_prompt(ClaimMade, claim.id, tx.now, member)
     yield _build_prompt(AccountLinkRequested, member.id, tx.now, member)
 
 
 def _is_last_call(tx: Transaction, meeting: Meeting, member: Member) -> bool:
-    """Whether the member is a delegate or alternate, and the meeting's last call to sign up has begun.
+    """Whether the member is a delegate or alternate, and the meeting's last reminder to sign up is due.
 
-    They must then learn of a missing sign-up, although no request to them is open.
+    From then on, their to-do list shows a missing sign-up, even if the usual request to sign up is not open
+    for them.
     """
     is_near = meeting.starts_at <= tx.now or have_reminders_begun(tx, meeting, SignUpLastCall.name)
-    return is_near and member.id in list_delegates(tx, member.organisation_id or 0, *Rank)
+    if not is_near:
+        return False
+    delegate_and_alternate_ids = list_delegates(tx, member.organisation_id or 0, *Rank)
+    return member.id in delegate_and_alternate_ids
 
 
 def _list_question_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
     """Yields the questions among the member's latest messages, and then those that are still pending."""
-    messages = tx.messages
-    pending = [posted.prompt for posted in tx.deliveries.list_pending_for(member.id)]
-    all_prompts = (
-        *messages.list_sent_to(member.id, MAX_RECENT_MESSAGES),
-        *messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, QUESTION_KINDS),
-    )
-    for prompt in (*(prompt for prompt, _ in reversed(all_prompts)), *pending):
+    pending = [planned.prompt for planned in tx.deliveries.list_pending_for(member.id)]
+    # Both lists are newest first. The second reaches further back, because it has only questions.
+    latest_of_any_kind = tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES)
+    latest_questions = tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES, QUESTION_KINDS)
+    sent = [prompt for prompt, _ in reversed([*latest_of_any_kind, *latest_questions])]
+    for prompt in (*sent, *pending):
         asks_reader = prompt.kind in _SOMETIMES_ASKING_KINDS and load_notification(prompt).asks_reader
         if asks_reader or prompt.kind in QUESTION_KINDS:
             yield prompt
@@ -283,4 +315,6 @@ def _list_question_prompts(tx: Transaction, member: Member) -> Iterator[Prompt]:
 
 def _build_prompt(kind: type[Notification], subject_id: int, deadline: datetime, member: Member) -> Prompt:
     """Returns a prompt that is only for rendering. It has no key, and is never stored."""
-    return Prompt("", kind.name, subject_id, deadline, deadline, "", member.id)
+    return Prompt(
+        key="", kind=kind.name, subject_id=subject_id, due_at=deadline, deadline=deadline, member_id=member.id
+    )

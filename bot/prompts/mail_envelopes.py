@@ -39,30 +39,39 @@ def prepare_mail(
     if difference is None:
         return card, envelope
     invitation = build_invitation(tx, difference, member, l10n, url)
-    if difference.subject and not invitation.event.cancelled:
-        card = add_decline_option(tx, card, difference.subject, member, l10n)
+    # Declining in a calendar notifies nobody. So the email says that, and offers a button to decline if it
+    # can.
+    call_or_session = difference.subject
+    if call_or_session and not invitation.event.cancelled:
+        card = add_decline_option(tx, card, call_or_session, member, l10n)
     return card, replace(envelope, invitation=invitation)
 
 
 def build_envelope(tx: Transaction, prompts: Sequence[Prompt], member: Member, l10n: Localizer) -> Envelope:
+    """Returns the envelope without a calendar invitation. Its `reasons` are the footer's sentences."""
     community = choose_name(tx.community.names, l10n.language)
     explanations = (
-        load_notification(one).explain(RenderContext.from_prompt(tx, one, member, l10n)) for one in prompts
+        load_notification(prompt).explain(RenderContext.from_prompt(tx, prompt, member, l10n))
+        for prompt in prompts
     )
-    reasons = [reason for reason in explanations if reason] or [
-        _explain_membership(tx, member, community, l10n)
-    ]
+    reasons = [reason for reason in explanations if reason]
+    if not reasons:
+        reasons = [_explain_membership(tx, member, community, l10n)]
+    # The writer is the member whose text the email passes on, if any.
     writers = (load_notification(prompt).find_writer(tx) for prompt in prompts)
     writer = next(filter(None, writers), None)
-    reply_to, note = _route_replies(tx, writer, l10n)
+    reply_to, reply_note = _route_replies(tx, writer, l10n)
+    kind_name = prompts[0].kind
+    # These two emails verify an address that is not the member's yet. With `member_id=0`, they have no link
+    # that stops the member's emails.
+    is_address_unverified = kind_name in (AccountCodeMail.name, AddressCodeMail.name)
     return Envelope(
         community,
-        (*dict.fromkeys(reasons), note),
-        is_private=prompts[0].kind in KINDS_WITH_SECRET,
-        # These two emails go to an address that is not the member's yet.
-        member_id=0 if prompts[0].kind in (AccountCodeMail.name, AddressCodeMail.name) else member.id,
+        reasons=(*dict.fromkeys(reasons), reply_note),
+        is_private=kind_name in KINDS_WITH_SECRET,
+        member_id=0 if is_address_unverified else member.id,
         reply_to=reply_to,
-        is_quoted=writer is not None,
+        is_quoted=writer is not None,  # a reply will quote it, so its links must require signing in
     )
 
 
@@ -124,7 +133,9 @@ def _find_calendar_difference(
     if any(prompt.kind in ASKING_REMINDERS for prompt in prompts):
         return None
     uids = _list_event_uids(tx, prompts, member, l10n, url)
-    differences = list_calendar_differences(tx, member) if uids else ()
+    if not uids:
+        return None
+    differences = list_calendar_differences(tx, member)
     return next((difference for difference in differences if difference.entry.uid in uids), None)
 
 
@@ -148,7 +159,8 @@ def find_time_after_notice(
 ) -> datetime | None:
     """Returns the time until which to postpone a calendar invitation, or None to send it now.
 
-    It is postponed if a pending email about the same event can carry it.
+    It is postponed if a notice can carry it, which is a pending email about the same event. A member who
+    reads their messages in a chat gets no such email.
     """
     if reads_in_chat(tx, member):
         return None

@@ -35,21 +35,22 @@ class MessagePreview:
 
     card: Card
     readers: tuple[int, ...]
+    """The member ids of everybody who would get it."""
 
 
 def select_deliverable(ctx: Context, prompts: Sequence[Prompt]) -> list[Prompt]:
     """Returns the prompts that would reach their readers."""
-    readers: dict[str, set[int]] = {}
+    reader_ids_by_kind: dict[str, set[int]] = {}
     for prompt in prompts:
         if prompt.member_id is not None:
-            readers.setdefault(prompt.kind, set()).add(prompt.member_id)
-    reached = {
+            reader_ids_by_kind.setdefault(prompt.kind, set()).add(prompt.member_id)
+    reached_ids_by_kind = {
         name: list_reached_ids(
             ctx.tx, kinds.KINDS_BY_NAME[name], list_recipients(ctx.tx, ids), can_send_email=ctx.can_send_email
         )
-        for name, ids in readers.items()
+        for name, ids in reader_ids_by_kind.items()
     }
-    return [prompt for prompt in prompts if prompt.member_id in reached.get(prompt.kind, ())]
+    return [prompt for prompt in prompts if prompt.member_id in reached_ids_by_kind.get(prompt.kind, ())]
 
 
 def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[MessagePreview]:
@@ -61,21 +62,17 @@ def preview_messages(ctx: Context, prompts: Iterable[Prompt]) -> list[MessagePre
     for prompt in prompts:
         if prompt.member_id not in (None, ctx.member.id):
             prompts_by_subject.setdefault((prompt.kind, prompt.subject_id), []).append(prompt)
-    previews = ((similar, _render_card(ctx, similar[0])) for similar in prompts_by_subject.values())
-    return [
-        MessagePreview(
-            card,
-            tuple(dict.fromkeys(sibling.member_id for sibling in similar if sibling.member_id is not None)),
-        )
-        for similar, card in previews
-        if card
-    ]
+    previews = []
+    for similar in prompts_by_subject.values():
+        if card := _render_card(ctx, similar[0]):
+            reader_ids = (prompt.member_id for prompt in similar if prompt.member_id is not None)
+            previews.append(MessagePreview(card, tuple(dict.fromkeys(reader_ids))))
+    return previews
 
 
 def _render_card(ctx: Context, prompt: Prompt) -> Card | None:
-    return kinds.render_prompt(
-        ctx.tx, prompt, ctx.tx.people.member(expect(prompt.member_id)), ctx.l10n, ctx.url
-    )
+    reader = ctx.tx.people.member(expect(prompt.member_id))
+    return kinds.render_prompt(ctx.tx, prompt, reader, ctx.l10n, ctx.url)
 
 
 def confirm_sending(
@@ -88,7 +85,8 @@ def confirm_sending(
 ) -> None:
     """Asks the sender whether to send the messages, and to whom. Returns only if they have confirmed.
 
-    `delivery_notes` says by member id how each recipient gets theirs, such as “Slack · English · now”.
+    `delivery_notes` has the text next to each recipient's checkbox, by member id, such as “Slack · English ·
+    now”. `notes` are paragraphs above the excerpts, for example about who cannot be reached.
     """
     checkboxes = _build_checkboxes(ctx, delivery_notes) if 0 < len(delivery_notes) <= MAX_CHECKBOXES else ()
     excerpts = render_excerpts(ctx, messages, names_readers=not checkboxes)
@@ -104,11 +102,12 @@ def confirm_sending(
 
 def _build_checkboxes(ctx: Context, delivery_notes: Mapping[int, str]) -> tuple[Several]:
     """Returns a field with one checkbox per recipient, all ticked."""
-    people = (
-        (str(reader), describe_member(ctx.tx, ctx.tx.people.member(reader))) for reader in delivery_notes
-    )
-    options = tuple((value, f"{name} · {delivery_notes[int(value)]}") for value, name in people)
-    return (Several("to", ctx.l10n.words("Recipients"), options, tuple(value for value, _ in options)),)
+    options = []
+    for reader_id, note in delivery_notes.items():
+        name = describe_member(ctx.tx, ctx.tx.people.member(reader_id))
+        options.append((str(reader_id), f"{name} · {note}"))
+    ticked = tuple(value for value, _ in options)
+    return (Several("to", ctx.l10n.words("Recipients"), tuple(options), values=ticked),)
 
 
 @blame_parameter("to")
@@ -117,7 +116,7 @@ def list_chosen_readers(ctx: Context, readers: Collection[int]) -> list[int]:
 
     Raises a `Refusal` if none is ticked.
     """
-    ticked = ctx.request.args.by_name.get("to")
+    ticked = ctx.request.args.by_name.get("to")  # member ids, such as "3,17"
     if ticked is None:
         return [*readers]
     chosen = [reader for reader in readers if str(reader) in ticked.split(",")]
@@ -140,9 +139,8 @@ def render_excerpts(
     if rest := messages[MAX_EXCERPTS:]:
         title_rows = tuple((message.card.title, _join_readers(ctx, message.readers)) for message in rest)
         yield ctx.l10n.fields(title_rows)
-    languages = {
-        ctx.localizers(ctx.tx.people.member(r).language).language for m in messages for r in m.readers
-    }
+    readers = (ctx.tx.people.member(reader_id) for message in messages for reader_id in message.readers)
+    languages = {ctx.localizers(reader.language).language for reader in readers}
     if languages - {ctx.language}:
         yield ctx.muted("Each person will receive the message in their own language.")
 
@@ -155,7 +153,7 @@ def render_readers_and_titles(ctx: Context, messages: Sequence[MessagePreview]) 
     for message in messages[:MAX_EXCERPTS]:
         readers = ctx.l10n.say("Message to {names}:", names=_join_readers(ctx, message.readers))
         yield ctx.l10n.paragraph(*readers, " ", Strong(message.card.title))
-    yield from ctx.l10n.count_more(len(messages) - MAX_EXCERPTS)
+    yield from ctx.l10n.count_more(len(messages) - MAX_EXCERPTS)  # “and 3 more”, if there are more
 
 
 def _render_excerpt(ctx: Context, card: Card) -> Iterator[Element]:

@@ -1,7 +1,11 @@
 """Predicts the messages and automatic steps of a meeting, for *What Plenary will do* on its page.
 
+The messages come from schedules. A `Schedule` is one reminder rule applied to one deadline, and has the times
+at which that rule sends its reminders.
+
 The automatic (“routine”) steps are opening a vote, making its result final, drafting the minutes and
-publishing them. Before Plenary makes something final or public, it gives notice, and a secretary can stop it.
+publishing them. Before Plenary makes something final or public, it announces that with a notice. A secretary
+then has `ROUTINE_NOTICE_PERIOD` to stop it.
 """
 
 from __future__ import annotations
@@ -38,6 +42,7 @@ class UpcomingMessage:
     readers: frozenset[int]
     """The ids of the members who would get it if nobody acted."""
     channel_count: int
+    """How many channels get a post about it too."""
 
     def name(self, l10n: Localizer) -> str:
         return l10n.words(REMINDERS_BY_NAME[self.kind].label)
@@ -56,22 +61,27 @@ class UpcomingStep:
 def list_upcoming_messages(
     tx: Transaction, meeting: Meeting, *, can_send_email: bool = True
 ) -> list[UpcomingMessage]:
-    """Returns a meeting's coming messages in order of time. Requests that nobody needs are left out."""
+    """Returns a meeting's coming messages in order of time.
+
+    A reminder that asks for something is left out if nobody would get it.
+    """
     merged: dict[tuple[str, datetime | None], UpcomingMessage] = {}
-    labelled = (schedule for schedule in list_schedules(tx) if schedule.kind.label)
-    schedules = (
-        schedule for schedule in labelled if schedule.kind.belongs_to(tx, schedule.deadline, meeting)
-    )
-    for message in (
-        message
-        for schedule in schedules
-        for message in _forecast_messages(tx, schedule, can_send_email=can_send_email)
-    ):
-        # Messages of one kind and time are one entry. The reminders before all sessions are one entry too.
-        key = message.kind, None if message.kind == SessionStartReminder.name else message.first_at
-        earlier = merged.get(key, message)
-        merged[key] = replace(earlier, last_at=message.last_at, readers=earlier.readers | message.readers)
+    for schedule in list_schedules(tx):
+        # A kind without a label is never listed.
+        if not schedule.kind.label or not schedule.kind.belongs_to(tx, schedule.deadline, meeting):
+            continue
+        for message in _forecast_messages(tx, schedule, can_send_email=can_send_email):
+            key = _build_entry_key(message)
+            earlier = merged.get(key, message)
+            merged[key] = replace(earlier, last_at=message.last_at, readers=earlier.readers | message.readers)
     return sorted(merged.values(), key=lambda message: message.first_at)
+
+
+def _build_entry_key(message: UpcomingMessage) -> tuple[str, datetime | None]:
+    """Messages of one kind and time are one entry. The reminders before all sessions are one entry too."""
+    if message.kind == SessionStartReminder.name:
+        return message.kind, None
+    return message.kind, message.first_at
 
 
 def _forecast_messages(
@@ -81,11 +91,16 @@ def _forecast_messages(
     history = find_history(tx, schedule)
     candidates = [*schedule.kind.recipients(PlanningContext(tx, schedule.deadline, schedule.rule, history))]
     ignored_times = {recipient.member.id: [*history.get(recipient.member.id, ())] for recipient in candidates}
-    times = [replace(time, is_last=time == schedule.times[-1]) for time in schedule.times]
-    channel_count = (
-        len(tx.conversations.list_followers(tx.groups.plenary.id)) if schedule.is_posted_in_channels else 0
-    )
-    for time in (time for time in times if time.at > tx.now):
+    # `list_needed_times` drops the times of a reader who has ignored too many reminders. It keeps the last
+    # reminder before a fixed deadline, so that one is marked here.
+    last_time = schedule.times[-1]
+    times = [replace(time, is_last=time == last_time) for time in schedule.times]
+    channel_count = 0
+    if schedule.is_posted_in_channels:
+        channel_count = len(tx.conversations.list_followers(tx.groups.plenary.id))
+    for time in times:
+        if time.at <= tx.now:
+            continue
         eligible = (recipient for recipient in candidates if recipient.since <= time.at)
         to_remind = (
             recipient
@@ -103,11 +118,18 @@ def _forecast_messages(
         for reader in readers:
             ignored_times[reader].append(time.at)
         if readers or schedule.kind.asks_nothing:
-            yield UpcomingMessage(schedule.kind.name, time.at, time.at, frozenset(readers), channel_count)
+            yield UpcomingMessage(
+                schedule.kind.name,
+                first_at=time.at,
+                last_at=time.at,
+                readers=frozenset(readers),
+                channel_count=channel_count,
+            )
 
 
 def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterator[UpcomingStep]:
     """Yields the routine steps that Plenary expects to take for a meeting, each with its time."""
+    # By vote id, when its agenda item begins. A vote that is not on the agenda opens when the meeting ends.
     vote_starts = {
         item.source.id: starts_at
         for item, starts_at in build_timetable(tx, meeting)
@@ -120,22 +142,24 @@ def forecast_steps(tx: Transaction, meeting: Meeting, l10n: Localizer) -> Iterat
     notice = find_notice(tx, Routine.PUBLISH, meeting.id)
     if notice and is_step_automatic(tx, Routine.PUBLISH, meeting.id):
         at = notice.announced_at + ROUTINE_NOTICE_PERIOD
-        yield UpcomingStep(at, l10n.words("Publish the minutes"), (Routine.PUBLISH, meeting.id))
+        yield UpcomingStep(at, l10n.words("Publish the minutes"), hold=(Routine.PUBLISH, meeting.id))
 
 
 def _forecast_vote(tx: Transaction, vote: Vote, item_at: datetime, l10n: Localizer) -> Iterator[UpcomingStep]:
     """Yields the steps that open a vote and make its result final. `item_at` is when a draft would open."""
     closes_at = vote.closed_at or vote.closes_at
     if vote.state is VoteState.DRAFT:
-        profile = tx.community.find_profile(vote.rule.profile)
+        profile = tx.community.find_profile(vote.rule.profile)  # the voting rules in the community file
         if profile is None or not is_step_automatic(tx, Routine.OPEN, vote.id):
             return
         yield UpcomingStep(item_at, l10n.words("Open vote {number}", number=vote.id))
         closes_at = calculate_deadline(vote, profile, item_at)
     if is_step_automatic(tx, Routine.FINAL, vote.id):
         notice = find_notice(tx, Routine.FINAL, vote.id)
-        earliest = (notice.announced_at if notice else tx.now) + ROUTINE_NOTICE_PERIOD
-        at = max(closes_at + vote.rule.challenge, earliest)
+        announced_at = notice.announced_at if notice else tx.now
+        notice_period_end = announced_at + ROUTINE_NOTICE_PERIOD
+        challenge_period_end = closes_at + vote.rule.challenge
+        at = max(challenge_period_end, notice_period_end)
         hold = (Routine.FINAL, vote.id) if vote.result else None
         yield UpcomingStep(at, l10n.words("Make the results final"), hold)
 

@@ -25,7 +25,12 @@ from bot.views import Card, Text
 
 
 class WeeklyDigest(Reminder):
-    """Tells the members of a group what has happened in it during the past week."""
+    """Tells the members of a group what has happened in it during the past week.
+
+    The planner sends it by a rule, like any `Reminder`, but it asks nothing. It is skipped for people who are
+    away or want fewer messages. From Friday on, it waits until Monday if its reader has had several messages
+    that week. Once sent, it is only edited if a text that it shows is removed or edited.
+    """
 
     name = WEEKLY_DIGEST_KIND
     timing = Timing.UNLESS_WEEK_IS_FULL
@@ -33,7 +38,7 @@ class WeeklyDigest(Reminder):
     redraw = Redraw.REMOVED_WORDS_ONLY
     position = Position.LAST
     whom = "members"
-    has_start = True
+    has_start = True  # so that a rule can send it at the start of its period, when the week ends
     asks_nothing = True
 
     group_id: int
@@ -46,50 +51,46 @@ class WeeklyDigest(Reminder):
         """
         last_week_end = find_week_start(tx, tx.now)
         for group in tx.groups.all():
-            if group.id != tx.groups.plenary.id:
-                yield from (
-                    Deadline(
-                        group.id,
-                        add_weeks(tx, last_week_end, offset),
-                        add_weeks(tx, last_week_end, offset + 1),
-                    )
-                    for offset in (0, 1)
-                )
+            if group.id == tx.groups.plenary.id:  # the group of the global meeting
+                continue
+            for offset in (0, 1):
+                week_end = add_weeks(tx, last_week_end, offset)
+                next_week_end = add_weeks(tx, last_week_end, offset + 1)
+                yield Deadline(group.id, runs_from=week_end, at=next_week_end)
 
     @classmethod
     def recipients(cls, ctx: PlanningContext) -> Iterator[Recipient]:
         tx = ctx.tx
         deadline = ctx.deadline
-        member_ids = tx.memberships.list_ids_joined_before(deadline.subject_id, deadline.runs_from)
+        group_id = deadline.subject_id
+        member_ids = tx.memberships.list_ids_joined_before(group_id, deadline.runs_from)
         if not member_ids:
             return
-        week = collect_weekly_digest(tx, deadline.subject_id, deadline.at)
+        week = collect_weekly_digest(tx, group_id, deadline.at)
+        # Outputs are the documents that the group has published, and `closed` has its closed votes.
         if week.updates or week.outputs or week.closed:
             yield from list_recipients(tx, member_ids)
 
     @classmethod
     def list_channel_groups(cls, _tx: Transaction, subject_id: int) -> tuple[int]:
+        """The people in the group's own channels get no digest."""
         return (subject_id,)
 
     def render(self, ctx: RenderContext) -> Card | None:
-        """The digests of all of a reader's groups come in one message, so each gets a share of its size
-        limit.
+        """Returns this group's digest.
+
+        The digests of all of a reader's groups come in one message, so they share its size limit,
+        `MAX_LIST_WEIGHT` (roughly in characters).
         """
         tx = ctx.tx
         reader = ctx.reader
         updates = list_updates_of_week(tx, tx.memberships.list_group_ids(reader.id), ctx.deadline)
-        active_group_ids = {update.group_id for update in updates if update.member_id != reader.id} | {
-            self.group_id
-        }
+        active_group_ids = {update.group_id for update in updates if update.member_id != reader.id}
+        active_group_ids.add(self.group_id)
+        digest_count = min(len(active_group_ids), MAX_CARDS_PER_MESSAGE)
         week = collect_weekly_digest(tx, self.group_id, ctx.deadline)
-        return render_weekly_digest(
-            tx,
-            week,
-            reader,
-            ctx.l10n,
-            ctx.url,
-            MAX_LIST_WEIGHT // min(len(active_group_ids), MAX_CARDS_PER_MESSAGE),
-        )
+        size_limit = MAX_LIST_WEIGHT // digest_count
+        return render_weekly_digest(tx, week, reader, ctx.l10n, ctx.url, size_limit)
 
     def render_expired(self, ctx: RenderContext) -> Card:
         return ctx.l10n.card(self.name_topic(ctx), ctx.l10n.text("This content is no longer available."))

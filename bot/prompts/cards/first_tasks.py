@@ -14,15 +14,15 @@ from bot.ports import Transaction
 
 
 def lacks_groups(tx: Transaction) -> bool:
-    return not list_open_groups(tx, ())
+    """Whether the community has no group that people can join."""
+    return not list_open_groups(tx, own_group_ids=())
 
 
 def list_first_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if task := find_people_task(tx, l10n):
         yield task
-    if (
-        lacks_groups(tx) and tx.meetings.current_or_last() is None
-    ):  # after a meeting, having no groups is a choice
+    # Once a meeting has begun or taken place, having no groups counts as the community's choice.
+    if lacks_groups(tx) and tx.meetings.current_or_last() is None:
         create = l10n.button("Create a group", "new group", form=True)
         yield Task(TaskKind.GROUP, l10n.words("No groups have been created yet"), buttons=(create,))
     if tx.meetings.current_or_next() is None:
@@ -36,6 +36,7 @@ def find_people_task(tx: Transaction, l10n: Localizer) -> Task | None:
     People in a connected Slack or Teams workspace need not be added.
     """
     import_button = l10n.button("Import a list", "load")
+    # The community's members are organisations, but none has been added yet.
     if has_organisations(tx) and not tx.organisations.all_listed():
         add_button = l10n.button("Add an organisation", "add organisation", form=True)
         about = l10n.say("An imported list can also include each organisation’s members.")

@@ -39,15 +39,17 @@ def render_button_confirmation(ctx: Context) -> Card:
     pressed = Button(l10n.words("Send"), ctx.command.name, ctx.request.args.to_button(), Style.PRIMARY)
     note = ctx.muted("Nothing has been sent yet.")
     for card in _list_candidate_cards(ctx.tx, pressed, ctx.member, l10n, ctx.url):
-        if chosen := next((button for button in card.buttons if _is_same_button(button, pressed)), None):
-            others = (b for b in card.buttons if b is not chosen and b.command == chosen.command)
-            buttons = (
-                replace(chosen, style=Style.PRIMARY),
-                *(replace(b, style=Style.NORMAL) for b in others),
-            )
+        chosen = next((button for button in card.buttons if _is_same_button(button, pressed)), None)
+        if chosen:
             texts = card.drop_buttons(card.buttons).body
-            return l10n.card(card.title, *texts, note, *buttons)
+            return l10n.card(card.title, *texts, note, *_list_answer_buttons(card, chosen))
     return l10n.card(l10n.words(ctx.command.summary), *describe_values(ctx, ctx.values), note, pressed)
+
+
+def _list_answer_buttons(card: Card, chosen: Button) -> list[Button]:
+    """Returns the chosen button, highlighted, and then the card's other buttons with the same command."""
+    others = (button for button in card.buttons if button is not chosen and button.command == chosen.command)
+    return [replace(chosen, style=Style.PRIMARY), *(replace(button, style=Style.NORMAL) for button in others)]
 
 
 def _is_same_button(button: Button, pressed: Button) -> bool:
@@ -59,9 +61,11 @@ def _list_candidate_cards(
 ) -> Iterator[Card]:
     """Yields the cards that the pressed button may have come from.
 
-    These are the ballot of an open vote, the offers to get fewer messages, the member's latest messages, and
-    the sign-ups for coming meetings.
+    The caller shows only the first that has it. These are the ballot of an open vote, three fixed cards for
+    the links that reduce a reader's emails, the member's latest messages, and the sign-ups for coming
+    meetings.
     """
+    # In a ballot's button, the first argument is the vote's number.
     vote = tx.votes.get(parse_vote_number(pressed.args[0])) if pressed.args else None
     if vote and vote.state is VoteState.OPEN and pressed.command == "vote":
         yield from _render_ballot(tx, vote, pressed, member, l10n, url)
@@ -81,9 +85,10 @@ def _list_candidate_cards(
     yield l10n.card(
         l10n.words("Stop calendar invitations?"), l10n.button("Stop invitations", "calendar-mails", "off")
     )
+    # Each message is searched both as an open question and as it looks once it is out of date.
     for prompt, _ in tx.messages.list_sent_to(member.id, MAX_RECENT_MESSAGES):
         for render in (kinds.render_prompt, kinds.render_expired_prompt):
-            if card := render_or_default(partial(render, tx, prompt, member, l10n, url), None):
+            if card := render_or_default(partial(render, tx, prompt, member, l10n, url), fallback=None):
                 yield card
     if not member.organisation_id:
         return
@@ -100,22 +105,25 @@ def _render_ballot(
 ) -> Iterator[Card]:
     """Yields the vote's ballot if the member can vote in it, even if they already have.
 
-    The pressed answer names their unit, which is the organisation that they vote for.
+    The pressed button gets a longer label, such as “Vote Yes on behalf of …”, which names the member's unit:
+    the organisation that they vote for.
     """
     unit_and_rank = tx.voters.find_unit_of(vote, member.id)
     if unit_and_rank is None:
         return
+    unit, _ = unit_and_rank
     title = questions.name_question(vote.rule, l10n)
-    buttons = [
-        replace(button, label=_format_ballot_label(vote, button, unit_and_rank[0].name, l10n))
-        if _is_same_button(button, pressed) and not button.form
-        else button
-        for button in ballots.build_ballot_buttons(tx, vote, l10n).buttons
-    ]
-    # The stamp in a button tells this vote from an earlier one that had the same number.
+    buttons = []
+    for button in ballots.build_ballot_buttons(tx, vote, l10n).buttons:
+        if _is_same_button(button, pressed) and not button.form:
+            buttons.append(replace(button, label=_format_ballot_label(vote, button, unit.name, l10n)))
+        else:
+            buttons.append(button)
+    # A button has the vote's number with a stamp, which tells this vote from an earlier one with the same
+    # number. A button from that earlier vote gets no ballot.
     if pressed.args[0] != format_stamped_number(vote):
         return
-    own_view = own_ballots.render_own_view(tx, vote, unit_and_rank[0], member, l10n, url)
+    own_view = own_ballots.render_own_view(tx, vote, unit, member, l10n, url)
     texts = (part for part in own_view.body if not isinstance(part, Actions))
     yield l10n.card(
         title,

@@ -1,4 +1,7 @@
-"""Renders two summaries: “What's new” since a member's last visit, and a group's weekly digest."""
+"""Renders two summaries: “What's new” since a member's last visit, and a group's weekly digest.
+
+An output is a document or other result that a group has published.
+"""
 
 from __future__ import annotations
 
@@ -40,8 +43,11 @@ UPDATES_SIZE_LIMIT = 5000
 def render_whats_new(tx: Transaction, member: Member, since: datetime, l10n: Localizer, url: str) -> Card:
     news = collect_news(tx, member, since)
     body = render_whats_new_lists(tx, news, l10n, url) or [l10n.text("Nothing new.")]
+    title = l10n.words("What’s new")
+    if counts := _describe_counts(news, l10n):
+        title += l10n.words(": ") + counts
     return l10n.card(
-        l10n.words(": ").join(filter(None, (l10n.words("What’s new"), _describe_counts(news, l10n)))),
+        title,
         l10n.text("Showing activity since {at}.", Style.MUTED, at=since),
         *body,
         l10n.button("See votes", "votes"),
@@ -68,11 +74,11 @@ def _describe_counts(news: News, l10n: Localizer) -> str:
 def render_whats_new_lists(tx: Transaction, news: News, l10n: Localizer, url: str) -> list[Element]:
     """Returns a heading and a list for each type of activity, without the empty lists."""
 
-    def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
-        return add_heading(heading, _render_lines(tx, entries, describe, l10n))
-
     def add_heading(heading: str, lines: Sequence[Element]) -> list[Element]:
         return [l10n.paragraph(heading, style=Style.HEADING), *lines] if lines else []
+
+    def render(heading: str, entries: Sequence[T], describe: Describe[T]) -> list[Element]:
+        return add_heading(heading, _render_lines(tx, entries, describe, l10n))
 
     updates = render_digest_updates(tx, news.updates, l10n, url, UPDATES_SIZE_LIMIT)
     return [
@@ -93,7 +99,8 @@ def render_weekly_digest(
     `size_limit` is the space for the updates, roughly in characters.
     """
     updates = [update for update in week.updates if update.member_id != reader.id]
-    # An output is listed separately only if no update announces it, as with outputs from earlier releases.
+    # An output is listed separately only if no update announces it. Earlier releases of Plenary published
+    # outputs without an update.
     posted_output_ids = {update.output_id for update in week.updates}
     outputs = [
         output
@@ -124,26 +131,27 @@ def _render_lines(
     body: list[Element] = [
         l10n.paragraph(*describe(tx, entry, l10n)) for entry in entries[:MAX_LINES_PER_LIST]
     ]
-    if len(entries) > MAX_LINES_PER_LIST:
-        body.append(
-            l10n.count_text(
-                "{count} more item", "{count} more items", len(entries) - MAX_LINES_PER_LIST, Style.MUTED
-            )
-        )
+    hidden_count = len(entries) - MAX_LINES_PER_LIST
+    if hidden_count > 0:
+        body.append(l10n.count_text("{count} more item", "{count} more items", hidden_count, Style.MUTED))
     return body
 
 
 def _describe_move(tx: Transaction, move: MeetingMove, l10n: Localizer) -> Spans:
+    """Returns the line about a meeting whose start has changed."""
     title = l10n.title(read_meeting(tx, move.meeting_id))
     return describe_completed_move(title, move.was, move.becomes, l10n).spans
 
 
 def _has_result(tx: Transaction, vote: Vote, reader: Member) -> bool:
-    """Whether the reader already has the result, because their message about the vote was edited to
-    show it.
+    """Whether the reader already has the result.
+
+    They have it if their message about the vote was edited to show it.
     """
-    if tx.voters.find_unit_of(vote, reader.id):
+    is_voter = tx.voters.find_unit_of(vote, reader.id) is not None
+    if is_voter:
         return True
+    # Other members of the group may have got a notice that the vote has opened.
     return reader.id in tx.messages.list_readers([GROUP_NOTICE_KIND], vote.id)
 
 
@@ -153,7 +161,7 @@ def _describe_opened(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
 
 def _describe_closed(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans:
     outcome = describe_result_for_list(tx, vote, l10n)
-    if vote.rule.straw:
+    if vote.rule.straw:  # a straw poll is listed without its number
         return (_shorten(questions.name_question(vote.rule, l10n), l10n), " — ", *outcome)
     return (*_name_vote(vote, l10n), " — ", *outcome)
 

@@ -25,18 +25,21 @@ def merge_cards(
 ) -> Card:
     """Returns one card with the changes first, then the questions, then the notices.
 
-    Each keeps its text and buttons. The first one provides the title.
+    `changes` announce that something has changed, `questions` ask the reader to act, and `notices` are all
+    other cards. Each keeps its text and buttons. The first one provides the title.
     """
-    first, *others = cards = (*changes, *questions, *notices)
+    cards = (*changes, *questions, *notices)
+    first, *others = cards
     body = list(first.body)
     for card in others[: MAX_CARDS_PER_MESSAGE - 1]:
         parts = (part for part in card.body if not _repeats_title(part, card))
         body += [Divider(), l10n.paragraph(Strong(card.title), style=Style.HEADING), *parts]
-    if len(cards) > MAX_CARDS_PER_MESSAGE:  # only in messages that an earlier version sent
+    if len(cards) > MAX_CARDS_PER_MESSAGE:  # only when editing a message that an earlier release sent
         body += [Divider(), Actions((l10n.button("Show all", "home"),))]
     # `asks` says what a typed answer means. It is ambiguous if several cards have one.
     meanings = [card.asks for card in cards if card.asks]
-    merged = replace(first, body=tuple(body), asks=meanings[0] if len(meanings) == 1 else None)
+    only_meaning = meanings[0] if len(meanings) == 1 else None
+    merged = replace(first, body=tuple(body), asks=only_meaning)
     return _add_menu(merged, l10n) if questions else merged
 
 
@@ -46,13 +49,15 @@ def _repeats_title(part: Element, card: Card) -> bool:
 
 
 def _add_menu(card: Card, l10n: Localizer) -> Card:
-    """Adds the rarely needed buttons *Why?* and *Pause* to the card's last row of buttons, or as a
-    new row.
+    """Adds the rarely needed buttons *Why?* and *Pause* to the card.
+
+    They go into its last row of buttons, or into a new row.
     """
-    *before, last = card.body or (Actions(()),)
-    if not isinstance(last, Actions):
-        return replace(card, body=(*card.body, Actions(_build_menu(l10n))))
-    return replace(card, body=(*before, Actions((*last.buttons, *_build_menu(l10n)))))
+    menu = _build_menu(l10n)
+    last = card.body[-1] if card.body else None
+    if isinstance(last, Actions):
+        return replace(card, body=(*card.body[:-1], Actions((*last.buttons, *menu))))
+    return replace(card, body=(*card.body, Actions(menu)))
 
 
 def _build_menu(l10n: Localizer) -> tuple[Button, ...]:
@@ -69,10 +74,8 @@ def render_nudge_receipt(
     l10n: Localizer,
 ) -> Card:
     """Returns the card that says how many people get a reminder, and who cannot be reached."""
-    count, delayed_count = (
-        len(arrivals),
-        sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals),
-    )
+    count = len(arrivals)
+    delayed_count = sum(arrival.stage is DeliveryStage.POSTPONED for arrival in arrivals)
     body: list[Element] = [
         l10n.count_text(
             "{count} person will receive a reminder.", "{count} people will receive a reminder.", count

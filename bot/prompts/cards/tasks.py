@@ -1,13 +1,18 @@
 """Collects the secretariat's tasks, each with the button that helps to do it.
 
 Tasks are not stored. Each `_list_…` function derives those of one topic from the current data, so a task
-disappears once it is done. A task's `TaskKind` and its deadline decide how urgent it is.
+disappears once it is done.
+
+A task is built as `Task(need, title, about, until, …)`. Its `TaskKind` (`need`) and its deadline (`until`)
+decide how urgent it is. `about` has details that follow the title, and `more` has further content, such as a
+list with buttons for each entry. With a `meeting_id`, that meeting's page shows the task too.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import partial
 
 from bot.domain.expecting import expect
@@ -89,15 +94,22 @@ def list_secretariat_tasks(tx: Transaction, l10n: Localizer, *, can_send_email: 
         lambda: _list_outdated_mandates(tx, l10n),
     ]
     sources += (partial(list_meeting_tasks, tx, meeting, l10n) for meeting in _list_meetings(tx))
-    tasks = [task for source in sources for task in render_or_default(lambda source=source: [*source()], [])]  # type: ignore[misc]
-    return sorted(tasks, key=lambda task: rank_task(task.need, task.until, tx.now))
+    tasks = [task for source in sources for task in _collect_tasks(source)]
+    return sorted(tasks, key=lambda task: rank_task(kind=task.need, deadline=task.until, now=tx.now))
+
+
+def _collect_tasks(source: Callable[[], Iterable[Task]]) -> list[Task]:
+    """Returns the tasks of one topic. If that fails, it logs the error and returns none."""
+    return render_or_default(lambda: [*source()], fallback=[])
 
 
 def _list_meetings(tx: Transaction) -> list[Meeting]:
     """Returns the meetings that can have tasks.
 
-    These are the meetings with unpublished minutes, the recent ones, the last one and the coming ones.
+    These are the meetings with unpublished minutes, those that ended in the last four weeks
+    (`DEFAULT_RESPONSE_TIME`), the last one and the coming ones.
     """
+    # Minutes get their number when they are published.
     with_draft_minutes = (
         read_meeting(tx, minutes.meeting_id) for minutes in tx.minutes.list_latest() if not minutes.number
     )
@@ -107,7 +119,8 @@ def _list_meetings(tx: Transaction) -> list[Meeting]:
         tx.meetings.current_or_last(),
         *tx.meetings.upcoming(),
     )
-    return list({meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}.values())
+    not_cancelled = {meeting.id: meeting for meeting in meetings if meeting and not meeting.dropped_at}
+    return list(not_cancelled.values())
 
 
 def _group_by_meeting(votes: Iterable[Vote]) -> dict[int | None, list[Vote]]:
@@ -118,7 +131,7 @@ def _group_by_meeting(votes: Iterable[Vote]) -> dict[int | None, list[Vote]]:
 
 
 def _name_votes(votes: Iterable[Vote], l10n: Localizer) -> Spans:
-    return join_names([plain(describe_numbered_question(vote, l10n)) for vote in votes], l10n, 2)
+    return join_names([plain(describe_numbered_question(vote, l10n)) for vote in votes], l10n, limit=2)
 
 
 def _list_votes_without_quorum(
@@ -135,7 +148,8 @@ def _list_votes_without_quorum(
             len(votes),
         )
         names = _name_votes(votes, l10n)
-        yield Task(TaskKind.VOTES, title, names, votes[0].closes_at, (remind,), meeting_id=meeting_id)
+        until = votes[0].closes_at  # the first to close
+        yield Task(TaskKind.VOTES, title, names, until, buttons=(remind,), meeting_id=meeting_id)
 
 
 def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
@@ -169,18 +183,16 @@ def _list_admissions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 def _list_second_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:
     """Yields a task for Teams accounts that share a member's email address and may need to be linked."""
     sharing = tx.people.list_sharing_email()
-    if pairs := [
-        pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=can_send_email)
-    ]:
+    pairs = [pair for member in sharing for pair in list_undecided_accounts(tx, member, mails=can_send_email)]
+    if pairs:
         title = l10n.count_words(
             "{count} Teams account needs to be linked", "{count} Teams accounts need to be linked", len(pairs)
         )
         shown = pairs[:MAX_REQUESTS_SHOWN]
         entries = [part for pair in shown for part in second_accounts.render_question(tx, pair, l10n)]
         more = (*entries, *l10n.count_more(len(pairs) - len(shown)))
-        yield Task(
-            TaskKind.ADMISSION, title, second_accounts.render_verification_advice(l10n).spans, more=more
-        )
+        advice = second_accounts.render_verification_advice(l10n)
+        yield Task(TaskKind.ADMISSION, title, advice.spans, more=more)
 
 
 def _list_closed_accounts(tx: Transaction, l10n: Localizer, *, can_send_email: bool) -> Iterator[Task]:
@@ -210,15 +222,17 @@ def _list_broken_connections(tx: Transaction, l10n: Localizer) -> Iterator[Task]
             "{count} workspace is disconnected", "{count} workspaces are disconnected", len(broken)
         )
         titles = [
-            workspaces.format_workspace_name(tx.tenants.get(*workspace), workspace[0], l10n)
-            for workspace in broken
+            workspaces.format_workspace_name(tx.tenants.get(platform, tenant_key), platform, l10n)
+            for platform, tenant_key in broken
         ]
         names = join_names(titles, l10n)
-        more = workspaces.explain_repair(*next(iter(broken.items())), l10n)
+        first_connection, first_problem = next(iter(broken.items()))
+        more = workspaces.explain_repair(first_connection, first_problem, l10n)
         yield Task(TaskKind.UNREACHED, title, names, more=more)
 
 
 def _list_expiring_secrets(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
+    """Yields a task for each client secret for Microsoft that has expired, or expires within a month."""
     for secret in list_expiring_secrets(tx):
         yield Task(
             TaskKind.UNREACHED,
@@ -231,28 +245,39 @@ def _list_unreached(
     tx: Transaction, open_votes: Sequence[Vote], l10n: Localizer, *, can_send_email: bool
 ) -> Iterator[Task]:
     """Yields tasks for people with voting rights or a role who cannot be reached, or have never signed in."""
-    # In a club, whose members are people, the task “may have left” is enough. An organisation also needs a
-    # new voter.
+    # In a club, whose members are people, somebody who may have left is only listed in
+    # `_list_closed_accounts`. In other communities they are listed here too, because their organisation needs
+    # a new voter.
     possibly_left_ids = {member.id for member in list_possible_leavers(tx)} if tx.community.is_club else set()
     unreached = [
         (member, reason) for member, reason in list_unreachable(tx) if member.id not in possibly_left_ids
     ]
-    meeting = tx.meetings.current_or_next()
-    deadlines = [vote.closes_at for vote in open_votes[:1]] + ([meeting.starts_at] if meeting else [])
+    deadlines = _list_next_deadlines(tx, open_votes)
     until = min((at for at in deadlines if at > tx.now), default=None)
-    if troubled := unreachable.select_delivery_problems(unreached):
+    if with_delivery_problems := unreachable.select_delivery_problems(unreached):
         title = l10n.count_words(
             "{count} person with a role cannot be reached",
             "{count} people with a role cannot be reached",
-            len(troubled),
+            len(with_delivery_problems),
         )
         remedies = tuple(unreachable.render_remedies(tx, unreached, l10n))
         yield Task(TaskKind.UNREACHED, title, until=until, more=remedies)
     # People who already have an invitation are only listed when a vote's deadline or the meeting is near.
     is_deadline_near = any(at - MEETING_PREPARATION_PERIOD <= tx.now for at in deadlines)
     uninvited = [(member, reason) for member, reason in unreached if reason is not UnreachableReason.INVITED]
-    if never_signed_in := unreachable.select_not_joined(unreached if is_deadline_near else uninvited):
+    listed = unreached if is_deadline_near else uninvited
+    if never_signed_in := unreachable.select_not_joined(listed):
         yield _build_inviting_task(tx, never_signed_in, l10n, can_send_email=can_send_email)
+
+
+def _list_next_deadlines(tx: Transaction, open_votes: Sequence[Vote]) -> list[datetime]:
+    """Returns when the first open vote closes and when the current or next meeting starts, if they exist."""
+    deadlines = []
+    if open_votes:
+        deadlines.append(open_votes[0].closes_at)
+    if meeting := tx.meetings.current_or_next():
+        deadlines.append(meeting.starts_at)
+    return deadlines
 
 
 def _build_inviting_task(
@@ -281,18 +306,23 @@ def _list_replaced_versions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     for vote in list_outdated_votes(tx):
         latest_version = render_latest_version(tx, expect(find_newer_version(tx, vote)), l10n)
         switch, keep = build_choice_buttons(tx, vote, l10n)
-        obstacle = find_content_obstacle(tx, vote)
+        obstacle = find_content_obstacle(tx, vote)  # the reason why nobody can switch the version, if any
+        title = build_version_choice_title(tx, vote, l10n)
+        explanation = l10n.explain(obstacle).spans if obstacle else ()
         yield Task(
             TaskKind.VERSIONS,
-            build_version_choice_title(tx, vote, l10n),
-            join_sentences(latest_version.spans, l10n.explain(obstacle).spans if obstacle else ()),
+            title,
+            join_sentences(latest_version.spans, explanation),
             buttons=(keep,) if obstacle else (replace(switch, style=Style.NORMAL), keep),
             meeting_id=vote.meeting_id,
         )
 
 
 def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Yields a task for each challenged result. These delay the minutes, so the task says who must decide."""
+    """Yields a task for each challenged result.
+
+    A challenge delays the minutes, so the task says who must decide it (the first of the `judges`).
+    """
     for vote in list_challenged_votes(tx):
         title = l10n.words("The result of vote {number} has been challenged", number=vote.id)
         if judges := list_judges(tx, vote):
@@ -305,9 +335,13 @@ def _list_challenges(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 
 def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
-    """Yields tasks for the results that can no longer be challenged, and that Plenary does not make final."""
+    """Yields tasks for the results that a secretary has to make final (certify).
+
+    They can no longer be challenged, and Plenary will not make them final automatically.
+    """
     closed = tx.votes.list_in_state(states=(VoteState.CLOSED,), limit=MAX_CLOSED_VOTES, latest=True)
-    ready = [vote for vote in reversed(closed) if waits_for_certifier(tx, vote)]
+    oldest_first = reversed(closed)
+    ready = [vote for vote in oldest_first if waits_for_certifier(tx, vote)]
     for meeting_id, votes in _group_by_meeting(ready).items():
         title = l10n.count_words(
             "{count} result is ready to be made final",
@@ -322,7 +356,8 @@ def _list_results(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
 
 def _list_integration_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     """Yields tasks for paused webhooks, and for API tokens that expire soon or whose creator has left."""
-    for webhook in (webhook for webhook in tx.webhooks.all() if webhook.is_paused):
+    paused_webhooks = (webhook for webhook in tx.webhooks.all() if webhook.is_paused)
+    for webhook in paused_webhooks:
         title = l10n.words("{host} is no longer receiving events", host=webhook.host)
         trouble = tools.describe_webhook_failure(webhook, l10n)
         yield Task(TaskKind.TOOLS, title, (trouble,), buttons=(tools.build_retry_button(webhook, l10n),))
@@ -331,7 +366,8 @@ def _list_integration_tasks(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
     if expiring := [token for token in tokens if token.needs_replacement(tx.now)]:
         title = l10n.count_words("{count} token expires soon", "{count} tokens expire soon", len(expiring))
         names = join_names([token.name for token in expiring], l10n)
-        yield Task(TaskKind.TOOLS, title, names, min(token.ends_at for token in expiring), (view_button,))
+        until = min(token.ends_at for token in expiring)
+        yield Task(TaskKind.TOOLS, title, names, until, buttons=(view_button,))
     if orphaned := [token.name for token in tokens if tools.is_token_orphaned(tx, token)]:
         title = l10n.words("Someone who created an API token has left the secretariat")
         yield Task(TaskKind.TOOLS, title, join_names(orphaned, l10n), buttons=(view_button,))
@@ -347,8 +383,10 @@ def _list_missing_leads(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         return
     sizes = tx.memberships.count_people([group.id for group in groups])
     largest, *others = sorted(groups, key=lambda group: -sizes.get(group.id, 0))
-    names = plain(join_names([group.name_in(l10n.language) for group in others], l10n)) if others else ""
-    about = l10n.say("Other groups without a lead: {groups}", groups=names) if others else ()
+    about: Spans = ()
+    if others:
+        names = plain(join_names([group.name_in(l10n.language) for group in others], l10n))
+        about = l10n.say("Other groups without a lead: {groups}", groups=names)
     appoint_button = l10n.button("Appoint lead", "role", largest.slug, "as", Role.LEAD.value, form=True)
     yield Task(
         TaskKind.ROLES, l10n.words("Who leads {group}?", group=largest), about, buttons=(appoint_button,)
@@ -381,7 +419,7 @@ def _list_late_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         title = l10n.count_words(
             "{count} action item is overdue", "{count} action items are overdue", len(late)
         )
-        texts = join_names([action.text for action in late], l10n, 2)
+        texts = join_names([action.text for action in late], l10n, limit=2)
         yield Task(TaskKind.ACTIONS, title, texts, buttons=(l10n.button("Action items", "actions"),))
 
 
@@ -390,6 +428,6 @@ def _list_ownerless_actions(tx: Transaction, l10n: Localizer) -> Iterator[Task]:
         title = l10n.count_words(
             "{count} action item has no owner", "{count} action items have no owner", len(actions)
         )
-        texts = join_names([action.text for action in actions], l10n, 2)
+        texts = join_names([action.text for action in actions], l10n, limit=2)
         reassign_button = l10n.button("Reassign", "reassign", str(actions[0].id), form=True)
         yield Task(TaskKind.ACTIONS, title, texts, buttons=(reassign_button,))

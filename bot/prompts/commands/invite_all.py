@@ -30,6 +30,7 @@ router = Router()
     Action.ADMINISTER,
     summary="Invite everyone by email and see who has joined",
     example="invitations",
+    # Typing “invitations send” confirms in advance.
     params=(replace(CONFIRM_PARAM, keyword="send"),),
     title="Invite everyone",
     submit="Send invitations",
@@ -43,8 +44,9 @@ def invitations(ctx: Context) -> Reply:
         ).offer("Invite a person", "invite")
     progress = _find_progress(ctx)
     if progress.ready:
-        _confirm_invitations(ctx, progress)
-        _send_invitations(ctx, previews.list_chosen_readers(ctx, [member.id for member in progress.ready]))
+        _confirm_invitations(ctx, progress)  # returns only if the sender has confirmed
+        chosen_ids = previews.list_chosen_readers(ctx, [member.id for member in progress.ready])
+        _send_invitations(ctx, chosen_ids)
         progress = _find_progress(ctx)
     refresh_buttons = (ctx.button("Refresh", "invitations"),) if progress.queued or progress.sent else ()
     email_problem = ctx.tx.senders.list_broken().get(EMAIL_CONNECTION)
@@ -63,7 +65,8 @@ def invitations(ctx: Context) -> Reply:
 
 def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
     title = ctx.l10n.count("Invite {count} person?", "Invite {count} people?", len(progress.ready))
-    expires_at, first_member = ctx.now + INVITATION_LIFETIME, progress.ready[0]
+    expires_at = ctx.now + INVITATION_LIFETIME
+    first_member = progress.ready[0]
     invitation = render_invitation(ctx.tx, first_member, ctx.member, ctx.url, expires_at, ctx.l10n)
     messages = [previews.MessagePreview(invitation, tuple(member.id for member in progress.ready))]
     delivery_notes = {
@@ -77,7 +80,11 @@ def _confirm_invitations(ctx: Context, progress: InvitationProgress) -> None:
 
 
 def _find_progress(ctx: Context) -> InvitationProgress:
-    """Sorts the people without an account by the state of their invitation. `ready` has those to invite."""
+    """Groups the people without an account by the state of their invitation.
+
+    `ready` has those who can be invited now, `queued` those whose email is in the outbox, and `sent` those
+    who have got theirs.
+    """
     invited = ctx.tx.deliveries.map_latest_by_member(InvitationMail.name)
     return build_invitation_progress(ctx.tx.people.list_without_account(), invited, ctx.now)
 

@@ -1,7 +1,14 @@
-"""Lets a poll's author, or the lead of a group that is voting, send one reminder to non-responders."""
+"""Lets a poll's author, or the lead of a group that is voting, send one reminder to non-responders.
+
+Both commands always ask the sender first, with `_confirm`. Their option `never_asks` does not prevent that:
+it only turns off the runner's general question about many recipients. `hidden` leaves them out of the help.
+
+A `Reach` says who would get the reminder and when, and who cannot be reached.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from bot.commands.context import Context
@@ -47,7 +54,10 @@ def _list_remindable(ctx: Context) -> list[tuple[str, str]]:
 
 
 def _require_remindable_poll(ctx: Context) -> QuickPoll:
-    """Locks and returns the poll. Raises a `Refusal` if the sender may not send a reminder for it."""
+    """Locks and returns the poll. Raises a `Refusal` if the sender may not send a reminder for it.
+
+    They must be its author, must still be allowed to poll its group, and must not have sent a reminder yet.
+    """
     ctx.tx.quick_polls.lock(ctx.number("poll"))
     poll = find_open_poll(ctx)
     check_may_remind(ctx.tx, poll, ctx.member)
@@ -69,19 +79,25 @@ def _require_remindable_poll(ctx: Context) -> QuickPoll:
 def remind_of_poll(ctx: Context) -> Reply:
     poll = _require_remindable_poll(ctx)
     member_ids = _list_non_responders(ctx, poll)
-    view_button = ctx.button("View poll", "answers", str(poll.id), "own")
+    view_button = ctx.button("View poll", "answers", str(poll.id), "own")  # "own": only the reader's answer
     reach = find_reach(
-        ctx.tx, PollReminder, member_ids, None, deadline=poll.closes_at, can_send_email=ctx.can_send_email
+        ctx.tx,
+        PollReminder,
+        member_ids,
+        group_id=None,
+        deadline=poll.closes_at,
+        can_send_email=ctx.can_send_email,
     )
-    # For an anonymous poll, the reply must not show whether the remaining people can be reached.
-    if not (member_ids if poll.anonymous else reach.arrival_times):
+    if not _has_anyone_to_remind(member_ids, reach, is_secret=poll.anonymous):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already answered, has paused reminders or will "
             "receive the poll soon."
         )
         return ctx.show(ctx.l10n.words("There is no one to remind right now"), reason, view_button)
+    # An ordinary member may send only one poll per day by private message. If this poll has sent none yet,
+    # the reminder counts towards that limit.
     if ctx.tx.deliveries.find_first_planned([PollOpened.name], poll.id) is None:
-        check_daily_limit(ctx)  # these are the poll's first private messages
+        check_daily_limit(ctx)
     reach_text = _describe_recipients(ctx, reach, is_secret=poll.anonymous)
     key = Key.POLL.of(poll.id)
     _confirm(ctx, ctx.l10n.paragraph(Strong(poll.question)), reach_text, quotes=key)
@@ -99,8 +115,13 @@ def _list_non_responders(ctx: Context, poll: QuickPoll) -> set[int]:
     first_messages = tx.deliveries.list_about([PollOpened.name], poll.id)
     pending_ids = {planned.prompt.member_id for planned in first_messages if planned.state is PromptState.NEW}
     polled_ids = list_polled_ids(tx, tx.groups.get(expect(poll.group_id))) - {poll.asker_id}
-    non_responders = tx.people.list_by_ids(polled_ids - tx.quick_polls.answers(poll.id).keys() - pending_ids)
-    return {member.id for member in non_responders if (member.snoozed_until or ctx.now) <= ctx.now}
+    responder_ids = tx.quick_polls.answers(poll.id).keys()
+    non_responders = tx.people.list_by_ids(polled_ids - responder_ids - pending_ids)
+    return {
+        member.id
+        for member in non_responders
+        if member.snoozed_until is None or member.snoozed_until <= ctx.now
+    }
 
 
 def _require_remindable_vote(ctx: Context) -> Vote:
@@ -118,6 +139,7 @@ def _require_remindable_vote(ctx: Context) -> Vote:
     Action.OPEN_GROUP_VOTE,
     summary="Remind people who have not voted yet in your group’s vote",
     example="remindvote 12",
+    # The form offers the open votes of the kinds that the sender has the right to open.
     params=(build_vote_param(VoteState.OPEN, rights=OPEN_ACTION_BY_BODY),),
     title="Send reminders",
     hidden=True,
@@ -125,10 +147,12 @@ def _require_remindable_vote(ctx: Context) -> Vote:
     requires=_require_remindable_vote,
 )
 def remind_of_vote(ctx: Context) -> Reply:
-    """Sends the same reminders as the secretariat's `nudge`, under keys that show that a lead has
-    sent them.
+    """Sends the same reminders as the secretariat's `nudge`.
+
+    Their keys in the outbox get a prefix, by which `check_lead_can_remind` refuses a second reminder.
     """
     vote = _require_remindable_vote(ctx)
+    # Only people who have already had a message about the vote are reminded.
     notified_ids = list_notified_ids(ctx.tx, vote.id) - {ctx.member.id}
     reminders = [
         prompt
@@ -141,14 +165,14 @@ def remind_of_vote(ctx: Context) -> Reply:
         ctx.tx,
         VoteReminder,
         member_ids,
-        None,
+        group_id=None,
         deadline=vote.closes_at,
         can_send_email=ctx.can_send_email,
-        awake=in_session_ids,
+        awake=in_session_ids,  # their working hours do not apply
     )
     is_secret = vote.rule.secrecy is not Secrecy.OPEN
     details = ctx.button("Details", "vote", str(vote.id))
-    if not (member_ids if is_secret else reach.arrival_times):
+    if not _has_anyone_to_remind(member_ids, reach, is_secret=is_secret):
         reason = ctx.l10n.text(
             "Everyone who can be reached has already voted, was notified in the last 24 hours or "
             "will be notified soon."
@@ -160,6 +184,18 @@ def remind_of_vote(ctx: Context) -> Reply:
         [replace(prompt, key=join_key(LEAD_REMINDER_KEY_PREFIX, prompt.key)) for prompt in reminders]
     )
     return ctx.show(ctx.l10n.words("Reminders sent"), reach_text, details)
+
+
+def _has_anyone_to_remind(member_ids: Collection[int], reach: Reach, *, is_secret: bool) -> bool:
+    """Whether the reminder would reach anybody.
+
+    For a secret question every non-responder counts, because the reply must not show whether they can be
+    reached.
+    """
+    if is_secret:
+        return bool(member_ids)
+    reachable_ids = reach.arrival_times.keys()
+    return bool(reachable_ids)
 
 
 def _describe_recipients(ctx: Context, reach: Reach, *, is_secret: bool) -> Text | None:
@@ -177,9 +213,12 @@ def _describe_recipients(ctx: Context, reach: Reach, *, is_secret: bool) -> Text
 
 
 def _confirm(ctx: Context, question: Text, reach_text: Text | None, quotes: str = "") -> None:
-    """Asks the sender to confirm.
+    """Returns if the sender has confirmed, and otherwise stops the command and asks them.
 
-    Call it before the reminders are queued, or the preview would list their readers.
+    Call it before the reminders are queued. Otherwise the runner would add their readers to the confirmation.
+
+    `question` is the question of the poll or vote. For a poll, `quotes` is its key, such as "poll:3", so that
+    the confirmation message is edited if the poll's text changes.
     """
     ctx.confirm(
         ctx.l10n.words("Remind those who have not responded?"),

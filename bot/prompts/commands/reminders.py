@@ -1,10 +1,15 @@
-"""The command that shows which reminders come next."""
+"""The command that shows which reminders come next.
+
+It gets a `ForecastPrompt` for each reminder that one member would get, and groups these into rows. A prompt's
+`about` is the name of its kind of reminder.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from itertools import groupby
+from typing import NamedTuple
 
 from bot.commands.command import Effect
 from bot.commands.context import Context
@@ -40,8 +45,14 @@ _LABEL_BY_KIND = {
 }
 """Labels for the reminders whose own label or topic does not suit this list."""
 
-_Row = tuple[datetime, str, int]
-"""One reminder: when the first person gets it, its name, and how many people get it."""
+
+class _Row(NamedTuple):
+    """One reminder in the list."""
+
+    first_at: datetime
+    """When the first person gets it."""
+    name: str
+    people_count: int
 
 
 @router.command(
@@ -69,10 +80,12 @@ def show_reminders(ctx: Context) -> Reply:
     )
     if not rows:
         return ctx.show(l10n.words("No reminders are scheduled"), pause, *buttons)
+    if is_secretary:
+        title = l10n.words("Upcoming reminders for all members")
+    else:
+        title = l10n.words("Your upcoming reminders")
     return ctx.show(
-        l10n.words("Upcoming reminders for all members")
-        if is_secretary
-        else l10n.words("Your upcoming reminders"),
+        title,
         pause,
         *_render_days(ctx, rows[:_MAX_ROWS], shows_counts=is_secretary),
         ctx.muted("More reminders are scheduled for later dates.") if len(rows) > _MAX_ROWS else None,
@@ -95,11 +108,14 @@ def _describe_pause(ctx: Context) -> Text | None:
 def _render_days(ctx: Context, rows: Sequence[_Row], *, shows_counts: bool) -> Iterator[Text]:
     """Yields one line per day, because the reminders of a day usually come in one message."""
     l10n = ctx.l10n
-    for day, day_rows in groupby(rows, key=lambda row: to_local(row[0], ctx.member.zone).date()):
-        names = (
-            f"{name} ({describe_audience(people, 0, l10n)})" if shows_counts else name
-            for _, name, people in day_rows
-        )
+    for day, day_rows in groupby(rows, key=lambda row: to_local(row.first_at, ctx.member.zone).date()):
+        names = []
+        for row in day_rows:
+            if shows_counts:
+                audience = describe_audience(row.people_count, channel_count=0, l10n=l10n)
+                names.append(f"{row.name} ({audience})")
+            else:
+                names.append(row.name)
         yield l10n.paragraph(Strong(l10n.weekday(day)), l10n.words(": "), " · ".join(names))
 
 
@@ -109,38 +125,53 @@ def _list_reminders(ctx: Context, reader_id: int | None, horizon: timedelta) -> 
     It yields one row more than is shown, so that the caller can tell whether there are more.
     """
     prompts_by_row: dict[object, list[ForecastPrompt]] = {}
-    for prompt in forecast_prompts(
-        ctx.tx, ctx.now + horizon, can_send_email=ctx.can_send_email, reader_id=reader_id
-    ):
-        # Reminders with a fixed label share a row per deadline. The others get a row per subject.
-        has_fixed_label = prompt.about in _LABEL_BY_KIND or REMINDERS_BY_NAME[prompt.about].label
-        subject = prompt.deadline if has_fixed_label else prompt.subject_id
-        prompts_by_row.setdefault((prompt.about, prompt.time_name, subject), []).append(prompt)
+    until = ctx.now + horizon
+    for prompt in forecast_prompts(ctx.tx, until, can_send_email=ctx.can_send_email, reader_id=reader_id):
+        prompts_by_row.setdefault(_build_row_key(prompt), []).append(prompt)
     for prompts in list(prompts_by_row.values())[: _MAX_ROWS + 1]:
-        yield prompts[0].at, _name_reminder(ctx, prompts[0]), len({prompt.member.id for prompt in prompts})
+        first = prompts[0]
+        reader_ids = {prompt.member.id for prompt in prompts}
+        yield _Row(first.at, _name_reminder(ctx, first), len(reader_ids))
+
+
+def _build_row_key(prompt: ForecastPrompt) -> object:
+    """Returns a key that is equal for the prompts of one row.
+
+    They have the same kind, and the same time of their rule, such as “1 week before”. Reminders with a fixed
+    label share a row per deadline. The others get a row per subject.
+    """
+    kind_name = prompt.about
+    has_fixed_label = kind_name in _LABEL_BY_KIND or REMINDERS_BY_NAME[kind_name].label
+    if has_fixed_label:
+        return kind_name, prompt.time_name, prompt.deadline
+    return kind_name, prompt.time_name, prompt.subject_id
 
 
 def _name_reminder(ctx: Context, forecast: ForecastPrompt) -> str:
+    """Returns the kind's fixed label, or otherwise the reminder's topic, which can name its subject."""
     kind = REMINDERS_BY_NAME[forecast.about]
     if label := _LABEL_BY_KIND.get(forecast.about, kind.label):
         return ctx.l10n.words(label)
     prompt = Prompt(
-        "", kind.name, forecast.subject_id, forecast.at, forecast.deadline, forecast.data, forecast.member.id
+        key="",  # it is never stored
+        kind=kind.name,
+        subject_id=forecast.subject_id,
+        due_at=forecast.at,
+        deadline=forecast.deadline,
+        data=forecast.data,
+        member_id=forecast.member.id,
     )
-    return kind.from_prompt(prompt).name_topic(
-        RenderContext.from_prompt(ctx.tx, prompt, forecast.member, ctx.l10n)
-    )
+    reminder = kind.from_prompt(prompt)
+    return reminder.name_topic(RenderContext.from_prompt(ctx.tx, prompt, forecast.member, ctx.l10n))
 
 
 def _list_update_requests(ctx: Context, reader_id: int | None) -> Iterator[_Row]:
     """Yields a row for each group whose leads have set a recurring update request."""
     times: dict[int, list[datetime]] = {}
+    # Each prompt is one member's next request. `late_by` leaves out the overdue ones.
     for prompt in list_scheduled_requests(ctx.tx, late_by=timedelta(0)):
         if reader_id in (None, prompt.member_id):
             times.setdefault(prompt.subject_id, []).append(prompt.due_at)
     for group_id, due_times in times.items():
-        yield (
-            min(due_times),
-            ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(group_id)),
-            len(due_times),
-        )
+        name = ctx.l10n.words("Any updates for {group}?", group=ctx.tx.groups.get(group_id))
+        yield _Row(min(due_times), name, people_count=len(due_times))

@@ -1,4 +1,8 @@
-"""The command with which the secretariat sends a meeting's briefing early, or sends it again."""
+"""The command with which the secretariat sends a meeting's briefing early, or sends it again.
+
+The briefing is what members read before a meeting: the agenda, the groups' reports and the votes. The planner
+sends it to everybody as a `ScheduledBriefing`. A `BriefingCopy` goes to the secretary who sends it by hand.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +10,7 @@ from bot.commands.context import DUPLICATE_WINDOW, Context
 from bot.commands.params import CONFIRM_PARAM
 from bot.commands.registry import Router
 from bot.domain.keys import join_key
+from bot.domain.meetings.meetings import Meeting
 from bot.domain.policy import Action
 from bot.domain.refusal import Refusal
 from bot.facts.briefing import list_manual_briefing_times
@@ -40,32 +45,22 @@ def _require_briefing_to_send(ctx: Context) -> None:
     title="Send briefing",
     submit="Send briefing",
     params=(MEETING_PARAM, CONFIRM_PARAM),
-    writes_if=lambda ctx: ctx.has_confirmed,
+    writes_if=lambda ctx: ctx.has_confirmed,  # until then, the handler runs on a read-only snapshot
     requires=_require_briefing_to_send,
 )
 def brief(ctx: Context) -> Reply:
     """Queues only the secretary's own copy, which also records that the briefing was sent.
 
-    The planner then adds the other copies in batches, so that no ballot has to wait.
+    The planner sees that copy and queues everybody else's in batches, so that one long transaction does not
+    delay ballots.
     """
-    tx, meeting = ctx.tx, require_coming_meeting(ctx)
+    tx = ctx.tx
+    meeting = require_coming_meeting(ctx)
     if not ctx.has_confirmed:
-        channels = len(tx.conversations.list_followers(tx.groups.plenary.id))
-        briefed = list_recipients(tx, list_briefing_readers(tx, meeting))
-        readers = {
-            ctx.member.id,
-            *list_reached_ids(tx, ScheduledBriefing, briefed, meeting.id, can_send_email=ctx.can_send_email),
-        }
-        audience = describe_audience(len(readers), channels, ctx.l10n)
-        message = previews.MessagePreview(render_briefing(tx, meeting, ctx.l10n), ())
-        intro = (
-            ctx.muted("Nothing has been sent yet."),
-            ctx.l10n.text("The briefing will be sent {audience}.", audience=audience),
-            *previews.render_excerpts(ctx, [message]),
-        )
-        ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
+        _ask_to_confirm(ctx, meeting)
     # A second press within a few minutes sends nothing.
-    if all(at < ctx.now - DUPLICATE_WINDOW for at in list_manual_briefing_times(tx, meeting)):
+    was_just_sent = any(at >= ctx.now - DUPLICATE_WINDOW for at in list_manual_briefing_times(tx, meeting))
+    if not was_just_sent:
         key = join_key(BriefingCopy.name, meeting.id, format_stamp(ctx.now))
         BriefingCopy(meeting.id).send(tx, [ctx.member.id], key=key, deadline=meeting.starts_at)
         replan_prompts(tx)  # a write to the outbox does not trigger the planner
@@ -77,3 +72,22 @@ def brief(ctx: Context) -> Reply:
             "It can only be sent once every 10 minutes."
         ),
     )
+
+
+def _ask_to_confirm(ctx: Context, meeting: Meeting) -> None:
+    """Stops the command with a question that shows an excerpt, and how many would get the briefing."""
+    tx = ctx.tx
+    channel_count = len(tx.conversations.list_followers(tx.groups.plenary.id))
+    candidates = list_recipients(tx, list_briefing_readers(tx, meeting))
+    reached_ids = list_reached_ids(
+        tx, ScheduledBriefing, candidates, meeting.id, can_send_email=ctx.can_send_email
+    )
+    people_count = len({ctx.member.id, *reached_ids})
+    audience = describe_audience(people_count, channel_count, ctx.l10n)
+    message = previews.MessagePreview(render_briefing(tx, meeting, ctx.l10n), readers=())
+    intro = (
+        ctx.muted("Nothing has been sent yet."),
+        ctx.l10n.text("The briefing will be sent {audience}.", audience=audience),
+        *previews.render_excerpts(ctx, [message]),
+    )
+    ctx.confirm(ctx.l10n.words("Send the briefing?"), *intro, yes=ctx.l10n.words("Send briefing"))
