@@ -1,8 +1,13 @@
 """Finds examples for the help that its reader can run right now, with a real group or number.
 
-An example is for a noun and a verb of `grammar.py`, such as “vote close 12”. A `Route` names the command
-behind that pair. This module tries groups or numbers against the command's preconditions, without running it,
-and uses the first that would not be refused.
+An example is for a noun and a verb of `grammar.py`, such as “vote close 12”. This module tries groups or
+numbers against the command's preconditions, without running it, and uses the first that would not be refused.
+
+- A command's *subject* is the thing that it is about, such as a vote. `Command.subject` is the parameter for
+  it.
+- A *picker* is the list of `options` that a form offers for a parameter.
+- A `Route` names the command behind a noun and a verb. Its `example_args` are sample arguments: “{group}”, a
+  number or a text. Its `subject_options`, if it has any, replace the command's picker.
 """
 
 from __future__ import annotations
@@ -49,39 +54,41 @@ _EXTRA_CONDITIONS: Mapping[tuple[str, Verb], Callable[[Context], bool]] = {
     ("minutes", Verb.LIST): lambda ctx: bool(ctx.tx.minutes.list_latest(1)),
     ("minutes", Verb.NEW): lambda ctx: ctx.tx.meetings.current_or_last() is not None,
 }
-"""What these nouns and verbs need beyond their command's preconditions, which apply to all its uses."""
+"""Further conditions for the examples of these nouns and verbs.
+
+They are not among the command's preconditions, because those apply to every use of the command.
+"""
 
 
 def find_example(ctx: Context, noun: str, verb: Verb) -> str | None:
     """Returns a line with this noun and verb that Plenary would accept from the reader now, or None."""
-    is_ready = _EXTRA_CONDITIONS.get((noun, verb))
-    if is_ready and not is_ready(ctx):
+    extra_condition = _EXTRA_CONDITIONS.get((noun, verb))
+    if extra_condition and not extra_condition(ctx):
         return None
-    lines = (
-        line
-        for route in list_usable_routes(ctx, NOUNS[noun][verb])
-        for line in _list_examples(ctx, noun, verb, route)
-    )
+    routes = list_usable_routes(ctx, NOUNS[noun][verb])
+    lines = (line for route in routes for line in _list_examples(ctx, noun, verb, route))
     return next(lines, None)
 
 
 def _list_examples(ctx: Context, noun: str, verb: Verb, route: Route) -> Iterator[str]:
     """Yields the route's examples that would be accepted, one for each suitable group or number."""
-    line = format_example_line(noun, verb, replace(route, example_args=""), "", ctx.l10n)
-    trial_ctx = _build_trial_context(ctx, route.command, line)
+    noun_and_verb = format_example_line(noun, verb, replace(route, example_args=""), group="", l10n=ctx.l10n)
+    trial_ctx = _build_trial_context(ctx, route.command, noun_and_verb)
+    takes_number = route.example_args.isdecimal() or route.subject_options
     if "{group}" in route.example_args:
         for name in _list_accepted_groups(trial_ctx):
-            yield format_example_line(noun, verb, route, name, ctx.l10n)
-    elif route.example_args.isdecimal() or route.subject_options:
+            yield format_example_line(noun, verb, route, group=name, l10n=ctx.l10n)
+    elif takes_number:
         for number in _list_accepted_numbers(trial_ctx, route):
-            yield f"{line} {number}"
+            yield f"{noun_and_verb} {number}"
     elif _can_begin(trial_ctx, route):
-        yield format_example_line(noun, verb, route, "", ctx.l10n)
+        yield format_example_line(noun, verb, route, group="", l10n=ctx.l10n)
 
 
 def format_command_example(ctx: Context, command: Command) -> str:
-    """Returns the command's own example, with the number of a real vote, meeting or other subject if there is
-    one.
+    """Returns the command's own example.
+
+    The example has the number of a real vote, meeting or other subject, if there is one.
     """
     line = format_example(ctx.l10n, command, ctx.tx.community)
     subject = command.subject
@@ -89,33 +96,36 @@ def format_command_example(ctx: Context, command: Command) -> str:
     has_picker = subject is not None and subject.options and subject.takes in (Takes.NUMBER, Takes.MEETING)
     if not (match and has_picker and command.is_open_to(ctx.actor)):
         return line
-    numbers = _list_accepted_numbers(_build_trial_context(ctx, command.name, line), Route(command.name))
-    # Replace the example's number with the first real one, or keep it if there is none.
-    return line[: match.start(1)] + next(numbers, match[1]) + line[match.end(1) :]
+    real_numbers = _list_accepted_numbers(_build_trial_context(ctx, command.name, line), Route(command.name))
+    example_number = match[1]
+    start, end = match.span(1)
+    return line[:start] + next(real_numbers, example_number) + line[end:]
 
 
 def can_pick_subject(ctx: Context, command_name: str) -> bool:
     """Whether the reader could start this command now, and has something to choose if it needs a subject."""
-    return _can_begin(_build_trial_context(ctx, command_name, command_name), Route(command_name))
+    return _can_begin(_build_trial_context(ctx, command_name, line=command_name), Route(command_name))
 
 
 def _build_trial_context(ctx: Context, command_name: str, line: str) -> Context:
     """Returns a context in which the reader seems to have typed this line for the command.
 
-    It must count as typed, because a typed number of an agenda item means its position on the agenda.
+    The line matters for agenda items: their number only means the position on the agenda if it was typed.
     """
     request = replace(ctx.request, args=Args(line=line))
     return replace(ctx, command=ctx.commands[command_name], request=request, values={}, raw_values={})
 
 
 def _list_accepted_groups(ctx: Context) -> Iterator[str]:
-    """Yields the names of the groups that the command accepts: working groups first, and of these the
-    reader's own.
+    """Yields the names of the groups that the command accepts.
+
+    Working groups come first, beginning with the reader's own.
     """
     own_group_ids = list_own_group_ids(ctx)
-    options = ctx.command.params[0].options
-    offered = dict(options(ctx)) if options else None
-    groups = [group for group in ctx.tx.groups.all() if offered is None or group.slug in offered]
+    group_param = ctx.command.params[0]
+    # A parameter without a picker allows every group.
+    offered_slugs = {slug for slug, _ in group_param.options(ctx)} if group_param.options else None
+    groups = [group for group in ctx.tx.groups.all() if offered_slugs is None or group.slug in offered_slugs]
     groups.sort(key=lambda group: (group.kind is not GroupKind.WORKING, group.id not in own_group_ids))
     for group in groups[:MAX_CANDIDATES]:
         if _is_accepted(ctx, group.slug):
@@ -125,7 +135,8 @@ def _list_accepted_groups(ctx: Context) -> Iterator[str]:
 def _list_accepted_numbers(ctx: Context, route: Route) -> Iterator[str]:
     """Yields the numbers of the votes, meetings or other things that the command accepts."""
     if route.command == "read-update":  # it has no picker
-        return (str(update.id) for update in ctx.tx.updates.list_latest(None, 1))
+        return (str(update.id) for update in ctx.tx.updates.list_latest(group_id=None, limit=1))
+    # With `is_named`, the options are also listed if the parameter is optional.
     options = islice(list_subject_options(route, ctx, is_named=True), MAX_CANDIDATES)
     return (value for value, _ in options if _is_accepted(ctx, value))
 

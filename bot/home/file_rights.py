@@ -27,7 +27,7 @@ def may_read_file(tx: Transaction, actor: Actor, file: StoredFile) -> bool:
 def may_all_members_read(tx: Transaction, file: StoredFile) -> bool:
     """Whether members without an office may download the file.
 
-    An API token `as members` has the same rights.
+    This also decides for an API token that reads `as members`, which sees what an ordinary member sees.
     """
     return any(_is_for_all_members(tx, subject) for subject in tx.files.list_subjects(file.id))
 
@@ -45,7 +45,8 @@ def _may_read_subject(tx: Transaction, actor: Actor, subject: str) -> bool:
 def _is_for_all_members(tx: Transaction, subject: str) -> bool:
     """Whether every member may read the subject.
 
-    For a vote's draft that is true once it has been on an agenda, because the briefing shows its background.
+    They may read a vote's draft once it has been on an agenda, because the meeting's briefing then shows the
+    draft's reading material. They may read anything else unless it was withdrawn.
     """
     draft = _find_draft(tx, subject)
     return was_on_agenda(tx, draft) if draft else not _is_withdrawn(tx, subject)

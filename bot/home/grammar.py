@@ -1,7 +1,9 @@
 """The grammar of slash commands, `/wg NOUN VERB`, as a table of the command that each pair runs.
 
-For example, `/wg poll close 3` runs the command `endpoll`, which people can also type by its own name. The
-parser, the help and docs/commands.md all read this table. The translation catalogues have each language's
+For example, `/wg poll close 3` runs the command `endpoll`, which people can also type by its own name. A
+pair's *subject* is the thing that it is about, here poll 3.
+
+The parser, the help and docs/commands.md all read this table. The translation catalogues have each language's
 words under the contexts “noun” and “noun verb”.
 """
 
@@ -42,11 +44,17 @@ class Route:
     `{group}` is replaced with one of the community's groups.
     """
     suffix: str = ""
-    """A word that the command needs after the number. The parser appends it."""
+    """A word that the parser appends to the arguments, so that `agenda delete 4` runs `item-step 4 drop`."""
     subject_options: ListOptions | None = None
-    """Lists what the pair can be about, if the options of the command's first parameter do not."""
+    """Lists the possible subjects as (value, label) pairs.
+
+    If it is None, the `options` of the command's first parameter are used.
+    """
     required_action: Action | None = None
-    """The permission that the sender needs, if the command does several things."""
+    """The permission that the sender needs for this pair, if the command does several things.
+
+    If it is None, any of the command's permissions is enough.
+    """
     fallback: Route | None = None
     """The route to take if the sender cannot use this one, or if none of its subjects fits."""
 
@@ -173,13 +181,14 @@ NOUNS: Mapping[str, Mapping[Verb, Route]] = {
 def list_usable_routes(ctx: Context, route: Route) -> list[Route]:
     """Returns those of the route and its fallbacks that the sender may use in this community."""
     command = ctx.commands[route.command]
-    has_right = (
-        can_be_allowed(ctx.actor, route.required_action)
-        if route.required_action
-        else command.is_open_to(ctx.actor)
-    )
+    if route.required_action:
+        has_right = can_be_allowed(ctx.actor, route.required_action)
+    else:
+        has_right = command.is_open_to(ctx.actor)
     usable = [route] if has_right and command.is_offered(ctx.tx) else []
-    return usable + list_usable_routes(ctx, route.fallback) if route.fallback else usable
+    if route.fallback:
+        usable += list_usable_routes(ctx, route.fallback)
+    return usable
 
 
 def list_subject_options(route: Route, ctx: Context, *, is_named: bool) -> Sequence[tuple[str, str]]:

@@ -13,7 +13,11 @@ from bot.votes.two_thirds import TWO_THIRDS_PARAM
 
 
 def is_in_use(tx: Transaction, command: Command) -> bool:
-    """Whether this community has a use for the command, and uses the feature that it belongs to."""
+    """Whether the command is in use in this community.
+
+    The command must apply to the community (`is_offered`), and the community must use the feature that it
+    belongs to. For example, a club is not offered the commands about organisations.
+    """
     return command.is_offered(tx) and not is_command_unused(tx, command.name)
 
 
@@ -23,9 +27,13 @@ def is_listed(tx: Transaction, command: Command) -> bool:
 
 
 def list_relevant_params(tx: Transaction, command: Command) -> tuple[Param, ...]:
-    """Returns the parameters of a command that this community has a use for."""
+    """Returns the parameters of a command that this community has a use for.
+
+    A club has none for the parameters about delegates and organisations, and a community without mandates has
+    none for those about endorsements.
+    """
     params = drop_delegate_param(tx, drop_endorsement_params(tx, command)).params
-    if has_organisations(tx):
+    if has_organisations(tx):  # not a club, and only clubs have the option `--two-thirds`
         return tuple(param for param in params if param is not TWO_THIRDS_PARAM)
     return tuple(param for param in params if not _is_for_organisations(param))
 

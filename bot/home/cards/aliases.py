@@ -34,12 +34,12 @@ def explain_undo(ctx: Context) -> Reply:
 
 
 def explain_vote_undo(ctx: Context) -> Reply:
-    """Answers “vote undo” with the open votes in which the sender has voted, and buttons to change each
-    ballot.
+    """Answers “vote undo” with the open votes in which the sender has voted.
 
-    It shows no choices, because they may be secret.
+    The answer has buttons to change each ballot. It shows no choices, because they may be secret.
     """
     l10n = ctx.l10n
+    # A ballot belongs to a unit, which is the voting organisation, and a rank: delegate or alternate.
     votes = [
         vote
         for vote, unit, rank in list_own_votes(ctx.tx, ctx.member)

@@ -18,7 +18,9 @@ def render_first_steps(
 ) -> Card:
     """Renders the card, whose main button is for the step that comes next.
 
-    `to_do_button` leads to the usual to-do list. It is only shown while the community has no group.
+    The steps are to add the first members, to create a group, and then to open the secretariat's to-do list.
+    `to_do_button` leads to the sender's own to-do list, and is only shown while the community has no group.
+    Parts that are None are left out, such as `add_people` outside a club.
     """
     conversation = request.conversation
     add_people = build_add_people_button(tx, request, l10n)
@@ -48,8 +50,9 @@ def render_first_steps(
 def _render_channel_step(
     tx: Transaction, conversation_key: ConversationKey, l10n: Localizer
 ) -> Button | Text | None:
-    """Returns a button or an instruction to announce meetings in a channel, or None if one already shows
-    them.
+    """Returns a button or an instruction to announce meetings in a channel.
+
+    It returns None if a channel already shows them.
 
     The button only works in the channel itself, so a private chat gets the instruction. There is neither on
     the web, or in a channel that follows another group.

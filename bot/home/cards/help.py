@@ -1,4 +1,8 @@
-"""Renders the help's example commands: the main ones, and those for one noun of `/wg NOUN VERB`."""
+"""Renders the help's example commands: the main ones, and those for one noun of `/wg NOUN VERB`.
+
+`NOUNS` maps each noun and verb to a *route*, which names the command that they run. `Typed` marks a command
+for the reader to type, to which each platform adds its prefix.
+"""
 
 from __future__ import annotations
 
@@ -75,24 +79,35 @@ def render_noun_help(ctx: Context, noun: str) -> Card:
 def _render_short_form(ctx: Context, noun: str) -> list[Text]:
     """Renders the noun's short example if the reader can use it.
 
-    For “vote”, that is a ballot in a pending vote.
+    For “vote”, that is a ballot in a vote that awaits theirs. All but the example of a poll need a confirmed
+    member (`Action.TAKE_PART`).
     """
     if noun == "vote":
-        pending_votes = list_votes_awaiting_ballot(ctx.tx, ctx.member)
-        votes_with_ballot = [
-            vote for vote in pending_votes if vote.rule.kind.ballot_form is not BallotForm.NOTHING
-        ]
-        return [
-            ctx.l10n.paragraph(Typed(format_example_command(vote, ctx.l10n)))
-            for vote in votes_with_ballot[:1]
-        ]
-    own_group_ids = list_own_group_ids(ctx)
-    joinable = (
-        group for group in ctx.tx.groups.all() if can_be_joined(group) and group.id not in own_group_ids
-    )
-    group = next((format_one_word_name(candidate.entry, ctx.language) for candidate in joinable), "")
-    if noun not in SHORT_FORMS or (noun == "group" and not group) or (noun == "update" and not can_post(ctx)):
+        return _render_ballot_example(ctx)
+    group = _name_joinable_group(ctx)
+    if noun not in SHORT_FORMS:
+        return []
+    if noun == "group" and not group:
+        return []
+    if noun == "update" and not can_post(ctx):
         return []
     if noun != "poll" and not ctx.is_allowed(Action.TAKE_PART):
         return []
     return [ctx.l10n.paragraph(Typed(ctx.l10n.words(SHORT_FORMS[noun], group=group)))]
+
+
+def _render_ballot_example(ctx: Context) -> list[Text]:
+    """Renders the command that casts a ballot in the reader's first pending vote that has ballots."""
+    for vote in list_votes_awaiting_ballot(ctx.tx, ctx.member):
+        if vote.rule.kind.ballot_form is not BallotForm.NOTHING:
+            return [ctx.l10n.paragraph(Typed(format_example_command(vote, ctx.l10n)))]
+    return []
+
+
+def _name_joinable_group(ctx: Context) -> str:
+    """Returns the name of a group that the reader could join, or an empty string if there is none."""
+    own_group_ids = list_own_group_ids(ctx)
+    for group in ctx.tx.groups.all():
+        if can_be_joined(group) and group.id not in own_group_ids:
+            return format_one_word_name(group.entry, ctx.language)
+    return ""

@@ -1,8 +1,11 @@
 """Explains that Plenary cannot do what a sentence asks for, and offers the nearest alternatives.
 
 An *intention* is what the classifier takes a sentence to mean, such as "proxy" for a request to vote by
-proxy. An `Offer` is the template of a button. Some intentions are impossible for everybody, and others only
-for readers who lack a permission.
+proxy. An `Offer` is the template of a button: its label, its command, its arguments with `{placeholders}`,
+and perhaps a permission (`action`) that the reader needs.
+
+`OFFERS` has the buttons that would do what each intention asks for. Some intentions have none, and are
+impossible for everybody. Others are only impossible for readers who lack the permission for those buttons.
 """
 
 from __future__ import annotations

@@ -38,9 +38,9 @@ class Offer:
     The sentence must have a value for each `{placeholder}`.
     """
     is_proposable: bool = False
-    """Whether it is a complete command, which Plenary can propose.
+    """Whether it is a complete command, so that Plenary can ask “Do this?” instead of only showing a button.
 
-    It is only used if the guess is certain.
+    Such an offer is skipped unless the guess is *certain*, the classifier's highest level of confidence.
     """
     action: Action | None = None
     """The permission that the reader needs, if the command does several things."""
@@ -462,13 +462,19 @@ DESTRUCTIVE_INTENTIONS = frozenset({
     "recuse", "discard", "cancel call", "cancel-election", "hide update", "freeze", "signoff", "refuse",
     "unlink", "unfollow", "end role", "close group", "cancel calls", "cancel-meeting",
 })  # fmt: skip
-"""Intentions that end or remove something. They get a button only if the guess is sure."""
+"""Intentions that end or remove something.
+
+They get a button only if the guess is at least *sure*, the level of confidence just below certain.
+"""
 INTENTIONS_WITH_TEXT = frozenset({
     "tell", "tell all", "contact", "report", "decide", "item", "motion", "poll", "comment", "action",
 })  # fmt: skip
-"""Intentions whose sentences may continue with any text, as in “tell Training that …”."""
+"""Intentions of requests to Plenary that may continue with any text, as in “tell Training that …”."""
 TEXT_INTENTIONS = frozenset({"news", "tell", "report", "progress", "late"})
-"""Intentions of lines that are themselves a text for others, rather than a request to Plenary."""
+"""Intentions of lines that are themselves a text for others, such as an update.
+
+Such a line is not a request to Plenary.
+"""
 WRITING_REQUEST_INTENTIONS = frozenset({"contact", "report"})
 """Intentions whose sentences begin with their command's name, but lack the text that it takes.
 
@@ -487,9 +493,8 @@ def list_offers(intention: str, commands: Mapping[str, Command]) -> tuple[Offer,
     if intention in OFFERS or not intention:
         return OFFERS.get(intention, ())
     command = commands[intention]
-    label, is_harmless = command.title or command.summary, command.reads or command.required_params
-    return (
-        Offer(label, intention)
-        if is_harmless
-        else Offer(label, "help", intention, action=command.actions[0]),
-    )
+    label = command.title or command.summary
+    is_harmless = command.reads or command.required_params  # a missing argument opens the form
+    if is_harmless:
+        return (Offer(label, intention),)
+    return (Offer(label, "help", intention, action=command.actions[0]),)

@@ -1,7 +1,11 @@
 """Turns a question into search criteria, and the entries that the search finds into results.
 
 A `Piece` identifies an entry of the search index by its kind and number, such as vote 12. A `Hit` has the
-texts with which the chat and the web pages list it. An *output* is a document that a group has published.
+texts with which the chat and the web pages list it. `Spans` are the parts of a formatted text.
+
+An *output* is a document that a group has published, and it is *endorsed* if a vote of the plenary has
+approved that version. A *decision* (an `Entry` of the minutes) is one that a meeting took without a vote.
+Minutes are indexed twice: in the edition for members, and in the public one.
 """
 
 from __future__ import annotations
@@ -76,13 +80,14 @@ def parse_search_query(tx: Transaction, text: str, localizers: Localizers) -> Se
     It drops the filler words of all the community's languages.
     """
     vocabularies = (localizers(code).vocabulary for code in tx.community.languages)
-    terms = parse_terms(
-        text,
-        frozenset().union(*(vocabulary.words("small", "courtesy", "asking") for vocabulary in vocabularies)),
+    # The three classes of filler words are words such as “the” and “of”, polite words, and those that ask a
+    # question.
+    filler_words = frozenset(
+        word for vocabulary in vocabularies for word in vocabulary.words("small", "courtesy", "asking")
     )
-    return SearchCriteria(
-        terms, [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
-    )
+    terms = parse_terms(text, filler_words)
+    group_ids = [group.id for group in tx.groups.all() if matches_name(terms, group.entry.list_names())]
+    return SearchCriteria(terms, group_ids)
 
 
 def list_hits(
@@ -120,7 +125,8 @@ def render_piece(
 ) -> Card | None:
     """Renders a decision, output, update or call in full.
 
-    Returns None for other kinds, or if it does not exist.
+    Returns None for other kinds, or if the piece does not exist. `only_endorsed` is for visitors who are not
+    confirmed, and who only see an output's endorsed versions.
     """
     match piece.kind:
         case PieceKind.DECISION if (entry := tx.decisions.get_by_id(piece.number)) and entry.is_decision:
@@ -154,9 +160,10 @@ def _build_vote_hit(
     group_name = tx.groups.get(vote.group_id).name_in(l10n.language)
     question = plain(questions.describe_question(vote.rule, l10n))
     status = _describe_vote_status(tx, vote, l10n)
+    # This vote has endorsed a mandate or an output, and that endorsement is still valid.
     if is_endorsing(tx, vote):
         status = (Strong(l10n.words("Endorsed by {body}", body=tx.groups.plenary)), ". ", *status)
-    at = vote.ended_at if vote.state in COUNTED_STATES else vote.opened_at or vote.drafted_at
+    at = vote.ended_at if vote.state in COUNTED_STATES else (vote.opened_at or vote.drafted_at)
     return Hit(
         piece,
         name_vote(vote, l10n),
@@ -164,7 +171,7 @@ def _build_vote_hit(
         at,
         _highlight_matches(question, terms),
         status,
-        vote.state is VoteState.CERTIFIED,
+        is_final=vote.state is VoteState.CERTIFIED,
     )
 
 
@@ -172,7 +179,7 @@ def _describe_vote_status(tx: Transaction, vote: Vote, l10n: Localizer) -> Spans
     if vote.state is VoteState.VOID:
         return l10n.say("This vote has been cancelled.")
     if vote.state not in COUNTED_STATES or vote.result is None:
-        if vote.rule.kind is Kind.CONSENSUS:
+        if vote.rule.kind is Kind.CONSENSUS:  # a call for objections, not a group's call
             return consensus.describe_call_end(tx, vote, l10n)
         return l10n.say("Closes {at}.", at=vote.closes_at)
     endorsement_notes = (text.spans for text in endorsements.render_endorsement_note(tx, vote, l10n))
@@ -212,20 +219,19 @@ def _build_update_hit(
     name = l10n.words("Update {number}", number=update.id)
     if update.is_report:
         name = l10n.words("Report {number}", number=update.id)
-    excerpt = _highlight_matches(
-        f"{l10n.prose(update.markdown).words} {update.request}", terms, EXCERPT_LENGTH
-    )
-    return Hit(piece, name, group_name, update.posted_at, excerpt, ())
+    # `request` is what a report asks of the meeting.
+    text = f"{l10n.prose(update.markdown).words} {update.request}"
+    excerpt = _highlight_matches(text, terms, EXCERPT_LENGTH)
+    return Hit(piece, name, group_name, update.posted_at, excerpt, status=())
 
 
 def _build_minutes_hit(tx: Transaction, piece: Piece, l10n: Localizer, terms: Collection[Term]) -> Hit:
     minutes = expect(tx.minutes.get(piece.number))
     name = f"{name_minutes(tx, l10n)} {format_minutes_number(tx, minutes)}"
-    meeting = l10n.title(read_meeting(tx, piece.number))
-    excerpt = _highlight_matches(
-        format_searchable_minutes(tx, minutes, piece.kind, l10n), terms, EXCERPT_LENGTH
-    )
-    return Hit(piece, name, meeting, expect(minutes.published_at), excerpt, ())
+    meeting_title = l10n.title(read_meeting(tx, piece.number))  # minutes have their meeting's id
+    text = format_searchable_minutes(tx, minutes, piece.kind, l10n)
+    excerpt = _highlight_matches(text, terms, EXCERPT_LENGTH)
+    return Hit(piece, name, meeting_title, expect(minutes.published_at), excerpt, status=())
 
 
 def _build_call_hit(

@@ -35,7 +35,7 @@ from bot.votes.cards import endorsements, questions, votes
 
 MAX_VOTES_SHOWN = 5
 MAX_UPDATES_SIZE = 5000
-"""How much of the start page its updates can fill."""
+"""Roughly how many characters the updates on the start page may take up."""
 
 
 def render_start_page(
@@ -56,16 +56,7 @@ def render_start_page(
         *render_or_default(lambda: [*elections.render_open_nominations(tx, member, l10n)], []),
         *render_or_default(lambda: _render_call_for_everybody(tx, l10n), []),
     ]
-    meeting = tx.meetings.current_or_next()
-    if meeting:
-        is_sign_up_in_to_do = any(button.command == "attend" for duty in duties for button in duty.buttons)
-        body += [
-            Divider(),
-            l10n.text("Next meeting", Style.HEADING),
-            meetings.render_meeting_line(meeting, l10n),
-            *(() if is_sign_up_in_to_do else render_participation(tx, member, meeting, l10n)),
-            Actions((l10n.button("Agenda", "agenda"),)),
-        ]
+    body += _render_next_meeting(tx, member, l10n, duties)
     if "secretary" in member.community_roles:
         body += [Divider(), l10n.text("Secretariat", Style.HEADING), _build_secretariat_buttons(l10n)]
     body += [
@@ -76,30 +67,45 @@ def render_start_page(
     return l10n.card(title, *body)
 
 
+def _render_next_meeting(
+    tx: Transaction, member: Member, l10n: Localizer, duties: Sequence[Card]
+) -> list[Element]:
+    meeting = tx.meetings.current_or_next()
+    if not meeting:
+        return []
+    elements: list[Element] = [
+        Divider(),
+        l10n.text("Next meeting", Style.HEADING),
+        meetings.render_meeting_line(meeting, l10n),
+    ]
+    is_sign_up_in_to_do = any(button.command == "attend" for duty in duties for button in duty.buttons)
+    if not is_sign_up_in_to_do:
+        elements += render_participation(tx, member, meeting, l10n)
+    elements.append(Actions((l10n.button("Agenda", "agenda"),)))
+    return elements
+
+
 def _render_updates(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
-    """Renders the button to write an update, and the latest updates of the member's groups and the
-    plenary.
+    """Renders the button to write an update, and the latest updates.
+
+    The updates are those of the member's groups and of the plenary.
     """
     group_ids = tx.memberships.list_group_ids(member.id)
     if not (group_ids or has_right(tx, member, Action.SEE)):
         return []
+    # Read one more than fits a page, to learn whether there are older ones.
     latest = tx.updates.list_of_groups([tx.groups.plenary.id, *group_ids], UPDATES_PER_PAGE + 1)
     if not (group_ids or latest):
         return []
     update_parts, older_updates = render_update_list(tx, latest, l10n, url, MAX_UPDATES_SIZE)
-    write_row = [Actions((write_update_button(tx, member, None, l10n),))] if group_ids else []
-    older_row = (
-        [Actions((l10n.button("Older updates", "updates", *build_list_start_args(older_updates[0])),))]
-        if older_updates
-        else []
-    )
-    return [
-        Divider(),
-        l10n.text("Latest updates", Style.HEADING),
-        *write_row,
-        *(update_parts or [l10n.text("No updates yet.")]),
-        *older_row,
-    ]
+    elements: list[Element] = [Divider(), l10n.text("Latest updates", Style.HEADING)]
+    if group_ids:
+        elements.append(Actions((write_update_button(tx, member, group=None, l10n=l10n),)))
+    elements += update_parts or [l10n.text("No updates yet.")]
+    if older_updates:
+        older_button = l10n.button("Older updates", "updates", *build_list_start_args(older_updates[0]))
+        elements.append(Actions((older_button,)))
+    return elements
 
 
 def _render_call_for_everybody(tx: Transaction, l10n: Localizer) -> list[Element]:
@@ -175,6 +181,7 @@ def _render_to_do(
     for vote in pending_votes[:MAX_VOTES_SHOWN]:
         elements.append(questions.render_vote_line(vote, votes.describe_closing(tx, vote, l10n), l10n))
         elements += [
+            # If the vote would endorse a mandate or an output, this shows which.
             *endorsements.render_subject(tx, vote, l10n, url),
             ballot_cards.build_ballot_buttons(tx, vote, l10n),
         ]
@@ -190,12 +197,10 @@ def render_profile(tx: Transaction, member: Member, l10n: Localizer) -> list[Ele
         (l10n.words("Time zone"), member.zone),
         *absences.render_absence(tx, member, l10n),
     ]
-    buttons = [
-        l10n.button("Name", "name"),
-        l10n.button("Language", "language"),
-        *([l10n.button("Time zone", "timezone")] if member.is_in_community else ()),
-        l10n.button("Link an account", "link"),
-    ]
+    buttons = [l10n.button("Name", "name"), l10n.button("Language", "language")]
+    if member.is_in_community:
+        buttons.append(l10n.button("Time zone", "timezone"))
+    buttons.append(l10n.button("Link an account", "link"))
     if member.find_absence_end(tx.now):
         buttons.insert(0, l10n.button("I am back", "away", "back"))
     if member.organisation_id is None and not find_claim(tx, member):
@@ -230,16 +235,16 @@ def _list_organisation_field(tx: Transaction, member: Member, l10n: Localizer) -
 
 def _render_groups(tx: Transaction, member: Member, l10n: Localizer, url: str) -> list[Element]:
     own_group_ids = tx.memberships.list_group_ids(member.id)
-    joinable = joining.list_open_groups(tx, own_group_ids)
-    state_labels = l10n.words("open to join"), l10n.words("you are a member")
-    lines: list[Element] = [
-        l10n.text("Groups", Style.HEADING),
-        l10n.fields(
-            (group.name_in(l10n.language), state_labels[group.id in own_group_ids]) for group in joinable
-        ),
-    ]
-    lines += endorsements.render_endorsed_mandates(tx, joinable, l10n, url)
-    buttons = [joining.join_or_view_button(group, own_group_ids, l10n) for group in joinable]
+    listed_groups = joining.list_open_groups(tx, own_group_ids)
+    open_label = l10n.words("open to join")
+    member_label = l10n.words("you are a member")
+    rows = (
+        (group.name_in(l10n.language), member_label if group.id in own_group_ids else open_label)
+        for group in listed_groups
+    )
+    lines: list[Element] = [l10n.text("Groups", Style.HEADING), l10n.fields(rows)]
+    lines += endorsements.render_endorsed_mandates(tx, listed_groups, l10n, url)
+    buttons = [joining.join_or_view_button(group, own_group_ids, l10n) for group in listed_groups]
     return [*lines, Actions(tuple(buttons))] if buttons else []
 
 

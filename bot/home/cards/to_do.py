@@ -12,6 +12,7 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import accumulate
 from math import ceil
+from typing import NamedTuple
 
 from bot.domain.people.people import Member
 from bot.domain.votes.votes import Vote
@@ -24,10 +25,19 @@ from bot.views import Actions, Button, Card, Element, Moment, Strong, Style, Tex
 from bot.votes.cards import questions
 from bot.votes.cards.ballots import build_ballot_buttons
 
-PHONE_LINES, PHONE_LINE_LENGTH = 8, 34
-"""The size of a message that fits a phone, in lines and characters."""
+PHONE_LINES = 8
+"""How many lines of a message fit a phone's screen."""
+PHONE_LINE_LENGTH = 34
+"""In characters."""
 ToDoItem = tuple[Text, Actions]
 """One item of the list: its text and its buttons."""
+
+
+class _NumberedItem(NamedTuple):
+    number: str
+    """Its position in the usual order, counted from 1. The command `home` takes it as `first_number`."""
+    text: Text
+    actions: Actions
 
 
 def render_to_do_list(
@@ -44,16 +54,13 @@ def render_to_do_list(
     is the number of that item, counted from 1, or 0 for the usual order. With 0, a secretary sees the
     secretariat's most urgent task instead, and a button for their own list.
     """
-    vote_items = [
-        (vote.closes_at, _render_vote(tx, vote, l10n)) for vote in list_votes_awaiting_ballot(tx, member)
-    ]
-    dated_items = [*vote_items, *((due_at, render_duty(duty, l10n)) for due_at, duty in duties)]
-    dated_items.sort(key=lambda entry: (entry[0] <= tx.now, entry[0]))
-    items = [(str(number), item) for number, (_, item) in enumerate(dated_items, 1)]
+    items = _list_items(tx, member, l10n, duties)
     # Rotate the list, so that the requested item is at the top.
-    items = items[max(first_number - 1, 0) :] + items[: max(first_number - 1, 0)]
+    first_index = max(first_number - 1, 0)
+    items = items[first_index:] + items[:first_index]
     to_do_title = l10n.count_words("{count} thing to do", "{count} things to do", len(items))
-    if desk_tasks and not (first_number and items):
+    has_requested_item = bool(first_number and items)
+    if desk_tasks and not has_requested_item:
         title = l10n.count_words(
             "{count} task for the secretariat", "{count} tasks for the secretariat", len(desk_tasks)
         )
@@ -68,30 +75,54 @@ def render_to_do_list(
     )
     if not items:
         return l10n.card(l10n.words("Nothing to do"), *buttons)
-    # An item takes the lines of its wrapped text, and one for its buttons.
-    cumulative_heights = [
-        *accumulate(ceil(len(plain(text.spans)) / PHONE_LINE_LENGTH) + 1 for _, (text, _) in items)
-    ]
-    available_lines = PHONE_LINES - 2  # without the title and the last buttons
-    # If not all items fit, keep a line for the button to the others. Always show at least one item.
-    shown_count = (
-        len(items)
-        if cumulative_heights[-1] <= available_lines
-        else max(sum(height < available_lines for height in cumulative_heights), 1)
-    )
-    body: list[Element] = [part for _, item in items[:shown_count] for part in item]
-    if more_buttons := tuple(
-        Button(plain(text.spans[:1]), "home", (number,)) for number, (text, _) in items[shown_count:]
-    ):
-        more_label = l10n.count_words(
-            "{count} more item on your to-do list", "{count} more items on your to-do list", len(more_buttons)
-        )
-        body.append(
-            Actions(more_buttons, more_label)
-            if len(more_buttons) > 1
-            else Actions((replace(more_buttons[0], label=more_label),))
-        )
+    shown_count = _count_fitting_items(items)
+    body: list[Element] = []
+    for item in items[:shown_count]:
+        body += [item.text, item.actions]
+    if remaining_items := items[shown_count:]:
+        body.append(_build_more_buttons(remaining_items, l10n))
     return l10n.card(to_do_title, *body, *buttons)
+
+
+def _list_items(
+    tx: Transaction, member: Member, l10n: Localizer, duties: Iterable[tuple[datetime, Card]]
+) -> list[_NumberedItem]:
+    """Returns the member's votes and duties in the usual order."""
+
+    def sort_key(dated_item: tuple[datetime, ToDoItem]) -> tuple[bool, datetime]:
+        due_at, _ = dated_item
+        is_overdue = due_at <= tx.now
+        return is_overdue, due_at
+
+    votes = list_votes_awaiting_ballot(tx, member)
+    dated_items = [(vote.closes_at, _render_vote(tx, vote, l10n)) for vote in votes]
+    dated_items += [(due_at, render_duty(duty, l10n)) for due_at, duty in duties]
+    dated_items.sort(key=sort_key)
+    return [_NumberedItem(str(number), *item) for number, (_, item) in enumerate(dated_items, 1)]
+
+
+def _count_fitting_items(items: Sequence[_NumberedItem]) -> int:
+    """Returns how many of the first items fit a phone's screen, but at least one."""
+    # An item takes the lines of its wrapped text, and one for its buttons.
+    heights = [ceil(len(plain(item.text.spans)) / PHONE_LINE_LENGTH) + 1 for item in items]
+    available_lines = PHONE_LINES - 2  # without the title and the last buttons
+    if sum(heights) <= available_lines:
+        return len(items)
+    available_lines -= 1  # for the button to the other items
+    fitting_count = sum(total_height <= available_lines for total_height in accumulate(heights))
+    return max(fitting_count, 1)
+
+
+def _build_more_buttons(items: Sequence[_NumberedItem], l10n: Localizer) -> Actions:
+    """Returns a menu of the items that do not fit, or a plain button if there is only one."""
+    # The first span of an item's text is its title.
+    more_buttons = tuple(Button(plain(text.spans[:1]), "home", (number,)) for number, text, _ in items)
+    more_label = l10n.count_words(
+        "{count} more item on your to-do list", "{count} more items on your to-do list", len(more_buttons)
+    )
+    if len(more_buttons) > 1:
+        return Actions(more_buttons, menu=more_label)
+    return Actions((replace(more_buttons[0], label=more_label),))
 
 
 def _render_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> ToDoItem:
@@ -103,22 +134,23 @@ def _render_vote(tx: Transaction, vote: Vote, l10n: Localizer) -> ToDoItem:
 def render_duty(duty: Card, l10n: Localizer) -> ToDoItem:
     """Shortens a duty's card to its title and buttons.
 
-    If it has a main button, the others go into the menu.
+    If it has a main button, the others get the muted style, which lets a platform put them into a menu. If
+    its text begins with a time (a `Moment`), that time follows the title.
     """
     buttons = duty.buttons
-    if any(button.style is Style.PRIMARY for button in buttons):
-        buttons = [
-            offered if offered.style is Style.PRIMARY else replace(offered, style=Style.MUTED)
-            for offered in sorted(buttons, key=lambda offered: offered.style is not Style.PRIMARY)
+    main_buttons = [button for button in buttons if button.style is Style.PRIMARY]
+    if main_buttons:
+        menu_buttons = [
+            replace(button, style=Style.MUTED) for button in buttons if button.style is not Style.PRIMARY
         ]
-    # If the card's text begins with a time, show that time after the title.
+        buttons = [*main_buttons, *menu_buttons]
+    actions = Actions(tuple(buttons))
+    title = Strong(duty.title)
     first_text = next((part for part in duty.body if isinstance(part, Text)), None)
-    time_spans = (
-        first_text.spans[:1] if first_text and isinstance(next(iter(first_text.spans), None), Moment) else ()
-    )
-    return l10n.paragraph(Strong(duty.title), *((" ", *time_spans) if time_spans else ())), Actions(
-        tuple(buttons)
-    )
+    first_span = first_text.spans[0] if first_text and first_text.spans else None
+    if isinstance(first_span, Moment):
+        return l10n.paragraph(title, " ", first_span), actions
+    return l10n.paragraph(title), actions
 
 
 def _render_secretariat(

@@ -14,10 +14,11 @@ def render_test_message(code: str, l10n: Localizer, url: str) -> Card:
 
     Its button sends `code` back, to confirm that the message has arrived.
     """
+    link_url = url if url.startswith("https://") else FALLBACK_URL
     items = (
         l10n.words("“M&E” should appear with an ampersand."),
         l10n.words("The word “café” should appear with an accent."),
-        f"[{l10n.words('This is a test link.')}]({url if url.startswith('https://') else FALLBACK_URL})",
+        f"[{l10n.words('This is a test link.')}]({link_url})",
     )
     return l10n.card(
         l10n.words("A test message from Plenary"),

@@ -1,7 +1,7 @@
 """The button *Add to calendar*, and the command that turns calendar invitations by email on or off.
 
-An `Appointment` is an upcoming call of a group, or one session of a meeting. The button names its event by a
-path: "calls/7", "sessions/3", or "meetings/1" for all sessions of that meeting.
+An `Appointment` is an upcoming event. Its `subject` is either a group's call or one session of a meeting. The
+button names its event by a path: "calls/7", "sessions/3", or "meetings/1" for all sessions of that meeting.
 """
 
 from __future__ import annotations
@@ -49,8 +49,8 @@ def add_to_calendar(ctx: Context) -> Reply:
     if not appointments:
         raise Refusal("This call or meeting has ended or been cancelled.").offer("See calendars", "calendar")
     address = find_calendar_address(ctx.tx, ctx.member) if ctx.can_send_email else None
-    # `answers` has False for a member who does not take part, and no entry if the event does not concern
-    # them.
+    # `participation` has False for a member who does not take part, and no entry if the event does not
+    # concern them.
     if address is None or appointments[0].participation.get(ctx.member.id) is False:
         return _offer_file(ctx, f"calendar/{path}.ics")
     request_invitations(ctx.tx, ctx.member.id, appointments)
@@ -59,12 +59,14 @@ def add_to_calendar(ctx: Context) -> Reply:
     # A difference is something that the member's calendar has not been sent yet.
     unsent = [item for item in list_calendar_differences(ctx.tx, ctx.member) if item.entry.uid in uids]
     invite_now(ctx.tx, unsent)
-    recipient = Strong(address.conversation.id)
+    recipient = Strong(address.conversation.id)  # the id of an email conversation is the email address
+    if unsent:
+        status = ctx.l10n.text("The invitation is being sent to {address}.", address=recipient)
+    else:
+        status = ctx.l10n.text("The invitation has already been sent to {address}.", address=recipient)
     return ctx.done(
         "Calendars",
-        ctx.l10n.text("The invitation is being sent to {address}.", address=recipient)
-        if unsent
-        else ctx.l10n.text("The invitation has already been sent to {address}.", address=recipient),
+        status,
         _explain_invitations(ctx),
         ctx.button("Details", "calendar"),
         ctx.button("Stop invitations", "calendar-mails", "off"),
@@ -111,6 +113,7 @@ def _set_wants_invitations(ctx: Context, *, is_wanted: bool) -> None:
 def set_calendar_emails(ctx: Context) -> Reply:
     """Turns invitations off if the argument is “off”, and on if there is no argument."""
     answer = ctx.text("answer")
+    # This accepts “off” in any language of the community. "mail answer" is the word's gettext context.
     if ctx.is_word_for("mail answer", "off", answer):
         _set_wants_invitations(ctx, is_wanted=False)
         return ctx.done(

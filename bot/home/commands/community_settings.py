@@ -1,8 +1,12 @@
 """Commands with which a secretary views the community's settings, and changes reminders and voting rules.
 
-A `Setting` is a key of the community file that can also be changed in chat. It is read-only if a form cannot
-express its value, or if a vote profile in the file overrides it. A club is a community whose members are
-people, not organisations.
+A `Setting` is a key of the community file that can also be changed in chat, such as "votes.quorum". Its `key`
+is the part after the dot. `Settings` maps settings to their values, as text. A setting is read-only if a form
+cannot express its value, or if a vote profile in the file overrides it.
+
+`plenary_profiles` are the sets of rules for votes of the whole community, and the first of them is the
+default. Only a club can change these rules in chat. The briefing is the summary that members get before a
+meeting.
 
 The handlers save first and then call `ctx.confirm`, so that the question can describe the new state. Until
 the secretary confirms, the change is rolled back. `meeting_settings.py` shares the public helpers.
@@ -100,6 +104,8 @@ def save_settings(ctx: Context, requested: Settings) -> Settings:
     Returns the changed settings, which are empty if nothing differs. Refuses if the community file does not
     allow the change.
     """
+    # `ctx.occurrences` is a function that lists the dates of a recurrence rule. Without it, no meetings can
+    # be planned.
     if ctx.occurrences is None:
         raise Refusal("This feature is not available in this community.")
     current = describe_settings(ctx.tx.community)
@@ -116,10 +122,12 @@ def save_settings(ctx: Context, requested: Settings) -> Settings:
     if changes.keys() & list_read_only_settings(ctx.tx.community):
         raise refusal
     try:
-        # One setting can move another: the report deadline follows the briefing unless it has a time of its
-        # own. A requested value that would move like this is saved explicitly too.
-        result = describe_settings(ctx.tx.plan_settings(changes).after)
-        displaced = {setting: value for setting, value in requested.items() if value != result[setting]}
+        # Changing one setting can move another: the report deadline follows the briefing unless it has a time
+        # of its own. So `plan_settings` predicts the result, without storing anything. Any requested value
+        # that the change would displace is then saved explicitly too.
+        changed_community = ctx.tx.plan_settings(changes).after
+        predicted = describe_settings(changed_community)
+        displaced = {setting: value for setting, value in requested.items() if value != predicted[setting]}
         change_settings(ctx.tx, changes | displaced)
     except CommunityFileRefused:
         raise refusal from None
@@ -167,7 +175,7 @@ def _list_command_settings(ctx: Context) -> list[Setting]:
 
 
 def _read_saved(ctx: Context) -> StoredValues:
-    """Returns the current values of the command's editable settings, with periods as numbers of days."""
+    """Returns the form's initial values: the command's editable settings, with periods as numbers of days."""
     ctx.authorise(Action.ADMINISTER)
     values = describe_settings(ctx.tx.community)
     values |= {setting: str(period.days) for setting, period in collect_periods(ctx.tx.community).items()}
@@ -208,7 +216,10 @@ def _read_days(ctx: Context, setting: Setting) -> timedelta:
     # This turns the unit, in the sender's language, into “d” or “w”.
     text = shorten_units(ctx.text(setting.key), ctx.l10n.vocabulary)
     match = re.fullmatch(r"([0-9]{1,3}) ?([dw]?)", text.strip())
-    days = int(match[1]) * (7 if match[2] == "w" else 1) if match else 0
+    days = 0
+    if match:
+        number, unit = match.groups()
+        days = int(number) * 7 if unit == "w" else int(number)
     if not 1 <= days <= _MAX_PERIOD_DAYS:
         with blame_parameter(setting.key):
             raise Refusal("Enter a number of days between 1 and {most}.", most=_MAX_PERIOD_DAYS)
@@ -221,13 +232,13 @@ def _list_send_options(ctx: Context) -> list[tuple[str, str]]:
 
 _PERIOD_PARAMS = tuple(
     Param(
-        one.key,
+        setting.key,
         Takes.WORD,
-        cards.SETTING_LABELS[one],
+        cards.SETTING_LABELS[setting],
         optional=True,
         hint="Number of days before the meeting",
     )
-    for one in _REMINDER_SETTINGS
+    for setting in _REMINDER_SETTINGS
 )
 _DAY_BEFORE_PARAM = Param(
     "day_before",
@@ -278,7 +289,7 @@ def _check_deadline_order(periods: Mapping[Setting, timedelta]) -> None:
     """
     briefing = periods[Setting.BRIEFING]
     for setting in (Setting.NOTICE, Setting.REPORTS):
-        if periods.get(setting, briefing) < briefing:
+        if setting in periods and periods[setting] < briefing:
             with blame_parameter(setting.key):
                 raise Refusal(
                     "The invitation date and the report deadline cannot be later than the briefing.",
@@ -291,22 +302,25 @@ def _check_deadline_order(periods: Mapping[Setting, timedelta]) -> None:
 def _render_deadlines(ctx: Context) -> Iterator[Text]:
     """Yields the report deadline and briefing date of the next meetings whose briefing is not due yet."""
     for meeting in ctx.tx.meetings.upcoming()[:MIN_PLANNED_MEETINGS]:
-        briefing = find_briefing_time(ctx.tx, meeting)
-        if briefing > ctx.now:
-            yield ctx.l10n.text(
-                "For the meeting on {day}, reports are due by {reports} and the briefing will "
-                "be sent on {briefing}.",
-                day=format_community_day(ctx, meeting.starts_at),
-                reports=format_community_day(ctx, find_phases(ctx.tx, meeting)[Phase.PAPERS]),
-                briefing=format_community_day(
-                    ctx, find_next_within_hours(briefing, ctx.member.zone, ctx.member.hours)
-                ),
+        briefing_due_at = find_briefing_time(ctx.tx, meeting)
+        if briefing_due_at <= ctx.now:
+            continue
+        # The phases are the meeting's deadlines. `PAPERS` is the one for the groups' reports.
+        reports_due_at = find_phases(ctx.tx, meeting)[Phase.PAPERS]
+        # The reader's own briefing waits for their working hours.
+        briefing_arrives_at = find_next_within_hours(briefing_due_at, ctx.member.zone, ctx.member.hours)
+        yield ctx.l10n.text(
+            "For the meeting on {day}, reports are due by {reports} and the briefing will "
+            "be sent on {briefing}.",
+            day=format_community_day(ctx, meeting.starts_at),
+            reports=format_community_day(ctx, reports_due_at),
+            briefing=format_community_day(ctx, briefing_arrives_at),
+        )
+        if has_no_time_for_papers(ctx.tx, meeting):
+            yield ctx.muted(
+                "These deadlines cannot apply to the meeting above because it is too soon after "
+                "the previous meeting."
             )
-            if has_no_time_for_papers(ctx.tx, meeting):
-                yield ctx.muted(
-                    "These deadlines cannot apply to the meeting above because it is too soon after "
-                    "the previous meeting."
-                )
 
 
 def _describe_quorum(ctx: Context, quorum: Quorum, voter_count: int) -> str:
@@ -317,33 +331,34 @@ def _describe_quorum(ctx: Context, quorum: Quorum, voter_count: int) -> str:
         return l10n.count_words("fixed at {count} member", "fixed at {count} members", quorum.number)
     share = plain(l10n.phrase(name_share(quorum.share)))
     needed = count_needed(quorum, voter_count)
-    return (
-        l10n.words("{share} (currently {needed} of {all})", share=share, needed=needed, all=voter_count)
-        if voter_count
-        else share
-    )
+    # The count is also 0 if the voters depend on who signs up for a meeting.
+    if not voter_count:
+        return share
+    return l10n.words("{share} (currently {needed} of {all})", share=share, needed=needed, all=voter_count)
 
 
 def _list_quorums(ctx: Context) -> list[tuple[str, str]]:
     """Returns the options of the quorum menu. They include the current quorum, even if it is unusual."""
     voter_count = cards.count_voters(ctx.tx)
-    quorums = (
+    quorums = [
+        # With `CAST`, this share of the voters must cast a ballot, which may be an abstention.
         *(Quorum(QuorumOf.CAST, share) for share in _QUORUM_SHARES),
         Quorum(QuorumOf.NONE),
         *(Quorum(QuorumOf.NUMBER, number=number) for number in range(2, _MAX_FIXED_QUORUM + 1)),
-        *(profile.quorum for profile in ctx.tx.community.plenary_profiles[:1]),
-    )
-    return list(
-        {
-            format_quorum_setting(quorum): _describe_quorum(ctx, quorum, voter_count) for quorum in quorums
-        }.items()
-    )
+    ]
+    if profiles := ctx.tx.community.plenary_profiles:
+        quorums.append(profiles[0].quorum)
+    # The current quorum is usually in the list already, so a dictionary removes the duplicate.
+    label_by_value = {
+        format_quorum_setting(quorum): _describe_quorum(ctx, quorum, voter_count) for quorum in quorums
+    }
+    return list(label_by_value.items())
 
 
 def _explain_quorum(ctx: Context) -> Text | None:
     """Explains how many members must be present for a vote in the room, or warns that the club is too small.
 
-    Returns None if there is no quorum, or if there are no voters.
+    Returns None if there is no quorum, if there are no voters, or if the voters depend on who signs up.
     """
     voter_count = cards.count_voters(ctx.tx)
     needed = count_needed(ctx.tx.community.plenary_profiles[0].quorum, voter_count)
@@ -412,7 +427,8 @@ def set_votes(ctx: Context) -> Reply:
         requested[Setting.OPEN_FOR] = format_period_setting(_read_days(ctx, Setting.OPEN_FOR))
     if not save_settings(ctx, requested):
         return show_settings_overview(ctx, ctx.l10n.words("No changes were made"))
-    closes_at = ctx.now + ctx.tx.community.plenary_profiles[0].window
+    voting_period = ctx.tx.community.plenary_profiles[0].window
+    closes_at = ctx.now + voting_period
     ctx.confirm(
         ctx.l10n.words("Change the voting rules?"),
         ctx.l10n.paragraph(*cards.describe_voting_rules(ctx.tx, ctx.l10n)),

@@ -1,7 +1,10 @@
 """Hidden commands that begin or end a conversation: the welcome, “thanks”, “never mind” and “unsubscribe”.
 
 In a channel or group chat, the welcome greets everybody, and has buttons that set the conversation's
-language. In a private chat, it is the introduction from `start.py`.
+language. In a private (`personal`) chat, it is the introduction from `start.py`.
+
+A channel can follow a working group, and then shows that group's posts. `tx.conversations.follow` stores both
+that group and the channel's languages, so a change of language passes the current group again.
 """
 
 from __future__ import annotations
@@ -49,7 +52,7 @@ def welcome(ctx: Context) -> Reply:
         return Reply(_render_greeting(ctx, ctx.localizers(conversation.languages[0])), public=True)
     if conversation:
         # The conversation has no language yet, so it gets the sender's.
-        ctx.tx.conversations.follow(conversation.id, conversation.follows, (ctx.language,))
+        ctx.tx.conversations.follow(conversation.id, conversation.follows, languages=(ctx.language,))
     return Reply(_render_greeting(ctx, ctx.l10n), public=True)
 
 
@@ -63,6 +66,7 @@ def _render_greeting(ctx: Context, l10n: Localizer) -> Card:
     ]
     buttons = (
         l10n.button("Show a group’s votes", "follow"),
+        # The first of the other languages gets a normal button, and the rest get muted ones.
         *language_buttons[:1],
         l10n.button("Help", "help"),
         *(replace(button, style=Style.MUTED) for button in language_buttons[1:]),
@@ -101,7 +105,7 @@ def set_conversation_language(ctx: Context) -> Reply:
         return set_language(ctx)
     code = read_language(ctx, ctx.text("language"))
     conversation = expect(ctx.tx.conversations.get(ctx.request.conversation))
-    ctx.tx.conversations.follow(conversation.id, conversation.follows, (code,))
+    ctx.tx.conversations.follow(conversation.id, conversation.follows, languages=(code,))
     return Reply(_render_greeting(ctx, ctx.localizers(code)), public=True, replaces=True)
 
 
@@ -118,9 +122,11 @@ def set_conversation_language(ctx: Context) -> Reply:
 def answer_thanks(ctx: Context) -> Reply:
     """Replies with one line to a mere thanks or hello.
 
-    A first message gets the introduction instead, and so does a newcomer without a claim.
+    A first message gets the introduction instead. So does a newcomer who has not claimed to work for an
+    organisation yet.
     """
-    if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)) or is_first_message(ctx):
+    is_member_or_applicant = ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)
+    if not is_member_or_applicant or is_first_message(ctx):
         return show_introduction(ctx)
     ctx.authorise(Action.HELP)
     return ctx.done("I am here if you need me.")
@@ -147,6 +153,7 @@ def drop_question(ctx: Context) -> Reply:
     summary="Receive fewer messages, or leave a group or the community",
     example="unsubscribe",
     title="Fewer messages",
+    # Somebody who types this button label also gets this command.
     labels=("Stop all emails",),
 )
 def unsubscribe(ctx: Context) -> Reply:
@@ -154,25 +161,29 @@ def unsubscribe(ctx: Context) -> Reply:
 
     It warns a lead that somebody would have to take over.
     """
-    groups = [
+    groups_with_roles = [
         (ctx.tx.groups.get(membership.group_id), membership.role)
         for membership in ctx.tx.memberships.of_member(ctx.member.id)
     ]
-    led_group_names = [group.name_in(ctx.language) for group, role in groups if role in LEAD_ROLES]
+    led_group_names = [group.name_in(ctx.language) for group, role in groups_with_roles if role in LEAD_ROLES]
     lead_warning = ctx.l10n.text(
         "You lead {groups}. If you leave, someone else will need to take over.",
         groups=", ".join(led_group_names),
     )
-    buttons: list[Button | None] = [choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)]
+    # This button is for a newcomer, who has no settings for messages yet.
+    organisation_button = choose_organisation_button(ctx.tx, ctx.member, ctx.l10n)
+    buttons: list[Button | None]
     if ctx.is_allowed(Action.OWN_SETTINGS):
         buttons = [
             ctx.button("Pause for 3 days", "snooze", "3d"),
             ctx.button("Pause for 4 weeks", "snooze", "28d"),
+            ctx.button("Fewer messages", "fewer"),
+            stop_emails_button(ctx),
         ]
-        buttons += [ctx.button("Fewer messages", "fewer"), stop_emails_button(ctx)]
     else:
-        buttons.append(ctx.button("View my data", "my data"))
-    for group in dict.fromkeys(group for group, _ in groups):
+        buttons = [organisation_button, ctx.button("View my data", "my data")]
+    distinct_groups = dict.fromkeys(group for group, _ in groups_with_roles)
+    for group in distinct_groups:
         label = ctx.l10n.words("Leave {group}", group=group)
         buttons.append(Button(label, "leave", (group.slug,), Style.MUTED))
     if can_report_leaving(ctx.tx, ctx.actor, ctx.member):

@@ -1,7 +1,8 @@
 """Commands that remove a file: a secretary can remove any file, and an author those of their own updates.
 
-A file's subjects are the keys of the things to which it is attached, such as "update:12". It has none until
-it is posted.
+A file's subjects are the keys of the things to which it is attached, such as "update:12", or "output:3:2" for
+version 2 of output 3. It has none until it is posted. An output is a document or other result that a group
+publishes, and a background is the reading material of an agenda item, a vote or a meeting.
 """
 
 from __future__ import annotations
@@ -69,8 +70,10 @@ def _render_removal_warning(ctx: Context, file: StoredFile) -> tuple[Element, ..
 
 def _render_vote_warnings(ctx: Context, subject: str) -> Iterator[Text]:
     """Yields a warning for each vote on exactly this version of an output, except cancelled votes."""
-    if split_key(subject)[0] != Key.OUTPUT:
+    kind, _ = split_key(subject)
+    if kind != Key.OUTPUT:
         return
+    # This finds the votes on all versions of the output: `unversioned` is "output:3" for "output:3:2".
     for vote in ctx.tx.votes.about_subject(EndorsementSubject.parse(subject).unversioned):
         if vote.rule.subject == subject and vote.state is not VoteState.VOID:
             yield ctx.l10n.text("This file is the subject of vote {number}.", Style.NOTICE, number=vote.id)
@@ -85,7 +88,9 @@ def _build_removal_form(ctx: Context, values: Mapping[str, str]) -> Form:
         return build_form(ctx, ctx.command, values)
     ctx.authorise(Action.ADMINISTER)
     form = build_form(ctx, ctx.command, values, _render_removal_warning(ctx, _require_removable_file(ctx)))
-    return replace(form, args=(*form.args, (AGREEMENT_FIELD, WARNING_ACCEPTED)))
+    # With this hidden field in the request, `ctx.confirm` does not ask again.
+    hidden_confirmation = (AGREEMENT_FIELD, WARNING_ACCEPTED)
+    return replace(form, args=(*form.args, hidden_confirmation))
 
 
 @router.command(
@@ -114,9 +119,8 @@ def remove_any_file(ctx: Context) -> Reply:
         erases=True,
     )
     remove_file(ctx, file, reason)
-    FileRemoved(file.id).send(
-        ctx.tx, {file.member_id} - {ctx.member.id}, key=join_key(FileRemoved.name, file.id)
-    )
+    recipient_ids = {file.member_id} - {ctx.member.id}  # nobody, if the secretary has shared it themselves
+    FileRemoved(file.id).send(ctx.tx, recipient_ids, key=join_key(FileRemoved.name, file.id))
     return ctx.show(ctx.l10n.words("File removed"))
 
 
@@ -125,7 +129,9 @@ def _require_deletable_file(ctx: Context) -> StoredFile:
 
     Refuses the file of an output or a background, because it may be what people vote on.
     """
-    ctx.authorise(Action.TAKE_PART if ctx.is_allowed(Action.TAKE_PART) else Action.ADMINISTER)
+    # The sender must be a confirmed member (`TAKE_PART`) or a secretary (`ADMINISTER`).
+    action = Action.TAKE_PART if ctx.is_allowed(Action.TAKE_PART) else Action.ADMINISTER
+    ctx.authorise(action)
     file = _require_removable_file(ctx)
     for kind, number in map(split_key, ctx.tx.files.list_subjects(file.id)):
         if kind != Key.UPDATE:

@@ -1,7 +1,13 @@
 """Commands to attach a file to an update, an output or a background.
 
-The subject is the thing that gets the file. It is identified by a key, such as "update:12". The offered files
-are those that come with the request: they are in the sender's message, or a button or form carries their ids.
+An output is work that a group publishes, and each of its versions can have one file. A background is the
+reading material of an agenda item, a vote or a meeting.
+
+The subject is the thing that gets the file. It is identified by a key, such as "update:12", "item:4", or
+"output:3:2" for version 2 of output 3.
+
+The offered files are those that the sender supplies with the request: they are in the sender's message, or a
+button or form carries their ids.
 """
 
 from __future__ import annotations
@@ -37,7 +43,7 @@ router = Router()
 ADD_FILE_COMMAND = "add-file"
 OFFER_FILES_COMMAND = "offer-files"
 RECENT_UPDATE_WINDOW = timedelta(days=1)
-"""For this long after posting an update, a member who sends only a file is offered to add it there."""
+"""For this long after posting an update, a member who sends only a file gets a button to add it there."""
 
 
 def _find_subject(ctx: Context) -> tuple[str, str]:
@@ -49,18 +55,20 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
         update = require_editable_update(ctx.with_values(update=number))
         return Key.UPDATE.of(update.id), name_update(ctx.tx, update, ctx.l10n)
     if kind == Key.OUTPUT:
+        # This checks the sender's permission too, and returns the key and the title of the output's version.
         return require_version_for_file(ctx, ctx.text("subject"))
-    # `BackgroundSubject` lists the kinds of things that can have a background.
+    # `BackgroundSubject` lists the kinds of things that can have a background: "item", "vote" and "meeting".
     if kind in tuple(BackgroundSubject):
-        about, subject_id, title = backgrounds.find_background_subject(
+        background_kind, subject_id, title = backgrounds.find_background_subject(
             ctx.with_values(about=kind, number=number)
         )
-        return join_key(about, subject_id), title
+        return join_key(background_kind, subject_id), title
     raise Refusal("You cannot add a file here.")
 
 
 @router.command(
     ADD_FILE_COMMAND,
+    # The sender does not need all these permissions. `_find_subject` checks those that apply to the subject.
     Action.EDIT_UPDATE,
     Action.REPORT,
     *backgrounds.BACKGROUND_ACTIONS,
@@ -71,6 +79,7 @@ def _find_subject(ctx: Context) -> tuple[str, str]:
     title="Add a file",
     takes_files=True,
     never_asks=True,
+    # The command only gets a write transaction if the request has files. Otherwise it just reads.
     writes_if=list_offered_ids,
     requires=_find_subject,
 )
@@ -88,12 +97,11 @@ def add_file(ctx: Context) -> Reply:
     if not list_offered_ids(ctx):
         return ctx.show(title, *render_files(ctx.tx.files.list_attached(subject), ctx.l10n, ctx.url))
     kind, number = split_key(subject)
-    attach_offered_files(ctx, subject, max_files=1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES)
-    return (
-        show_posted_update(ctx, expect(ctx.tx.updates.get(int(number))))
-        if kind == Key.UPDATE
-        else ctx.show(title)
-    )
+    max_files = 1 if kind == Key.OUTPUT else MAX_ATTACHED_FILES
+    attach_offered_files(ctx, subject, max_files=max_files)
+    if kind == Key.UPDATE:
+        return show_posted_update(ctx, expect(ctx.tx.updates.get(int(number))))
+    return ctx.show(title)
 
 
 @router.command(
@@ -106,31 +114,38 @@ def add_file(ctx: Context) -> Reply:
     takes_files=True,
 )
 def offer_files(ctx: Context) -> Reply:
-    """Answers a message that has files but no text, by asking where to share them."""
+    """Answers a message that has files but no text, by asking the sender where to share them."""
     files = list_offered_files(ctx)
+    # The message had files, but Plenary does not register those of a sender who may not post yet.
     if not files:
         raise Refusal("Only confirmed members can share files.")
     title = ctx.l10n.words("Where do you want to share {names}?", names=join_file_names(files, ctx.l10n))
     card = ctx.l10n.card(title, ctx.muted("You can type your update now."), *_build_destination_buttons(ctx))
-    # Text that the sender types next becomes the preview of an update with these files.
-    text_answer = TextAnswer(
-        "preview-update", "text", tuple(build_file_id_args(list_offered_ids(ctx)).items())
-    )
+    file_args = build_file_id_args(list_offered_ids(ctx))
+    # `Asks` says what the sender's next typed message means. “No” presses *Never mind*. Other text goes to
+    # the command `preview-update` as its argument “text”, and becomes the preview of an update with these
+    # files.
+    text_answer = TextAnswer("preview-update", "text", tuple(file_args.items()))
     return Reply(replace(card, asks=Asks(NEVER_MIND_BUTTON, text_answer)), is_question=True)
 
 
 def _build_destination_buttons(ctx: Context) -> Iterator[Button]:
-    """Yields a button for each way to share the files: a new update, the sender's recent one, or an
-    output.
+    """Yields a button for each way to share the files.
+
+    They can go into a new update, the sender's recent update, or an output.
     """
     file_args = build_file_id_args(list_offered_ids(ctx))
     args = Args.from_names(file_args).to_button()
     yield ctx.button("Write an update", "update", *args, form=True)
-    for latest in ctx.tx.updates.list_by_author(ctx.member.id, 1):
-        if latest.posted_at > ctx.now - RECENT_UPDATE_WINDOW:
-            add_args = Args.from_names({"subject": Key.UPDATE.of(latest.id), **file_args}).to_button()
-            yield ctx.button("Add to my update", ADD_FILE_COMMAND, *add_args)
-    if publish_output_button(ctx, ctx.tx.groups.all()):
-        title = split_extension(list_offered_files(ctx)[0].name)[0]
+    updates = ctx.tx.updates.list_by_author(ctx.member.id, limit=1)
+    latest = updates[0] if updates else None
+    if latest and latest.posted_at > ctx.now - RECENT_UPDATE_WINDOW:
+        add_args = Args.from_names({"subject": Key.UPDATE.of(latest.id), **file_args}).to_button()
+        yield ctx.button("Add to my update", ADD_FILE_COMMAND, *add_args)
+    can_publish_output = publish_output_button(ctx, ctx.tx.groups.all()) is not None
+    if can_publish_output:
+        first_file = list_offered_files(ctx)[0]
+        title, _ = split_extension(first_file.name)
+        # With `OPEN_FORM_FIELD`, the button opens the form with these values, instead of publishing at once.
         output_args = Args.from_names({"title": title, **file_args, OPEN_FORM_FIELD: "yes"}).to_button()
         yield ctx.button("Publish an output", "output", *output_args, form=True)

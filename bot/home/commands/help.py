@@ -7,9 +7,13 @@ Its argument selects the page:
     help all           a button for each subject
     help all votes     the commands of one subject
     help form          the search form
-    help NOUN          the help for one of the `NOUNS`, the things that commands act on
+    help NOUN          what people can do with one of the `NOUNS`, such as “poll” or “group”
     help command NAME  one command, even if its name is also a noun
     help TEXT          the command of that name, or otherwise a search
+
+People may type these words in any language of the community. `ctx.list_spellings`, `ctx.is_word_for` and
+`ctx.find_choice` look up the translations. Their first argument is the gettext context: "verb" for the name
+of a command, "noun" for a noun, and "choice" for words such as “all”.
 """
 
 from __future__ import annotations
@@ -50,13 +54,14 @@ router = Router()
 MAX_VOTER_TIPS = 5
 _MY_ROLE_TOPIC = "my-role"
 _COMMAND_PREFIX = "command"
-"""Put before a word that is both a noun and a command, it selects the help for the command."""
+"""Selects the command if a word is both a noun and a command: `help command vote`."""
 EXAMPLE_ABSENCE_LENGTH = timedelta(days=7)
 
 
 def _list_topics(ctx: Context) -> list[tuple[str, str]]:
-    """Returns the options for the argument of `help` as (topic, spelling) pairs, in all the community's
-    languages.
+    """Returns the options for the argument of `help` as (topic, spelling) pairs.
+
+    The spellings are in all the community's languages.
     """
     topics = [
         (command.name, word)
@@ -102,24 +107,29 @@ def show_help(ctx: Context) -> Reply:
     if topic.startswith(f"{_COMMAND_PREFIX} "):
         return _show_command(ctx, topic.removeprefix(_COMMAND_PREFIX).strip())
     first_word, _, subject = topic.partition(" ")
-    if first_word in ctx.list_spellings("choice", "all") and (not subject or subject in SUBJECT_TITLES):
-        return _show_subject(ctx, subject) if subject else _show_subject_menu(ctx)
+    if first_word in ctx.list_spellings("choice", "all"):
+        if not subject:
+            return _show_subject_menu(ctx)
+        if subject in SUBJECT_TITLES:
+            return _show_subject(ctx, subject)
     return _show_command(ctx, ctx.text("about"))
 
 
 def _show_short_help(ctx: Context) -> Reply:
-    """Shows the main commands, or the first steps for somebody who is not admitted or not confirmed yet."""
+    """Shows the main commands, or the first steps for somebody who cannot use them yet.
+
+    The sender lacks `BASICS` if their workspace is not admitted, and `SEE` if they are not a member yet.
+    """
     all_button = ctx.button("All commands", "help", "all")
     to_do_button = ctx.button("My to-do list", "home")
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, all_button)
     if not ctx.is_allowed(Action.SEE):
-        has_claimed = bool(find_claim(ctx.tx, ctx.member))
-        # True counts as 1, so somebody who has already chosen an organisation skips the first tip.
-        return ctx.done(
-            "What you can do", *_advise_newcomer(ctx.l10n)[has_claimed:], to_do_button, all_button
-        )
-    role_button = ctx.button("Help for my role", "help", _MY_ROLE_TOPIC) if _show_role_help(ctx) else None
+        has_chosen_organisation = bool(find_claim(ctx.tx, ctx.member))
+        advice = _advise_newcomer(ctx.l10n, has_chosen_organisation=has_chosen_organisation)
+        return ctx.done("What you can do", *advice, to_do_button, all_button)
+    has_role_help = _show_role_help(ctx) is not None
+    role_button = ctx.button("Help for my role", "help", _MY_ROLE_TOPIC) if has_role_help else None
     return ctx.done("What you can do", *render_main_commands(ctx), to_do_button, role_button, all_button)
 
 
@@ -131,7 +141,8 @@ def _show_role_help(ctx: Context) -> Reply | None:
     if ctx.is_allowed(Action.ADMINISTER):
         desk_button = ctx.button("See what is missing", "desk")
         return ctx.done("You are part of the secretariat", *_advise_secretariat(ctx), desk_button, all_button)
-    if group := next((g for g in list_postable_groups(ctx.tx, ctx.member) if g.id in ctx.actor.leads), None):
+    led_groups = (group for group in list_postable_groups(ctx.tx, ctx.member) if group.id in ctx.actor.leads)
+    if group := next(led_groups, None):
         title = ctx.l10n.words("You lead {group}", group=group)
         write_button = ctx.button("Write an update", "update", group.slug)
         return ctx.show(title, *_advise_lead(ctx, _name_group(ctx, group)), write_button, all_button)
@@ -164,20 +175,22 @@ def _name_group(ctx: Context, group: Group) -> str:
     return format_one_word_name(group.entry, ctx.language)
 
 
-def _advise_newcomer(l10n: Localizer) -> list[Text]:
-    return [
-        l10n.text("Choose your organisation: {command}", command=command_hint("organisation")),
+def _advise_newcomer(l10n: Localizer, *, has_chosen_organisation: bool) -> list[Text]:
+    advice = [
         l10n.text("See all groups: {command}", command=command_hint("groups")),
         l10n.text("See the next meeting: {command}", command=command_hint("meetings")),
         l10n.text("Change your language: {command}", command=command_hint("language")),
         l10n.text("See the data stored about you: {command}", command=command_hint("my data")),
     ]
+    if has_chosen_organisation:
+        return advice
+    return [l10n.text("Choose your organisation: {command}", command=command_hint("organisation")), *advice]
 
 
 def _advise_voter(ctx: Context) -> Iterator[Text]:
     l10n = ctx.l10n
-    for vote in list_votes_awaiting_ballot(ctx.tx, ctx.member)[:1]:
-        yield l10n.text("Vote: {command}", command=Typed(format_example_command(vote, l10n)))
+    if pending_votes := list_votes_awaiting_ballot(ctx.tx, ctx.member):
+        yield l10n.text("Vote: {command}", command=Typed(format_example_command(pending_votes[0], l10n)))
     yield l10n.text("See all votes: {command}", command=command_hint("votes"))
     until_args = (
         l10n.name("keyword", "until"),
@@ -194,12 +207,12 @@ def _advise_voter(ctx: Context) -> Iterator[Text]:
 
 def _advise_lead(ctx: Context, group_name: str) -> list[Text]:
     l10n = ctx.l10n
-    advice = [
-        l10n.text("Write the report: {command}", command=command_hint("report", group_name))
-        if list_coming_meetings(ctx.tx)
-        else l10n.text("Read updates: {command}", command=command_hint("updates", group_name)),
-        l10n.text("Prepare a vote: {command}", command=command_hint("motion", group_name)),
-    ]
+    advice = []
+    if list_coming_meetings(ctx.tx):
+        advice.append(l10n.text("Write the report: {command}", command=command_hint("report", group_name)))
+    else:
+        advice.append(l10n.text("Read updates: {command}", command=command_hint("updates", group_name)))
+    advice.append(l10n.text("Prepare a vote: {command}", command=command_hint("motion", group_name)))
     if uses_outputs(ctx.tx):
         advice.append(l10n.text("Share a link: {command}", command=command_hint("output", group_name)))
     advice.append(l10n.text("Propose an agenda item: {command}", command=command_hint("item")))
@@ -259,20 +272,26 @@ def _show_subject(ctx: Context, subject: str) -> Reply:
 def _list_commands(ctx: Context, subject: str = "") -> list[Command]:
     """Returns the commands that the help lists for a subject, or all of them if `subject` is empty."""
     visible = (command for command in ctx.commands.values() if is_listed(ctx.tx, command))
-    # A command's subject is the folder of its handler: "votes" for `bot.votes.commands.ballots`.
-    return [command for command in visible if subject in ("", command.handler.__module__.split(".")[1])]
+    return [command for command in visible if not subject or _name_subject(command) == subject]
+
+
+def _name_subject(command: Command) -> str:
+    """Returns the folder of the command's handler: "votes" for `bot.votes.commands.ballots`."""
+    return command.handler.__module__.split(".")[1]
 
 
 def _render_summaries(ctx: Context, commands: Iterable[Command]) -> Fields:
-    return ctx.l10n.fields(
-        [(_list_command_names(ctx, command)[0], (ctx.l10n.words(command.summary),)) for command in commands]
-    )
+    rows: list[tuple[str, Spans]] = []
+    for command in commands:
+        main_name = _list_command_names(ctx, command)[0]
+        rows.append((main_name, (ctx.l10n.words(command.summary),)))
+    return ctx.l10n.fields(rows)
 
 
 def _show_command(ctx: Context, query: str) -> Reply:
     """Shows a command's example, aliases and parameters.
 
-    If `query` names no available command, it searches.
+    If `query` names no command that this community has a use for, it searches.
     """
     command = _find_command(ctx, query)
     if command is None or not command.is_offered(ctx.tx):
@@ -281,12 +300,7 @@ def _show_command(ctx: Context, query: str) -> Reply:
     fields: list[tuple[str, Spans]] = [(ctx.l10n.words("Example"), (example,))]
     if aliases := _list_command_names(ctx, command)[1:]:
         fields.append((ctx.l10n.words("Other names for this command"), (", ".join(aliases),)))
-    param_lines = [
-        ctx.muted("{parameter}: optional", parameter=ctx.l10n.words(param.label))
-        if param.optional
-        else ctx.muted("{parameter}: required", parameter=ctx.l10n.words(param.label))
-        for param in list_relevant_params(ctx.tx, command)
-    ]
+    param_lines = [_render_param(ctx, param) for param in list_relevant_params(ctx.tx, command)]
     return ctx.done(
         "Help",
         ctx.l10n.text(command.summary),
@@ -297,12 +311,18 @@ def _show_command(ctx: Context, query: str) -> Reply:
     )
 
 
+def _render_param(ctx: Context, param: Param) -> Text:
+    if param.optional:
+        return ctx.muted("{parameter}: optional", parameter=ctx.l10n.words(param.label))
+    return ctx.muted("{parameter}: required", parameter=ctx.l10n.words(param.label))
+
+
 def _search_commands(ctx: Context, query: str) -> Reply:
     """Shows the commands whose names or summary contain every word of the query.
 
     Refuses if there are none.
     """
-    texts = {
+    text_by_command = {
         command.name: fold_text(
             " ".join((*_list_command_names(ctx, command), ctx.l10n.words(command.summary)))
         )
@@ -310,7 +330,9 @@ def _search_commands(ctx: Context, query: str) -> Reply:
     }
     query_words = fold_text(query).split()
     commands = [
-        ctx.commands[name] for name, text in texts.items() if all(word in text for word in query_words)
+        ctx.commands[name]
+        for name, text in text_by_command.items()
+        if all(word in text for word in query_words)
     ]
     if not commands:
         raise Refusal("“{word}” was not recognised.", word=query).offer("All commands", "help", "all")
@@ -322,4 +344,4 @@ def _search_commands(ctx: Context, query: str) -> Reply:
 
 def _list_command_names(ctx: Context, command: Command) -> tuple[str, ...]:
     """Returns the command's names in the reader's language, the main one first."""
-    return tuple(v.casefold() for v in ctx.l10n.names("verb", command.name))
+    return tuple(name.casefold() for name in ctx.l10n.names("verb", command.name))

@@ -1,8 +1,13 @@
 """The command with which a secretary sets when and where the community usually meets.
 
+`community.calendar` is the schedule of the regular meetings, or None if there are none. Each of its fields is
+a `Setting`, which can be changed in chat: the recurrence rule (`RULE`), the first day (`FIRST`), the start
+time (`AT`), the duration (`LASTS`), `PLACE` and `LINK`. `Setting.NOTICE` is how long before a meeting the
+invitation is sent.
+
 The form asks for a rhythm, a weekday and a week of the month. These become `MeetingDays`, which is saved as
-the calendar's recurrence rule (`Setting.RULE`). A rhythm is a string: "weeks:2" (every two weeks), "months:"
-(every month), "months:3-9" (in March and September) or "never".
+the recurrence rule. A rhythm is a string: "weeks:2" (every two weeks), "months:" (every month), "months:3-9"
+(in March and September) or "never".
 """
 
 from __future__ import annotations
@@ -225,27 +230,35 @@ def _read_requested_settings(ctx: Context) -> Settings:
 
     Values that a typed command leaves out stay as they are.
     """
+    # `read_details` returns a meeting's "place", "link" and "chair", as far as the request has them. Only the
+    # first two are settings.
     details = {
         Setting(f"calendar.{name}"): text for name, text in read_details(ctx).items() if name != "chair"
     }
     saved = _read_saved(ctx).values
-    is_changed = any(ctx.text(name) not in ("", value) for name, value in saved.items())
+    has_changed_input = any(ctx.text(name) and ctx.text(name) != value for name, value in saved.items())
+    # From here on, `ctx` gives the saved value for any argument that the request leaves out.
     ctx = replace(ctx, values={**saved, **ctx.values})
     if ctx.text(RHYTHM_PARAM.name) == _NO_RHYTHM:
-        # Without a calendar, the form begins with “never”. Its other changes would be lost without a
-        # frequency.
-        if is_changed and ctx.tx.community.calendar is None:
+        # Without a calendar, the form preselects “never”. If the secretary has left that but changed another
+        # input, such as the start time, saving “never” would silently discard their change.
+        if has_changed_input and ctx.tx.community.calendar is None:
             with blame_parameter(RHYTHM_PARAM.name):
                 raise Refusal("Choose how often you meet.")
+        # An empty rule means no regular meetings.
         return {Setting.RULE: ""}
     with blame_parameter(START_TIME_PARAM.name):
-        hour = parse_time_of_day(ctx.text(START_TIME_PARAM.name), ctx.l10n.vocabulary)
+        start_time = parse_time_of_day(ctx.text(START_TIME_PARAM.name), ctx.l10n.vocabulary)
     requested = {
-        Setting.AT: hour.isoformat("minutes"),
+        Setting.AT: start_time.isoformat("minutes"),
         Setting.LASTS: read_option(ctx, DURATION_PARAM),
         **details,
     }
-    if ctx.text(RHYTHM_PARAM.name) and (days := _read_requested_days(ctx)) != _find_meeting_days(ctx):
+    # There is no rhythm if the form cannot express the current rule. That rule then stays as it is.
+    if not ctx.text(RHYTHM_PARAM.name):
+        return requested
+    days = _read_requested_days(ctx)
+    if days != _find_meeting_days(ctx):
         requested[Setting.RULE] = days.to_rrule()
         requested[Setting.FIRST] = days.find_first(_find_earliest_day(ctx)).isoformat()
     return requested
@@ -273,22 +286,22 @@ def _find_earliest_day(ctx: Context) -> date:
 
 
 def _explain_first_day(ctx: Context) -> Text | None:
-    """Warns if a new schedule gives less than the usual notice, or says that it skips dates to give that
-    notice.
+    """Warns if a new schedule gives less than the usual notice.
 
-    Returns None if neither applies.
+    If the schedule skips dates to give that notice, it says so instead. It returns None if neither applies.
     """
     community = ctx.tx.community
-    first = expect(community.calendar).first
+    first_day = expect(community.calendar).first
     notice = collect_periods(community).get(Setting.NOTICE, DAY)
     today = to_local(ctx.now, community.zone).date()
-    if first < today + notice:
+    if first_day < today + notice:
         return ctx.l10n.text(
             "Members will have less than the usual notice of {time}.",
             Style.NOTICE,
             time=cards.format_period(notice, ctx.l10n),
         )
-    if expect(_find_meeting_days(ctx)).find_first(today + DAY) < first:
+    first_day_without_notice = expect(_find_meeting_days(ctx)).find_first(today + DAY)
+    if first_day_without_notice < first_day:
         return ctx.muted(
             "Earlier dates are skipped because they leave too little time to send the invitation."
         )
@@ -307,18 +320,17 @@ def _render_changed_details(ctx: Context, changes: Settings) -> Iterator[Element
         Setting.PLACE: calendar.place or "—",
         Setting.LINK: (Link(calendar.link, calendar.link),) if calendar.link else "—",
     }
-    if rows := [
+    rows = [
         (cards.format_setting_label(setting, l10n), value)
         for setting, value in values.items()
         if setting in changes
-    ]:
+    ]
+    if rows:
         yield l10n.fields(rows)
 
 
 def _render_meeting_changes(ctx: Context, old_meetings: Sequence[Meeting]) -> Iterator[Text]:
-    """Yields a sentence for each upcoming meeting: whether it is cancelled, added, moved, changed or
-    unchanged.
-    """
+    """Yields a sentence for each upcoming meeting that says how the new schedule affects it."""
     l10n = ctx.l10n
     old = {meeting.id: meeting for meeting in old_meetings}
     new = {meeting.id: meeting for meeting in ctx.tx.meetings.upcoming()}
@@ -326,9 +338,12 @@ def _render_meeting_changes(ctx: Context, old_meetings: Sequence[Meeting]) -> It
         day = format_community_day(ctx, meeting.starts_at)
         if meeting_id not in new:
             yield l10n.text("The meeting on {day} will be cancelled.", day=day)
-        elif meeting_id not in old:
+            continue
+        if meeting_id not in old:
             yield l10n.text("A meeting will be scheduled for {day}.", day=day)
-        elif (old_day := format_community_day(ctx, old[meeting_id].starts_at)) != day:
+            continue
+        old_day = format_community_day(ctx, old[meeting_id].starts_at)
+        if old_day != day:
             yield l10n.text("The meeting on {was} will be moved to {day}.", was=old_day, day=day)
         elif meeting != old[meeting_id]:
             yield l10n.text("This change will apply to the meeting on {day}.", day=day)

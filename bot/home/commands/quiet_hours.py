@@ -5,6 +5,9 @@ arrive. So “19:00-08:00 weekends” becomes `Hours(start=08:00, end=19:00, wee
 
 After each change, `tx.deliveries.make_due_for_member` releases the messages that were held back under the old
 setting.
+
+`ctx.propose` only prepares a question, which is asked if the command was guessed from a sentence. Asking
+rolls back the handler's changes.
 """
 
 from __future__ import annotations
@@ -72,17 +75,22 @@ def set_quiet_hours(ctx: Context) -> Reply:
     has_quiet_weekends = "weekends" in ctx.values
     if not ctx.text("hours") and not has_quiet_weekends:
         return Reply(open_form(ctx, {}))
-    if ctx.request.args.named or ctx.request.is_guess:  # a sentence about hours leaves the weekends alone
-        has_quiet_weekends = has_quiet_weekends or not ctx.member.hours.weekends
+    # `args.named` has the values that the parser has read from a sentence, or that a proposal's button
+    # carries.
+    is_sentence = ctx.request.args.named or ctx.request.is_guess
+    had_quiet_weekends = not ctx.member.hours.weekends
+    # A command or form without “weekends” turns quiet weekends off. A sentence that only mentions hours does
+    # not.
+    if is_sentence and had_quiet_weekends:
+        has_quiet_weekends = True
     active_hours = _parse_active_hours(ctx.text("hours")) if ctx.text("hours") else ctx.member.hours
     ctx.tx.people.set_hours(ctx.member.id, replace(active_hours, weekends=not has_quiet_weekends))
     ctx.tx.deliveries.make_due_for_member(ctx.member.id)
     weekend_days = find_weekend(ctx.member.zone)
-    weekend_note = (
-        ctx.muted(WEEKEND_NOTES[weekend_days])
-        if has_quiet_weekends
-        else ctx.muted("Reminders can arrive on any day of the week.")
-    )
+    if has_quiet_weekends:
+        weekend_note = ctx.muted(WEEKEND_NOTES[weekend_days])
+    else:
+        weekend_note = ctx.muted("Reminders can arrive on any day of the week.")
     ctx.propose(
         ctx.l10n.words("Change your quiet hours?"),
         ctx.l10n.text(
@@ -118,30 +126,39 @@ WEEKEND_NOTES = {
 
 
 def _parse_active_hours(text: str) -> Hours:
-    """Parses quiet hours such as “19:00-08:00”, and returns the rest of the day, in which reminders may
-    arrive.
+    """Parses quiet hours such as “19:00-08:00”, and returns the rest of the day.
+
+    Reminders may arrive in the hours that it returns.
     """
+    if quiet_range := _parse_time_range(text):
+        quiet_start, quiet_end = quiet_range
+        if quiet_start != quiet_end:
+            return Hours(start=quiet_end, end=quiet_start)
+    raise Refusal(
+        "“{hours}” is not a valid time range.",
+        hours=text,
+        remedy="Enter a range such as 19:00-08:00. Quiet hours cannot cover the whole day.",
+    )
+
+
+def _parse_time_range(text: str) -> tuple[time, time] | None:
+    """Returns the start and end of a range such as “19:00-08:00”; None if the text is not a valid range."""
     match = _TIME_RANGE.fullmatch(text.strip())
+    if match is None:
+        return None
     try:
-        times = [time(int(h), int(m)) for h, m in (match.group(1, 2), match.group(3, 4))] if match else []
+        start_hour, start_minute, end_hour, end_minute = map(int, match.groups())
+        return time(start_hour, start_minute), time(end_hour, end_minute)
     except ValueError:
-        times = []
-    if not times or times[0] == times[1]:
-        raise Refusal(
-            "“{hours}” is not a valid time range.",
-            hours=text,
-            remedy="Enter a range such as 19:00-08:00. Quiet hours cannot cover the whole day.",
-        )
-    return Hours(start=times[1], end=times[0])
+        return None
 
 
 def _read_pause(ctx: Context) -> StoredValues:
     """Returns the last day of the current pause, if there is one, as the form's initial value."""
     ctx.authorise(Action.OWN_SETTINGS)
     until = ctx.member.snoozed_until
-    return StoredValues(
-        {"until": format_last_day(until, ctx.member.zone) if until and until > ctx.now else ""}
-    )
+    last_day = format_last_day(until, ctx.member.zone) if until and until > ctx.now else ""
+    return StoredValues({"until": last_day})
 
 
 @router.command(
@@ -165,10 +182,12 @@ def snooze(ctx: Context) -> Reply:
     """Pauses reminders, except in the last 24 hours before a deadline. `snooze back` ends the pause."""
     if ctx.is_word_for("choice", "back", ctx.text("until")):
         ctx.propose(ctx.l10n.words("Resume reminders?"), yes=ctx.l10n.words("Resume reminders"))
-        _set_snooze(ctx, None)
+        _set_snooze(ctx, until=None)
         return ctx.done("Reminders are back on.")
     with blame_parameter("until"):
         until = parse_instant(ctx.text("until"), ctx.now, ctx.member.zone)
+    # The question's button carries a pinned value instead of what was typed. Here that is a date, because the
+    # meaning of “3d” changes with time.
     ctx.pinned_values["until"] = format_last_day(until, ctx.member.zone)
     ctx.propose(
         ctx.l10n.words("Pause your reminders?"),

@@ -39,13 +39,15 @@ MAX_QUERY_LENGTH_IN_TITLE, MAX_QUERY_LENGTH_IN_URL = 40, 200
 )
 def search_archive(ctx: Context) -> Reply:
     """Shows the best results, with a link to all of them. If nothing matches, it tries fewer words."""
-    query_text = replace_links_with_titles(ctx.request.args.source) or ctx.text(
-        "text"
-    )  # as typed, with quotation marks
+    # `args.source` is the text as it was typed, which still has its quotation marks. It is empty if the query
+    # comes from a form.
+    typed_text = replace_links_with_titles(ctx.request.args.source)
+    query_text = typed_text or ctx.text("text")
     short_text = ctx.l10n.excerpt(ctx.text("text"), MAX_QUERY_LENGTH_IN_TITLE)
     query = parse_search_query(ctx.tx, query_text, ctx.localizers)
     count = ctx.tx.archive.count(query)
-    if not count and (shorter_query := _find_shorter_query(ctx, query)):
+    shorter_query = None if count else _find_shorter_query(ctx, query)
+    if shorter_query:
         query = shorter_query
         count = ctx.tx.archive.count(query)
         query_text = " ".join(word for term in query.terms for word in term.words)
@@ -56,12 +58,9 @@ def search_archive(ctx: Context) -> Reply:
             ctx.l10n.text("Try fewer words, or just the first few letters of a word."),
             ctx.button("Decisions", "decisions"),
         )
-    pieces = ctx.tx.archive.find(query, MAX_RESULTS_SHOWN)
-    lines = [
-        line
-        for hit in list_hits(ctx.tx, pieces, ctx.l10n, ctx.url, query.terms)
-        for line in _render_hit(ctx, hit)
-    ]
+    matches = ctx.tx.archive.find(query, MAX_RESULTS_SHOWN)
+    hits = list_hits(ctx.tx, matches, ctx.l10n, ctx.url, query.terms)
+    lines = [line for hit in hits for line in _render_hit(ctx, hit)]
     page_link = Link(
         ctx.l10n.words("See all on one page"),
         f"{ctx.url}/decisions?{urlencode({'q': query_text[:MAX_QUERY_LENGTH_IN_URL]})}",
@@ -75,15 +74,16 @@ def search_archive(ctx: Context) -> Reply:
 def _find_shorter_query(ctx: Context, query: SearchCriteria) -> SearchCriteria | None:
     """Returns a query with fewer terms that finds something, or None.
 
-    It keeps at least two terms, or half of them if that is fewer. Terms that occur nowhere are dropped first,
-    and then the earliest ones, because a question names its subject last.
+    It keeps at least two terms, but one is enough if the query has only two. Terms that occur nowhere are
+    dropped first, and then the earliest ones, because a question names its subject last.
     """
-    # A query with a quoted phrase, for which `begins` is False, is never shortened.
+    # A query with a quoted phrase, for which `is_prefix` is False, is never shortened.
     if len(query.terms) < 2 or not all(term.is_prefix for term in query.terms):
         return None
-    terms = tuple(term for term in query.terms if ctx.tx.archive.find(SearchCriteria((term,)), 1))
-    while len(terms) >= min(2, len(query.terms) / 2):
-        if ctx.tx.archive.find(SearchCriteria(terms), 1):
+    terms = tuple(term for term in query.terms if ctx.tx.archive.find(SearchCriteria((term,)), limit=1))
+    min_term_count = min(2, len(query.terms) / 2)
+    while len(terms) >= min_term_count:
+        if ctx.tx.archive.find(SearchCriteria(terms), limit=1):
             return SearchCriteria(terms)
         terms = terms[1:]
     return None
@@ -91,6 +91,7 @@ def _find_shorter_query(ctx: Context, query: SearchCriteria) -> SearchCriteria |
 
 def _render_hit(ctx: Context, hit: Hit) -> tuple[Element, ...]:
     """Renders one result: an excerpt as a link, and a line with its name, origin, date and status."""
+    # The placeholder alone formats the date for the reader.
     date_spans = ctx.l10n.say("{at}", at=hit.at)
     return (
         ctx.l10n.paragraph(Link(plain(hit.excerpt), f"{ctx.url}{hit.path}", is_quote=True)),

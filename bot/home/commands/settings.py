@@ -1,4 +1,8 @@
-"""Commands for the member's own profile (name, language, time zone), and for a sign-in link to the web."""
+"""Commands for the member's own profile (name, language, time zone), and for a sign-in link to the web.
+
+`ctx.propose` only prepares a question, which is asked if the command was guessed from a sentence. Asking
+rolls back the handler's changes.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +16,7 @@ from bot.commands.params import read_language
 from bot.commands.registry import Router
 from bot.domain.keys import Key
 from bot.domain.people.codes import SIGN_IN_LINK_LIFETIME
+from bot.domain.people.organisations import Organisation
 from bot.domain.people.people import check_name
 from bot.domain.policy import Action
 from bot.domain.zones import parse_zone
@@ -22,7 +27,7 @@ from bot.people.cards.offices import list_seat_fields
 from bot.phrases import Cell, gettext_noop
 from bot.prompts.cards import reminders
 from bot.requests import Reply
-from bot.views import PAGE_PATHS, Link, Strong
+from bot.views import PAGE_PATHS, Element, Link, Strong
 
 router = Router()
 
@@ -45,37 +50,16 @@ _LINK_LABELS = {
 def show_profile(ctx: Context) -> Reply:
     member = ctx.member
     organisation = ctx.own_organisation() if member.organisation_id is not None else None
-    groups = ", ".join(
-        dict.fromkeys(
-            ctx.tx.groups.get(membership.group_id).name_in(ctx.language)
-            for membership in ctx.tx.memberships.of_member(member.id)
-        )
-    )
+    memberships = ctx.tx.memberships.of_member(member.id)
+    group_names = (ctx.tx.groups.get(membership.group_id).name_in(ctx.language) for membership in memberships)
+    groups = ", ".join(dict.fromkeys(group_names))
     accounts = ", ".join(
         name_account(ctx.tx, account.key) for account in ctx.tx.accounts.of_member(member.id)
     )
-    # The organisations for which the member votes. Only a topmost organisation has a vote.
-    represented_names = ", ".join(
-        f"{unit.name} ({ctx.l10n.name('rank', delegation.rank.value)})"
-        for delegation in ctx.tx.delegations.of_member(member.id)
-        if (unit := ctx.tx.organisations.get(delegation.organisation_id)).parent_id is None
-        and ctx.tx.community.has_group_vote(unit)
-    )
-    organisation_rows: tuple[tuple[str, Cell], ...] = (
-        (
-            ctx.l10n.words("Organisation"),
-            (organisation.name, " · ", describe_voting_rights(ctx.tx, organisation, ctx.l10n))
-            if organisation
-            else ctx.l10n.words("not confirmed yet"),
-        ),
-        (ctx.l10n.words("Voting on behalf of"), represented_names or "—"),
-    )
-    if ctx.tx.community.is_club:
-        # People are members in their own right here, so only “not confirmed yet” is worth showing.
-        organisation_rows = () if organisation else organisation_rows[:1]
+    represented_names = _name_represented_organisations(ctx)
     rows: tuple[tuple[str, Cell], ...] = (
         (ctx.l10n.words("Name"), Strong(member.name)),
-        *organisation_rows,
+        *_list_organisation_rows(ctx, organisation, represented_names),
         *list_seat_fields(ctx.tx, member, ctx.l10n),
         (ctx.l10n.words("Groups"), groups or "—"),
         (ctx.l10n.words("Language"), ctx.l10n.name("language", member.language)),
@@ -84,14 +68,13 @@ def show_profile(ctx: Context) -> Reply:
         (ctx.l10n.words("Accounts"), accounts),
         *absences.render_absence(ctx.tx, member, ctx.l10n),
     )
+    body: list[Element] = [ctx.l10n.fields(rows)]
+    if organisation and not represented_names:
+        # The member does not vote for their organisation, so show who does.
+        body += delegates.render_voting_unit(ctx.tx, organisation, member, ctx.l10n)
     return ctx.done(
         "You",
-        ctx.l10n.fields(rows),
-        *(
-            delegates.render_voting_unit(ctx.tx, organisation, member, ctx.l10n)
-            if organisation and not represented_names
-            else ()
-        ),
+        *body,
         ctx.button("I am back", "away", "back") if member.find_absence_end(ctx.now) else None,
         ctx.button("Name", "name"),
         ctx.button("Language", "language"),
@@ -100,9 +83,38 @@ def show_profile(ctx: Context) -> Reply:
     )
 
 
+def _name_represented_organisations(ctx: Context) -> str:
+    """Returns the organisations for which the member votes, each with their rank, such as “delegate”."""
+    names = []
+    for delegation in ctx.tx.delegations.of_member(ctx.member.id):
+        organisation = ctx.tx.organisations.get(delegation.organisation_id)
+        # Only a topmost organisation has a vote, and only if its membership category allows that.
+        if organisation.parent_id is None and ctx.tx.community.has_group_vote(organisation):
+            names.append(f"{organisation.name} ({ctx.l10n.name('rank', delegation.rank.value)})")
+    return ", ".join(names)
+
+
+def _list_organisation_rows(
+    ctx: Context, organisation: Organisation | None, represented_names: str
+) -> list[tuple[str, Cell]]:
+    """Returns the profile's rows about the member's organisation, and about those for which they vote."""
+    description: Cell
+    if organisation:
+        description = (organisation.name, " · ", describe_voting_rights(ctx.tx, organisation, ctx.l10n))
+    else:
+        description = ctx.l10n.words("not confirmed yet")
+    organisation_row = (ctx.l10n.words("Organisation"), description)
+    if ctx.tx.community.is_club:
+        # In a club, a person's organisation only stands for that person, so only “not confirmed yet” is worth
+        # showing.
+        return [] if organisation else [organisation_row]
+    return [organisation_row, (ctx.l10n.words("Voting on behalf of"), represented_names or "—")]
+
+
 def _build_setting_reader(name: str) -> ReadStored:
-    """Returns a function for `stored=` that fills the form's input `name` from the member's attribute of that
-    name.
+    """Returns a function that reads a form's initial value, for a command's option `stored`.
+
+    `name` is both the name of the form's input and the attribute of `Member` that has its value.
     """
 
     def read(ctx: Context) -> StoredValues:
@@ -170,6 +182,7 @@ def set_language(ctx: Context) -> Reply:
         ctx.l10n.words("Change your language to {language}?", language=ctx.l10n.name("language", code)),
         yes=ctx.l10n.words("Change my language"),
     )
+    # Each translation of this sentence names its own language.
     return ctx.done(
         "Language", ctx.l10n.text("Your language is now English."), ctx.button("My to-do list", "home")
     )
@@ -227,13 +240,17 @@ def reply_with_sign_in_link(ctx: Context, page: str) -> Reply:
 
     The link's label names the page. An empty or unknown path leads to the start page.
     """
-    ctx.has_secret_reply = True
+    ctx.has_secret_reply = True  # so that the reply, which contains the code, is not stored for a retry
     code = secrets.token_urlsafe(24)
     ctx.tx.codes.issue(code, "sign-in", {"member": ctx.member.id}, ctx.now + SIGN_IN_LINK_LIFETIME)
-    redirect_param = f"&to=/{page}" if PAGE_PATHS.fullmatch(page) else ""
-    pattern = next(
-        pattern for pattern in _LINK_LABELS if fnmatchcase(page if redirect_param else "", pattern)
-    )
+    # `PAGE_PATHS` is a regular expression for the pages that the link may lead to.
+    if PAGE_PATHS.fullmatch(page):
+        path = page
+        redirect_param = f"&to=/{page}"
+    else:
+        path = ""
+        redirect_param = ""
+    pattern = next(pattern for pattern in _LINK_LABELS if fnmatchcase(path, pattern))
     label = ctx.l10n.words(_LINK_LABELS[pattern])
     link = ctx.l10n.paragraph(Link(label, f"{ctx.url}/sign-in?code={code}{redirect_param}"))
     card = ctx.l10n.card(label, link, ctx.muted("This link is private and expires in 10 minutes."))

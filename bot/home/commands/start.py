@@ -2,15 +2,17 @@
 
 What the start page shows depends on the sender:
 
-- Somebody whose workspace is not admitted learns how it gets connected.
+- Somebody whose Slack workspace or Teams tenant is not admitted learns how it gets connected. They lack the
+  permission `BASICS`.
 - A newcomer is not in the community yet, and may have a pending claim to work for an organisation. They get
   the full start page, as does anybody who asks for “everything”.
 - A secretary of a community without groups gets the first steps of the setup.
-- Everybody else gets their to-do list.
+- Everybody else gets their to-do list. The argument “task” is the number of the entry to show first.
 """
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.commands.command import Effect, Param, Takes
@@ -22,6 +24,7 @@ from bot.domain.policy import Action
 from bot.facts.channel_people import can_add_members_from
 from bot.facts.page_parts import render_or_default
 from bot.facts.people import find_claim
+from bot.facts.tasks import Task
 from bot.facts.to_do import list_votes_awaiting_ballot
 from bot.groups.cards.second_accounts import explain_second_account, render_unconfirmed_account
 from bot.home.cards import start as start_cards
@@ -32,7 +35,7 @@ from bot.prompts.cards.first_tasks import lacks_groups
 from bot.prompts.cards.tasks import list_secretariat_tasks
 from bot.prompts.kinds import ON_DESK_KINDS, list_to_dos
 from bot.requests import Reply
-from bot.views import Actions, Button, Card, Style
+from bot.views import Actions, Button, Card, Element, Style
 
 router = Router()
 
@@ -49,7 +52,8 @@ router = Router()
 def show_home(ctx: Context) -> Reply:
     """Shows the start page. A greeting leads here too, and the first one is answered with an introduction."""
     args = ctx.request.args
-    # A greeting arrives without arguments, and neither as a typed command nor as a button press.
+    # A greeting such as “hello” arrives without arguments. It is neither a typed command (`line`) nor a
+    # button press.
     is_greeting = not (args or args.line or args.pressed)
     if is_greeting and is_first_message(ctx):
         return show_introduction(ctx)
@@ -58,22 +62,25 @@ def show_home(ctx: Context) -> Reply:
 
 def is_first_message(ctx: Context) -> bool:
     """Whether this is the account's first message in a private chat with Plenary."""
+    # `last_questions` remembers Plenary's latest private message to each account, so it is empty before the
+    # first.
     return ctx.in_chat and ctx.request.conversation.personal and not ctx.tx.last_questions.get(ctx.identity)
 
 
 def add_introduction(ctx: Context, reply: Reply) -> Reply:
-    """Adds a line that explains Plenary to the reply to a newcomer's first typed command.
+    """Adds a line that explains Plenary if `reply` answers a newcomer's first typed command.
 
     The command handler passes all replies through this. Any other reply is returned unchanged.
     """
     card = reply.view
-    is_new = not ctx.member.is_in_community
-    if not (is_new and ctx.request.args.line and isinstance(card, Card) and is_first_message(ctx)):
+    is_newcomer = not ctx.member.is_in_community
+    is_typed = bool(ctx.request.args.line)
+    if not (is_newcomer and is_typed and isinstance(card, Card) and is_first_message(ctx)):
         return reply
-    line = start_cards.explain_plenary(ctx.tx, ctx.l10n)
-    if line in card.body or not ctx.actor.admitted:
+    explanation = start_cards.explain_plenary(ctx.tx, ctx.l10n)
+    if explanation in card.body or not ctx.actor.admitted:
         return reply
-    return replace(reply, view=card.add_notes(replace(line, style=Style.MUTED)))
+    return replace(reply, view=card.add_notes(replace(explanation, style=Style.MUTED)))
 
 
 def _add_account_linking_hint(ctx: Context, reply: Reply) -> Reply:
@@ -88,12 +95,14 @@ def _add_account_linking_hint(ctx: Context, reply: Reply) -> Reply:
     if not (ctx.member.is_in_community or find_claim(ctx.tx, ctx.member)):
         return Reply(render_unconfirmed_account(hint, ctx.l10n))
     text, button = hint
-    buttons = () if button in card.buttons else (Actions((button,)),)
-    return replace(reply, view=replace(card, body=(text, *buttons, *card.body)))
+    hint_elements: list[Element] = [text]
+    if button not in card.buttons:
+        hint_elements.append(Actions((button,)))
+    return replace(reply, view=replace(card, body=(*hint_elements, *card.body)))
 
 
 def _show_start_page(ctx: Context) -> Reply:
-    """Returns the version of the start page that fits the sender; see the module's docstring."""
+    """Returns the version of the start page that fits the sender, as the module's docstring lists them."""
     if not ctx.is_allowed(Action.BASICS):
         return explain_admission(ctx, ctx.button("Help", "help"))
     ctx.authorise(Action.BASICS)
@@ -104,30 +113,27 @@ def _show_start_page(ctx: Context) -> Reply:
         return Reply(
             start_cards.render_start_page(ctx.tx, ctx.member, ctx.localizers, ctx.l10n, ctx.url, cards)
         )
-    is_secretary = ctx.is_allowed(Action.ADMINISTER)
-    # If listing the secretariat's tasks fails, the error is logged and the page is shown without them.
-    secretariat_tasks = (
-        render_or_default(
-            lambda: list_secretariat_tasks(ctx.tx, ctx.l10n, can_send_email=ctx.can_send_email), []
-        )
-        if is_secretary
-        else []
-    )
-    # Leave out the duties that the secretariat's tasks already cover.
-    personal_duties = (
-        list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url, excluded_kinds=ON_DESK_KINDS)
-        if secretariat_tasks
-        else duties
-    )
+    secretariat_tasks = _list_tasks_if_secretary(ctx)
+    if secretariat_tasks:
+        # `ON_DESK_KINDS` are the kinds of duty that are among the secretariat's tasks too, and would appear
+        # twice.
+        duties = list_to_dos(ctx.tx, ctx.member, ctx.l10n, ctx.url, excluded_kinds=ON_DESK_KINDS)
     card = to_do.render_to_do_list(
-        ctx.tx, ctx.member, ctx.l10n, personal_duties, secretariat_tasks, ctx.number("task")
+        ctx.tx, ctx.member, ctx.l10n, duties, secretariat_tasks, ctx.number("task")
     )
     if not _needs_first_steps(ctx):
         return Reply(card)
-    to_do_button = (
-        Button(card.title, "home", style=Style.MUTED) if secretariat_tasks or personal_duties else None
-    )
+    to_do_button = Button(card.title, "home", style=Style.MUTED) if secretariat_tasks or duties else None
     return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n, to_do_button))
+
+
+def _list_tasks_if_secretary(ctx: Context) -> Sequence[Task]:
+    if not ctx.is_allowed(Action.ADMINISTER):
+        return []
+    # If listing the tasks fails, the error is logged and the page is shown without them.
+    return render_or_default(
+        lambda: list_secretariat_tasks(ctx.tx, ctx.l10n, can_send_email=ctx.can_send_email), []
+    )
 
 
 def _needs_first_steps(ctx: Context) -> bool:
@@ -159,7 +165,8 @@ def enter_start_code(ctx: Context) -> Reply:
     use_start_code(ctx.tx, ctx.text("code"), ctx.identity.key, ctx.member)
     conversation = ctx.tx.conversations.get(ctx.request.conversation)
     if conversation and can_add_members_from(ctx.tx, conversation.key):
-        # The first steps offer to add the people of this conversation, so keep track of them.
+        # The first steps offer to add the people of this conversation, so keep a list (roster) of who is in
+        # it.
         ctx.tx.rosters.watch(conversation.id)
     return Reply(render_first_steps(ctx.tx, ctx.request, ctx.l10n))
 
@@ -173,8 +180,10 @@ def show_introduction(ctx: Context) -> Reply:
     reply = _show_start_page(ctx)
     if not isinstance(reply.view, Card) or not ctx.is_allowed(Action.SEE) or _needs_first_steps(ctx):
         return _add_account_linking_hint(ctx, reply)
-    has_tasks = reply.view.title != ctx.l10n.words("Nothing to do")
-    card = start_cards.render_introduction(ctx.tx, ctx.member, ctx.l10n, reply.view if has_tasks else None)
+    # `render_to_do_list` gives an empty list this title.
+    is_empty = reply.view.title == ctx.l10n.words("Nothing to do")
+    to_do_list = None if is_empty else reply.view
+    card = start_cards.render_introduction(ctx.tx, ctx.member, ctx.l10n, to_do_list)
     return _add_account_linking_hint(ctx, Reply(card))
 
 

@@ -4,8 +4,14 @@
     why 12         whether the reader can vote in vote 12, and for whom
     why message    why the reader gets their pending and recent messages
 
-In a chat, the reply is kept short enough for a phone (`ctx.is_brief`), and *Details* shows all of it. A unit
-is a voter on a vote's list of voters: an organisation, a seat or a person.
+In a chat, the reply is kept short enough for a phone (`ctx.is_brief`), and *Details* shows all of it.
+
+A unit is an entry on a vote's voter list: an organisation, a seat or a person. In a `personal` vote, people
+vote for themselves.
+
+A prompt is a private message's row in the outbox, and its `kind` is the name of its notification class. A
+`PromptRule` from the community file says when one kind of reminder is sent: `before` its deadline, or `at`
+milestones.
 """
 
 from __future__ import annotations
@@ -72,77 +78,89 @@ DELIVERY_STAGE_TEXTS: Mapping[DeliveryStage, str] = {
     title="Why?",
 )
 def explain_why(ctx: Context) -> Reply:
-    """Explains the reader's messages, their right to vote, or by default the commands that they
-    cannot use.
+    """Explains the reader's messages, their right to vote, or the commands that they cannot use.
+
+    By default, it explains the commands.
     """
     ctx.authorise(Action.HELP)
+    # The argument “vote” has either a vote's number or the word “message”, in any language of the community.
     if ctx.is_word_for("choice", "message", ctx.text("vote")):
         return _explain_messages(ctx)
     if ctx.text("vote"):
         return _explain_vote(ctx)
-    titles_by_reason: dict[str, list[str]] = {}
-    for command in ctx.commands.values():
-        if is_listed(ctx.tx, command) and not _can_use(ctx, command):
-            reason = build_permission_refusal(
-                command.actions[0], NO_TARGET, ctx.actor, ctx.tx, ctx.language
-            ).phrase
-            titles_by_reason.setdefault(plain(ctx.l10n.phrase(reason)), []).append(
-                format_form_title(command, ctx.l10n)
-            )
+    return _explain_unusable_commands(ctx)
+
+
+def _explain_unusable_commands(ctx: Context) -> Reply:
+    titles_by_reason = _group_unusable_commands(ctx)
     if not titles_by_reason:
         return ctx.done("You have permission to use every command.")
     max_reasons = MAX_BRIEF_REFUSAL_REASONS if ctx.is_brief else len(titles_by_reason)
     max_titles = MAX_BRIEF_COMMAND_EXAMPLES if ctx.is_brief else len(ctx.commands)
-    lines = [
-        ctx.l10n.paragraph(
-            Strong(reason), " ", ctx.l10n.join_some(command_titles[:max_titles], len(command_titles))
-        )
-        # The reason that applies to the most commands comes first.
-        for reason, command_titles in sorted(titles_by_reason.items(), key=lambda pair: -len(pair[1]))[
-            :max_reasons
-        ]
-    ]
+    # The reason that applies to the most commands comes first.
+    reasons = sorted(titles_by_reason, key=lambda reason: -len(titles_by_reason[reason]))
+    lines = []
+    for reason in reasons[:max_reasons]:
+        titles = titles_by_reason[reason]
+        examples = ctx.l10n.join_some(titles[:max_titles], len(titles))
+        lines.append(ctx.l10n.paragraph(Strong(reason), " ", examples))
     more = ctx.button("Details", "why", "everything") if ctx.is_brief else None
     return ctx.done("Commands you cannot use, and who can use them", *lines, more)
 
 
+def _group_unusable_commands(ctx: Context) -> dict[str, list[str]]:
+    """Returns the titles of the commands that the reader cannot use, by the text of their refusal."""
+    titles_by_reason: dict[str, list[str]] = {}
+    for command in ctx.commands.values():
+        if is_listed(ctx.tx, command) and not _can_use(ctx, command):
+            refusal = build_permission_refusal(command.actions[0], NO_TARGET, ctx.actor, ctx.tx, ctx.language)
+            reason = plain(ctx.l10n.phrase(refusal.phrase))
+            titles_by_reason.setdefault(reason, []).append(format_form_title(command, ctx.l10n))
+    return titles_by_reason
+
+
 def _explain_messages(ctx: Context) -> Reply:
-    """Shows why the reader gets their pending and recent messages, each reason once."""
+    """Shows why the reader gets their pending and recent messages, each reason once.
+
+    The brief reply has only the reasons. The full one also says when each message is sent.
+    """
     ctx.authorise(Action.SEE)
-    body: list[Element] = []
-    pending = ctx.tx.deliveries.list_pending_for(ctx.member.id)
-    sent = [
-        PlannedPrompt(prompt, PromptState.SENT, at)
-        for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, MAX_MESSAGES_SEARCHED)
-    ]
-    messages = [planned for planned in (*pending, *sent) if planned.prompt.kind != MessageEdit.name]
-    shown_reasons: dict[Element, None] = {}
-    for planned in messages:
+    reasons: list[Element] = []
+    full_body: list[Element] = []
+    for planned in _list_messages(ctx):
+        # The arrival says whether the message was delivered, and when it was or will be sent.
         arrival = find_arrival(ctx.tx, planned)
-        explanation = _explain_prompt(ctx, planned.prompt)
-        if (
-            len(shown_reasons) < MAX_MESSAGE_REASONS and explanation[0] not in shown_reasons
-        ):  # several may have the same reason
-            shown_reasons[explanation[0]] = None
-            body += [
-                ctx.l10n.text(DELIVERY_STAGE_TEXTS[arrival.stage], Style.HEADING, at=arrival.at),
-                *explanation,
-            ]
-    if ctx.is_brief:
-        body = [*shown_reasons][:MAX_BRIEF_MESSAGE_REASONS]
+        reason, *schedule = _explain_prompt(ctx, planned.prompt)
+        if len(reasons) < MAX_MESSAGE_REASONS and reason not in reasons:
+            reasons.append(reason)
+            heading = ctx.l10n.text(DELIVERY_STAGE_TEXTS[arrival.stage], Style.HEADING, at=arrival.at)
+            full_body += [heading, reason, *schedule]
+    body = reasons[:MAX_BRIEF_MESSAGE_REASONS] if ctx.is_brief else full_body
+    if not reasons:
+        body = [ctx.l10n.text("You have not received any messages yet.")]
     return ctx.done(
         "Why you received these messages",
-        *(body or [ctx.l10n.text("You have not received any messages yet.")]),
-        ctx.button("Details", "why", "message", "everything") if ctx.is_brief and body else None,
+        *body,
+        ctx.button("Details", "why", "message", "everything") if ctx.is_brief and reasons else None,
         ctx.button("Quiet hours", "quiet"),
         ctx.button("Pause reminders", "snooze"),
     )
 
 
+def _list_messages(ctx: Context) -> list[PlannedPrompt]:
+    """Returns the reader's pending messages and then the latest sent ones, without edits of messages."""
+    pending = ctx.tx.deliveries.list_pending_for(ctx.member.id)
+    sent = [
+        PlannedPrompt(prompt, PromptState.SENT, at)
+        for prompt, at in ctx.tx.messages.list_sent_to(ctx.member.id, MAX_MESSAGES_SEARCHED)
+    ]
+    return [planned for planned in (*pending, *sent) if planned.prompt.kind != MessageEdit.name]
+
+
 def _explain_prompt(ctx: Context, prompt: Prompt) -> list[Element]:
     """Returns the reason for one message.
 
-    For a reminder with a rule, a second element says when it is sent.
+    If the message is a reminder with a `PromptRule`, a second element says when such reminders are sent.
     """
     # `ASKING_REMINDERS` has the classes of the reminders that ask the reader to act. `KINDS_BY_NAME` has all
     # notifications.
@@ -157,18 +175,12 @@ def _explain_prompt(ctx: Context, prompt: Prompt) -> list[Element]:
         return [ctx.l10n.text("This message was a notification about someone’s activity, not a reminder.")]
     if rule is None:
         return [reason]
-    schedule_intro = ctx.l10n.say("People who still have something to do are reminded at these times:")
-    stop_note = (
-        (" ", *ctx.l10n.say("If you do not respond, you will receive fewer reminders."))
-        if rule.stops_after
-        else ()
-    )
-    return [
-        reason,
-        ctx.l10n.paragraph(
-            *schedule_intro, " ", _describe_reminder_times(rule, ctx.l10n), ".", *stop_note, style=Style.MUTED
-        ),
-    ]
+    intro = ctx.l10n.say("People who still have something to do are reminded at these times:")
+    schedule: Spans = (*intro, " ", _describe_reminder_times(rule, ctx.l10n), ".")
+    # After this many ignored reminders, a reader only gets the last one before the deadline.
+    if rule.stops_after:
+        schedule += (" ", *ctx.l10n.say("If you do not respond, you will receive fewer reminders."))
+    return [reason, ctx.l10n.paragraph(*schedule, style=Style.MUTED)]
 
 
 def _describe_reminder_times(rule: PromptRule, l10n: Localizer) -> str:
@@ -176,9 +188,8 @@ def _describe_reminder_times(rule: PromptRule, l10n: Localizer) -> str:
         l10n.words("at the start") if milestone is Milestone.OPENING else l10n.words("halfway through")
         for milestone in rule.at
     ]
-    return ", ".join(
-        [*milestone_texts, *(plain(_describe_lead_time(before, l10n)) for before in rule.before)]
-    )
+    lead_time_texts = [plain(_describe_lead_time(before, l10n)) for before in rule.before]
+    return ", ".join(milestone_texts + lead_time_texts)
 
 
 def _describe_lead_time(lead_time: timedelta, l10n: Localizer) -> Spans:
@@ -186,7 +197,10 @@ def _describe_lead_time(lead_time: timedelta, l10n: Localizer) -> Spans:
 
     A single day is written as 24 hours.
     """
-    week, day, hour, minute = (timedelta(**{unit: 1}) for unit in ("weeks", "days", "hours", "minutes"))
+    week = timedelta(weeks=1)
+    day = timedelta(days=1)
+    hour = timedelta(hours=1)
+    minute = timedelta(minutes=1)
     if not lead_time % week:
         return l10n.count(
             "{count} week before the deadline", "{count} weeks before the deadline", lead_time // week
@@ -205,12 +219,14 @@ def _describe_lead_time(lead_time: timedelta, l10n: Localizer) -> Spans:
 
 
 def _can_use(ctx: Context, command: Command) -> bool:
-    """Whether the reader can use a command for themselves, their organisation, or a group that they lead or
-    chair.
+    """Whether the reader can use a command.
+
+    They may use it for themselves, for their organisation, or for a group that they lead or chair.
 
     A command that casts a ballot always counts as usable.
     """
     organisation_id = ctx.member.organisation_id
+    # A target is the thing to which a permission applies.
     own_target = Target(
         organisation_id=organisation_id,
         member_id=ctx.member.id,
@@ -219,9 +235,7 @@ def _can_use(ctx: Context, command: Command) -> bool:
     group_targets = (Target(group_id=group_id) for group_id in (*ctx.actor.leads, *ctx.actor.chairs))
     targets = (own_target, *group_targets)
     return command.casts_ballot or any(
-        is_allowed(ctx.actor, action, target_option)
-        for action in command.actions
-        for target_option in targets
+        is_allowed(ctx.actor, action, target) for action in command.actions for target in targets
     )
 
 
@@ -229,11 +243,12 @@ def _explain_vote(ctx: Context) -> Reply:
     ctx.authorise(Action.SEE)
     vote = require_visible_vote(ctx)
     unit_and_rank = ctx.tx.voters.find_unit_of(vote, ctx.member.id)
+    right_to_object: tuple[Text, ...] = ()
+    if vote.rule.kind is Kind.CONSENSUS:
+        right_to_object = consensus.render_right_to_object(ctx.tx, vote, ctx.member, ctx.l10n)
     body: list[Element] = []
-    if vote.rule.kind is Kind.CONSENSUS and (
-        speaker_lines := consensus.render_right_to_object(ctx.tx, vote, ctx.member, ctx.l10n)
-    ):
-        body += speaker_lines
+    if right_to_object:
+        body += right_to_object
     elif unit_and_rank:
         body.append(_explain_voter(ctx, vote, *unit_and_rank))
     else:
@@ -266,16 +281,19 @@ def _explain_no_vote(ctx: Context, vote: Vote) -> list[Element]:
     """Explains why the reader cannot vote, or who votes for their organisation instead."""
     if ctx.member.organisation_id is None:
         return [_render_refusal(ctx, build_unconfirmed_refusal(ctx.tx, ctx.member.id))]
+    # Somebody is barred if they are only an observer or a guest in the vote's group.
     if ctx.tx.voters.is_barred(vote, ctx.member.id):
         return [ctx.l10n.text("Observers and guests cannot vote in their group.")]
     unit = find_voting_unit(ctx.tx, ctx.member.organisation_id)
-    if unit.id not in vote.rule.units and (
-        refusal := find_category_refusal(ctx.tx, vote, ctx.own_organisation())
-    ):
-        return [_render_refusal(ctx, refusal)]
+    is_on_voter_list = unit.id in vote.rule.units
+    if not is_on_voter_list:
+        # The organisation's membership category may have no right to vote.
+        refusal = find_category_refusal(ctx.tx, vote, ctx.own_organisation())
+        if refusal:
+            return [_render_refusal(ctx, refusal)]
     if vote.rule.personal:
         return [ctx.l10n.text("You are not eligible to take part in vote {number}.", number=vote.id)]
-    if unit.id not in vote.rule.units:
+    if not is_on_voter_list:
         return [
             ctx.l10n.text(
                 "{organisation} is not eligible to take part in vote {number}.",

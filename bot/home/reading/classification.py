@@ -1,10 +1,17 @@
 """Finds the likely intentions of a line, and says how sure they are.
 
 A classifier gives each *intention*, such as "join" or "result", a probability. The intentions and their
-examples are in `bot/locales/examples/`; "news" means that the line itself is an update.
+examples are in `bot/locales/examples/`; "news" means that the line itself is an update, and "tell" that it
+asks to pass a text on to a group.
 
 `Guess` in `guesses.py` extends `Classification`, and turns the intentions into a command to run or buttons to
 offer. The values of a line fill the placeholders of those buttons, such as `{group}`.
+
+A `Sentence` is the line as the classifier sees it. Its `pattern` has placeholders in place of names and dates
+(“add me to {group}”), its `values` has what they stand for, and `ranked` has the intentions.
+`TEXT_INTENTIONS` are those of lines that are themselves a text for others. `INTENTIONS_WITH_TEXT` are those
+of requests that a text may follow. A line `looks_like_command` if it follows `/wg`, and is short or begins as
+commands do.
 """
 
 from __future__ import annotations
@@ -25,12 +32,16 @@ POSSIBLE_THRESHOLD = 0.02
 PLAUSIBLE_THRESHOLD = 0.1
 """The minimum probability of a guess that gets a button next to an answer or a proposal."""
 LIKELY_THRESHOLD = 0.3
+"""The minimum probability of a guess that answers an ordinary question."""
 SURE_THRESHOLD = 0.45
 """The minimum probability of a guess that is answered at once, or that offers to end something."""
 CERTAIN_THRESHOLD = 0.7
 """The minimum probability of a guess that is proposed."""
 TRUSTED_THRESHOLD = 0.85
-"""The minimum probability of any guess for a line that looks like a command. Nine in ten must be right."""
+"""The minimum probability of any guess for a line that looks like a command.
+
+Nine in ten of those guesses must be right.
+"""
 _MAX_BARE_REQUEST_WORDS = 6
 """A longer sentence also says what a new thing is about, or why."""
 _MAX_OPENING_WORDS = 9
@@ -61,29 +72,42 @@ class Classification:
         """
         line = self._line
         whole = Sentence(line)
-        whole_intention, whole_probability = whole.ranked[0]
-        if line.before_reason and line.mentions_voting:
-            before_reason = Sentence(line.before_reason)
-            # `ranked[0]` is the best intention and its probability.
-            if (
-                before_reason.ranked[0][1] >= SURE_THRESHOLD
-                and before_reason.ranked[0][0] not in TEXT_INTENTIONS
-            ):
-                return before_reason
-        text_index, text = line.split_off_text()
-        has_opening = any(
-            word and word not in line.vocabulary.words("that") for word in line.plain_words[:text_index]
-        )
-        if has_opening and text_index <= _MAX_OPENING_WORDS and len(text.split()) > 2:
-            opening = Sentence(line, text_index)
-            opening_intention, opening_probability = opening.ranked[0]
-            if opening_intention in INTENTIONS_WITH_TEXT and opening_probability >= max(
-                SURE_THRESHOLD, 0 if whole_intention in ("news", "tell") else whole_probability
-            ):
-                return opening
-        if whole.events.is_ambiguous and line.is_question and whole_probability < LIKELY_THRESHOLD:
-            return max(whole, Sentence(line, is_farther=True), key=lambda sentence: sentence.ranked[0][1])
+        if beginning := self._classify_before_reason() or self._classify_opening(whole):
+            return beginning
+        if whole.events.is_ambiguous and line.is_question and whole.best_probability < LIKELY_THRESHOLD:
+            # “meeting” can mean both a group's call and the meeting. `whole` takes the earlier of the two,
+            # but the later one (`is_farther`) may fit the question better.
+            farther = Sentence(line, is_farther=True)
+            return farther if farther.best_probability > whole.best_probability else whole
         return whole
+
+    def _classify_before_reason(self) -> Sentence | None:
+        """Returns the part before “because” in a line about voting, if that part is surely a request."""
+        line = self._line
+        if not (line.before_reason and line.mentions_voting):
+            return None
+        sentence = Sentence(line.before_reason)
+        is_request = sentence.best_intention not in TEXT_INTENTIONS
+        return sentence if is_request and sentence.best_probability >= SURE_THRESHOLD else None
+
+    def _classify_opening(self, whole: Sentence) -> Sentence | None:
+        """Returns the words before a text for other people, if they surely say what to do with that text.
+
+        They must score at least as well as the `whole` line, unless that is taken for an update.
+        """
+        line = self._line
+        text_start, text = line.split_off_text()
+        has_opening = any(
+            word and word not in line.vocabulary.words("that") for word in line.plain_words[:text_start]
+        )
+        if not has_opening or text_start > _MAX_OPENING_WORDS or len(text.split()) <= 2:
+            return None
+        opening = Sentence(line, text_start)
+        threshold = SURE_THRESHOLD
+        if whole.best_intention not in ("news", "tell"):
+            threshold = max(threshold, whole.best_probability)
+        takes_text = opening.best_intention in INTENTIONS_WITH_TEXT
+        return opening if takes_text and opening.best_probability >= threshold else None
 
     @cached_property
     def _values(self) -> dict[str, str]:
@@ -91,21 +115,21 @@ class Classification:
 
     @cached_property
     def _texts(self) -> dict[str, str]:
-        """The values of the text placeholders: the whole line, and the parts that the sender has marked.
+        """The texts that a button can pass to its command. Empty if the line is too long for a button.
 
-        It is empty if the line is too long for a button.
+        - "text" is the whole line, and so is "content" if the line says more than a bare request.
+        - "marked" is the part after a colon or in quotation marks.
+        - "after NAME" is what follows the name of the command with which the line begins.
         """
         line = self._line
-        if (
-            max(len(self._typed), len(convert_to_markdown(self._ctx, self._typed)))
-            > MAX_BUTTON_ARGUMENT_LENGTH
-        ):
+        markdown = convert_to_markdown(self._ctx, self._typed)
+        if max(len(self._typed), len(markdown)) > MAX_BUTTON_ARGUMENT_LENGTH:
             return {}
         texts = {"text": self._typed}
         if marked := _MARKED_TEXT.search(self._typed):
             texts["marked"] = (marked[1] or marked[2]).strip()
         if marked or line.before_reason or len(self._typed.split()) > _MAX_BARE_REQUEST_WORDS:
-            texts["content"] = self._typed
+            texts["content"] = self._typed  # the line says more than a bare request
         if line.attempt and begins_with_command(line, line.attempt):
             texts[f"after {line.attempt.command.name}"] = line.attempt.args.source.lstrip(": ")
         return texts
@@ -113,6 +137,7 @@ class Classification:
     @property
     def numbers_are_dates(self) -> bool:
         """Whether the line's numbers all say when, and so name no vote: “between 3 and 4pm”."""
+        # A number that is part of a date gets no "number" value.
         return bool(self._line.numbers) and not self._line.mentions_voting and "number" not in self._values
 
     @property
@@ -151,14 +176,14 @@ class Classification:
         line = self._line
         if not line.looks_like_command:
             return False
+        if not self._find_best_intention(TRUSTED_THRESHOLD):
+            return True
         # Unknown words can score highly by their letters alone: “leaderboard” is not about leads.
-        return not (
-            self._find_best_intention(TRUSTED_THRESHOLD)
-            and any(map(line.vocabulary.is_ordinary_word, line.folded_words))
-        )
+        return not any(map(line.vocabulary.is_ordinary_word, line.folded_words))
 
     @property
     def _unknown_words(self) -> list[str]:
+        """The words that are in no example. The pattern has `{name}` for a capitalised one."""
         words = self._sentence.pattern.split()
         is_word = self._line.vocabulary.is_ordinary_word
         return [word for word in words if word == "{name}" or (word.isalpha() and not is_word(word))]
@@ -182,10 +207,10 @@ class Classification:
     @cached_property
     def may_be_update(self) -> bool:
         line = self._line
-        is_long = len(line.words) >= _MIN_STATEMENT_WORDS and not (
-            line.has_word_class("personal") or line.is_question_or_remark
-        )
-        is_update = "news" in self._probabilities or (is_long and not self.sure_intention)
+        # The class "personal" has “you”, “me”, “my” and “I”.
+        speaks_to_bot = line.has_word_class("personal") or line.is_question_or_remark
+        is_long_statement = len(line.words) >= _MIN_STATEMENT_WORDS and not speaks_to_bot
+        is_update = "news" in self._probabilities or (is_long_statement and not self.sure_intention)
         return is_update and self.can_post and not line.text.endswith("?")
 
     def _find_question_intention(self) -> str:
@@ -196,13 +221,13 @@ class Classification:
         """
         if self._line.mentions_voting:
             return self._find_best_intention(PLAUSIBLE_THRESHOLD)
-        return self._find_best_intention(CERTAIN_THRESHOLD if self.has_topic else LIKELY_THRESHOLD)
+        if self.has_topic:
+            return self._find_best_intention(CERTAIN_THRESHOLD)
+        return self._find_best_intention(LIKELY_THRESHOLD)
 
     @property
     def has_topic(self) -> bool:
-        """Whether the line has a subject of its own: several long words that are not in Plenary's
-        vocabulary.
-        """
+        """Whether the line has a subject of its own: several long words outside Plenary's vocabulary."""
         words = self._sentence.pattern.rstrip("?").split()
         vocabulary = self._line.vocabulary
         return sum(word.isalpha() and len(word) > 4 and not vocabulary.is_known(word) for word in words) > 1

@@ -2,6 +2,10 @@
 
 People also call a group's call its “meeting”, so that word can mean either. `Sentence` uses `EventFinder` to
 fill placeholders such as `{call}` and `{meeting}` in the buttons that a guess offers.
+
+`dates.day` is the day or month that the line names: “2027-05-15”, “2027-05” or "". `line.meetings` are the
+meetings that it names by their title. The translation catalogues have the names of commands, such as
+`meeting` and `calls`, under the context "verb".
 """
 
 from __future__ import annotations
@@ -9,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime, timedelta
 from functools import cached_property
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from bot.domain.groups.calls import Call
 from bot.domain.instants import to_local
@@ -29,6 +33,7 @@ def map_meeting_to_call_words(line: Line) -> Mapping[str, str]:
     If languages share a word, such as “réunion”, the sender's language wins.
     """
     pairs = {}
+    # The sender's language comes last, and so overwrites the others.
     for l10n in map(line.ctx.localizers, (*line.ctx.tx.community.languages, line.ctx.language)):
         calls = fold_text(l10n.name("verb", "calls"))
         pairs[fold_text(l10n.name("verb", "meetings"))] = calls
@@ -53,6 +58,12 @@ def _names_next_call(line: Line) -> bool:
     return any(name in " ".join(line.folded_words) for name in names)
 
 
+class _Calls(NamedTuple):
+    coming: list[Call]
+    on_named_day: list[Call]
+    """The calls on the day that the line names, including those of a series that are not planned yet."""
+
+
 class EventFinder:
     """Chooses between the next meeting and the calls of the named group, or else of the sender's groups."""
 
@@ -64,27 +75,25 @@ class EventFinder:
         self._says_meeting = not map_meeting_to_call_words(line).keys().isdisjoint(line.folded_words)
 
     @cached_property
-    def _calls(self) -> tuple[list[Call], list[Call]]:
-        """Two lists: the coming calls, and the calls on the day that the line names, even if not
-        planned yet.
-        """
+    def _calls(self) -> _Calls:
         tx = self._ctx.tx
         named_slugs = {group.value for group in self._line.groups}
         named_ids = {group.id for group in tx.groups.all() if group.slug in named_slugs}
         group_ids = named_ids or list_call_group_ids(tx, self._ctx.member)
-        if self._says_meeting:  # a call for all members is no meeting
+        # The word “meeting” may mean a working group's call, but never a call for all members.
+        if self._says_meeting:
             group_ids = group_ids - {tx.groups.plenary.id}
         coming_calls = [*tx.calls.list_upcoming(group_ids)]
-        all_calls = (*coming_calls, *list_later_calls(tx, group_ids)) if self._dates.day else ()
-        return coming_calls, [
-            call for call in all_calls if self._format_day(call.starts_at) == self._dates.day
-        ]
+        if not self._dates.day:
+            return _Calls(coming_calls, on_named_day=[])
+        all_calls = (*coming_calls, *list_later_calls(tx, group_ids))
+        on_named_day = [call for call in all_calls if self._format_day(call.starts_at) == self._dates.day]
+        return _Calls(coming_calls, on_named_day)
 
     @property
     def call(self) -> Call | None:
         """The first call on the day that the line names, or else the next call, or None."""
-        coming, dated = self._calls
-        return next(iter(dated or coming), None)
+        return next(iter(self._calls.on_named_day or self._calls.coming), None)
 
     def _format_day(self, at: datetime) -> str:
         """Formats a date as precisely as the line names one: “2027-05-15”, “2027-05” or ""."""
@@ -94,15 +103,16 @@ class EventFinder:
     def _meeting_fits(self) -> bool:
         """Whether there is a meeting, and the line names no other day."""
         meeting = self._meeting
-        day = self._dates.day
-        return meeting is not None and self._format_day(meeting.starts_at) <= day <= self._format_day(
-            meeting.ends_at
-        )
+        if meeting is None:
+            return False
+        # If the line names no day, all three are "".
+        return self._format_day(meeting.starts_at) <= self._dates.day <= self._format_day(meeting.ends_at)
 
     @cached_property
     def _kind(self) -> Literal["call", "meeting", "either"]:
         """Which kind of event the line can mean. Its words decide first, and then its day."""
         line = self._line
+        # The words that only the name of the global meeting has, such as “global”.
         plenary_name_words = (
             line.plenary_words
             - map_meeting_to_call_words(line).keys()
@@ -113,7 +123,7 @@ class EventFinder:
         if line.meetings or (self._says_meeting and plenary_name_words.intersection(line.folded_words)):
             return "meeting"
         # The day decides if it has either the meeting or a call, but not both.
-        if self._dates.day and self._meeting_fits != bool(self._calls[1]):
+        if self._dates.day and self._meeting_fits != bool(self._calls.on_named_day):
             return "meeting" if self._meeting_fits else "call"
         return "call" if line.groups or "repeat" in self._dates.values else "either"
 
@@ -133,7 +143,8 @@ class EventFinder:
         """Returns the ids of the events that the line can mean, by placeholder.
 
         A line that names no event may mean both the meeting ("meeting") and a call in the near future
-        ("soon"). An event does not count if the line names another day.
+        ("soon"). An event does not count if the line names another day. With `as_call`, the word “meeting” is
+        taken to mean a call.
         """
         if as_call or self._kind == "call":
             return self._list_call_values()
@@ -141,19 +152,13 @@ class EventFinder:
         if self._meeting and (self._meeting_fits or self._kind == "meeting"):
             values["meeting"] = str(self._meeting.id)
         call = self._find_meant_call()
-        if (
-            call
-            and self._kind == "either"
-            and not self._says_meeting
-            and call.starts_at < self._ctx.now + _APOLOGY_WINDOW
-        ):
+        names_no_event = self._kind == "either" and not self._says_meeting
+        if call and names_no_event and call.starts_at < self._ctx.now + _APOLOGY_WINDOW:
             values["soon"] = format_call_reference(call)
         return values
 
     def list_under_way(self) -> dict[str, str]:
-        """Returns the ids of the meeting ("running") and the call ("live") at which the sender can check in
-        now.
-        """
+        """Returns the ids of the meeting ("running") and the call ("live") that are open for check-in."""
         ctx = self._ctx
         values = {}
         meeting = self._meeting if self._kind != "call" else None
@@ -168,7 +173,7 @@ class EventFinder:
     def _find_meant_call(self) -> Call | None:
         """Returns the only call on the line's day, or the next call if the line does not say when."""
         says_when = self._dates.day or self._dates.has_unparsed_date
-        return self.call if len(self._calls[1]) == 1 or not says_when else None
+        return self.call if len(self._calls.on_named_day) == 1 or not says_when else None
 
     def _list_call_values(self) -> dict[str, str]:
         """Returns the call under up to three placeholders.

@@ -1,11 +1,24 @@
 """Guesses from example sentences what a line means. It shows or proposes one guess, and offers others.
 
-`classification.py` gives each *intention*, such as "join" or "result", a probability; "news" means that the
-line itself is an update.
+The base class `Classification` gives each *intention*, such as "join" or "result", a probability; "news"
+means that the line itself is an update, and "other" that it matches nothing. The thresholds rise from
+possible, plausible and likely to sure and certain. `sure_intention` and `certain_intention` are "" if the
+best intention misses their threshold. The base class also provides:
 
-Each intention has *offers* in `bot/home/cards/offers.py`. An offer is the template of a button, such as “Join
-{group}”, whose placeholders are filled from the sentence. The `offer_…` methods return tuples of buttons,
-which may be empty.
+- `_typed`, the text, and `_sentence.pattern`, the text with placeholders: “add me to {group}”.
+- `_values`, what the line names or implies for each placeholder, and `_texts`, the part of these that is free
+  text.
+- `_is_long`: the line is long enough for an update. `can_post`: the sender also has a group to post it in.
+- `is_too_weak_to_show`: the line looks like a command, and the guess misses the higher standard for such
+  lines.
+
+Each intention has *offers*. An offer is the template of a button, such as “Join {group}”, whose placeholders
+are filled from `_values`. One that `is_proposable` is a complete command, and one that `is_companion` is
+shown next to an earlier offer. The `offer_…` methods return tuples of buttons, which may be empty.
+
+`TEXT_INTENTIONS` are those of lines that are themselves a text for others, and `INTENTIONS_WITH_TEXT` those
+of requests that a text may follow. The word class "personal" (“you”, “me”, “my”, “I”) suggests that a line
+speaks to Plenary. No `Intent` from here is certain, so it changes nothing before the sender confirms it.
 """
 
 from __future__ import annotations
@@ -70,24 +83,35 @@ class Guess(Classification):
         return bool(self._choose_offers(self.certain_intention))
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
-        """Whether the line is an ordinary sentence that asks for more than the `command` it begins with.
+        """Whether the guess should win over the `command` with which the line begins.
 
-        `fits` says that the words do fit that command. The guess then needs a higher probability.
+        It does if the line is an ordinary sentence with few unknown words, and asks for something that the
+        command as typed would not do. `fits` says that the words do fit that command. The guess must then be
+        certain, and not only sure.
         """
         words = self._sentence.pattern.split()
-        is_capital = "".join(self._line.text.split()[1:2]).istitle()
-        # “contact Who can help me?”
-        begins_question = self._line.text[:1].islower() and self._line.is_question_or_remark
-        is_named = is_capital and (begins_question or not self._line.has_word_class("personal"))
-        is_formal = is_named or "{number}" in words or self._line.has_quotes
-        is_weak = (self.certain_intention if fits else self.sure_intention) in ("", "other")
-        if is_formal or is_weak or len(self._unknown_words) > max(1, len(words) // 3):
+        if "{number}" in words or self._line.has_quotes or self._begins_argument_with_capital():
+            return False  # it is written like a command
+        intention = self.certain_intention if fits else self.sure_intention
+        max_unknown_words = max(1, len(words) // 3)
+        if intention in ("", "other") or len(self._unknown_words) > max_unknown_words:
             return False
-        if (self.sure_intention, command) == ("tell all", "announce"):
+        if intention == "tell all" and command == "announce":  # they mean the same
             return False
-        if self.sure_intention != command or command in WRITING_REQUEST_INTENTIONS:
+        # “contact the secretariat” is not the command `contact` with the message “the secretariat”.
+        if intention != command or command in WRITING_REQUEST_INTENTIONS:
             return True
+        # The guess is the same command. It only helps if it finds values in words that do not fit.
         return not fits and any(offer.args for offer in self._choose_offers(command))
+
+    def _begins_argument_with_capital(self) -> bool:
+        """Whether the second word has a capital letter that marks it as the beginning of a name or a text."""
+        line = self._line
+        typed_words = line.text.split()
+        if len(typed_words) < 2 or not typed_words[1].istitle():
+            return False
+        begins_question = line.text[:1].islower() and line.is_question_or_remark  # “contact Who can help me?”
+        return begins_question or not line.has_word_class("personal")
 
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
@@ -95,28 +119,37 @@ class Guess(Classification):
         return bool(offers) and self.certain_intention != command and offers[0].command != command
 
     def find_unknown_name(self) -> Intent | None:
-        """Returns `join` or `language` with a name that does not exist, so that its refusal can say so."""
+        """Returns the command `join` or `language` if the line asks for an unknown name.
+
+        This means a group or a language that does not exist. The command's refusal then says so.
+        """
         line = self._line
-        vocabulary = line.vocabulary
         intention = self._find_best_intention(LIKELY_THRESHOLD)
         param = {"join": "group", "language": "language"}.get(intention)
-        before_group_word = {
-            index - 1 for index, word in enumerate(line.folded_words) if word in vocabulary.words("group")
-        }
-        unknown_indexes = (
-            index
-            for index, word in enumerate(line.folded_words)
-            if word.isalpha() and not vocabulary.is_known(word)
-        )
-        name_indexes = [
-            index
-            for index in unknown_indexes
-            if index in before_group_word or not vocabulary.is_ordinary_word(line.folded_words[index])
-        ]
+        name_indexes = self._list_possible_name_indexes()
         if not param or param in self._values or len(name_indexes) != 1 or line.is_question_or_remark:
             return None
-        group = find_group([line.text_between(name_indexes)], self._ctx.tx.groups.all()).group
-        return None if group else Intent(intention, Args.from_names({param: line.text_between(name_indexes)}))
+        name = line.text_between(name_indexes)
+        if find_group([name], self._ctx.tx.groups.all()).group:
+            return None
+        return Intent(intention, Args.from_names({param: name}))
+
+    def _list_possible_name_indexes(self) -> list[int]:
+        """Returns the indexes of the words outside Plenary's vocabulary.
+
+        A word that is in the example sentences only counts before a word such as “group”.
+        """
+        words = self._line.folded_words
+        vocabulary = self._line.vocabulary
+        before_group_word = {
+            index - 1 for index, word in enumerate(words) if word in vocabulary.words("group")
+        }
+        return [
+            index
+            for index, word in enumerate(words)
+            if word.isalpha() and not vocabulary.is_known(word)
+            if index in before_group_word or not vocabulary.is_ordinary_word(word)
+        ]
 
     def choose_intent(self) -> Intent | None:
         """Returns the best guess if it only shows something or has all its values.
@@ -125,42 +158,45 @@ class Guess(Classification):
         """
         is_question = self._line.is_question
         intention = self._find_question_intention() if is_question else self.sure_intention
-        best_offers = (
-            self._choose_offers(intention)
-            if intention in OFFERS or intention == self.certain_intention
-            else []
-        )
-        alternatives = self._list_alternatives(best_offers[:1])
+        is_certain = intention == self.certain_intention
+        # An intention without offers of its own, which is just a command's name, must be certain.
+        offers = self._choose_offers(intention) if intention in OFFERS or is_certain else []
+        best_offer = offers[0] if offers else None
+        alternatives = self._list_alternatives(besides=offers[:1])
         is_statement = self.may_be_update and not (is_question or self._line.has_word_class("personal"))
-        if len(self._typed) > MAX_PARSED_LENGTH or best_offers[:1] == [POST_UPDATE_OFFER]:
-            group = self._values.get("own") if "{told}" in self._sentence.pattern else None
-            shorten_buttons = (
-                offer_without_opening(self._line, group, self._line.split_off_text()[1]) if group else ()
-            )
+
+        if len(self._typed) > MAX_PARSED_LENGTH or best_offer == POST_UPDATE_OFFER:
+            shorten_buttons = self._offer_text_alone()
             return replace(self.read_as_update(), alternatives=(*shorten_buttons, *alternatives))
-        if (
-            best_offers
-            and self._only_shows(best_offers[0])
-            and (intention == self.certain_intention or not is_statement)
-        ):
-            return replace(self._read_as_shown(best_offers[0]), alternatives=alternatives)
-        if best_offers and not is_question and self._can_propose(best_offers[0]):
-            return replace(self._read_as_command(best_offers[0]), alternatives=alternatives)
-        if is_question and (not best_offers or intention == "find"):
-            return self._read_question()
-        return None if best_offers else self._read_statement()
+        if best_offer is None:
+            return self._read_question() if is_question else self._read_statement()
+        if self._only_shows(best_offer) and (is_certain or not is_statement):
+            return replace(self._read_as_shown(best_offer), alternatives=alternatives)
+        if is_question:
+            return self._read_question() if intention == "find" else None
+        if self._can_propose(best_offer):
+            return replace(self._read_as_command(best_offer), alternatives=alternatives)
+        return None
+
+    def _offer_text_alone(self) -> tuple[Button, ...]:
+        """Returns the button that posts only the text of “tell Training that …” in one's own group."""
+        # "{told}" stands for the text to pass on. "own" is the named group, if it is one of the sender's.
+        has_text = "{told}" in self._sentence.pattern
+        own_group = self._values.get("own") if has_text else None
+        if not own_group:
+            return ()
+        _, text = self._line.split_off_text()
+        return offer_without_opening(self._line, own_group, text)
 
     def _read_question(self) -> Intent | None:
-        """Proposes a question that is not about Plenary as an update for colleagues, or else
-        searches for it.
-        """
+        """Proposes a question that is not about Plenary as an update, or else searches for it."""
         secretariat = contact_secretariat_button(self._typed, self._ctx.l10n)
         if self.can_post and self._find_best_intention(LIKELY_THRESHOLD) not in SEARCH_INTENTIONS:
-            alternatives = (
-                (secretariat,)
-                if self.sure_intention == "contact"
-                else self._list_alternatives(OFFERS["find"])
-            )
+            alternatives: tuple[Button, ...]
+            if self.sure_intention == "contact":
+                alternatives = (secretariat,)
+            else:
+                alternatives = self._list_alternatives(besides=OFFERS["find"])
             return replace(self.read_as_update(), alternatives=(self._search_button, *alternatives))
         if self._ctx.is_allowed(Action.SEE):
             guesses = self._build_buttons(self._list_offers(POSSIBLE_THRESHOLD))[:_MAX_ALTERNATIVES]
@@ -187,15 +223,15 @@ class Guess(Classification):
             for offer in self._list_offers(PLAUSIBLE_THRESHOLD)
             if offer not in (*besides, POST_UPDATE_OFFER)
         ]
+        # Companions go last, except those of the sure intention.
         offers.sort(key=lambda offer: offer.is_companion and offer not in OFFERS.get(self.sure_intention, ()))
         return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MAX_ALTERNATIVES]
 
     def _offer_farther_event(self) -> tuple[Button, ...]:
-        """If “meeting” can mean a call and the meeting, returns the button for the one that was not
-        chosen.
-        """
+        """If “meeting” can mean a call and the meeting, returns the button for the other of the two."""
         if not self._sentence.events.is_ambiguous or self.sure_intention in TEXT_INTENTIONS:
             return ()
+        # Classify the line again, with the other meaning of “meeting”.
         farther = Guess(self._line, self._typed)
         farther._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
         return farther.offer_commands()[:1]
@@ -217,11 +253,11 @@ class Guess(Classification):
     def _only_shows(self, offer: Offer) -> bool:
         command = self._ctx.commands[offer.command]
         is_complete = len(offer.args.split()) >= len(command.required_params)
-        return (
-            (command.answers_questions or command.only_shows)
-            and is_complete
-            and not (offer.is_proposable or offer.action)
-        )
+        is_harmless = command.answers_questions or command.only_shows  # it stores no more than a preview
+        # An offer only has an `action` if its command does several things, and this one needs that
+        # permission.
+        needs_own_permission = offer.action is not None
+        return is_harmless and is_complete and not (offer.is_proposable or needs_own_permission)
 
     def _can_propose(self, offer: Offer) -> bool:
         """Whether the offer is a whole command that keeps every date, link, person and group of the line."""
@@ -234,17 +270,15 @@ class Guess(Classification):
         If no guess is likely, only the plausible ones get a button.
         """
         best = self._find_best_intention(LIKELY_THRESHOLD)
-        offers = self._list_offers(
-            PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else POSSIBLE_THRESHOLD
-        )
+        threshold = PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else POSSIBLE_THRESHOLD
+        offers = self._list_offers(threshold)
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
         guesses = self._build_buttons(offers)
         buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MAX_GUESS_BUTTONS]
-        may_join = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
-        unique_buttons = dict.fromkeys(
-            (*buttons, *(self._offer_posting() if may_join else self.offer_as_update()))
-        )
+        may_join_and_post = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
+        post_buttons = self._offer_posting() if may_join_and_post else self.offer_as_update()
+        unique_buttons = dict.fromkeys((*buttons, *post_buttons))
         return ask_what_is_meant([*unique_buttons], self._typed, self._ctx.l10n)
 
     @property
@@ -276,17 +310,11 @@ class Guess(Classification):
         return self._ctx.button("Search instead", "find", self._typed)
 
     def _offer_posting(self) -> tuple[Button, ...]:
-        """Returns the button that posts the line, even for somebody in no group, who is then asked to join
-        one.
-        """
-        if not self._texts:
+        """Returns the button that posts the line. Somebody in no group is then asked to join one."""
+        if not self._texts:  # the line is too long for a button
             return ()
-        text = convert_to_markdown(self._ctx, self._typed)
-        return (
-            self._ctx.button(
-                POST_UPDATE_OFFER.label, POST_UPDATE_OFFER.command, *self._build_update_args(text).to_button()
-            ),
-        )
+        args = self._build_update_args(convert_to_markdown(self._ctx, self._typed))
+        return (self._ctx.button(POST_UPDATE_OFFER.label, POST_UPDATE_OFFER.command, *args.to_button()),)
 
     def read_as_update(self) -> Intent:
         return Intent(POST_UPDATE_OFFER.command, self._build_update_args(self._typed))
@@ -337,36 +365,49 @@ class Guess(Classification):
         return tuple(unique_buttons)
 
     def _choose_offers(self, intention: str) -> list[Offer]:
-        """Returns the intention's first offer that the sender may use and that the sentence has the values
-        for.
+        """Returns the intention's first offer that the sender may use and that the sentence can fill.
 
-        Later offers follow it if they are marked to accompany it.
+        Its companions follow it.
         """
         values = self._values
-        line = self._line
-        required_placeholders = (
-            {"person"} if "somebody" in values and not line.has_word_class("personal") else set()
-        )  # “Ana is away”
-        required_placeholders |= (
-            {"organisation"} if len(line.organisations) > len(line.own_organisation_spans) else set()
-        )
-        is_hedged = None in line.vocabulary.mask_phrases("hedging", line.folded_words)
-        is_quoting = line.has_quotes and intention not in INTENTIONS_WITH_TEXT
-        may_end = intention == self.sure_intention and not (is_hedged or is_quoting)
-        if (intention in DESTRUCTIVE_INTENTIONS and not may_end) or (
-            intention == "news" and not self.can_post
-        ):
+        required_placeholders = self._list_required_placeholders()
+        is_meant = self._is_really_meant(intention)
+        if intention in DESTRUCTIVE_INTENTIONS and not is_meant:
             return []
-        # “Nothing new this month” needs no date.
-        is_ambiguous = len(line.groups) > 1 if intention == "no news" else self._sentence.is_ambiguous
-        may_act = may_end and intention == self.certain_intention and not is_ambiguous
+        if intention == "news" and not self.can_post:
+            return []
+        may_propose = is_meant and intention == self.certain_intention and not self._is_ambiguous(intention)
         usable_offers = [
             offer
             for offer in list_offers(intention, self._ctx.commands)
             if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.is_proposable or (may_act and required_placeholders <= offer.placeholders)
+            if not offer.is_proposable or (may_propose and required_placeholders <= offer.placeholders)
         ]
         return usable_offers[:1] + [offer for offer in usable_offers[1:] if offer.is_companion]
+
+    def _list_required_placeholders(self) -> set[str]:
+        """Returns what a proposed offer must contain, because the line is about somebody else."""
+        line = self._line
+        placeholders = set()
+        # An unknown name begins the line: “Ana is away”.
+        if "somebody" in self._values and not line.has_word_class("personal"):
+            placeholders.add("person")
+        names_other_organisation = len(line.organisations) > len(line.own_organisation_spans)
+        if names_other_organisation:
+            placeholders.add("organisation")
+        return placeholders
+
+    def _is_really_meant(self, intention: str) -> bool:
+        """Whether the intention is sure, and the line neither supposes (“what if I leave”) nor quotes."""
+        is_hedged = self._line.has_phrase("hedging")
+        is_quoting = self._line.has_quotes and intention not in INTENTIONS_WITH_TEXT
+        return intention == self.sure_intention and not (is_hedged or is_quoting)
+
+    def _is_ambiguous(self, intention: str) -> bool:
+        """Whether a value that this intention needs may be the wrong one."""
+        if intention == "no news":  # “Nothing new this month” needs no date
+            return len(self._line.groups) > 1
+        return self._sentence.is_ambiguous
 
     def _is_allowed(self, offer: Offer) -> bool:
         if offer is POST_UPDATE_OFFER:
@@ -378,4 +419,5 @@ class Guess(Classification):
         if "group" in offer.placeholders:
             return expect(self._ctx.tx.groups.find_by_slug(self._values["group"])).id
         call = self._sentence.events.call
+        # "series" and "dated" are the placeholders for a series of calls, and for the call on a named day.
         return call.group_id if call and offer.placeholders & {"series", "dated"} else None

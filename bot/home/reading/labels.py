@@ -6,6 +6,10 @@ label, and writes it to `bot/locales/labels.tsv`. A label that has been reworded
 
 A `ButtonLabel` has the text, the command, and the values that the button always carries. A *wish* is a
 request that the keyword rules in `bot/reading/wishes.py` understand.
+
+A `hidden` command is left out of the help. `line.is_question` means that the line asks something, and the
+word class "personal" has “you”, “me”, “my” and “I”. The resulting `Intent` is never certain, so a command
+that changes something asks first.
 """
 
 from __future__ import annotations
@@ -49,7 +53,8 @@ def read_button_label(line: Line) -> ParseResult | None:
     """
     ctx = line.ctx
     labels = _find_labels(line)
-    if not labels or (ctx.request.answers and not ctx.request.conversation.personal):
+    is_in_thread = ctx.request.answers and not ctx.request.conversation.personal
+    if not labels or is_in_thread:
         return None
     if _is_command(line) or _is_wish(line, labels):
         return None
@@ -58,17 +63,24 @@ def read_button_label(line: Line) -> ParseResult | None:
     allowed_labels = [label for label in labels if ctx.commands[label.command].is_open_to(ctx.actor)]
     if not allowed_labels:
         return Intent(labels[0].command, Args())  # its refusal says who may do it
-    is_question = line.is_question and not all(ctx.commands[label.command].hidden for label in allowed_labels)
-    if len(allowed_labels) > 1 and (line.has_word_class("personal") or is_question):
+    return _read_allowed_labels(line, allowed_labels)
+
+
+def _read_allowed_labels(line: Line, allowed_labels: Sequence[ButtonLabel]) -> ParseResult | None:
+    """Chooses among the labels, or explains why none can be used now. Returns None for a sentence."""
+    ctx = line.ctx
+    asks_about_listed_command = line.is_question and not all(
+        ctx.commands[label.command].hidden for label in allowed_labels
+    )
+    if len(allowed_labels) > 1 and (line.has_word_class("personal") or asks_about_listed_command):
         return None  # “I can’t come” is a sentence, and the guesses know which event is next
     usable_labels = [label for label in allowed_labels if not _find_unfillable_param(ctx, label)]
-    if not usable_labels and line.has_word_class("personal") and find_current_meeting(ctx.tx):
-        return None  # “I am here” is also the button of a call
-    if not usable_labels:
-        return _explain_missing(
-            line, expect(_find_unfillable_param(ctx, _prefer_listed(ctx, allowed_labels)[0]))
-        )
-    return _choose(line, _prefer_listed(ctx, usable_labels))
+    if usable_labels:
+        return _choose(line, _prefer_listed(ctx, usable_labels))
+    if line.has_word_class("personal") and find_current_meeting(ctx.tx):
+        return None  # “I am here” is the button of a call, but may be said about the meeting
+    best_label = _prefer_listed(ctx, allowed_labels)[0]
+    return _explain_missing(line, expect(_find_unfillable_param(ctx, best_label)))
 
 
 def _prefer_listed(ctx: Context, labels: Sequence[ButtonLabel]) -> Sequence[ButtonLabel]:
@@ -79,7 +91,9 @@ def _prefer_listed(ctx: Context, labels: Sequence[ButtonLabel]) -> Sequence[Butt
 def _is_command(line: Line) -> bool:
     """Whether the line is really a command, as “Pause 3 days” is.
 
-    “Name a lead” is not: it only fits because its command takes any words.
+    “Name a lead” is not: it only fits because its command takes any words. Such free values only count if the
+    line has quotation marks, names the sender's organisation, or is one word with an argument, or if they are
+    just “me”.
     """
     attempt = commands.read_command(line)
     if attempt is None:
@@ -115,6 +129,7 @@ def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
     """
     index: dict[_Words, list[ButtonLabel]] = defaultdict(list)
     for l10n in registry.localizers:
+        # `for_people` is the wording for clubs, if the language has one.
         catalogues = (l10n.catalogue, (l10n.for_people or l10n).catalogue)
         for label in l10n.list_labels():
             for text in {catalogue.gettext(label.text) for catalogue in catalogues}:
@@ -128,7 +143,10 @@ def _split_label(text: str) -> _Words:
     """Splits a label into normalised words. A placeholder such as `{group}` stays one word."""
     words: list[str] = []
     for piece in _PLACEHOLDER.split(text):
-        words += [piece] if piece.startswith("{") else split_normalised(piece)
+        if piece.startswith("{"):
+            words.append(piece)
+        else:
+            words += split_normalised(piece)
     return tuple(words)
 
 
@@ -137,7 +155,7 @@ def _find_labels(line: Line) -> list[ButtonLabel]:
     if len(line.words) > _MAX_LABEL_WORDS:
         return []
     index = _index_labels(line.fitter.registry)
-    exact_matches = index.get(split_normalised(line.text)) or index.get(tuple(filter(None, line.plain_words)))
+    exact_matches = index.get(split_normalised(line.text)) or index.get(tuple(line.content_words))
     label_by_command: dict[str, ButtonLabel] = {}
     for label in exact_matches or _fill_labels(line, index):
         label_by_command.setdefault(label.command, label)
@@ -155,17 +173,22 @@ def _fill_labels(line: Line, index: Mapping[_Words, Sequence[ButtonLabel]]) -> I
             )
             for label in index.get(words, ()):
                 params = line.ctx.commands[label.command].params
-                if param := next((p for p in params if p.takes in _KINDS_BY_PLACEHOLDER[placeholder]), None):
+                param = next((p for p in params if p.takes in _KINDS_BY_PLACEHOLDER[placeholder]), None)
+                if param:
                     yield replace(label, values={**label.values, param.name: named.value})
 
 
 def _find_button_in_last_message(ctx: Context, labels: Sequence[ButtonLabel]) -> Button | None:
-    """Returns the only button of the last message with one of these labels, unless it confirms a question."""
+    """Returns the button of the last private message that has one of these labels, if there is exactly one.
+
+    Buttons that confirm a question are left out.
+    """
     names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
     matching_buttons = (
         b for b in ctx.last_question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label))
     )
-    buttons = {b for b in matching_buttons if {AGREEMENT_FIELD, "yes"}.isdisjoint(b.args)}
+    confirming_args = {AGREEMENT_FIELD, "yes"}
+    buttons = {b for b in matching_buttons if confirming_args.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None
 
 
@@ -177,7 +200,9 @@ def _choose(line: Line, labels: Sequence[ButtonLabel]) -> ParseResult:
     first, *others = reversed(buttons.values())
     if others:
         return Reply(ctx.l10n.card(ctx.l10n.words("Which one do you mean?"), first, *others), refused=True)
-    if ctx.commands[first.command].only_shows and labels[0].values:  # it would run without a proposal
+    if ctx.commands[first.command].only_shows and labels[0].values:
+        # A command that `only_shows` stores no more than a preview or a link, so the runner would not ask
+        # before it runs. The question is therefore asked here.
         act = line.text.strip(" ?")
         return Reply(ctx.l10n.card(ctx.l10n.words("{act}?", act=act), replace(first, label=act)))
     return read_as_press(first) if first.args else Intent(first.command, Args())
@@ -194,7 +219,10 @@ def _build_button(ctx: Context, label: ButtonLabel) -> Button:
     for param in command.params:
         if values.get(param.name) == "" and param.takes is not Takes.GROUP:  # a command finds its group
             options = _list_options(ctx, label, param)
-            values |= {param.name: options[0]} if len(options) == 1 else {OPEN_FORM_FIELD: "yes"}
+            if len(options) == 1:
+                values[param.name] = options[0]
+            else:
+                values[OPEN_FORM_FIELD] = "yes"
     args = Args.from_names(values).to_button()
     return Button(format_form_title(command, ctx.l10n), command.name, args, form=OPEN_FORM_FIELD in values)
 
@@ -211,11 +239,12 @@ def _find_unfillable_param(ctx: Context, label: ButtonLabel) -> Param | None:
     """
     command = ctx.commands[label.command]
     for param in command.params:
-        value = label.values.get(param.name)
+        value = label.values.get(param.name)  # "" if it must be chosen, None if the button has no such value
         if value or (value is None and param.optional):
             continue
-        is_unknown = (command.hidden or param.optional) and param.takes in (Takes.NUMBER, Takes.WORD)
-        if not _list_options(ctx, label, param) and (param.options or is_unknown):
+        # If such a number or code has no menu, only a button can supply it.
+        is_button_only = (command.hidden or param.optional) and param.takes in (Takes.NUMBER, Takes.WORD)
+        if not _list_options(ctx, label, param) and (param.options or is_button_only):
             return param
     return None
 
@@ -225,7 +254,7 @@ def _explain_missing(line: Line, param: Param) -> Reply:
     ctx = line.ctx
     l10n = ctx.l10n
     label = l10n.excerpt(line.text, _MAX_QUOTE_LENGTH)
-    source_command = ctx.commands.get(param.comes_from)
+    source_command = ctx.commands.get(param.comes_from)  # it creates or lists the missing things
     next_button = l10n.button("My to-do list", "home")
     if source_command and source_command.is_open_to(ctx.actor):
         next_button = Button(

@@ -16,9 +16,14 @@ Ranking = Sequence[tuple[str, float]]
 
 
 def narrow_ranking(ranked: Ranking, line: Line, *, may_mean_meeting: bool) -> Ranking:
-    """Moves an intention's probability to a broader one, if the line lacks what the intention needs."""
+    """Moves an intention's probability to a broader one, if the line lacks what the intention needs.
+
+    `may_mean_meeting` says that the line's word “meeting” can mean the meeting as well as a group's call.
+    """
     replacements: dict[str, str] = {}
-    if ranked[0][0] != "change vote":  # it has an explanation, but no button
+    best_intention, _ = ranked[0]
+    # The intention "change vote" has an explanation but no button, so it is of no use as a runner-up.
+    if best_intention != "change vote":
         replacements["change vote"] = "vote"
     if _begins_with_name(line):  # “Joe has resigned”
         replacements["left"] = "somebody left"
@@ -34,6 +39,10 @@ def narrow_ranking(ranked: Ranking, line: Line, *, may_mean_meeting: bool) -> Ra
 
 
 def _begins_with_name(line: Line) -> bool:
+    """Whether the line begins with a member or an unknown capitalised word.
+
+    A line with “I”, “me”, “us” or “you” does not count.
+    """
     if not line.words or line.has_word_class("personal", "us"):
         return False
     if any(person.indexes.start == 0 for person in line.people):
