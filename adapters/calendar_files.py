@@ -36,8 +36,8 @@ def write_invitation(
 ) -> bytes:
     """Returns an invitation or its cancellation, which expects no reply (RFC 5546, 3.2.2 and 3.2.5).
 
-    `sender` and `recipient` are email addresses. The organiser is the email's sender, shown under the name
-    `community`, because email programs distrust any other organiser (RFC 6047, 2.2).
+    `sender` and `recipient` are email addresses, and `community` is the community's name. The event's
+    organiser is `sender`, because email programs distrust any other organiser (RFC 6047, 2.2).
     """
     component = _build_event_component(replace(invitation.event, changed_at=sent_at))
     component.add("organizer", f"mailto:{sender}", {"CN": community})

@@ -1,4 +1,8 @@
-"""The program's clock, and the dates of the meetings that a community's calendar rule calls for."""
+"""The program's clock, and the dates of a community's regular meetings.
+
+The community file has a calendar rule for these meetings. An `Occurrence` is one meeting that follows from
+the rule, and a `Sitting` is the time of one of its sessions.
+"""
 
 from __future__ import annotations
 
@@ -39,12 +43,20 @@ def list_occurrences(community: Community, after: datetime) -> Iterator[Occurren
     rule = community.calendar
     if rule is None:
         return
+    # `community.names` has (language, name) pairs. The titles are in the first of these languages.
     name = choose_name(rule.names, community.names[0][0])
-    # The rule gives naive local times, and `_plan_sitting` adds the time zone.
-    for day in rrulestr(rule.rule, dtstart=datetime.combine(rule.first, rule.at)):
-        sittings = tuple(_plan_sitting(rule, day + timedelta(days=offset)) for offset in range(rule.days))
+    # `rule.rule` is an RFC 5545 recurrence rule. It gives the start of each meeting as a naive local time,
+    # and `_plan_sitting` adds the time zone. A meeting has one session on each of `rule.days` consecutive
+    # days.
+    for local_start in rrulestr(rule.rule, dtstart=datetime.combine(rule.first, rule.at)):
+        sittings = tuple(
+            _plan_sitting(rule, local_start + timedelta(days=offset)) for offset in range(rule.days)
+        )
         if sittings[-1].ends_at > after:
-            yield Occurrence(f"{CALENDAR_KEY_PREFIX}{day:%Y-%m-%d}", f"{name} {day:%Y-%m}", sittings)
+            # The first argument is a key that prevents the same meeting from being created twice.
+            yield Occurrence(
+                f"{CALENDAR_KEY_PREFIX}{local_start:%Y-%m-%d}", f"{name} {local_start:%Y-%m}", sittings
+            )
 
 
 def _plan_sitting(rule: CalendarRule, local_start: datetime) -> Sitting:

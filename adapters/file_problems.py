@@ -39,16 +39,15 @@ class InvalidFile(Exception):
 def to_file_problem(file: str, problem: tables.Problem) -> Problem:
     """Converts a problem of an imported table to a `Problem` in `file`.
 
-    Its translatable texts become English, the language of all messages to operators.
+    Its texts are `Phrase`s (translatable messages with their values). They become English, the language of
+    all messages to operators. `problem.also` lists further lines that have the same problem.
     """
-    other_lines = ", ".join(map(str, problem.also[:_MAX_LISTED_LINES])) + (
-        "…" if len(problem.also) > _MAX_LISTED_LINES else ""
-    )
-    description = (
-        f"{_format_in_english(problem.what)} (also on line {other_lines})"
-        if other_lines
-        else _format_in_english(problem.what)
-    )
+    other_lines = ", ".join(map(str, problem.also[:_MAX_LISTED_LINES]))
+    if len(problem.also) > _MAX_LISTED_LINES:
+        other_lines += "…"
+    description = _format_in_english(problem.what)
+    if other_lines:
+        description += f" (also on line {other_lines})"
     return Problem(file, problem.line, description, _format_in_english(problem.remedy))
 
 

@@ -72,7 +72,8 @@ class MicrosoftLogin:
         """Returns a token that is valid for some minutes, and renews it first if that is due.
 
         If the renewal fails, the old token is used until it expires. After that, this raises
-        `ConnectionBroken` if Microsoft refuses the credentials, and `Throttled` for any other failure.
+        `ConnectionBroken` (somebody must repair it) if Microsoft refuses the credentials, and `Throttled`
+        (try again later) for any other failure.
         """
         if self._is_in_future(self._renew_at):
             return self._token
@@ -134,10 +135,9 @@ class MicrosoftLogin:
 
 
 def _explain_refusal(body: bytes) -> str:
-    """Returns `CREDENTIALS_REFUSED`, followed by the first sentence of Microsoft's description if there is
-    one.
+    """Returns `CREDENTIALS_REFUSED`, followed by the first sentence of Microsoft's description.
 
-    That sentence distinguishes an expired secret from a wrong one.
+    That sentence distinguishes an expired secret from a wrong one. It is left out if there is no description.
     """
     try:
         sentence = orjson.loads(body)["error_description"].partition(". ")[0]

@@ -47,6 +47,8 @@ def read_all_sheets(source: bytes) -> DecodedFile:
     decoded = read_table_text(source)
     if not source.startswith(spreadsheets.ZIP_SIGNATURE):
         return decoded
+    # These are (name, CSV) pairs, including the sheet in `decoded`. There are none if no other sheet has
+    # content.
     sheets = spreadsheets.find_sheets_like(source, decoded.text)
     if not sheets:
         return decoded
@@ -56,9 +58,10 @@ def read_all_sheets(source: bytes) -> DecodedFile:
 
 
 def read_table_text(source: bytes) -> DecodedFile:
-    """Returns the text of a table or a list of ballots; the file may also be a spreadsheet.
+    """Returns the text of a table or a list of ballots.
 
-    Raises ListRefused if it is another kind of file, or if its encoding is unclear.
+    From a spreadsheet, it reads the first sheet with a table. Raises ListRefused if it is another kind of
+    file, or if its encoding is unclear.
     """
     if source.startswith(spreadsheets.ZIP_SIGNATURE):
         return DecodedFile(*spreadsheets.read_spreadsheet(source))
@@ -75,8 +78,9 @@ def read_table_text(source: bytes) -> DecodedFile:
 
 
 def _describe_wrong_format(source: bytes) -> Phrase | None:
-    """Describes the format of a file that is known to be unreadable, such as a PDF; otherwise
-    returns None.
+    """Describes the format of a file that is known to be unreadable, such as a PDF.
+
+    It returns None for any other file.
     """
     if source.startswith(_OLD_OFFICE_SIGNATURE):
         return (
@@ -110,11 +114,10 @@ def decode_text(source: bytes) -> str:
     if source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return source.decode("utf-16")
     even_zeros, odd_zeros = source[::2].count(0), source[1::2].count(0)
+    fewer_zeros, more_zeros = sorted((even_zeros, odd_zeros))
     # In UTF-16 every space, digit, comma and line end contains a zero byte. Assume UTF-16 if more than 5% of
     # the bytes are zeros, and nearly all of those are at even offsets, or nearly all at odd ones.
-    if 20 * max(even_zeros, odd_zeros) > len(source) and 10 * min(even_zeros, odd_zeros) < max(
-        even_zeros, odd_zeros
-    ):
+    if 20 * more_zeros > len(source) and 10 * fewer_zeros < more_zeros:
         return source.decode("utf-16-be" if even_zeros > odd_zeros else "utf-16-le")
     return source.decode("utf-8-sig")
 

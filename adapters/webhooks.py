@@ -2,6 +2,9 @@
 
 The operator lists the allowed hosts. Each call checks the URL against that list, and then checks the IP
 addresses to which the host resolves, so that a webhook cannot reach an internal network.
+
+A webhook's `address` is its URL, and its `secret` signs the events. The secret is stored encrypted:
+`Vault.seal` encrypts it, and `Vault.open` decrypts it.
 """
 
 from __future__ import annotations
@@ -48,7 +51,10 @@ class CheckedResolver(AbstractResolver):
     async def resolve(
         self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_INET
     ) -> list[ResolveResult]:
-        """Raises CallFailed if none of the addresses is allowed."""
+        """Returns the host's allowed IP addresses.
+
+        Raises `WebhookCallFailed` if it has only internal ones that are not allowed.
+        """
         addresses = await self._inner.resolve(host, port, family)
         allowed = [address for address in addresses if can_connect(host, address["host"], self._hosts)]
         if addresses and not allowed:
@@ -79,7 +85,11 @@ class HttpWebhookCaller:
         return None if self._vault.is_current(webhook.secret) else self.seal(secret, webhook.address)
 
     async def send(self, webhook: Webhook, message: str, content: Mapping[str, object]) -> None:
-        """Posts `content` as signed JSON under the given message id. Raises unless the status is 2xx."""
+        """Posts `content` as signed JSON.
+
+        `message` is the event's id, which goes into the header "webhook-id". Raises `WebhookCallFailed`
+        unless the status is 2xx.
+        """
         if failure := find_url_problem(webhook.address, self.hosts):
             raise WebhookCallFailed(failure)
         try:
@@ -119,9 +129,8 @@ class HttpWebhookCaller:
                 ) as response,
             ):
                 retry_after = response.headers.get("retry-after", "")
-                return response.status, timedelta(
-                    seconds=int(retry_after[:6]) if retry_after.isdecimal() else 0
-                )
+                seconds = int(retry_after[:6]) if retry_after.isdecimal() else 0
+                return response.status, timedelta(seconds=seconds)
         except ClientConnectorDNSError:
             raise WebhookCallFailed(WebhookFailure.UNKNOWN) from None
         except ClientSSLError:
