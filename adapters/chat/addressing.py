@@ -3,8 +3,8 @@
 Each platform has its own markup for mentions, so its adapter first replaces every mention of Plenary with
 `MENTION_PLACEHOLDER`. A slash command can also arrive as ordinary text.
 
-A message exists twice: as plain text (`line`), and as formatted `lines` that consist of runs, which are
-pieces of text with one style. Both versions are changed in the same way.
+A `Written` is a chat message in two versions: as plain text (`line`), and as formatted `lines` that consist
+of runs, which are pieces of text with one style. Both versions are changed in the same way.
 """
 
 from __future__ import annotations
@@ -68,9 +68,11 @@ def _replace_in_run(run: Run, replacements: Iterator[str]) -> Run:
 
 
 def drop_slash_command(request: Request, configured: Iterable[str] = ()) -> Request:
-    """Removes a leading `/wg` or `configured` command, and marks the request as addressed to Plenary.
+    """Removes a leading `/wg`, and marks the request as addressed to Plenary.
 
-    A request without such a prefix is returned unchanged.
+    `configured` lists other names of the slash command, which are removed too. `request.args.line` is the
+    whole typed text, from which the command and its arguments are read again. A request without such a prefix
+    is returned unchanged.
     """
     names = "|".join(map(re.escape, (SLASH_COMMAND, *configured)))
     prefix = re.compile(rf"\s*(?:{names})(?:\s+|$)", re.IGNORECASE)

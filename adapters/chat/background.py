@@ -1,4 +1,8 @@
-"""Runs and retries the work that continues after a platform's request has been acknowledged."""
+"""Runs and retries the work that continues after a platform's request has been acknowledged.
+
+The log calls each piece of this work an “errand”. `Overloaded` means that the database is busy, and
+`Undelivered` is the base class of all failures to send a message.
+"""
 
 from __future__ import annotations
 

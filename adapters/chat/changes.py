@@ -1,8 +1,13 @@
 """Lets the chat adapters store what a platform reports outside any command.
 
 Examples are new ids, changes of a channel's members, closed accounts, the removal of Plenary from a
-conversation, and the messages in which replies were posted. A tenant is a Slack workspace or a Teams tenant.
-A roster is the stored list of a channel's members.
+conversation, and the messages in which replies were posted.
+
+- A tenant is a Slack workspace or a Teams tenant.
+- A roster is the stored list of a channel's members.
+- A reference is the platform's id of a message.
+- A slot is the outbox's row for a posted message, which lets Plenary edit the message when its data changes.
+  `tx.slots` calls a private reply with such a row an “answer”.
 """
 
 from __future__ import annotations
@@ -24,7 +29,7 @@ log = logging.getLogger("plenary.answers")
 class PlatformChanges:
     """Stores the reports of one platform.
 
-    If a method raises `Overloaded`, the platform repeats its report.
+    If a method raises `Overloaded` because the database is busy, the platform repeats its report.
     """
 
     store: Store
@@ -37,7 +42,7 @@ class PlatformChanges:
 
     async def record_member_change(self, channel: ConversationKey, leavers: Sequence[str] = ()) -> None:
         """Records that the members of a channel or team have changed. `leavers` are user ids."""
-        # Read first, because most channels follow no group and need no write.
+        # Read first, because most channels follow no group, and so have no roster to update.
         if await self.store.read(lambda tx: tx.rosters.list_affected(channel)):
             await self.store.run(lambda tx: workspaces.record_channel_member_change(tx, channel, leavers))
 
@@ -62,41 +67,54 @@ class PlatformChanges:
         return await self.store.run(lambda tx: tx.accounts.list_user_ids(self.platform, tenant))
 
     async def add_user_ids(self, tenant: str, ids: Mapping[str, str]) -> None:
-        """Stores additional user ids. `ids` maps each known id to the new one."""
+        """Gives accounts a second user id, as Slack does when a workspace joins an enterprise.
+
+        `ids` maps each known id to the new one. If the new id already belongs to another member, the two
+        members are merged.
+        """
         await self.store.run(lambda tx: merging.add_account_ids(tx, self.platform, tenant, ids))
 
     async def record_reply(self, reader: IdentityKey, reference: str, reply: Reply, *, is_new: bool) -> None:
-        """Records that the private message `reference` shows `reply`. It never raises.
+        """Records that the private message `reference` now shows `reply`. It never raises.
 
-        A reply with a `slot` quotes a member's text, and is stored so that it can be edited when that text
-        changes. Any reply that was stored for the same message is removed. `is_new` says that the message was
-        just posted, so that there is none.
+        If the reply repeats a member's text, such as an update, it has a `slot`. That slot is stored, so that
+        the message is edited when the text changes. The slot of an earlier reply in the same message is
+        deleted in any case. `is_new` says that the message was just posted, and so cannot have an earlier
+        reply.
         """
 
         def store_slot(tx: Transaction) -> None:
             tx.slots.delete_answer(reference)
             account = tx.accounts.get(reader)
-            if reply.slot and account and (private := tx.conversations.get_private(account)):
-                # Some messages are already kept up to date, such as a poll that the outbox has sent.
-                is_redrawn = tx.slots.find_key(private.key, reference) or tx.messages.find_by_reference(
-                    reference, account.member_id
-                )
-                if not is_redrawn:
-                    tx.slots.add_answer(reply.slot, private.id, reference)
+            if not reply.slot or not account:
+                return
+            private_chat = tx.conversations.get_private(account)
+            if not private_chat:
+                return
+            # A message that the outbox has sent, such as a poll, is already kept up to date and needs no
+            # second row. It is either in `tx.slots` or in `tx.messages`.
+            if tx.slots.find_key(private_chat.key, reference):
+                return
+            if tx.messages.find_by_reference(reference, account.member_id):
+                return
+            tx.slots.add_answer(reply.slot, private_chat.id, reference)
+
+        async def has_earlier_reply() -> bool:
+            return not is_new and await self.store.read(lambda tx: tx.slots.has_answer(reference))
 
         try:
-            if reply.slot or (
-                not is_new and await self.store.read(lambda tx: tx.slots.has_answer(reference))
-            ):
+            if reply.slot or await has_earlier_reply():
                 await self.store.run(store_slot)
         except Exception as error:  # noqa: BLE001 - the person still has their reply
             log_failure(log, "an answer was not stored", error)
 
     async def claim(self, key: str, claimant: str) -> str:
-        """Claims `key`, and returns the `claimant` that claimed it first in any process.
+        """Returns the first claimant of `key`.
 
-        A claim is remembered for a day. Slack's adapter uses it to answer only one of two events for a
-        message.
+        It stores `claimant` under `key`, unless any process has already claimed that key.
+
+        A claim is remembered for a day, in the table of idempotency keys. Slack may send two events for one
+        message, and its adapter uses this to answer only one of them.
         """
         return await self.store.run(lambda tx: tx.requests.store_answer_if_new(key, claimant))
 

@@ -47,7 +47,12 @@ class FileHosts:
 
 
 def add_attachments(message: Written, attachments: Iterable[Run | Download]) -> Written:
-    """Returns the message with these files. A `Run` is only a name or link, and cannot be downloaded."""
+    """Returns the message with these attachments.
+
+    An attachment is a `Download` if Plenary can fetch its content, and otherwise a `Run`, which is only the
+    file's name and perhaps a link. The message's `files` gets such a `Run` for every attachment of either
+    kind.
+    """
     parts = list(attachments)
     files = tuple(part.file if isinstance(part, Download) else part for part in parts)
     downloads = tuple(part for part in parts if isinstance(part, Download))
@@ -67,10 +72,10 @@ def refuse_download(reason: str) -> FileNotKept:
 
 
 async def stream_file(session: ClientSession, source: str, hosts: FileHosts) -> ByteStream:
-    """Yields the content of a URL in chunks.
+    """Yields the content of the URL `source` in chunks.
 
-    Raises an `Undelivered` error if another attempt may succeed, and `FileNotKept` if the file is too large
-    or cannot be downloaded.
+    Raises an `Undelivered` error, such as `Deferred` or `Uncertain`, if another attempt may succeed. Raises
+    `FileNotKept`, which is final, if the file is too large or cannot be downloaded.
     """
     try:
         async with await _follow_redirects(session, source, hosts) as response:

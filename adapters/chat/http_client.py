@@ -27,7 +27,8 @@ def create_http_session(*traces: TraceConfig) -> ClientSession:
 def classify_network_error(error: Exception) -> Undelivered:
     """Returns the exception to raise for a call that got no response.
 
-    If no connection was made, nothing was sent, and it is `Throttled`. Otherwise it is `Uncertain`.
+    If no connection was made, nothing was sent, and `Throttled` makes further calls to the platform wait.
+    Otherwise it returns `Uncertain`, which means that the platform may have received the call.
     """
     if isinstance(error, ClientConnectorError | ConnectionTimeoutError):
         return Throttled(RECONNECT_DELAY_SECONDS, f"unreachable: {type(error).__name__}")

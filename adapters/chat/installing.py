@@ -1,9 +1,11 @@
 """Lets a workspace install Plenary itself through OAuth, and connects every process to it.
 
 The person who installs it agrees on the platform's page, which redirects back with a code. `install`
-exchanges that code for a token, and stores the token encrypted (“sealed”). Each process then calls `refresh`,
-which creates a messenger for every stored installation. A tenant is the id of a workspace, and a `Connection`
-is the pair (platform, tenant).
+exchanges that code for a token, and stores the token encrypted (`Vault.seal` encrypts, and `Vault.open`
+decrypts). Each process then calls `refresh`, which creates a messenger for every stored installation.
+
+A messenger sends the outbox's messages to one workspace. A tenant is the id of a workspace, and a
+`Connection` is the pair (platform, tenant).
 """
 
 from __future__ import annotations
@@ -136,7 +138,9 @@ class InstallationManager:
             )
             workspaces.record_installation(tx, new_installation)
             tenant = tx.tenants.get(*connection)
+            # Installing does not admit a workspace to the community, so its admission may still be pending.
             is_admitted = tenant is not None and tenant.admitted_at is not None
+            # `fit` chooses the wording for a club or for a community of organisations.
             l10n = self.localizers(tx.community.languages[0]).fit(tx.community)
             return new_installation, render_greeting(tx, grant.name, is_admitted=is_admitted, l10n=l10n)
 
@@ -159,9 +163,11 @@ class InstallationManager:
 
     async def _serve(self, installation: Installation) -> None:
         """Connects a workspace with its stored token. Without a readable token, its messages stay pending."""
-        connection = platform, tenant = installation.connection
+        connection = installation.connection
+        platform, tenant = connection
         self.messengers[connection] = DisconnectedMessenger()
         self._tokens_in_use[connection] = installation.token
+        # A workspace that has removed Plenary has no token.
         if not installation.token:
             return
         try:
@@ -180,6 +186,7 @@ class InstallationManager:
         sealed = self.vault.seal(token, *_build_encryption_context(installation.connection, installation.app))
 
         def write(tx: Transaction) -> None:
+            # Do not overwrite an installation that has changed in the meantime.
             if tx.installations.get(installation.connection) == installation:
                 tx.installations.save(replace(installation, token=sealed))
 
@@ -190,7 +197,8 @@ class InstallationManager:
         platform, tenant = installation.connection
         user = installation.installer
         person = IdentityKey(platform, tenant, user)
-        address = Address(ConversationKey(platform, tenant, user, personal=True), "", "UTC", person)
+        conversation = ConversationKey(platform, tenant, user, personal=True)
+        address = Address(conversation, reference="", zone="UTC", person=person)
         try:
             await self.messengers[installation.connection].post(address, card, "installed", repeat=False)
         except Undelivered as error:

@@ -36,8 +36,9 @@ def list_at(source: object, *path: str | int) -> list[Any]:
 
 
 def to_single_word(name: str, separator: str = "_") -> str:
-    """Returns a name as one word, without the characters that would end a mention such as
-    <@U123|Ana_Reyes>.
+    """Returns a name as one word.
+
+    It leaves out the characters that would end a mention such as <@U123|Ana_Reyes>.
     """
     return _NAME_SEPARATORS.sub(separator, name)
 

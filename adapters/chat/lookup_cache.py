@@ -57,7 +57,10 @@ class LookupCache(Generic[T]):
 
 
 class ProfileCache(LookupCache[Hints]):
-    """People's profiles by user id. Each is fetched again after a day."""
+    """People's profiles by user id. Each is fetched again after a day.
+
+    `Hints` holds what the platform says about a person, such as their name, language and time zone.
+    """
 
     def __init__(self, now: Callable[[], datetime]) -> None:
         super().__init__(now, NO_PROFILE, timedelta(days=1))

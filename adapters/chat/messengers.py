@@ -12,10 +12,11 @@ from bot.ports.messenger import Connection
 
 @dataclass(frozen=True, slots=True)
 class MessengerRegistry(MutableMapping[Connection, Messenger]):
-    """Messengers by (platform, tenant).
+    """Messengers by `Connection`, which is the pair (platform, tenant).
 
-    If all tenants of a platform share one app registration, a tenant gets its entry when it is first looked
-    up. With separate entries, a rate limit or an error in one tenant does not affect the others.
+    If all tenants of a platform share one app registration, they also share one messenger. Each of these
+    tenants still gets an entry of its own when it is first looked up, so that a rate limit or an error in one
+    tenant does not affect the others.
     """
 
     known: dict[Connection, Messenger] = field(default_factory=dict)
@@ -40,19 +41,19 @@ class MessengerRegistry(MutableMapping[Connection, Messenger]):
         return len(self.known)
 
     async def discover_tenants(self, store: Store) -> None:
-        """Adds an entry for every tenant from which this or another process has received a message.
+        """Adds the entries of the `shared` platforms' tenants from which any process has received a message.
 
-        That includes tenants without conversations, whose people may have written in another tenant's shared
-        channel.
+        `keys_with_messages` finds the tenants that have a conversation with Plenary. `tx.tenants.all()` adds
+        those without one, whose people may have written in another tenant's shared channel.
         """
 
         def list_tenants(tx: Transaction) -> list[Connection]:
-            hosts = [
+            with_conversations = [
                 (platform, tenant)
                 for platform in self.shared
                 for tenant in tx.tenants.keys_with_messages(platform)
             ]
-            return [*hosts, *((tenant.platform, tenant.key) for tenant in tx.tenants.all())]
+            return [*with_conversations, *((tenant.platform, tenant.key) for tenant in tx.tenants.all())]
 
         for connection in await store.read(list_tenants):
             # The lookup creates the entry.

@@ -26,20 +26,25 @@ class OpenProposals:
     def remember(self, person: IdentityKey, reply: Reply, message_id: str) -> None:
         """Remembers the id of a message in the private conversation, if `reply` is a proposal."""
         if reply.is_question and isinstance(reply.view, Card) and message_id:
+            # A typed “no” always stands for a button, even if the card does not show one.
             buttons = (*reply.view.buttons, find_question(reply).no or NEVER_MIND_BUTTON)
             presses = {(button.command, *Args.from_button(*button.args).to_button()) for button in buttons}
             self._latest[person] = (message_id, presses)
 
     def pop_answered(self, person: IdentityKey, reply: Reply) -> str:
-        """Returns the id of the message whose proposal `reply` answers, or "" if there is none.
+        """Returns the id of the proposal's message if `reply` results from a typed answer to it.
+
+        Otherwise it returns "".
 
         Call it for every reply before sending it, because a new question or a result also discards the
         remembered proposal.
         """
-        if not (reply.closes or reply.is_question or reply.settles):
+        typed_press = reply.closes  # the (command, *arguments) of the button that a typed answer stands for
+        # A reply that `settles` is a result, which replaces the private message whose button was pressed.
+        if not (typed_press or reply.is_question or reply.settles):
             return ""
         message_id, presses = self._latest.pop(person, ("", set()))
-        return message_id if reply.closes in presses else ""
+        return message_id if typed_press in presses else ""
 
 
 def build_closed_card(reply: Reply) -> Card:

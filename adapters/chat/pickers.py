@@ -1,5 +1,9 @@
 """Splits a date, a time or a period into the pickers of a form, and joins the values that they submit.
 
+A `Line` is an input for one line of text, and its `holds` says which pickers it gets: "day", "moment" (a day
+and a time), "hours" (a start and an end), "period" (a day with hours) or "person". It is empty for ordinary
+text.
+
 Below the pickers is a text box in which the same value can be typed instead. The text box has the input's own
 name, and the pickers add suffixes to it. For an input `when` with “2027-05-14 15:00-16:30”:
 
@@ -8,7 +12,9 @@ name, and the pickers add suffixes to it. For an input `when` with “2027-05-14
     when.picked.to     16:30
     when               the text box, empty
 
-A hidden field holds the initial value, so that `merge_picked` can tell which of the two was changed.
+A hidden field holds the initial value, so that `merge_picked` can tell whether the pickers or the text box
+was changed. If both were changed and they differ, that is a *conflict*. The value is then “picked ≠ typed”,
+joined by `CONFLICT_SEPARATOR`, and the command handler refuses it.
 """
 
 from __future__ import annotations
@@ -69,7 +75,7 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
     match field.holds:
         case "period":
             return [day, start, end]
-        case "hours":
+        case "hours":  # there is no day, and the start time is submitted in its place
             return [replace(start, name=day.name), end]
         case "day" if not start.value:
             return [replace(day, label=field.label)]
@@ -81,7 +87,8 @@ def list_pickers(field: Line, l10n: Localizer) -> list[Picker]:
 
 def build_text_box(field: Line, l10n: Localizer) -> Line:
     """Returns the text box below the pickers. It contains the input's value if they cannot show it."""
-    # After a conflict the value is “picked ≠ typed”, and the text box gets the second part.
+    # If the pickers show the value, the text box is empty, except after a conflict, when it gets the typed
+    # part.
     value = field.value.partition(CONFLICT_SEPARATOR)[2] if _split_value(field) else field.value
     label = l10n.words("Or type a name") if field.holds == "person" else l10n.words("Or type a date or time")
     return replace(field, label=label, value=value, optional=True, holds="")
@@ -96,8 +103,9 @@ def describe_requirement(field: Line, l10n: Localizer) -> str:
 
 
 def build_initial_value_field(field: Line) -> dict[str, str]:
-    """Returns the hidden field by which `merge_picked` recognises untouched pickers or text, if one is
-    needed.
+    """Returns the hidden field by which `merge_picked` recognises untouched pickers or text.
+
+    The result is empty if no such field is needed.
     """
     if not (field.holds and field.value) or CONFLICT_SEPARATOR in field.value:
         return {}
@@ -109,21 +117,21 @@ def build_initial_value_field(field: Line) -> dict[str, str]:
 def merge_picked(fields: Mapping[str, str]) -> dict[str, str]:
     """Returns the submitted fields with one value for each input, whether it was picked or typed."""
     merged = {name: text for name, text in fields.items() if PICKER_SUFFIX not in name}
-    for name in dict.fromkeys(name.partition(PICKER_SUFFIX)[0] for name in fields if PICKER_SUFFIX in name):
+    inputs_with_pickers = (name.partition(PICKER_SUFFIX)[0] for name in fields if PICKER_SUFFIX in name)
+    for name in dict.fromkeys(inputs_with_pickers):
         merged[name] = _choose_value(fields, name)
     return merged
 
 
 def _choose_value(fields: Mapping[str, str], name: str) -> str:
-    """Returns the picked or the typed value, whichever the sender has changed.
-
-    If both are new and differ, it returns “picked ≠ typed”, which the command handler refuses.
-    """
+    """Returns the picked or the typed value, whichever the sender has changed, or both after a conflict."""
     picked = _join_picked_parts(fields, name)
     typed = fields.get(name, "")
-    if typed.strip() and picked in ("", fields.get(f"{name}{_INITIAL_PICK_SUFFIX}")):
+    initial_pick = fields.get(f"{name}{_INITIAL_PICK_SUFFIX}")
+    initial_text_digest = fields.get(f"{name}{_INITIAL_TEXT_SUFFIX}")
+    if typed.strip() and picked in ("", initial_pick):
         return typed
-    if typed.strip() in ("", picked) or _digest(typed) == fields.get(f"{name}{_INITIAL_TEXT_SUFFIX}"):
+    if typed.strip() in ("", picked) or _digest(typed) == initial_text_digest:
         return picked
     return f"{picked}{CONFLICT_SEPARATOR}{typed}"
 
@@ -134,18 +142,18 @@ def _digest(text: str) -> str:
 
 def list_picked_users(fields: Mapping[str, str]) -> list[str]:
     """Returns the ids of the first few users who were picked in a submitted form."""
-    return [match[1] for text in fields.values() if (match := _USER_MENTION.fullmatch(text))][
-        :MAX_PICKED_USERS
-    ]
+    user_ids = [match[1] for text in fields.values() if (match := _USER_MENTION.fullmatch(text))]
+    return user_ids[:MAX_PICKED_USERS]
 
 
 def _join_picked_parts(fields: Mapping[str, str], name: str) -> str:
     """Joins what the pickers of one input have submitted, as in “2027-05-14 15:00-16:30” or “<@U123>”."""
     if user := fields.get(f"{name}{PERSON_PICKER_SUFFIX}"):
         return f"<@{user}>"
+    day = fields.get(f"{name}{PICKER_SUFFIX}", "")
     start = fields.get(f"{name}{_START_SUFFIX}")
     end = fields.get(f"{name}{_END_SUFFIX}")
-    beginning = f"{fields.get(f'{name}{PICKER_SUFFIX}', '')} {start or ''}".strip()
+    beginning = f"{day} {start or ''}".strip()
     # Drop an end whose start is empty: after a day alone, it would be read as the offset of a time zone. For
     # "hours", `start` is None, because the start time is submitted in place of the day.
     return f"{beginning}-{end}" if end and start != "" else beginning
@@ -156,8 +164,9 @@ def _split_value(field: Line) -> dict[str, str]:
     picked = field.value.partition(CONFLICT_SEPARATOR)[0]
     match = _FORMATS[field.holds].fullmatch(picked) if field.holds in _FORMATS else None
     parts = match.groupdict("") if match else {}
-    try:
-        date.fromisoformat(parts.get("day") or str(date.min))
-    except ValueError:
-        return {}
+    if day := parts.get("day"):
+        try:
+            date.fromisoformat(day)
+        except ValueError:  # the pattern also matches days that do not exist, such as 2027-02-30
+            return {}
     return parts

@@ -1,7 +1,10 @@
 """Helps to show ranked ballots on platforms that only offer drop-down lists and number fields.
 
-Each option of a `Ranking` gets its own list or number field, in which the voter enters its rank. If a form is
-too long even so, the voter is referred to a typed command or to the web.
+A `Ranking` is a form's input in which the voter orders some options. Each option gets its own list or number
+field, named "ranking#option", in which the voter enters its rank. The voter may also leave an option unranked
+or, if `no_opinion` allows it, choose “no opinion”, which is a different answer.
+
+If a form is too long even so, the voter is referred to a typed command or to the web.
 """
 
 from __future__ import annotations
@@ -35,7 +38,8 @@ def list_rank_choices(field: Ranking, l10n: Localizer) -> tuple[tuple[str, str],
 def get_initial_ranks(field: Ranking) -> Mapping[str, str]:
     """Returns the ranks that are already filled in, by option, except those that the inputs cannot show."""
     valid_ranks = {str(rank) for rank in range(1, len(field.options) + 1)}
-    valid_ranks |= {NO_OPINION} if field.no_opinion else set()
+    if field.no_opinion:
+        valid_ranks.add(NO_OPINION)
     return {value: rank for value, rank in field.places if rank in valid_ranks}
 
 
@@ -57,17 +61,20 @@ def parse_rank_value(name: str, value: str) -> str:
 
 def needs_all_options(form: Form) -> bool:
     """Whether the form must not be shortened: it is a ballot, or has a multiple choice or a ranking."""
-    return bool(form.instead) or any(isinstance(field, Several | Ranking) for field in form.inputs)
+    is_ballot = bool(form.instead)  # only a ballot names a command to type instead of the form
+    return is_ballot or any(isinstance(field, Several | Ranking) for field in form.inputs)
 
 
 def render_form_too_long(form: Form, l10n: Localizer, platform: str) -> Card:
     """Returns a card that says how else to answer a form that is too long for the platform."""
+    # `form.args` are the form's hidden fields. The digests of stored values among them are not for typing.
     default_command = " ".join(
         (l10n.name("verb", form.command), *(value for name, value in form.args if name != SEEN_DIGESTS_FIELD))
     )
     command = form.instead or default_command
     notice = l10n.text("This form is too long for {platform}.", Style.NOTICE, platform=platform)
     typed_command = Typed(command[:MAX_COMMAND_LENGTH])
+    # `has_pages` says that the reader can use Plenary's web pages.
     if not form.has_pages:
         return l10n.card(
             form.title, notice, l10n.text("Type {command} followed by your answer.", command=typed_command)
