@@ -1,8 +1,11 @@
 """Arranges a member's formatted text for the renderers: as flat lines, or as nested blocks.
 
 The text arrives as a sequence of `ProseLine`s, each made of `Run`s, which are pieces with one style or link.
-A list item is a line with a `marker` and a `depth`. `nest_blocks` groups the lines into paragraphs, lists and
-tables. `flatten_lines` serves formats that have none of these.
+A line may be a heading, a row of a table (`is_row`), or a list item, which has a `depth` and a `marker` such
+as a bullet or “2.”. There are no empty lines; instead, `gap` says that one precedes the line.
+
+`nest_blocks` groups the lines into paragraphs, lists and tables. `render_plain_lines` serves formats that
+have none of these.
 """
 
 from __future__ import annotations
@@ -48,7 +51,9 @@ def render_plain_lines(lines: Lines) -> Iterator[tuple[Run, ...]]:
     for index, line in enumerate(lines):
         if index and line.gap:
             yield ()
-        marker = WIDE_SPACE * line.depth + ("◦" if line.depth and line.marker == BULLET else line.marker)
+        symbol = "◦" if line.depth and line.marker == BULLET else line.marker
+        marker = WIDE_SPACE * line.depth + symbol
+        # `inline_runs` makes a heading bold, and puts “|” between the cells of a row.
         yield (Run(f"{marker} "), *line.runs) if marker else line.inline_runs
 
 
@@ -86,11 +91,8 @@ def nest_blocks(lines: Sequence[ProseLine]) -> tuple[Block, ...]:
         end = start + 1
         while end < len(lines) and _continues_block(lines[start], lines[end]):
             end += 1
-        blocks.append(
-            replace(
-                _build_block(lines[start:end]), is_right_to_left=is_right_to_left(lines[start].plain_text)
-            )
-        )
+        block = _build_block(lines[start:end])
+        blocks.append(replace(block, is_right_to_left=is_right_to_left(lines[start].plain_text)))
         start = end
     return tuple(blocks)
 
@@ -116,6 +118,11 @@ def _build_block(lines: Sequence[ProseLine]) -> Block:
         return Block(heading=add_link_hosts(first.runs))
     if not first.marker:
         return Block(lines=tuple(add_link_hosts(line.runs) for line in lines))
+    return Block(items=_build_list_items(lines))
+
+
+def _build_list_items(lines: Sequence[ProseLine]) -> tuple[ListItem, ...]:
+    """Returns the items of a list. Each contains the deeper lines that follow it."""
     items: list[ListItem] = []
     start = 0
     while start < len(lines):
@@ -124,11 +131,10 @@ def _build_block(lines: Sequence[ProseLine]) -> Block:
         while end < len(lines) and lines[end].depth > line.depth:
             end += 1
         box = line.marker if line.marker in (EMPTY_CHECKBOX, TICKED_CHECKBOX) else ""
-        items.append(
-            ListItem(add_link_hosts(line.runs), line.number, nest_blocks(lines[start + 1 : end]), box)
-        )
+        inner_lines = lines[start + 1 : end]
+        items.append(ListItem(add_link_hosts(line.runs), line.number, nest_blocks(inner_lines), box))
         start = end
-    return Block(items=tuple(items))
+    return tuple(items)
 
 
 def format_plain_text(lines: Lines) -> str:

@@ -1,8 +1,12 @@
 """Loads the translations and vocabulary of every language in `bot/locales/`, and builds its `Localizer`.
 
-Each localizer has two variants, which can be combined. `for_people` serves communities whose members are
-people, and rewords the sentences about organisations. `for_minutes` has the texts that are printed in the
-minutes of meetings, whose wording never changes.
+A catalogue has the translations from one `.po` file. A vocabulary has the words that the parser for typed
+text knows, such as the names of weekdays.
+
+Each localizer has two variants, which can be combined. `for_people` serves clubs, whose members are people,
+and rewords the sentences about organisations. `for_minutes` has the texts that are printed in the minutes of
+meetings. Their wording must never change, because published minutes are rendered again each time they are
+read.
 """
 
 from __future__ import annotations
@@ -56,31 +60,23 @@ def load_localizers() -> Localizers:
         l10n = Localizer(
             language,
             PoCatalogue(plural_rule, translations),
-            # The words of all languages are understood together.
+            # A member may type words of any language, so every localizer gets all vocabularies.
             join_vocabularies(
                 vocabularies[language], *(vocabularies[other] for other in vocabularies if other != language)
             ),
-            partial(format_day, language=language),
-            partial(times.format_month, language=language),
-            partial(times.list_zones, languages=tuple(files)),
-            partial(format_duration, language=language),
-            partial(times.format_short_day, language=language),
-            read_markdown,
-            partial(times.format_zone_city, language=language),
-            partial(_read_labels, "labels.tsv"),
-            partial(_read_labels, "released_labels.tsv"),
-            _read_rewordings,
+            # The core uses only the standard library, so it gets these functions from here.
+            day=partial(format_day, language=language),
+            month=partial(times.format_month, language=language),
+            zones_of=partial(times.list_zones, languages=tuple(files)),
+            length=partial(format_duration, language=language),
+            weekday=partial(times.format_short_day, language=language),
+            read_markdown=read_markdown,
+            place=partial(times.format_zone_city, language=language),
+            list_labels=partial(_read_labels, "labels.tsv"),
+            list_released_labels=partial(_read_labels, "released_labels.tsv"),
+            list_rewordings=_read_rewordings,
         )
-        people_translations = translations + _read_people_wording(language)
-        people_minutes = replace(
-            l10n, catalogue=PoCatalogue(plural_rule, _select_minutes(people_translations))
-        )
-        for_people = replace(
-            l10n, catalogue=PoCatalogue(plural_rule, people_translations), for_minutes=people_minutes
-        )
-        minutes_catalogue = PoCatalogue(plural_rule, _select_minutes(translations))
-        for_minutes = replace(l10n, catalogue=minutes_catalogue, for_people=people_minutes)
-        localizers[language] = replace(l10n, for_people=for_people, for_minutes=for_minutes)
+        localizers[language] = _add_variants(l10n, plural_rule, translations)
 
     def find_l10n(language: Language) -> Localizer:
         if language in localizers:
@@ -89,6 +85,23 @@ def load_localizers() -> Localizers:
         return localizers.get(primary) or localizers[SOURCE_LANGUAGE]
 
     return find_l10n
+
+
+def _add_variants(l10n: Localizer, plural_rule: str, translations: list[Translation]) -> Localizer:
+    """Returns the localizer with its variants `for_people` and `for_minutes`.
+
+    Both lead to the same third variant, for a club's minutes: `l10n.for_people.for_minutes` is
+    `l10n.for_minutes.for_people`.
+    """
+
+    def build_variant(texts: Iterable[Translation]) -> Localizer:
+        return replace(l10n, catalogue=PoCatalogue(plural_rule, texts))
+
+    people_translations = translations + _read_people_wording(l10n.language)
+    for_club_minutes = build_variant(_select_minutes(people_translations))
+    for_people = replace(build_variant(people_translations), for_minutes=for_club_minutes)
+    for_minutes = replace(build_variant(_select_minutes(translations)), for_people=for_club_minutes)
+    return replace(l10n, for_people=for_people, for_minutes=for_minutes)
 
 
 def _find_po_files() -> dict[Language, Traversable]:
@@ -106,9 +119,10 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 @cache
 def _read_labels(file_name: str) -> list[ButtonLabel]:
-    """Reads the button labels that people may type.
+    """Reads button labels, which people may type instead of pressing the button.
 
-    A row has the label, its command and URL-encoded values.
+    `labels.tsv` has the current labels, and `released_labels.tsv` those of released versions. A row has the
+    label, its command and URL-encoded values.
     """
     return [
         ButtonLabel(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
@@ -136,8 +150,9 @@ def _read_people_wording(language: Language) -> list[Translation]:
 def _select_minutes(translations: Iterable[Translation]) -> Iterator[Translation]:
     """Yields the translations that minutes use.
 
-    Entries with `MINUTES_CONTEXT` lose their context, and so replace the ordinary texts. Entries with another
-    context are names, and are kept.
+    Entries with `MINUTES_CONTEXT` lose their context, and so replace the ordinary texts, which have none and
+    are left out. Entries with another context are the names of things such as roles and choices, and are
+    kept.
     """
     for translation in translations:
         if translation.context == MINUTES_CONTEXT:

@@ -29,9 +29,9 @@ def is_right_to_left(text: str) -> bool:
 
     The first word alone is not enough, because a left-to-right paragraph may begin with a name.
     """
-    rtl_flags = (
-        [_is_right_to_left_word(word) for word in _WORD.findall(text)] if _starts_right_to_left(text) else []
-    )
+    if not _starts_right_to_left(text):
+        return False
+    rtl_flags = [_is_right_to_left_word(word) for word in _WORD.findall(text)]
     return 2 * sum(rtl_flags) > len(rtl_flags)
 
 
@@ -42,8 +42,9 @@ def has_rtl_text(text: str) -> bool:
 def isolate_rtl_names(text: str, *, is_standalone: bool = True) -> str:
     """Isolates right-to-left names, so that they do not reorder the text around them.
 
-    `is_standalone` says that `text` is not just a part of a paragraph. A line that itself runs from right to
-    left then stays unchanged; otherwise it is isolated as a whole.
+    `is_standalone` says that `text` is a whole paragraph or title, and not just a part of one. If a whole
+    line runs from right to left, it stays unchanged in a standalone text, and is otherwise isolated in one
+    piece.
     """
     if not has_rtl_text(text) or ISOLATE_START in text:
         return text
@@ -51,7 +52,10 @@ def isolate_rtl_names(text: str, *, is_standalone: bool = True) -> str:
 
 
 def isolate_rtl_spans(spans: Spans) -> Spans:
-    """Isolates the right-to-left names in the spans of one paragraph."""
+    """Isolates the right-to-left names in one paragraph.
+
+    Its spans are strings, or objects such as `Strong` and `Link`. `plain` returns their text.
+    """
     if len(spans) == 1:
         return (_isolate_span(spans[0], is_standalone=True),)
     isolated = tuple([_isolate_span(span, is_standalone=False) for span in spans])
@@ -88,7 +92,8 @@ def _isolate_span(span: Span, *, is_standalone: bool) -> Span:
                 if text.isascii()
                 else replace(span, text=isolate_rtl_names(text, is_standalone=is_standalone))
             )
-        case Person(name=name, references=()):  # mentions must stay exact
+        # A person with `references` (chat accounts) is left alone, because a mention must stay exact.
+        case Person(name=name, references=()):
             return (
                 span
                 if name.isascii()

@@ -1,6 +1,8 @@
 """Parses the Markdown in which Plenary stores members' texts, and finds the URLs in a text.
 
-The result is a tuple of `ProseLine`s, each made of `Run`s, which are pieces with one style or link.
+The result is a tuple of `ProseLine`s, each made of `Run`s, which are pieces with one style or link. A list
+item also has a marker, such as a bullet or “2.”, and a depth. `normalise_lines` merges neighbouring runs of
+the same style, and replaces each empty line with a flag on the next line.
 
 Outside tables each line is parsed separately, as in a chat: a line after a list is not part of its last item.
 This module recognises lists and headings itself. markdown-it parses a single line or cell, and knows only
@@ -34,8 +36,8 @@ if TYPE_CHECKING:
     from markdown_it.rules_inline import StateInline
 
 MAX_URL_LENGTH = 3000  # Slack's limit
-_LIST_ITEM = re.compile(r"([ \t]*)(?:[-*]|\+(?![ \t]+\d)|([1-9]\d{0,2})[.)])[ \t]+(?=\S)")
-"""The start of a list item. Group 1 is its indentation, and group 2 its number, if any.
+_LIST_ITEM = re.compile(r"(?P<indent>[ \t]*)(?:[-*]|\+(?![ \t]+\d)|(?P<number>[1-9]\d{0,2})[.)])[ \t]+(?=\S)")
+"""The start of a list item, such as “- ”, “* ”, “2. ” or “2) ”.
 
 “+ 20 tents” is not an item, because the plus belongs to the figure.
 """
@@ -76,6 +78,7 @@ def _load_linkify() -> LinkifyIt:
     linkify = LinkifyIt(schemas, {"fuzzy_link": False, "fuzzy_email": False, "fuzzy_ip": False})
     match_at_start = linkify.match_at_start
 
+    # Override the method, so that a URL stops at `_URL_END` and cannot exceed `MAX_URL_LENGTH`.
     def match_url(text: str) -> object:
         start = _URL_END.split(text[: MAX_URL_LENGTH + 1], 1)[0]
         return match_at_start(start) if len(start) <= MAX_URL_LENGTH else None
@@ -104,7 +107,8 @@ def _keep_asterisk(state: StateInline, silent: bool) -> bool:
     """
     if not _ASTERISK_IN_WORD.match(state.src, state.pos):
         return False
-    state.pending += "" if silent else "*"
+    if not silent:
+        state.pending += "*"
     state.pos += 1
     return True
 
@@ -112,43 +116,56 @@ def _keep_asterisk(state: StateInline, silent: bool) -> bool:
 def split_at_urls(text: str) -> Iterator[tuple[str, bool]]:
     """Yields the whole text in pieces, as (piece, whether it is a URL). Pieces may be empty."""
     position = 0
-    for match in (_load_linkify().match(text) or ()) if "://" in text else ():
+    matches = _load_linkify().match(text) if "://" in text else None
+    for match in matches or ():
         url = _URL_END.split(match.raw, 1)[0]
         if is_safe_url(url):
-            yield from ((text[position : match.index], False), (url, True))
+            yield text[position : match.index], False
+            yield url, True
             position = match.index + len(url)
     yield text[position:], False
 
 
-# The cache must hold all updates of a briefing's file, or each file would parse them all again.
+# A meeting's briefing contains many updates. The cache must hold them all, or Plenary would parse them again
+# for each file of the briefing that it writes.
 @lru_cache(1024)
 def read_markdown(markdown: str) -> Lines:
     """Parses a stored text into formatted lines."""
     source_lines = markdown.split("\n")
-    items = [_LIST_ITEM.match(source) for source in source_lines]
-    # A single numbered line, such as the date “1. Mai”, is not a list.
-    if sum(1 for item in items if item and item[2]) == 1:
-        items = [None if item and item[2] else item for item in items]
+    item_matches = _match_list_items(source_lines)
     lines: list[ProseLine] = []
-    indents: list[int] = []
+    indents: list[int] = []  # a stack with the indentation of each open list level
     index = 0
     while index < len(source_lines):
+        source = source_lines[index].strip()
+        # `rows` is empty unless a table begins at this line. `table_length` is its number of source lines.
         rows, table_length = find_table(source_lines, index)
-        item = None if rows else items[index]
-        if item:
-            indent = len(item[1].expandtabs(4))
-            # `indents` is a stack with the indentation of each open list level.
-            indents = [*(outer for outer in indents if outer < indent), indent]
-            lines.append(_read_item(item, min(len(indents), MAX_LIST_DEPTH) - 1))
-        else:
-            indents = [] if source_lines[index].strip() else indents
+        if rows:
+            indents = []
             table = build_table([_read_runs(cell.strip()) for cell in row] for row in rows)
             # An empty line keeps two adjacent tables apart.
             if table and lines and lines[-1].is_row:
                 lines.append(ProseLine(()))
-            lines += table or [_read_line(source_lines[index].strip())]
+            lines += table or [_read_line(source)]  # there is no table if all cells are empty
+        elif item := item_matches[index]:
+            indent = len(item["indent"].expandtabs(4))
+            indents = [*(outer for outer in indents if outer < indent), indent]
+            lines.append(_read_item(item, depth=min(len(indents), MAX_LIST_DEPTH) - 1))
+        else:
+            if source:  # an empty line does not end a list
+                indents = []
+            lines.append(_read_line(source))
         index += table_length or 1
     return normalise_lines(lines)
+
+
+def _match_list_items(source_lines: Iterable[str]) -> list[re.Match[str] | None]:
+    """Returns for each line the start of its list item, or None if it is not one."""
+    items = [_LIST_ITEM.match(source) for source in source_lines]
+    # A single numbered line, such as the date “1. Mai”, is not a list.
+    if sum(1 for item in items if item and item["number"]) == 1:
+        return [None if item and item["number"] else item for item in items]
+    return items
 
 
 def _read_item(item: re.Match[str], depth: int) -> ProseLine:
@@ -161,8 +178,8 @@ def _read_item(item: re.Match[str], depth: int) -> ProseLine:
     if marks := _CHECKBOX.match(source):
         box = TICKED_CHECKBOX if any(marks.groups()) else EMPTY_CHECKBOX
         source = source[marks.end() :]
-    if item[2]:
-        return ProseLine(_read_runs(f"{box} {source}".lstrip()), f"{item[2]}.", depth)
+    if number := item["number"]:
+        return ProseLine(_read_runs(f"{box} {source}".lstrip()), f"{number}.", depth)
     return ProseLine(_read_runs(source), box or BULLET, depth)
 
 
@@ -189,18 +206,20 @@ def _read_runs(source: str) -> tuple[Run, ...]:
 def parse_runs(source: str) -> tuple[Run, ...]:
     """Parses the bold text, italics and links in one line of Markdown."""
     runs: list[Run] = []
-    levels, url = {"strong": 0, "em": 0}, ""
+    levels = {"strong": 0, "em": 0}  # how many of these tags are open
+    url = ""  # of the link that is open
     for token in _load_parser().parseInline(source)[0].children or ():
+        link_has_text = bool(runs) and runs[-1].url == url
         if token.tag in levels:
-            levels[token.tag] += token.nesting
+            levels[token.tag] += token.nesting  # 1 for an opening tag, -1 for a closing one
         elif token.tag == "a":
-            if token.nesting < 0 and not (runs and runs[-1].url == url):  # a link without text
+            if token.nesting < 0 and not link_has_text:
                 runs.append(Run(url, url=url))
-            url = str(token.attrs.get("href", ""))
+            url = str(token.attrs.get("href", ""))  # a closing tag has none
         elif token.content.strip() or not url:
-            runs.append(Run(token.content, levels["strong"] > 0, levels["em"] > 0, url))
+            runs.append(Run(token.content, bold=levels["strong"] > 0, italic=levels["em"] > 0, url=url))
         # Whitespace inside a link is kept only after some of its text.
-        elif runs and runs[-1].url == url:
+        elif link_has_text:
             runs.append(replace(runs[-1], text=token.content))
     return tuple(runs)
 

@@ -1,4 +1,9 @@
-"""Renders a member's formatted text as HTML for web pages and emails. All text and URLs are escaped."""
+"""Renders a member's formatted text as HTML for web pages and emails. All text and URLs are escaped.
+
+`nest_blocks` groups the text's lines into `Block`s. A block is a paragraph (`lines`), a `heading`, a table
+(`rows`, with the header first) or a list (`items`). Its text consists of `Run`s, which are pieces with one
+style or link.
+"""
 
 from __future__ import annotations
 
