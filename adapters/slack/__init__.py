@@ -18,7 +18,7 @@ DEFAULT_SLASH_COMMAND = "/wg"
 class InstallableApp:
     """The OAuth credentials of our app, with which any workspace can install it.
 
-    Its `repr` shows no secrets.
+    The fields after `client_secret` mean the same as in `SlackConnection`. Its `repr` shows no secrets.
     """
 
     client_id: str

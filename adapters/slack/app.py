@@ -1,7 +1,11 @@
 """Wires the parts of the Slack adapter together, and routes each payload to its workspace.
 
 A payload arrives over HTTP, where the `Gate` verifies its signature, or over a WebSocket (`SocketMode`). Both
-call `SlackApp.route`, which finds the `Workspace` and passes the payload to the Bolt `Listeners`.
+call `SlackApp.route`, which finds the `Workspace` and passes the payload to the `Listeners` in Bolt, Slack's
+framework.
+
+A *connection* holds our credentials for one workspace, whose id is called `team` or `tenant`. One app, with
+one signing secret, can serve several workspaces.
 """
 
 from __future__ import annotations
@@ -39,8 +43,8 @@ class SlackApp:
     """Implements `ChatApp`: `asgi` serves POST /slack/events, and `messengers` send to the workspaces.
 
     `now` must return the real time in UTC, because Slack's signatures contain a timestamp. `clock` decides
-    when cached profiles expire. `session` must stay open until `close`. With an `installable_app`, further
-    workspaces can be connected at run time.
+    when cached profiles expire. `session` must stay open until `close`. `changes` stores what Slack reports
+    about channels and accounts. With an `installable_app`, further workspaces can be connected at run time.
     """
 
     def __init__(
@@ -61,18 +65,22 @@ class SlackApp:
         self._localizers = localizers
         self._clock = clock or now
         self._changes = changes
+        # `check_rendering` renders each reply once as a test, and replaces it with an error if that fails.
         self.handlers = Handlers(check_rendering(dispatch, self._prerender_view, localizers), changes)
         self._listeners = Listeners(self.handlers, limits)
-        self.asgi = Gate((), now, self.route)
-        if installable_app:  # accept its signature even before any workspace has installed it
+        self.asgi = Gate(connections=(), now=now, route=self.route)  # `connect` adds the connections
+        if installable_app:
+            # This registers the secret, so that its signature is valid before any workspace has the app.
             self.asgi.get_connections(installable_app.signing_secret)
         self._workspaces: dict[str, Workspace] = {}
         self.messengers = {connection.team: self.connect(connection) for connection in connections}
+        # The code that creates this object sets the installer if there is an `installable_app`.
         self.installer: Installer | None = None
         # `ChatApp` requires these two, but Slack has neither a messenger for all tenants nor Microsoft
         # logins.
         self.shared_messenger = None
         self.logins: Mapping[str, MicrosoftLogin] = {}
+        # Socket Mode needs one socket for each app, even if several workspaces use that app.
         self._socket_apps = {
             (app.app_token, app.api_url, app.signing_secret)
             for app in (*connections, installable_app)
@@ -87,7 +95,8 @@ class SlackApp:
         """Starts to serve a new workspace, or a known one with a new token. Returns its messenger."""
         workspace = Workspace(connection, self.session, self._localizers, self._clock, self._changes)
         self._workspaces[connection.team] = workspace
-        self.asgi.get_connections(connection.signing_secret)[connection.team] = connection
+        app_connections = self.asgi.get_connections(connection.signing_secret)  # the gate's own dict
+        app_connections[connection.team] = connection
         return workspace.messenger
 
     async def warm_up(self) -> None:

@@ -33,9 +33,16 @@ class ModalData:
     channel: str = ""
     """The channel in which the modal was opened; empty for a private conversation or the Home tab."""
     needed: Mapping[str, str] = field(default_factory=dict)
-    """An error message for each required input that Slack would accept empty, by the input's name."""
+    """The error to show if a required input is left empty, by the input's name.
+
+    It covers only inputs that offer both a picker and a text box, because Slack cannot require one of the
+    two.
+    """
     step: str = ""
-    """The response_url of the step whose button opened the modal; empty if there is none."""
+    """The response_url of the step whose button opened the modal; empty if there is none.
+
+    Through that URL, Slack lets us replace the step's message.
+    """
 
 
 def encode_button_value(command: str, args: tuple[str, ...]) -> str:
@@ -72,11 +79,10 @@ def parse_modal_data(text: str) -> ModalData:
     if not text:
         return ModalData()
     match orjson.loads(text):
-        case {"command": str(command), "args": dict(args), "channel": str(channel), **other_fields} if all(
-            map(is_storable_text, (command, channel, *args.values()))
-        ):
-            needed = other_fields.get("needed")
-            step = optional_text_at(other_fields, "step")
-            return ModalData(command, args, channel, needed if isinstance(needed, dict) else {}, step)
-        case _:
-            raise ValueError("not the data of a modal")
+        case {"command": str(command), "args": dict(args), "channel": str(channel), **other_fields}:
+            if all(map(is_storable_text, (command, channel, *args.values()))):
+                needed = other_fields.get("needed")
+                if not isinstance(needed, dict):
+                    needed = {}
+                return ModalData(command, args, channel, needed, optional_text_at(other_fields, "step"))
+    raise ValueError("not the data of a modal")

@@ -23,7 +23,10 @@ _STYLES = {Style.PRIMARY: "primary", Style.DANGER: "danger"}
 
 
 def render_actions(actions: Actions, target: RenderTarget, id_prefix: str) -> list[Json]:
-    """Returns the blocks for a group of buttons: one menu if `actions.menu` is set, otherwise rows."""
+    """Returns the blocks for a group of buttons: rows, or one drop-down menu if `actions.menu` is set.
+
+    `actions.menu` is the text on the closed menu, and `actions.above` is an optional line above it.
+    """
     buttons = actions.buttons
     if actions.menu:
         menu_block = {
@@ -52,6 +55,7 @@ def _render_row(buttons: tuple[Button, ...], id_prefix: str) -> list[Json]:
         for button in candidates
         if len(encode_button_value(button.command, button.args)) <= MAX_OPTION_VALUE_LENGTH
     ]
+    # If there are too many for the menu, the earlier ones stay in the row.
     overflow_buttons = overflow_buttons[-MAX_OVERFLOW_OPTIONS:]
     elements = [
         _render_button(button, f"{id_prefix}:{n}")
@@ -90,20 +94,29 @@ def _render_options(buttons: Iterable[Button]) -> list[Json]:
 
 
 def _count_visible(buttons: tuple[Button, ...]) -> int:
-    """Returns the number of buttons outside the menu: three, or all answers to a question and one more.
+    """Returns how many buttons stay outside the overflow menu.
 
-    Answers are the buttons that differ from the first one only in their last argument. All of them must be
-    equally easy to choose. Muted buttons, which few people need, are never counted, nor are those after them.
+    That is normally three. All answers to a question must be equally easy to choose, so with three or more
+    answers it is their number plus one. From the first muted button on, all may go into the menu, because few
+    people need muted buttons.
     """
-    buttons = tuple(itertools.takewhile(lambda button: button.style is not Style.MUTED, buttons))
-    if not buttons:
+    prominent_buttons = tuple(itertools.takewhile(lambda button: button.style is not Style.MUTED, buttons))
+    if not prominent_buttons:
         return 0
-    question = (buttons[0].command, buttons[0].args[:-1])
-    # Buttons with fewer than two arguments name no question, so they are not answers.
-    answer_count = (
-        sum((button.command, button.args[:-1]) == question for button in buttons) if question[1] else 0
-    )
-    return min(max(VISIBLE_BUTTONS, answer_count + 1), len(buttons))
+    wanted_count = max(VISIBLE_BUTTONS, _count_answers(prominent_buttons) + 1)
+    return min(wanted_count, len(prominent_buttons))
+
+
+def _count_answers(buttons: tuple[Button, ...]) -> int:
+    """Counts the buttons that answer the same question as the first, such as *Yes* and *No* in a vote.
+
+    They differ only in their last argument. The arguments before it name the question.
+    """
+    command = buttons[0].command
+    question_args = buttons[0].args[:-1]
+    if not question_args:
+        return 0
+    return sum(button.command == command and button.args[:-1] == question_args for button in buttons)
 
 
 def render_option_button(button: Button, text: str, action_id: str) -> Json:

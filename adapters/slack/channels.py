@@ -38,8 +38,11 @@ class Channels:
 
     def __init__(self, client: AsyncWebClient, now: Callable[[], datetime]) -> None:
         self._client = client
-        self._names = LookupCache(now, "", timedelta(hours=1))
-        self._chats = LookupCache(now, "", timedelta(days=30))
+        self._names = LookupCache(now, default="", lifetime=timedelta(hours=1))  # by channel id
+        # The id of each user's DM with the bot. If a lookup fails, a `LookupCache` returns its old value or
+        # its default, and raises nothing.
+        self._bot_chats = LookupCache(now, default="", lifetime=timedelta(days=30))
+        # The ids of DMs between two people. It serves as a set, so the values are None.
         self._between_people = BoundedDict[str, None](MAX_CACHE_ENTRIES)
 
     async def can_post(self, channel: str) -> bool:
@@ -59,12 +62,16 @@ class Channels:
         """
         channel, user = request.conversation.id, request.identity.user
         if channel.startswith(DIRECT_MESSAGE_PREFIX):
-            bot_chat = await self._chats.get(user, partial(self._fetch_bot_chat, user))
+            bot_chat = await self._bot_chats.get(user, partial(self._fetch_bot_chat, user))
             if bot_chat and bot_chat != channel:
                 self._between_people[channel] = None
 
     def correct_privacy(self, request: Request) -> Request:
-        """Returns the request, with `personal` cleared if it comes from a known DM between two people."""
+        """Returns the request, with `personal` cleared if it comes from a known DM between two people.
+
+        `personal` means that the conversation is between one person and the bot. At first it is set for every
+        DM.
+        """
         if request.conversation.id not in self._between_people:
             return request
         return replace(request, conversation=replace(request.conversation, personal=False))
@@ -84,16 +91,23 @@ class Channels:
         mentioned_ids += [
             node["channel_id"] for node in channel_nodes if isinstance(node.get("channel_id"), str)
         ]
-        channels = list(dict.fromkeys(mentioned_ids))[:MAX_NAME_LOOKUPS]
-        lookups = (self._names.get(channel, partial(self._fetch_name, channel)) for channel in channels)
-        names = dict(zip(channels, await asyncio.gather(*lookups), strict=True))
+        names = await self._look_up_names(mentioned_ids)
+
+        def write_named_tag(tag: re.Match[str]) -> str:
+            channel = tag[1]
+            return f"<#{channel}|{names.get(channel, '')}>"
+
         for node in text_nodes:
-            node["text"] = _UNNAMED_CHANNEL_TAG.sub(
-                lambda tag: f"<#{tag[1]}|{names.get(tag[1], '')}>", node["text"]
-            )
+            node["text"] = _UNNAMED_CHANNEL_TAG.sub(write_named_tag, node["text"])
         for node in channel_nodes:
             node["name"] = names.get(str(node.get("channel_id")), "")
         return any(names.values())
+
+    async def _look_up_names(self, channel_ids: list[str]) -> dict[str, str]:
+        """Returns the names of the first `MAX_NAME_LOOKUPS` different channels, by id."""
+        channels = list(dict.fromkeys(channel_ids))[:MAX_NAME_LOOKUPS]
+        lookups = (self._names.get(channel, partial(self._fetch_name, channel)) for channel in channels)
+        return dict(zip(channels, await asyncio.gather(*lookups), strict=True))
 
     async def _fetch_bot_chat(self, user: str) -> str:
         """Returns the id of the user's DM with the bot."""
@@ -101,12 +115,14 @@ class Channels:
         return str(value_at(response.data, "channel", "id") or "")
 
     async def _fetch_name(self, channel: str) -> str:
-        """Returns a channel's escaped name.
+        """Returns a channel's name, escaped for Slack's markup.
 
-        A private one gets "", because other organisations read the text.
+        It returns "" for a private channel, because other organisations read the text in which the name would
+        appear.
         """
         response = await call_slack(self._client.conversations_info(channel=channel))
-        name, is_private = (value_at(response.data, "channel", key) for key in ("name", "is_private"))
+        name = value_at(response.data, "channel", "name")
+        is_private = value_at(response.data, "channel", "is_private")
         return escape_text(name, MAX_CHANNEL_NAME_LENGTH) if isinstance(name, str) and not is_private else ""
 
 
@@ -114,6 +130,8 @@ def _walk_objects(tree: object) -> Iterator[dict[str, Any]]:
     """Yields every dict in a JSON value, at any depth."""
     if isinstance(tree, dict):
         yield tree
-    if isinstance(tree, dict | list):
-        for branch in tree.values() if isinstance(tree, dict) else tree:
+        for branch in tree.values():
+            yield from _walk_objects(branch)
+    elif isinstance(tree, list):
+        for branch in tree:
             yield from _walk_objects(branch)

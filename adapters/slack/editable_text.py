@@ -24,32 +24,52 @@ def render_editable_text(lines: Lines) -> dict[str, Any]:
     """
     parts: list[dict[str, Any]] = []
     editable_lines = (line for passage in split_tables(lines) for line in _spell_out_markdown(passage))
-    # The marker's last character tells the kinds apart: "." for numbers, a bullet, or "" outside a list.
-    for (list_kind, depth), grouped_lines in groupby(
-        editable_lines, lambda line: (line.marker[-1:], line.depth)
-    ):
+    for (list_kind, depth), grouped_lines in groupby(editable_lines, _get_list_kind_and_depth):
         group = list(grouped_lines)
-        if parts and group[0].gap:
+        if parts and group[0].gap:  # `gap` means that an empty line precedes it
             parts.append(_render_section([Run("\n")]))
-        if not list_kind:
-            runs = [run for line in group for run in (Run("\n\n" if line.gap else "\n"), *line.runs)]
-            parts.append(_render_section(runs[1:]))
-            continue
-        for start in range(0, len(group), MAX_SECTIONS):
-            number = group[start].number
-            style = {"style": "ordered", "offset": number - 1} if number else {"style": "bullet"}
-            items = [_render_section(line.runs) for line in group[start : start + MAX_SECTIONS]]
-            parts.append({"type": "rich_text_list", **style, "indent": depth, "elements": items})
+        if list_kind:
+            parts += _render_lists(group, depth)
+        else:
+            parts.append(_render_ordinary_lines(group))
     return {"type": "rich_text", "elements": parts}
 
 
+def _get_list_kind_and_depth(line: ProseLine) -> tuple[str, int]:
+    """Returns the key by which neighbouring items are grouped into one list.
+
+    The kind is the last character of the line's list marker: "." as in "2.", a bullet, or "" outside a list.
+    """
+    return line.marker[-1:], line.depth
+
+
+def _render_lists(lines: list[ProseLine], depth: int) -> Iterator[dict[str, Any]]:
+    """Yields one list with these items, or several if Slack does not accept so many in one."""
+    for start in range(0, len(lines), MAX_SECTIONS):
+        number = lines[start].number  # 0 for a bullet
+        style = {"style": "ordered", "offset": number - 1} if number else {"style": "bullet"}
+        items = [_render_section(line.runs) for line in lines[start : start + MAX_SECTIONS]]
+        yield {"type": "rich_text_list", **style, "indent": depth, "elements": items}
+
+
+def _render_ordinary_lines(lines: list[ProseLine]) -> dict[str, Any]:
+    runs: list[Run] = []
+    for line in lines:
+        line_break = "\n\n" if line.gap else "\n"
+        runs += [Run(line_break), *line.runs]
+    return _render_section(runs[1:])  # without the break before the first line
+
+
 def _spell_out_markdown(passage: Lines) -> Iterator[ProseLine]:
-    """Yields the lines with their tables, headings and checkboxes written out in Markdown."""
+    """Yields the lines with their tables, headings and checkboxes written out in Markdown.
+
+    A passage is either one table or the lines between tables.
+    """
     for line in passage:
         if line.is_row:
             runs = (run for cell in line.cells for run in (Run(" "), *map(_escape_pipes, cell), Run(" |")))
             yield ProseLine((Run("|"), *runs), gap=line.gap)
-            if line is passage[0]:
+            if line is passage[0]:  # the table's header
                 yield ProseLine((Run("|" + " --- |" * len(line.cells)),))
         elif line.is_heading:
             yield ProseLine((Run("## "), *line.runs), gap=line.gap)
@@ -61,7 +81,9 @@ def _spell_out_markdown(passage: Lines) -> Iterator[ProseLine]:
 
 def _escape_pipes(run: Run) -> Run:
     url = run.url.replace("|", "%7C")
-    return replace(run, text=url if run.text == run.url else run.text.replace("|", "\\|"), url=url)
+    if run.text == run.url:  # a link that shows its own URL
+        return replace(run, text=url, url=url)
+    return replace(run, text=run.text.replace("|", "\\|"), url=url)
 
 
 def _render_section(runs: Iterable[Run]) -> dict[str, Any]:

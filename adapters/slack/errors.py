@@ -1,7 +1,13 @@
 """Converts the errors of Slack's Web API to subclasses of `Undelivered`.
 
-The subclass tells the caller what is affected (one message, one conversation or the whole workspace), and
-whether to try again.
+The subclass tells the caller what is affected, and whether to try again:
+
+- `Throttled`: the workspace's messages must wait for some seconds.
+- `Deferred`: only this conversation must wait.
+- `ConnectionBroken`: nothing can be sent until somebody repairs the connection.
+- `Gone`, `Forbidden`: this conversation cannot be reached.
+- `Missing`, `ContentRejected`: only this message is affected.
+- `Uncertain`: the message may or may not have been sent.
 """
 
 from __future__ import annotations
@@ -65,10 +71,12 @@ UNCERTAIN_CODES = frozenset(
     }
 )  # fmt: skip
 """According to Slack's documentation, part of the work may have been done."""
-WORKSPACE_LIMIT_CODE, WORKSPACE_LIMIT_PAUSE_SECONDS = "message_limit_exceeded", 3600.0
+WORKSPACE_LIMIT_CODE = "message_limit_exceeded"
 """The workspace accepts no more messages for now, from anybody."""
-CHANNEL_LIMIT_CODE, CHANNEL_LIMIT_PAUSE_SECONDS = "rate_limited", 60.0
+WORKSPACE_LIMIT_PAUSE_SECONDS = 3600.0
+CHANNEL_LIMIT_CODE = "rate_limited"
 """Too many messages in one conversation. Unlike "ratelimited", this code comes without status 429."""
+CHANNEL_LIMIT_PAUSE_SECONDS = 60.0
 
 
 def convert_error_code(code: str) -> Undelivered:
@@ -89,9 +97,10 @@ def convert_error_code(code: str) -> Undelivered:
         (MESSAGE_MISSING_CODES, Missing),
         (UNCERTAIN_CODES, Uncertain),
     )
-    return next(
-        (error_class(code) for codes, error_class in error_classes if code in codes), ContentRejected(code)
-    )
+    for codes, error_class in error_classes:
+        if code in codes:
+            return error_class(code)
+    return ContentRejected(code)
 
 
 DEFAULT_PAUSE_SECONDS = 30.0  # if Slack asks for a pause without a duration
@@ -109,16 +118,12 @@ def convert_api_error(error: SlackApiError) -> Undelivered:
     if response.status_code == 429 or code == "ratelimited":
         method = response.api_url.rpartition("/")[2]
         seconds = parse_retry_after(response.headers)
-        return (
-            Throttled(seconds, call=MESSENGER_CALLS_BY_METHOD[method])
-            if method in MESSENGER_CALLS_BY_METHOD
-            else Deferred(seconds, method)
-        )
-    return (
-        convert_error_code(code)
-        if code and response.status_code < 500
-        else Uncertain(code or str(response.status_code))
-    )
+        if method in MESSENGER_CALLS_BY_METHOD:
+            return Throttled(seconds, call=MESSENGER_CALLS_BY_METHOD[method])  # all calls of this kind wait
+        return Deferred(seconds, method)  # only this conversation waits
+    if code and response.status_code < 500:
+        return convert_error_code(code)
+    return Uncertain(code or str(response.status_code))
 
 
 def parse_retry_after(headers: Mapping[str, str]) -> float:

@@ -2,8 +2,16 @@
 
 Each `read_…` function takes the whole payload, and returns None if the event does not concern the bot. Slack
 identifies a message by its channel and its timestamp `ts`, so our reference to it is "channel:ts". A reply
-has the `thread_ts` of its thread's first message. A request that is `unasked` was overheard, not addressed to
-the bot, and usually gets no answer.
+has the `thread_ts` of its thread's first message. *Pasted text* is the text of a message's tables and of the
+messages that it forwards.
+
+These fields of a `Request` matter here:
+
+- `message`: the reference to the message itself.
+- `answers`: the reference to the message that it replies to.
+- `origin`: identifies the message, so that an edit or a deletion finds the update or comment that it became.
+- `unasked`: the message was overheard, not addressed to the bot, and usually gets no answer.
+- `is_addressed`: the text begins with a mention of the bot, or with `/wg`.
 """
 
 from __future__ import annotations
@@ -34,7 +42,7 @@ def read_home_opened(payload: Payload, connection: SlackConnection) -> HomeOpene
     if event.get("tab") != "home":
         return None
     conversation = build_conversation_key(identifier_at(event, "user"), connection, personal=True)
-    request = _build_event_request(payload, event, connection, conversation, "")
+    request = _build_event_request(payload, event, connection, conversation, text="")
     return HomeOpened(replace(request, command="home", args=FULL_HOME_ARGS, in_chat=False))
 
 
@@ -58,6 +66,8 @@ def _read_channel_mention(
         request = replace(request, answers=f"{conversation.id}:{thread}", message=reference)
     edited_at = optional_text_at(message, "edited", "ts")
     mention = _build_incoming_message(payload, request, thread, message, text)
+    # Slack may send both `app_mention` and `message` for this text. Both get the same `version`, so that only
+    # the first is answered.
     return replace(mention, version=f"{reference}:{edited_at}")
 
 
@@ -67,9 +77,9 @@ def read_invitation(payload: Payload, connection: SlackConnection) -> IncomingMe
     if event.get("user") != _find_bot_user_id(payload) or event.get("inviter") is None:
         return None
     conversation = build_conversation_key(identifier_at(event, "channel"), connection)
-    return IncomingMessage(
-        _build_event_request(payload, {"user": event["inviter"]}, connection, conversation, "welcome"), ""
-    )
+    inviter_event = {"user": event["inviter"]}
+    request = _build_event_request(payload, inviter_event, connection, conversation, text="welcome")
+    return IncomingMessage(request, thread="")
 
 
 def read_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
@@ -102,12 +112,13 @@ def read_file_removal(payload: Payload, connection: SlackConnection) -> Incoming
         return None
     message = value_at(event, "message")
     removed_files = list_removed_files(message, value_at(event, "previous_message"))
-    request = _build_silent_request(payload, message, connection) if removed_files else None
+    if not removed_files:
+        return None
+    request = _build_silent_request(payload, message, connection)
     if request is None:
         return None
-    return IncomingMessage(
-        replace(request, command=DETACH_FILES_COMMAND, args=Args.from_button(*removed_files)), ""
-    )
+    request = replace(request, command=DETACH_FILES_COMMAND, args=Args.from_button(*removed_files))
+    return IncomingMessage(request, thread="")
 
 
 def _read_deletion(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
@@ -116,7 +127,7 @@ def _read_deletion(payload: Payload, connection: SlackConnection) -> IncomingMes
     That message may have become an update or a comment.
     """
     request = _build_silent_request(payload, value_at(payload, "event", "previous_message"), connection)
-    return IncomingMessage(replace(request, is_deleted=True), "") if request else None
+    return IncomingMessage(replace(request, is_deleted=True), thread="") if request else None
 
 
 def _build_silent_request(payload: Payload, message: object, connection: SlackConnection) -> Request | None:
@@ -131,7 +142,7 @@ def _build_silent_request(payload: Payload, message: object, connection: SlackCo
         return None
     conversation = build_conversation_key(identifier_at(payload, "event", "channel"), connection)
     return replace(
-        _build_event_request(payload, message, connection, conversation, ""),
+        _build_event_request(payload, message, connection, conversation, text=""),
         message=f"{conversation.id}:{token_at(message, 'ts')}",
         origin=build_message_origin(conversation, message),
         unasked=True,
@@ -145,15 +156,16 @@ def _read_mentioning_message(payload: Payload, connection: SlackConnection) -> I
     """
     event = value_at(payload, "event")
     message = _find_new_or_edited_message(event, value_at(event, "subtype"))
-    return (
-        _read_channel_mention(payload, message, connection)
-        if message and _mentions_us(payload, message)
-        else None
-    )
+    if message and _mentions_us(payload, message):
+        return _read_channel_mention(payload, message, connection)
+    return None
 
 
 def _read_former_mention(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
-    """Reads an edit that removes the mention, because it still changes the update that the message became."""
+    """Reads an edit that removes the mention of the bot from a message.
+
+    The message may have become an update, and the edit must still change that update.
+    """
     event = value_at(payload, "event")
     message = _find_new_or_edited_message(event, value_at(event, "subtype"))
     was_mention = _mentions_us(payload, value_at(event, "previous_message"))
@@ -170,10 +182,10 @@ def _mentions_us(payload: Payload, message: object) -> bool:
 
 def _read_private_message(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
     """Reads a new or edited message from a person in their private conversation with the bot."""
-    event, bot_id = value_at(payload, "event"), _find_bot_user_id(payload)
-    subtype = value_at(event, "subtype")
-    message = _find_new_or_edited_message(event, subtype)
-    if message is None or value_at(event, "channel_type") != "im":
+    event = value_at(payload, "event")
+    bot_id = _find_bot_user_id(payload)
+    message = _find_new_or_edited_message(event, value_at(event, "subtype"))
+    if message is None or value_at(event, "channel_type") != "im":  # "im" is a direct message
         return None
     text = message.get("text")
     if message.get("bot_id") or message.get("user") == bot_id or not isinstance(text, str):
@@ -182,35 +194,36 @@ def _read_private_message(payload: Payload, connection: SlackConnection) -> Inco
         return None
     channel = identifier_at(event, "channel")
     conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=True)
-    request = drop_slash_command(
-        _build_message_request(payload, message, connection, conversation, text), (connection.command,)
-    )
-    if message.get("thread_ts") is None:
-        return _build_incoming_message(payload, request, "", message, text)
-    thread = token_at(message, "thread_ts")
-    return _build_incoming_message(
-        payload, replace(request, answers=f"{channel}:{thread}"), thread, message, text
-    )
+    request = _build_message_request(payload, message, connection, conversation, text)
+    request = drop_slash_command(request, (connection.command,))  # the text may begin with “/wg”
+    thread = ""
+    if message.get("thread_ts") is not None:
+        thread = token_at(message, "thread_ts")
+        request = replace(request, answers=f"{channel}:{thread}")
+    return _build_incoming_message(payload, request, thread, message, text)
 
 
 def _read_thread_reply(payload: Payload, connection: SlackConnection) -> IncomingMessage | None:
     """Reads a new or edited reply in the thread of one of our messages."""
-    event, bot_id = value_at(payload, "event"), _find_bot_user_id(payload)
+    event = value_at(payload, "event")
     subtype = value_at(event, "subtype")
     message = _find_new_or_edited_message(event, subtype)
-    if message is None or not _is_reply_in_our_thread(message, bot_id):
+    if message is None or not _is_reply_in_our_thread(message, _find_bot_user_id(payload)):
         return None
     text = message.get("text")
     if not isinstance(text, str):
         return None
-    if subtype in _NEW_MESSAGE_SUBTYPES and _is_empty(message, text):
+    is_new = subtype in _NEW_MESSAGE_SUBTYPES
+    if is_new and _is_empty(message, text):
         return None
-    channel, thread = identifier_at(event, "channel"), token_at(message, "thread_ts")
+    channel = identifier_at(event, "channel")
+    thread = token_at(message, "thread_ts")
     conversation = ConversationKey(Platform.SLACK, connection.team, channel, personal=False)
+    # For an edit, `answers` stays empty, so that the edit can only change a comment that we already know.
+    parent_reference = f"{channel}:{thread}" if is_new else ""
     request = replace(
         _build_message_request(payload, message, connection, conversation, text),
-        # For edits, we only look for comments that we already know.
-        answers=f"{channel}:{thread}" if subtype in _NEW_MESSAGE_SUBTYPES else "",
+        answers=parent_reference,
         message=f"{channel}:{token_at(message, 'ts')}",
         unasked=True,
     )
@@ -238,14 +251,16 @@ def _is_empty(message: Payload, text: str) -> bool:
 def _build_incoming_message(
     payload: Payload, request: Request, thread: str, message: Payload, text: str
 ) -> IncomingMessage:
-    """Wraps the request, and decides whether to offer the message as an update.
+    """Wraps the request, and decides whether to offer to post the message as an update.
 
-    Outside a thread, a new message with only a table or a forwarded message can have no other purpose.
+    We offer that for a new message outside a thread that has only pasted text, because such a message can
+    have no other purpose.
     """
-    own_text = mark_bot_mentions(text, _guess_bot_user_id(payload, text)).replace(MENTION_PLACEHOLDER, "")
-    pasted_text = extract_pasted_text(message)
-    should_offer = bool(pasted_text) and not (own_text.strip() or thread or request.is_edit)
-    return IncomingMessage(request, thread, should_offer)
+    marked_text = mark_bot_mentions(text, _guess_bot_user_id(payload, text))
+    own_text = marked_text.replace(MENTION_PLACEHOLDER, "").strip()
+    has_only_pasted_text = bool(extract_pasted_text(message)) and not own_text
+    should_offer = has_only_pasted_text and not thread and not request.is_edit
+    return IncomingMessage(request, thread, should_offer_as_update=should_offer)
 
 
 def _is_reply_in_our_thread(message: Mapping[str, object], bot_id: object) -> bool:
@@ -256,7 +271,9 @@ def _is_reply_in_our_thread(message: Mapping[str, object], bot_id: object) -> bo
     thread = message.get("thread_ts")
     if thread is None or thread == message.get("ts") or message.get("bot_id") is not None:
         return False
-    return message.get("parent_user_id") in (None, bot_id) and message.get("user") not in (None, bot_id)
+    is_our_thread = message.get("parent_user_id") in (None, bot_id)
+    is_by_person = message.get("user") not in (None, bot_id)
+    return is_our_thread and is_by_person
 
 
 def _find_bot_user_id(payload: Payload) -> object:
@@ -284,13 +301,13 @@ def _build_message_request(
 ) -> Request:
     """Builds the request for a message, with its formatting and files.
 
-    After an edit, Slack sends the mention again, with the key `edited`.
+    An edit arrives either as a `message_changed` event, or as another `app_mention` with the key `edited`.
     """
     bot_id = _guess_bot_user_id(payload, text)
     written = read_written(message, text, bot_id)
     command, args = split_command(written.line)
     return replace(
-        _build_event_request(payload, message, connection, conversation, ""),
+        _build_event_request(payload, message, connection, conversation, text=""),
         command=command,
         args=args,
         written=written,

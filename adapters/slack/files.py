@@ -35,7 +35,7 @@ SLACK_DOMAINS = ("slack.com", "slack-gov.com")
 CDN_DOMAINS = ("slack-edge.com", "slack-files.com")
 """Slack may redirect a download to these hosts. They do not get our token."""
 SCOPE_CACHE_LIFETIME = timedelta(minutes=5)
-"""It is short, because a workspace that reinstalls the app keeps its token, which then has other scopes."""
+"""It is short, because a workspace can reinstall the app, which changes the scopes of the same token."""
 
 
 class WorkspaceFiles:
@@ -58,25 +58,33 @@ class WorkspaceFiles:
 
     async def resolve_downloads(self, request: Request) -> Request:
         """Returns the request with its stubs looked up, or without downloads if we lack the scope."""
+        # `written` is the chat message with its files.
         written = request.written
         if written is None or not written.downloads:
             return request
         if not await self._has_scope.get(FILES_SCOPE, self._fetch_has_scope):
             return replace(request, written=replace(written, downloads=()))
+        # An update can have only `MAX_ATTACHED_FILES` files, and no more stubs than that are looked up.
         stubs = [download for download in written.downloads if is_stub(download)][:MAX_ATTACHED_FILES]
+        # `files` has a link for every file. `downloads` has an entry for each file that can be downloaded,
+        # and that entry's `file` is its link in `files`.
         files = list(written.files)
         downloads = list(written.downloads)
-        for stub, resolved in zip(stubs, await asyncio.gather(*map(self._resolve_stub, stubs)), strict=True):
-            index = downloads.index(stub)
-            # A stub that turns out to be only a link is removed from the downloads.
-            downloads[index : index + 1] = [resolved] if isinstance(resolved, Download) else []
-            files[files.index(stub.file)] = resolved.file if isinstance(resolved, Download) else resolved
+        resolved_stubs = await asyncio.gather(*map(self._resolve_stub, stubs))
+        for stub, resolved in zip(stubs, resolved_stubs, strict=True):
+            if isinstance(resolved, Download):
+                downloads[downloads.index(stub)] = resolved
+                link = resolved.file
+            else:  # the stub has turned out to be only a link
+                downloads.remove(stub)
+                link = resolved
+            files[files.index(stub.file)] = link
         return replace(request, written=replace(written, files=tuple(files), downloads=tuple(downloads)))
 
     async def download(self, source: str) -> ByteStream:
-        """Streams a file's content.
+        """Streams a file's content. `source` is a URL, or the id of a stub.
 
-        `source` is a URL, or the id of a stub. Raises the exceptions of a `FileSource`.
+        Raises `FileNotKept` if Slack refuses, and `Undelivered` if a later attempt may succeed.
         """
         url = source if "://" in source else await self._fetch_download_url(source)
         hosts = FileHosts(self._is_allowed, self._may_receive_token, self._connection.bot_token)
@@ -90,9 +98,9 @@ class WorkspaceFiles:
         return FILES_SCOPE not in (token.missing_scopes or ())
 
     async def _resolve_stub(self, stub: Download) -> Run | Download:
-        """Returns the file behind a stub.
+        """Returns the file behind a stub: a `Download`, or only a link (`Run`) if it cannot be downloaded.
 
-        If Slack fails or is slow, the stub stays, and the download asks again.
+        If Slack fails or is slow, it returns the stub itself, and `download` looks the file up later.
         """
         with suppress(Undelivered, TimeoutError):
             async with asyncio.timeout(LOOKUP_TIMEOUT_SECONDS):

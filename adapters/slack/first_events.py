@@ -35,11 +35,14 @@ class FirstEvent:
         if not (files and second_request.written):
             return None
         downloads = tuple(download for download in second_request.written.downloads if download.file in files)
-        return Written("", (), files, downloads)
+        return Written(line="", lines=(), files=files, downloads=downloads)
 
 
 class FirstEvents:
-    """The claims of all workspaces. The second event usually finds its claim in the cache."""
+    """The claims of all workspaces. The second event usually finds the claim in the cache.
+
+    `changes` stores the claims in the database, for the other replicas. Without it, they are only in memory.
+    """
 
     def __init__(self, changes: PlatformChanges | None) -> None:
         self._changes = changes
@@ -48,7 +51,8 @@ class FirstEvents:
     async def claim(self, mention: IncomingMessage) -> FirstEvent:
         """Returns the first event for this version of a message, which may be this one.
 
-        A message without a `version` comes in only one event, and needs no claim.
+        `mention.version` identifies the message and its latest edit. It is empty for anything but a mention
+        in a channel; such a message comes in only one event, and needs no claim.
         """
         if not mention.version:
             return FirstEvent(mention.request.id)
@@ -57,7 +61,7 @@ class FirstEvents:
         if claim is None:
             # A claim is the request id, followed by a hash for each file.
             claim = " ".join((mention.request.id, *map(_hash_file, _list_files(mention.request))))
-            if self._changes:
+            if self._changes:  # the database keeps the first claim, and returns that one
                 claim = await self._changes.claim(key, claim)
             self._cache[key] = claim
         request_id, *file_hashes = claim.split()
@@ -65,6 +69,7 @@ class FirstEvents:
 
 
 def _list_files(request: Request) -> tuple[Run, ...]:
+    """Returns the link to each file of the request's message, as a `Run` with the file's name and URL."""
     return request.written.files if request.written else ()
 
 

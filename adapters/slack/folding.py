@@ -52,14 +52,18 @@ def unfold_modal(payload: object) -> Json:
     hidden_blocks = _unpack(text_at(payload, "actions", 0, "value"))
     blocks: list[Json] = []
     for block in visible_blocks:
-        blocks += hidden_blocks if value_at(block, "block_id") == UNFOLD_ACTION_ID else [block]
+        if value_at(block, "block_id") == UNFOLD_ACTION_ID:
+            blocks += hidden_blocks
+        else:
+            blocks.append(block)
     return {name: view[name] for name in _MODAL_KEYS if name in view} | {"blocks": blocks}
 
 
 def _unpack(value: str) -> list[Json]:
     try:
         _, (packed,) = parse_button_value(value)
-        blocks = orjson.loads(zlib.decompressobj().decompress(base64.b85decode(packed), MAX_VIEW_BYTES))
+        compressed = base64.b85decode(packed)
+        blocks = orjson.loads(zlib.decompressobj().decompress(compressed, max_length=MAX_VIEW_BYTES))
     except (ValueError, zlib.error):
         raise RequestRejected(400, "not our button") from None
     if not isinstance(blocks, list):

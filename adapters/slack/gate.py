@@ -107,9 +107,8 @@ async def answer_challenges(scope: Scope, receive: Receive, send: Send) -> None:
 
 
 async def _answer_challenge(scope: Scope, receive: Receive) -> HttpResponse:
-    payload = decode_payload(
-        dict(scope["headers"]).get(b"content-type", b""), await read_body(scope, receive, MAX_BODY_BYTES)
-    )
+    content_type = dict(scope["headers"]).get(b"content-type", b"")
+    payload = decode_payload(content_type, await read_body(scope, receive, MAX_BODY_BYTES))
     if payload.get("type") != "url_verification":
         raise RequestRejected(404, "Slack is not connected")
     return _repeat_challenge(payload)

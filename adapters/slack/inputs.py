@@ -1,8 +1,16 @@
 """Renders the inputs of a form as the blocks of a Slack modal, and checks them against Slack's limits.
 
-A `Paragraph` that is `shaped` contains Markdown, and gets Slack's rich text editor. A `Line` that `holds` a
-person, a date or a time gets pickers, with a text box below them. Rarely used (“folded”) inputs are hidden
-behind a *More* button.
+There are five kinds of input:
+
+- A `Line` is one line of text. If it `holds` a person, a date or a time, it gets pickers, with a text box
+  below them.
+- A `Paragraph` has several lines. If it is `shaped`, it contains Markdown, and gets Slack's rich text editor.
+  `l10n.prose` parses that Markdown.
+- A `Choice` takes one of its options, and `Several` takes any number.
+- A `Ranking` takes a rank for each option. `ranking_field` returns the name under which that rank is
+  submitted.
+
+Rarely used (“folded”) inputs come last, and the empty ones among them are hidden behind a *More* button.
 """
 
 from __future__ import annotations
@@ -46,16 +54,17 @@ def would_lose_text(field: Input, l10n: Localizer) -> bool:
         lines = l10n.prose(field.value).lines
         # A text above `field.limit` has just been typed into this input, and is shown again so that the
         # writer can shorten it.
-        return MAX_RICH_INPUT_LENGTH < len(field.value) <= field.limit or _has_too_many_parts(
-            render_editable_text(lines)
-        )
+        was_just_typed = len(field.value) > field.limit
+        is_too_long = len(field.value) > MAX_RICH_INPUT_LENGTH and not was_just_typed
+        return is_too_long or _has_too_many_parts(render_editable_text(lines))
     return isinstance(field, Line | Paragraph) and len(field.value) > MAX_PLAIN_INPUT_LENGTH
 
 
 def _has_too_many_parts(rich_text: Json) -> bool:
     """Whether a rich text block exceeds one of Slack's limits on its elements or its size."""
     parts = rich_text["elements"]
-    sections = [*parts, *(item for part in parts for item in part["elements"] if "elements" in item)]
+    list_items = [item for part in parts for item in part["elements"] if "elements" in item]
+    sections = [*parts, *list_items]
     is_crowded = any(len(section["elements"]) > MAX_RICH_TEXT_PARTS for section in sections)
     return is_crowded or len(parts) > MAX_SECTIONS or len(json.dumps(rich_text)) > MAX_RICH_INPUT_JSON_LENGTH
 
@@ -84,7 +93,7 @@ def predict_untouched(field: Input, l10n: Localizer) -> str:
 
 
 def list_hidden_inputs(form: Form, l10n: Localizer) -> list[Input]:
-    """Returns the inputs behind *More*.
+    """Returns the folded inputs that are hidden behind *More*.
 
     Only empty ones qualify, because Slack sends no value for a hidden input.
     """
@@ -93,48 +102,65 @@ def list_hidden_inputs(form: Form, l10n: Localizer) -> list[Input]:
 
 
 def render_inputs(form: Form, l10n: Localizer) -> list[Json]:
-    """Returns the blocks of all inputs, with the rarely used ones last, behind *More* if they fit into it."""
+    """Returns the blocks of all inputs, with the folded ones last.
+
+    The *More* button stores the hidden blocks in its value. If they are too long for that, they are shown
+    too.
+    """
     hidden_inputs = list_hidden_inputs(form, l10n)
     ordered_inputs = sorted(form.inputs, key=lambda field: form_values.is_folded(form, field))
     visible_blocks = [
         block for field in ordered_inputs if field not in hidden_inputs for block in render_input(field, l10n)
     ]
     hidden_blocks = [block for field in hidden_inputs for block in render_input(field, l10n)]
-    more_button = fold_blocks(hidden_blocks, l10n.words("More")) if hidden_blocks else None
-    return [*visible_blocks, more_button] if more_button else [*visible_blocks, *hidden_blocks]
+    if not hidden_blocks:
+        return visible_blocks
+    if more_button := fold_blocks(hidden_blocks, l10n.words("More")):
+        return [*visible_blocks, more_button]
+    return [*visible_blocks, *hidden_blocks]
 
 
 def render_input(field: Input, l10n: Localizer) -> list[Json]:
     """Returns the blocks of one input; none for a choice without options."""
     match field:
         case Line() if field.holds:
-            picker_blocks = [_render_block(*picker) for picker in render_pickers(field, l10n)]
+            picker_blocks = [_render_block(line, picker) for line, picker in render_pickers(field, l10n)]
             hint = f"{describe_requirement(field, l10n)} {field.hint}".strip()
-            return [*picker_blocks, *render_input(replace(build_text_box(field, l10n), hint=hint), l10n)]
-        case Line():
-            element: Json = {"type": "plain_text_input"}
-            value = field.value
+            text_box = replace(build_text_box(field, l10n), hint=hint)
+            return [*picker_blocks, *render_input(text_box, l10n)]
         case Paragraph(shaped=True):  # a plain input takes 3,000 characters, and has no lists
-            lines = l10n.prose(field.value).lines
-            element = {
-                "type": "rich_text_input",
-                **({"initial_value": render_editable_text(lines)} if lines else {}),
-            }
-            return [_render_block(field, element)]
-        case Paragraph():
-            max_length = min(max(field.limit, len(field.value), 1), MAX_PLAIN_INPUT_LENGTH)
-            element = {"type": "plain_text_input", "multiline": True, "max_length": max_length}
-            value = field.value
+            return [_render_block(field, _render_rich_input(field, l10n))]
+        case Line() | Paragraph():
+            return [_render_block(field, _render_plain_input(field))]
         case Choice() | Several():
             options = _render_options(field.options)
-            return [_render_block(field, _render_choice(field, options))] if options else []
+            if not options:
+                return []
+            if isinstance(field, Choice):
+                return [_render_block(field, _render_single_choice(field, options))]
+            return [_render_block(field, _render_multiple_choice(field, options))]
         case Ranking():
             return _render_ranking(field, l10n)
         case _:
             assert_never(field)
-    if value:
-        element["initial_value"] = value
-    return [_render_block(field, element)]
+
+
+def _render_rich_input(field: Paragraph, l10n: Localizer) -> Json:
+    element: Json = {"type": "rich_text_input"}
+    if lines := l10n.prose(field.value).lines:
+        element["initial_value"] = render_editable_text(lines)
+    return element
+
+
+def _render_plain_input(field: Line | Paragraph) -> Json:
+    element: Json = {"type": "plain_text_input"}
+    if isinstance(field, Paragraph):
+        # The initial value must fit, even if it is above the limit.
+        max_length = min(max(field.limit, len(field.value), 1), MAX_PLAIN_INPUT_LENGTH)
+        element |= {"multiline": True, "max_length": max_length}
+    if field.value:
+        element["initial_value"] = field.value
+    return element
 
 
 def _render_block(field: Input, element: Json) -> Json:
@@ -153,43 +179,52 @@ def _render_block(field: Input, element: Json) -> Json:
 def _render_options(options: Iterable[tuple[str, str]]) -> list[Json]:
     """Renders (value, label) pairs, without duplicates and without those that exceed Slack's limits."""
     labels_by_value = {value: label for value, label in options if 0 < len(value) <= MAX_OPTION_VALUE_LENGTH}
-    return [_render_option(*option) for option in labels_by_value.items()][
-        : MAX_OPTION_GROUPS * MAX_OPTIONS_PER_GROUP
-    ]
+    rendered_options = [_render_option(value, label) for value, label in labels_by_value.items()]
+    return rendered_options[: MAX_OPTION_GROUPS * MAX_OPTIONS_PER_GROUP]
 
 
 def _render_option(value: str, label: str) -> Json:
     """Renders one option. A long label continues in the description below it."""
     option: Json = {"text": render_plain_text(label, MAX_LABEL_LENGTH), "value": value}
     if len(label) > MAX_LABEL_LENGTH:
-        # The shortened label ends with an ellipsis, which the - 1 leaves out.
-        rest = label[len(option["text"]["text"]) - 1 :].strip()
+        shown_length = len(option["text"]["text"]) - 1  # without the ellipsis at its end
+        rest = label[shown_length:].strip()
         option["description"] = render_plain_text(f"…{rest}", MAX_LABEL_LENGTH)
     return option
 
 
-def _render_choice(field: Choice | Several, options: list[Json]) -> Json:
-    """Renders a few options as radio buttons or checkboxes, and many as a menu, if necessary in groups.
+def _render_single_choice(field: Choice, options: list[Json]) -> Json:
+    """Renders a few options as radio buttons, and many as a menu.
 
-    A single choice that already has a value is a menu too, because most people keep that value.
+    A choice that already has a value is a menu too, because most people keep that value.
     """
-    is_single = isinstance(field, Choice)
-    prefers_menu = field.value if isinstance(field, Choice) else field.menu
-    if len(options) <= MAX_VISIBLE_OPTIONS and not prefers_menu:
-        element: Json = {"type": "radio_buttons" if is_single else "checkboxes", "options": options}
+    if len(options) <= MAX_VISIBLE_OPTIONS and not field.value:
+        element: Json = {"type": "radio_buttons", "options": options}
     else:
-        element = {"type": "static_select" if is_single else "multi_static_select", **_group_options(options)}
-    if isinstance(field, Several) and field.menu:
+        element = {"type": "static_select", **_group_options(options)}
+    if selected_options := [option for option in options if option["value"] == field.value]:
+        element["initial_option"] = selected_options[0]
+    return element
+
+
+def _render_multiple_choice(field: Several, options: list[Json]) -> Json:
+    """Renders a few options as checkboxes, and many as a menu.
+
+    `field.menu` is the text on the closed menu. If it is set, even a few options become a menu.
+    """
+    if len(options) <= MAX_VISIBLE_OPTIONS and not field.menu:
+        element: Json = {"type": "checkboxes", "options": options}
+    else:
+        element = {"type": "multi_static_select", **_group_options(options)}
+    if field.menu:
         element["placeholder"] = render_plain_text(field.menu, MAX_LABEL_LENGTH)
-    values = (field.value,) if isinstance(field, Choice) else field.values
-    if selected_options := [option for option in options if option["value"] in values]:
-        element |= (
-            {"initial_option": selected_options[0]} if is_single else {"initial_options": selected_options}
-        )
+    if selected_options := [option for option in options if option["value"] in field.values]:
+        element["initial_options"] = selected_options
     return element
 
 
 def _group_options(options: list[Json]) -> Json:
+    """Returns a menu's `options`, or its `option_groups` if there are too many for one list."""
     if len(options) <= MAX_OPTIONS_PER_GROUP:
         return {"options": options}
     groups = [
@@ -201,17 +236,23 @@ def _group_options(options: list[Json]) -> Json:
 
 def _render_ranking(field: Ranking, l10n: Localizer) -> list[Json]:
     """Renders a menu of ranks for each option, or number fields if there are many options."""
-    uses_menus, ranks = len(field.options) <= MAX_RANKING_MENUS, ranking.get_initial_ranks(field)
-    hint = field.hint if uses_menus else ranking.format_number_fields_hint(field, l10n)
-    options = _render_options(ranking.list_rank_choices(field, l10n)) if uses_menus else []
-    blocks = [render_label(field.label), *([render_context(hint)] if hint.strip() else [])]
+    uses_menus = len(field.options) <= MAX_RANKING_MENUS
+    ranks = ranking.get_initial_ranks(field)
+    if uses_menus:
+        hint = field.hint
+        menu_options = _render_options(ranking.list_rank_choices(field, l10n))
+    else:
+        hint = ranking.format_number_fields_hint(field, l10n)
+        menu_options = []
+    blocks = [render_label(field.label)]
+    if hint.strip():
+        blocks.append(render_context(hint))
     for value, label in field.options:
         rank = ranks.get(value, ranking.UNRANKED_VALUE)
-        element = _render_rank_menu(options, rank) if uses_menus else _render_rank_number(field, rank)
+        element = _render_rank_menu(menu_options, rank) if uses_menus else _render_rank_number(field, rank)
         # A menu has an entry for “not ranked”, so only a number field needs to be optional.
-        blocks.append(
-            _render_block(Line(ranking_field(field.name, value), label, optional=not uses_menus), element)
-        )
+        rank_input = Line(ranking_field(field.name, value), label, optional=not uses_menus)
+        blocks.append(_render_block(rank_input, element))
     return blocks
 
 
@@ -221,6 +262,7 @@ def _render_rank_menu(options: list[Json], rank: str) -> Json:
 
 
 def _render_rank_number(field: Ranking, rank: str) -> Json:
+    # If the ranking allows “no opinion” (`no_opinion`), people enter 0 for it.
     min_value = ranking.NO_OPINION_NUMBER if field.no_opinion else "1"
     element: Json = {
         "type": "number_input",
@@ -235,8 +277,9 @@ def _render_rank_number(field: Ranking, rank: str) -> Json:
 
 def _render_group(options: list[Json]) -> Json:
     """Labels a group of options with its first and last label."""
-    max_length = MAX_LABEL_LENGTH // 2 - 2
-    first, last = (shorten_text(options[index]["text"]["text"], max_length) for index in (0, -1))
+    max_length = MAX_LABEL_LENGTH // 2 - 2  # leaves room for the dash between them
+    first = shorten_text(options[0]["text"]["text"], max_length)
+    last = shorten_text(options[-1]["text"]["text"], max_length)
     return {
         "label": render_plain_text(f"{first} {EMPTY_PLACEHOLDER} {last}", MAX_LABEL_LENGTH),
         "options": options,

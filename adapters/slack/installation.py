@@ -25,7 +25,11 @@ _ERROR_CODES_BY_FAILURE = {
 
 
 def classify_failure(error: Undelivered) -> InstallFailure:
-    """Returns why the installation failed, given the error of the token request."""
+    """Returns why the installation failed, given the error of the token request.
+
+    A rate limit (`Deferred`, `Throttled`) or a missing answer (`Uncertain`) counts as unreachable. The text
+    of any other error is Slack's error code.
+    """
     if isinstance(error, Deferred | Throttled | Uncertain):
         return InstallFailure.UNREACHABLE
     failures = (failure for failure, codes in _ERROR_CODES_BY_FAILURE.items() if str(error) in codes.split())
@@ -33,7 +37,10 @@ def classify_failure(error: Undelivered) -> InstallFailure:
 
 
 class SlackInstaller:
-    """Implements `adapters.chat.installing.Installer`."""
+    """Slack's side of an installation. It implements `adapters.chat.installing.Installer`.
+
+    `_app` is the running adapter, and `_client` has our OAuth credentials. A `tenant` is a workspace's id.
+    """
 
     def __init__(self, app: SlackApp, installable_app: InstallableApp) -> None:
         self._app = app
@@ -64,6 +71,7 @@ class SlackInstaller:
         except Undelivered as error:
             log.warning("the app was not installed", extra={"reason": str(error)})
             raise NotInstalled(classify_failure(error), str(error)) from error
+        # We accept an installation for one workspace, but not for a whole enterprise (a group of workspaces).
         if value_at(response.data, "is_enterprise_install") or not value_at(response.data, "team", "id"):
             raise NotInstalled(InstallFailure.WHOLE_ORGANISATION)
         return Grant(

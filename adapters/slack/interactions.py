@@ -21,10 +21,10 @@ class Press:
     request: Request
     trigger_id: str
     response_url: str = ""
-    """Empty outside messages.
+    """Empty unless the press comes from a message.
 
-    For a permanent message in a direct message conversation, "#channel:ts" is appended, because a modal that
-    the message opens learns nothing else about it.
+    For a permanent message in a direct message conversation, "#channel:ts" is appended, which identifies that
+    message. It is part of the URL because a modal that the button opens stores only the URL.
     """
     is_ephemeral: bool = False
     """Whether only this person can see the pressed message."""
@@ -79,10 +79,9 @@ class IncomingMessage:
     should_offer_as_update: bool = False
     """Whether it consists only of a table or a forwarded message, which we offer to post as an update."""
     version: str = ""
-    """Identifies this version of a message that mentions the bot in a channel, because Slack may send two
-    events for it.
+    """Identifies this version of a message that mentions the bot in a channel.
 
-    Empty for other messages.
+    It is needed because Slack may send two events for such a message. It is empty for other messages.
     """
 
 

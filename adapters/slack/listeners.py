@@ -84,9 +84,8 @@ class Listeners:
         except Exception:
             if call.has_listener:
                 raise
-            raise RequestRejected(
-                400, "not understood"
-            ) from None  # Bolt cannot read it, or finds no listener
+            # Bolt cannot read the payload, or finds no listener for it.
+            raise RequestRejected(400, "not understood") from None
         return HttpResponse(response.status, response.body.encode(), JSON_HEADERS if response.body else ())
 
     async def _on_press(self, ack: AsyncAck, call: Call) -> None:
@@ -95,6 +94,7 @@ class Listeners:
         await ack()
 
     async def _on_unfold(self, ack: AsyncAck, call: Call) -> None:
+        """Handles a modal's *More* button, which reveals its hidden inputs."""
         if press := await call.read(payloads.read_press):
             self._handlers.show_modal(call.workspace, press.view_id, unfold_modal(call.payload))
         await ack()
@@ -122,20 +122,22 @@ class Listeners:
     async def _on_message(self, call: Call) -> None:
         if removal := await call.read(events.read_file_removal):
             await self._handlers.answer_message(call.workspace, removal)
-        if mention := await call.read(events.read_message):
-            await self._handlers.answer_message(call.workspace, mention)
+        if message := await call.read(events.read_message):
+            await self._handlers.answer_message(call.workspace, message)
 
     async def _on_mention(self, call: Call) -> None:
         if mention := await call.read(events.read_mention):
             await self._handlers.answer_message(call.workspace, mention)
 
-    # The next four skip the rate limit, because Slack sends hundreds of events when somebody fills a channel.
+    # The next four listeners skip the rate limit, because Slack sends hundreds of events when somebody fills
+    # a channel. They set `has_listener` themselves; the other listeners leave that to `Call.read` or
+    # `Call.check_rate_limit`.
 
     async def _on_join(self, event: Payload, call: Call) -> None:
         call.has_listener = True
         await self._handlers.record_member_change(call.workspace, identifier_at(event, "channel"))
-        if mention := await call.read(events.read_invitation):
-            await self._handlers.answer_message(call.workspace, mention)
+        if invitation := await call.read(events.read_invitation):
+            await self._handlers.answer_message(call.workspace, invitation)
 
     async def _on_leave(self, event: Payload, call: Call) -> None:
         call.has_listener = True
@@ -165,6 +167,7 @@ class Listeners:
         await self._handlers.move_channel(call.workspace, old_id, new_id)
 
     async def _on_migration(self, call: Call) -> None:
+        """Handles a workspace's move into an enterprise (Slack's “Grid”), which gives its people new ids."""
         call.check_rate_limit()
         await self._handlers.store_global_ids(call.workspace)
 
@@ -203,10 +206,10 @@ class Call:
         return self.payload.get("type") == "block_actions"
 
     def check_rate_limit(self, person: tuple[str, str] | None = None) -> None:
-        """Counts the call towards a rate limit, and raises `RequestRejected` if that is exceeded.
+        """Counts the call towards two rate limits, and raises `RequestRejected` if one is exceeded.
 
-        The limit is that of `person`, who is given as (workspace, user), or otherwise that of the workspace
-        itself.
+        They are the limits of the workspace and of `person`, who is given as (workspace, user). For an event
+        without a person, the workspace takes the person's place.
         """
         self.has_listener = True
         team = self.workspace.connection.team
@@ -234,7 +237,7 @@ class Call:
 
 def _create_app() -> AsyncApp:
     app = AsyncApp(
-        name="plenary.slack.bolt",  # Bolt silences the logger with its name
+        name="plenary.slack.bolt",  # Bolt silences the logger that has this name
         logger=get_quiet_logger(),
         client=AsyncWebClient(retry_handlers=[], logger=get_quiet_logger()),
         authorize=_authorise,

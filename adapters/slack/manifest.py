@@ -40,9 +40,8 @@ def build_manifest(url: str, *, socket_mode: bool = False) -> str:
     manifest = (files("manifest") / "slack.yaml").read_text("utf-8").replace("PLENARY_URL", url.rstrip("/"))
     is_https = url.startswith("https://")
     if socket_mode or not is_https:
-        manifest = _REQUEST_URL_LINES.sub("", manifest).replace(
-            "socket_mode_enabled: false", "socket_mode_enabled: true"
-        )
+        manifest = _REQUEST_URL_LINES.sub("", manifest)
+        manifest = manifest.replace("socket_mode_enabled: false", "socket_mode_enabled: true")
     return manifest if is_https else _REDIRECT_URL_LINES.sub("", manifest)
 
 

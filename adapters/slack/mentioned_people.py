@@ -23,7 +23,10 @@ The value of a user picker has no pipe, so it does not match and is left alone.
 
 
 def list_mentioned_users(request: Request) -> list[str]:
-    """Returns the user ids of the mentioned people, each once."""
+    """Returns the user ids of the mentioned people, each once.
+
+    It searches the values of a form (`args.fields`) and the text of a typed message (`written`).
+    """
     texts = list(request.args.fields.values())
     if request.written:
         texts += [request.written.line, *(line.plain_text for line in request.written.lines)]
@@ -35,9 +38,10 @@ def insert_names(request: Request, names: Mapping[str, str]) -> Request:
 
     A mention keeps its label if `names` has no name for it.
     """
-    if request.args.fields:
+    if request.args.fields:  # the values of a form
         fields = {name: _label_mentions(text, names) for name, text in request.args.fields.items()}
         return replace(request, args=Args.from_form(fields))
+    # A typed message has its text twice: as one plain `line`, and as formatted `lines`.
     written = expect(request.written)
     line = _label_mentions(written.line, names)
     lines = tuple(_label_mentions_in_line(prose_line, names) for prose_line in written.lines)

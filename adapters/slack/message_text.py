@@ -27,7 +27,7 @@ from adapters.text.prose import build_file_link, is_safe_url
 from bot.domain.prose import MAX_RICH_TEXT_LENGTH, ProseLine, Run, normalise_lines
 from bot.requests import Download, Written
 
-_NAMED_TAG = re.compile(r"<(?:#|!subteam\^)(\w+)\|[^<>]+>")
+_NAMED_TAG = re.compile(r"<(?:#|!subteam\^)(?P<id>\w+)\|[^<>]+>")
 """A mention of a channel or user group with its name, such as `<#C123|general>`."""
 _LINK_PREVIEW_KEYS = ("from_url", "original_url", "app_unfurl_url", "is_app_unfurl", "is_msg_unfurl")
 """An attachment with one of these keys is the preview of a link."""
@@ -44,22 +44,21 @@ def read_written(message: object, mrkdwn: str, bot_id: str = "") -> Written:
     Tables and forwarded messages are only in the formatted `lines`, so that their text is never part of a
     command. They become the plain `line` too if the message has no other text.
     """
-    # Each mention of the bot becomes a placeholder character, which the last step removes or turns into the
-    # bot's name.
+    # Each mention of the bot becomes a placeholder character. Finally, `replace_mentions` removes those at
+    # the beginning and the end of the message, and turns the others into the bot's name.
     marked_text = mark_bot_mentions(mrkdwn, bot_id)
-    line = (
-        decode_text(marked_text)
-        if marked_text.replace(MENTION_PLACEHOLDER, "").strip()
-        else marked_text + extract_pasted_text(message)
-    )
+    has_own_text = bool(marked_text.replace(MENTION_PLACEHOLDER, "").strip())
+    line = decode_text(marked_text) if has_own_text else marked_text + extract_pasted_text(message)
+    # No command takes a longer text, so its formatting is not parsed.
     if len(line) > MAX_RICH_TEXT_LENGTH:
-        return replace_mentions(Written(line, ()))
+        return replace_mentions(Written(line, lines=()))
     own_lines = _read_own_lines(list_at(message, "blocks"), mrkdwn, _collect_named_tags(message))
     lines = [own_line if own_line.is_row else _mark_bot_mentions(own_line, bot_id) for own_line in own_lines]
     if begins_with_mention(line):
         lines = _put_command_first(lines)
     rich_lines = normalise_lines([*lines, *_read_attachments(message)])
     files = (*map(read_file, _list_files(message)), *_list_non_text_parts(message))
+    # Despite its name, `add_attachments` adds the files, and not Slack's `attachments`.
     return replace_mentions(add_attachments(Written(line, rich_lines), files))
 
 
@@ -71,14 +70,17 @@ def read_file(file: object) -> Run | Download:
     link = _build_file_link(file)
     file_id = optional_text_at(file, "id")
     if file_id.isalnum() and value_at(file, "file_access") == "check_file_info":
-        # A stub: the id takes the place of the URL (see `is_stub`).
-        return Download(link, file_id, file_id)
+        # A stub: Slack has sent only the id, and the rest must be looked up. The id takes the place of the
+        # URL (see `is_stub`).
+        return Download(link, file_id, source=file_id)
     url = optional_text_at(file, "url_private_download")
     is_uploaded = optional_text_at(file, "mode") in _UPLOADED_FILE_MODES and not value_at(file, "is_external")
     if not (file_id and "://" in url and is_uploaded):
         return link
     size = value_at(file, "size")
-    return Download(link, file_id, url, size if isinstance(size, int) and 0 < size < 2**31 else 0)
+    if isinstance(size, int) and 0 < size < 2**31:
+        return Download(link, file_id, source=url, size=size)
+    return Download(link, file_id, source=url)
 
 
 def is_stub(download: Download) -> bool:
@@ -101,7 +103,8 @@ def extract_pasted_text(message: object) -> str:
 def list_removed_files(message: object, previous_message: object) -> list[str]:
     """Returns the URL of each file that was in `previous_message`, but is not in `message`.
 
-    Slack may already show the file as deleted in the previous version too. The list then has its id instead.
+    Slack may already show the file as deleted in `previous_message` too, without its URL. The list then has
+    the file's id instead.
     """
     remaining_ids = {optional_text_at(file, "id") for file in _list_files(message)}
     removed_files = (
@@ -119,7 +122,7 @@ def _list_files(message: object) -> list[object]:
 
 def _collect_named_tags(message: object) -> dict[str, str]:
     """Returns the tag of each mentioned channel and user group, by id. Only the mrkdwn has their names."""
-    return {tag[1]: tag[0] for tag in _NAMED_TAG.finditer(optional_text_at(message, "text"))}
+    return {tag["id"]: tag.group() for tag in _NAMED_TAG.finditer(optional_text_at(message, "text"))}
 
 
 def _has_text(blocks: list[object]) -> bool:
@@ -127,8 +130,10 @@ def _has_text(blocks: list[object]) -> bool:
 
 
 def _read_own_lines(blocks: list[object], mrkdwn: str, named_tags: Mapping[str, str]) -> list[ProseLine]:
-    """Returns the lines of the blocks, after those of the mrkdwn if no block has the message's text."""
-    return [*([] if _has_text(blocks) else read_mrkdwn(mrkdwn)), *read_blocks(blocks, named_tags)]
+    """Returns the lines of the blocks. If no block has the message's text, the mrkdwn's lines come first."""
+    if _has_text(blocks):
+        return read_blocks(blocks, named_tags)
+    return [*read_mrkdwn(mrkdwn), *read_blocks(blocks, named_tags)]
 
 
 def _mark_bot_mentions(line: ProseLine, bot_id: str) -> ProseLine:
@@ -151,7 +156,8 @@ def _list_attachments(message: object) -> Iterator[object]:
     for attachment in list_at(message, "attachments"):
         url = optional_text_at(attachment, "from_url").partition("?")[0]
         # A shared message whose URL is in the text is only the preview of that link.
-        is_forwarded = value_at(attachment, "is_share") and not (url and url in text)
+        is_linked_in_text = url and url in text
+        is_forwarded = value_at(attachment, "is_share") and not is_linked_in_text
         if is_forwarded or not any(value_at(attachment, name) for name in _LINK_PREVIEW_KEYS):
             yield attachment
 
@@ -185,9 +191,10 @@ def _build_attribution(attachment: object) -> list[ProseLine]:
 
 
 def _list_non_text_parts(message: object) -> Iterator[Run]:
-    """Yields a name or link for each other part that has no text to keep, such as a picture or a video.
+    """Yields a name or link for each part without text to keep, such as a picture or a video.
 
-    The files of a forwarded message stay links, because its author has not agreed to a copy.
+    The message's own files are not included. The files of a forwarded message are included as links, and are
+    not downloaded, because its author has not agreed to a copy.
     """
     yield from list_non_text_blocks(_list_blocks(message))
     for attachment in _list_attachments(message):
@@ -196,7 +203,7 @@ def _list_non_text_parts(message: object) -> Iterator[Run]:
         has_text = (
             value_at(attachment, "is_share") or value_at(attachment, "text") or _list_blocks(attachment)
         )
-        if not has_text or any(value_at(attachment, name) for name in ("title", "fields", "image_url")):
-            yield build_file_link(
-                optional_text_at(attachment, "title"), optional_text_at(attachment, "title_link")
-            )
+        has_other_parts = any(value_at(attachment, name) for name in ("title", "fields", "image_url"))
+        if not has_text or has_other_parts:
+            title = optional_text_at(attachment, "title")
+            yield build_file_link(title, optional_text_at(attachment, "title_link"))

@@ -1,8 +1,12 @@
 """Sends the outbox's messages to a Slack workspace, and reads its channels, profiles and files.
 
 A message's *reference* is "channel:ts", where `ts` is Slack's id of the message. Each posted message has a
-unique *mark* in its metadata, by which `find` can tell whether an attempt with an unknown outcome arrived.
+unique *mark* in its metadata, by which `find` can tell whether an attempt with an unknown outcome arrived. An
+`Address` is a conversation, or the private chat with its `person` if that is set.
+
 Calls to Slack raise subclasses of `Undelivered`; the text of such an exception is usually Slack's error code.
+`Gone` means that one conversation cannot be reached, `ConnectionBroken` that the workspace blocks our app or
+a method, and `ContentRejected` that Slack refuses only this call.
 """
 
 from __future__ import annotations
@@ -43,7 +47,7 @@ MEMBERS_PER_PAGE = 200
 ACCOUNT_INACTIVE_CODE = "account_inactive"
 """Either our own account or the recipient's is inactive."""
 CHANNEL_NOT_FOUND_CODE = "channel_not_found"
-"""The person may have left the workspace. Slack also says this if only the conversation is lost."""
+"""For a private message, either the recipient has left the workspace, or only the conversation is lost."""
 USER_NOT_FOUND_CODE = "user_not_found"
 
 
@@ -65,12 +69,12 @@ class SlackMessenger:
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:
         """Posts a message and returns its reference.
 
-        `mark` goes into the metadata, which members can read.
+        `mark` goes into the metadata, which members can read. With `repeat`, the title begins with “Resent”.
         """
         if repeat:
             card = mark_as_resent(card, self._localizers(card.language))
         channel = address.person.user if address.person else address.conversation.id
-        thread = address.thread.partition(":")[2] or None
+        thread = _get_thread_ts(address) or None
         metadata = {"event_type": METADATA_EVENT_TYPE, "event_payload": {"mark": mark}}
 
         async def send(content: Json) -> AsyncSlackResponse:
@@ -98,15 +102,15 @@ class SlackMessenger:
         messages to apps outside its Marketplace, and some workspaces return none.
         """
         try:
-            channel, client = await self._find_channel(address), self._client
-            if thread := address.thread.partition(":")[2]:
+            channel = await self._find_channel(address)
+            if thread := _get_thread_ts(address):
                 limit = MAX_SEARCHED_REPLIES
-                api_call = client.conversations_replies(
+                api_call = self._client.conversations_replies(
                     channel=channel, ts=thread, limit=limit, include_all_metadata=True
                 )
             else:
                 limit = MAX_SEARCHED_MESSAGES
-                api_call = client.conversations_history(
+                api_call = self._client.conversations_history(
                     channel=channel, limit=limit, include_all_metadata=True
                 )
             response = await call_slack(api_call)
@@ -116,25 +120,22 @@ class SlackMessenger:
             return None  # we may not read the history, but may still be able to post
         for message in response["messages"]:
             metadata = message.get("metadata") or {}
-            if metadata.get("event_type") == METADATA_EVENT_TYPE and metadata.get("event_payload") == {
-                "mark": mark
-            }:
+            is_ours = metadata.get("event_type") == METADATA_EVENT_TYPE
+            if is_ours and metadata.get("event_payload") == {"mark": mark}:
                 return f"{channel}:{message['ts']}"
-        # If Slack has held back messages that we asked for, ours may be among them.
-        return None if response.get("has_more") and len(response["messages"]) < limit else ""
+        if response.get("has_more") and len(response["messages"]) < limit:
+            return None  # Slack has held back messages that we asked for, and ours may be among them
+        return ""
 
     async def find_entrance(self, address: Address) -> ChannelAccess:
-        """Returns a channel's link, name and visibility.
+        """Returns a channel's link and name, and whether it is open to the whole workspace or private.
 
-        Raises `Gone` if the bot cannot post there.
-
-        This must be checked here, because Slack also lists the members of archived channels, and of public
-        ones that we are not in.
+        Raises `Gone` if the bot cannot post there. `list_members` would not notice that, because Slack also
+        lists the members of archived channels, and of public ones that we are not in.
         """
         channel = address.conversation.id
-        channel_info = value_at(
-            (await call_slack(self._client.conversations_info(channel=channel))).data, "channel"
-        )
+        response = await call_slack(self._client.conversations_info(channel=channel))
+        channel_info = value_at(response.data, "channel")
         if value_at(channel_info, "is_archived") is True:
             raise Gone("is_archived")
         if value_at(channel_info, "is_member") is False:
@@ -142,6 +143,7 @@ class SlackMessenger:
         link = build_channel_link(self._connection.team, channel)
         # An “mpim” is a direct message between several people.
         name = "" if value_at(channel_info, "is_mpim") is True else optional_text_at(channel_info, "name")
+        # If Slack does not say, the channel counts as neither open nor private.
         is_private = value_at(channel_info, "is_private")
         display_name = f"#{name}" if name else None
         return ChannelAccess(
@@ -168,6 +170,7 @@ class SlackMessenger:
         return self._files.download(source)
 
     async def is_closed(self, address: Address) -> bool:
+        """Whether the account of the address's person is deactivated."""
         return await self.is_deactivated(expect(address.person).user)
 
     async def is_deactivated(self, user: str) -> bool:
@@ -197,7 +200,8 @@ class SlackMessenger:
             if address.person is None or str(error) not in (ACCOUNT_INACTIVE_CODE, CHANNEL_NOT_FOUND_CODE):
                 raise
             if str(error) == ACCOUNT_INACTIVE_CODE:
-                await call_slack(self._client.auth_test())  # this also fails if our own account is the cause
+                # This raises if our own account is the inactive one. Otherwise it is the recipient's.
+                await call_slack(self._client.auth_test())
             elif not await self._has_left(address.person):
                 raise
             raise Gone(str(error), UnreachableReason.CLOSED) from error
@@ -209,13 +213,17 @@ class SlackMessenger:
         """
         connection = self._connection
         target = RenderTarget(connection.team, self._localizers, zone, connection.command)
-        with_tables, without_tables = (
-            render_message(card, target),
-            render_message(card, target, allows_table=False),
-        )
+        with_tables = render_message(card, target)
+        without_tables = render_message(card, target, allows_table=False)
         for content in (with_tables, without_tables):
             try:
-                return await send_content(send, content)
+                return await send_content(send, content)  # this also tries without the picture
             except ContentRejected as error:
                 log.warning("a message is sent in a plainer form", extra={"reason": str(error)})
         return await call_slack(send({"text": without_tables["text"], "blocks": []}))
+
+
+def _get_thread_ts(address: Address) -> str:
+    """Returns the `ts` of the first message in the address's thread; "" outside a thread."""
+    _, _, ts = address.thread.partition(":")
+    return ts

@@ -54,35 +54,48 @@ def render_modal(view: View, target: RenderTarget, channel: str, step_url: str =
         case Form():
             modal = _render_form(view, target, ModalData(view.command, channel=channel, step=step_url))
             l10n = target.localizers(view.language)
-            return modal or render_modal(ranking.render_form_too_long(view, l10n, "Slack"), target, channel)
+            if modal:
+                return modal
+            return render_modal(ranking.render_form_too_long(view, l10n, "Slack"), target, channel)
         case _:
             assert_never(view)
 
 
 def _render_form(form: Form, target: RenderTarget, data: ModalData) -> Json | None:
-    """Returns the modal for a form; None if Slack could not show all of it, or store its hidden values."""
+    """Returns the modal for a form; None if Slack could not show all of it, or store its hidden values.
+
+    The form's `intro`, which is the text above its inputs, gets the blocks that the inputs leave.
+    """
     l10n = target.localizers(form.language)
-    inputs = render_inputs(form, l10n) + render_actions(
-        Actions(form.others), target, f"{ACTION_ID_PREFIX}:others"
-    )
-    room = Capacity(VIEW_CAPACITY.blocks - len(inputs), VIEW_CAPACITY.characters)
-    blocks = render_blocks(form.title, form.intro, form.language, target, room) + inputs
-    loses_text = any(would_lose_text(field, l10n) for field in form.inputs)
-    if loses_text or (ranking.needs_all_options(form) and not _fits_completely(form, blocks)):
+    input_blocks = render_inputs(form, l10n)
+    # `others` are the buttons apart from the one that submits the form.
+    input_blocks += render_actions(Actions(form.others), target, f"{ACTION_ID_PREFIX}:others")
+    intro_capacity = Capacity(VIEW_CAPACITY.blocks - len(input_blocks), VIEW_CAPACITY.characters)
+    blocks = render_blocks(form.title, form.intro, form.language, target, intro_capacity) + input_blocks
+    if any(would_lose_text(field, l10n) for field in form.inputs):
         return None
+    # A ballot, a multiple choice or a ranking must be shown with all its options, or not at all.
+    if ranking.needs_all_options(form) and not _fits_completely(form, blocks):
+        return None
+    # Slack may change a value by itself. So the hidden values include a digest of what we expect from each
+    # such input if nobody touches it.
     hidden_values = build_hidden_fields(form, lambda field: predict_untouched(field, l10n))
-    # Slack sends nothing for the inputs behind *More*, so they default to "".
+    # Rarely used inputs are hidden behind a *More* button. Slack sends nothing for them, so they default to
+    # "".
     hidden_values |= {field.name: "" for field in list_hidden_inputs(form, l10n)}
+    # `needed` has the error messages for required inputs that we must check ourselves on submission.
     data = replace(data, args=hidden_values, needed=build_required_errors(form.inputs, l10n))
-    # Forms have no pictures. *More* sends their blocks back to Slack, and could not replace a picture that
-    # Slack then rejects.
-    return drop_picture(_wrap_in_modal(form, blocks, target, data)) if fits_in_modal(data) else None
+    if not fits_in_modal(data):
+        return None
+    # A form shows a link instead of a picture. *More* sends the form's blocks to Slack again, and could not
+    # fall back to the link if Slack then rejected the picture.
+    return drop_picture(_wrap_in_modal(form, blocks, target, data))
 
 
 def renew_input_ids(modal: Json) -> Json:
     """Returns the modal with new block ids for its inputs.
 
-    With the old ones, Slack would keep their old content.
+    When a modal is updated, Slack keeps the old content of each input whose id stays the same.
     """
     suffix = secrets.token_hex(2)
     blocks = [

@@ -27,14 +27,20 @@ class FormOpeners:
 
     def pack(self, button: tuple[str, ...], user: str, form_command: str) -> tuple[str, ...]:
         """Returns `button`, which is a command and its arguments, or a short substitute if it is too long."""
-        if fits_in_button(button[0], button[1:]):
+        command, *args = button
+        if fits_in_button(command, tuple(args)):
             return button
         token = secrets.token_urlsafe(8)
         self._buttons[user, token] = button
-        return (form_command, *Args.from_names({OPEN_FORM_FIELD: "yes", _OPENER_FIELD: token}).to_button())
+        # `OPEN_FORM_FIELD` makes the command show its empty form if the token is no longer known.
+        short_args = Args.from_names({OPEN_FORM_FIELD: "yes", _OPENER_FIELD: token})
+        return (form_command, *short_args.to_button())
 
     def unpack(self, request: Request) -> Request:
         """Returns the request with the stored command and arguments; unchanged if it has no known token."""
         token = request.args.named.get(_OPENER_FIELD)
         button = self._buttons.get((request.identity.user, token)) if token else None
-        return replace(request, command=button[0], args=Args.from_button(*button[1:])) if button else request
+        if not button:
+            return request
+        command, *args = button
+        return replace(request, command=command, args=Args.from_button(*args))

@@ -1,4 +1,9 @@
-"""Renders the options of a poll or a vote, each with its bar and its button."""
+"""Renders the options of a poll or a vote, each with its bar and its button.
+
+An option's `label` is a text or a time (`Moment`). Its `count` is None while the reader may not see it, and
+`names` says who chose it. `options.total` is the count at which a bar is full, and `options.choose` is the
+text on every button.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +36,8 @@ def render_option_rows(options: OptionRows, target: RenderTarget, id_prefix: str
     for index, row in enumerate(options.rows):
         section: Json = {"type": "section", "text": _render_label(row.label, target)}
         if row.button:
-            section["accessory"] = render_option_button(row.button, options.choose, f"{id_prefix}:{index}")
+            action_id = f"{id_prefix}:{index}"
+            section["accessory"] = render_option_button(row.button, text=options.choose, action_id=action_id)
         blocks.append(section)
         if row.count is not None:
             blocks.append(_render_figures(row.count, options.total, row.names))
@@ -39,16 +45,18 @@ def render_option_rows(options: OptionRows, target: RenderTarget, id_prefix: str
 
 
 def _build_compact_row(row: OptionRow, total: int) -> Spans:
+    """Returns an option's label, and below it its bar, count and names.
+
+    A hidden count leaves only the label.
+    """
     return row.to_line(f"\n{format_bar(row.count or 0, total)} ")
 
 
 def _render_label(label: str | Moment, target: RenderTarget) -> Json:
     """Renders a member's text as plain text, never as Slack's markup, and a time in each reader's zone."""
-    return (
-        render_plain_text(label, MAX_PART_LENGTH)
-        if isinstance(label, str)
-        else render_date_text(label.at, target, WEEKDAY_DATE_FORMAT)
-    )
+    if isinstance(label, str):
+        return render_plain_text(label, MAX_PART_LENGTH)
+    return render_date_text(label.at, target, WEEKDAY_DATE_FORMAT)
 
 
 def _render_figures(count: int, total: int, names: str) -> Json:

@@ -1,7 +1,7 @@
 """Fetches and caches Slack profiles: a person's workspaces, name, language, time zone and email address.
 
 The command handler gets a profile as `Hints`. A person's `homes` are the workspaces that they belong to,
-which in a shared channel need not include ours.
+which in a shared channel need not include ours. An *enterprise* is a group of workspaces.
 """
 
 from __future__ import annotations
@@ -103,6 +103,8 @@ class People:
         try:
             response = await call_slack(self._client.users_info(user=user, include_locale=True))
         except SlackClientError as error:
+            # The cache treats `Uncertain`, like every `Undelivered`, as a failed lookup, and uses its old
+            # value.
             raise Uncertain(type(error).__name__) from error
         return parse_profile(user, response["user"], await self._fetch_workspace_name())
 
@@ -110,9 +112,8 @@ class People:
         """Returns the workspace's name, which is fetched only once; "" if the call fails."""
         if not self._workspace_name:
             try:
-                self._workspace_name = optional_text_at(
-                    (await call_slack(self._client.auth_test())).data, "team"
-                )
+                response = await call_slack(self._client.auth_test())
+                self._workspace_name = optional_text_at(response.data, "team")
             except Undelivered:
                 return ""
         return self._workspace_name
@@ -143,10 +144,9 @@ def _list_homes(user_info: object) -> tuple[str, ...]:
     In an enterprise, `team_id` is any one workspace, or missing. The flag `is_stranger` does not help,
     because it is not set for somebody in a shared channel.
     """
-    teams = [
-        team for team in list_at(user_info, "enterprise_user", "teams") if isinstance(team, str) and team
-    ]
-    home = optional_text_at(user_info, "team_id") or optional_text_at(
-        user_info, "enterprise_user", "enterprise_id"
-    )
-    return tuple(teams or filter(None, [home]))
+    enterprise_user = value_at(user_info, "enterprise_user")
+    teams = tuple(team for team in list_at(enterprise_user, "teams") if isinstance(team, str) and team)
+    if teams:
+        return teams
+    home = optional_text_at(user_info, "team_id") or optional_text_at(enterprise_user, "enterprise_id")
+    return (home,) if home else ()

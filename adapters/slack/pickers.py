@@ -1,7 +1,9 @@
 """Renders Slack's pickers for people, dates and times, and reads their values.
 
-A form's `Line` says what kind of value it `holds`. It gets one or more pickers, and below them a text box in
-which people can type the same value instead. A picker's name is that of the `Line` with a suffix.
+A `Line` is a form's input for one line of text. Its `holds` is empty for ordinary text, and otherwise
+"person", "day", "moment" (a day and a time), "hours" (a start and an end time) or "period" (a day with
+hours). Such an input gets one or more pickers, and below them a text box in which people can type the same
+value instead. A picker's name is that of the `Line` with a suffix.
 """
 
 from __future__ import annotations
@@ -26,22 +28,26 @@ def render_pickers(field: Line, l10n: Localizer) -> list[tuple[Line, Json]]:
     """
     pickers = list_pickers(field, l10n)
     single_picker = Line(f"{field.name}{PICKER_SUFFIX}", field.label, optional=True)
-    # Only dates and times have entries in `pickers`, so this input holds a person.
+    # `list_pickers` returns only date and time pickers. If there are none, this input holds a person.
     if not pickers:
         return [(single_picker, {"type": "users_select"})]
-    if field.holds == "moment" and not pickers[0].value:  # this picker is exact in every time zone
+    # A moment without an initial day gets one picker for day and time, which is exact in every time zone.
+    if field.holds == "moment" and not pickers[0].value:
         return [(single_picker, {"type": "datetimepicker"})]
     if field.holds == "hours":
-        start_picker = replace(pickers[0], label=l10n.words("{label} (start)", label=field.label))
-        pickers = [start_picker, replace(pickers[1], label=l10n.words("{label} (end)", label=field.label))]
+        start, end = pickers
+        pickers = [
+            replace(start, label=l10n.words("{label} (start)", label=field.label)),
+            replace(end, label=l10n.words("{label} (end)", label=field.label)),
+        ]
     return [(Line(picker.name, picker.label, optional=True), _render_picker(picker)) for picker in pickers]
 
 
 def _render_picker(picker: Picker) -> Json:
-    return {
-        "type": f"{picker.kind}picker",
-        **({f"initial_{picker.kind}": picker.value} if picker.value else {}),
-    }
+    element: Json = {"type": f"{picker.kind}picker"}  # the kind is "date" or "time"
+    if picker.value:
+        element[f"initial_{picker.kind}"] = picker.value
+    return element
 
 
 def build_required_errors(fields: tuple[object, ...], l10n: Localizer) -> dict[str, str]:
@@ -57,11 +63,9 @@ def read_picked(state: object) -> str | None:
     """Returns the value of a picker as people would type it; "" if it is empty, and None for other inputs."""
     match value_at(state, "type"):
         case "users_select":
-            return (
-                ""
-                if value_at(state, "selected_user") is None
-                else f"<@{identifier_at(state, 'selected_user')}>"
-            )
+            if value_at(state, "selected_user") is None:
+                return ""
+            return f"<@{identifier_at(state, 'selected_user')}>"
         case "datepicker":
             return optional_text_at(state, "selected_date")
         case "timepicker":

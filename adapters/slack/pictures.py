@@ -52,10 +52,13 @@ def drop_picture(content: Json) -> Json:
     """Returns the message or view with a link to the file instead of its picture."""
     if not has_picture(content):
         return content
-    block_groups = (
-        block.fallback_blocks if isinstance(block, ImageBlock) else [block] for block in content["blocks"]
-    )
-    return content | {"blocks": [block for group in block_groups for block in group]}
+    blocks: list[Json] = []
+    for block in content["blocks"]:
+        if isinstance(block, ImageBlock):
+            blocks += block.fallback_blocks
+        else:
+            blocks.append(block)
+    return content | {"blocks": blocks}
 
 
 async def send_content(send: SendContent, content: Json) -> AsyncSlackResponse:

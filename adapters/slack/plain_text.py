@@ -37,12 +37,12 @@ def render_fallback_text(card: Card, target: RenderTarget) -> str:
     Buttons are left out, because they do not work there.
     """
     lines = [
+        # This keeps right-to-left names from reordering the text around them.
         isolate_rtl_names(card.title),
         *(line for element in card.body for line in _format_element(element, target)),
     ]
-    return escape_text(
-        "\n".join(line for line in lines if line.strip()) or EMPTY_PLACEHOLDER, MAX_TEXT_LENGTH
-    )
+    text = "\n".join(line for line in lines if line.strip())
+    return escape_text(text or EMPTY_PLACEHOLDER, MAX_TEXT_LENGTH)
 
 
 def _format_element(element: Element, target: RenderTarget) -> list[str]:
@@ -52,7 +52,7 @@ def _format_element(element: Element, target: RenderTarget) -> list[str]:
         case Prose(lines=lines):
             return ["".join(run.text for run in runs) for runs in render_plain_lines(lines)]
         case Actions():
-            return [element.above]
+            return [element.above]  # the text above a menu, if any
         case Fields(pairs=pairs, language=language):
             colon = target.get_colon(language)
             return [_format_spans((label, colon, *value), target) for label, value in pairs]
@@ -79,6 +79,7 @@ def _format_option_row(row: OptionRow, colon: str) -> Spans:
 
 
 def _format_spans(spans: Spans, target: RenderTarget) -> str:
+    # `prepare_paragraph` turns URLs into links, and isolates right-to-left names.
     return "".join([_format_span(span, target) for span in prepare_paragraph(spans)])
 
 
@@ -86,6 +87,7 @@ def _format_span(span: Span, target: RenderTarget) -> str:
     match span:
         case str():
             return span
+        # A command for the reader to type.
         case Typed():
             return target.format_command(span.text)
         case Moment():
@@ -96,8 +98,12 @@ def _format_span(span: Span, target: RenderTarget) -> str:
 
 def join_cells(cells: tuple[Spans, ...]) -> Spans:
     """Joins the cells of a table row with “ · ”. An empty cell becomes a dash."""
-    spans = [span for cell in cells for span in (" · ", *(cell or (EMPTY_PLACEHOLDER,)))]
-    return tuple(spans[1:])
+    spans: list[Span] = []
+    for cell in cells:
+        if spans:
+            spans.append(" · ")
+        spans += cell or (EMPTY_PLACEHOLDER,)
+    return tuple(spans)
 
 
 _INCOMPLETE_ENTITY = re.compile(r"&\w{0,4}$")
@@ -107,8 +113,7 @@ _INCOMPLETE_ENTITY = re.compile(r"&\w{0,4}$")
 def escape_text(text: str, max_length: int) -> str:
     """Escapes text for a field in which Slack interprets markup, and cuts it to `max_length`."""
     escaped_text = text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;")
-    return (
-        escaped_text
-        if len(escaped_text) <= max_length
-        else _INCOMPLETE_ENTITY.sub("", shorten_text(escaped_text, max_length)[:-1]) + "…"
-    )
+    if len(escaped_text) <= max_length:
+        return escaped_text
+    without_ellipsis = shorten_text(escaped_text, max_length)[:-1]
+    return _INCOMPLETE_ENTITY.sub("", without_ellipsis) + "…"

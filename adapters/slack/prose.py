@@ -1,10 +1,13 @@
 """Renders a member's formatted text as Slack's rich text: its lines, quotations and tables.
 
-The text consists of `ProseLine`s, and each line of `Run`s, which are pieces with one style. A *passage* is
-either one table or the lines between tables. `spare` is the space that the message has left; a table gets a
-better layout only if that fits into it.
+The text consists of `ProseLine`s, and each line of `Run`s, which are pieces with one style. A line that
+`is_row` belongs to a table, and has `cells`; its `inline_runs` are those cells with “|” between them. A
+*passage* is either one table or the lines between tables. `spare` is the space that the message has left; a
+table gets a better layout only if that fits into it.
 
-List items are ordinary lines that begin with their markers, because Slack's own lists would renumber them.
+List items are ordinary lines that begin with their markers (a bullet or a number), because Slack's own lists
+would renumber them. `add_link_hosts` writes the host after each link that has a label, so that no link can
+deceive.
 """
 
 from __future__ import annotations
@@ -45,6 +48,7 @@ Other scripts and emoji are wider or narrower, or change the direction of writin
 """
 
 Cell = tuple[Run, ...]
+"""The runs of one table cell, or of one whole line of output."""
 
 
 def render_prose(lines: Lines, colon: str, spare: SpareCapacity) -> list[Json]:
@@ -54,17 +58,22 @@ def render_prose(lines: Lines, colon: str, spare: SpareCapacity) -> list[Json]:
     text's language.
     """
     passages = split_tables(lines)
+    # A table block may split the text in two, which takes two more blocks.
     if not spare.allows_table or spare.blocks < 2:
         return _render_text(passages, colon, spare)
     for index, rows in enumerate(passages):
-        if _is_small_table(rows) and spare.try_reserve(PART_WEIGHT * len(rows) * len(rows[0].cells)):
-            spare.allows_table = False
+        if not _is_small_table(rows):
+            continue
+        cell_count = len(rows) * len(rows[0].cells)
+        if spare.try_reserve(PART_WEIGHT * cell_count):  # for the JSON around each cell
+            spare.allows_table = False  # a message can have only one
             blocks_before = _render_text(passages[:index], colon, spare)
             return [*blocks_before, _render_table(rows), *_render_text(passages[index + 1 :], colon, spare)]
     return _render_text(passages, colon, spare)
 
 
 def _is_small_table(lines: Lines) -> bool:
+    # `MAX_TABLE_ROWS` does not count the header.
     return lines[0].is_row and len(lines) <= MAX_TABLE_ROWS + 1 and len(lines[0].cells) <= MAX_TABLE_COLUMNS
 
 
@@ -95,15 +104,15 @@ def _render_text(passages: Sequence[Lines], colon: str, spare: SpareCapacity) ->
 
     Returns no block if there is no passage.
     """
-    sections = [
-        section
-        for lines in passages
-        for section in (
-            [_render_table_as_text(lines, colon, spare)] if lines[0].is_row else _render_lines(lines)
-        )
-    ]
+    sections: list[Json] = []
+    for lines in passages:
+        if lines[0].is_row:
+            sections.append(_render_table_as_text(lines, colon, spare))
+        else:
+            sections += _render_lines(lines)
     if len(sections) > MAX_SECTIONS:
-        sections = [_render_lines_as_section(sum(passages, ()))]
+        all_lines = tuple(line for lines in passages for line in lines)
+        sections = [_render_lines_as_section(all_lines)]
     return [{"type": "rich_text", "elements": sections}] if sections else []
 
 
@@ -111,8 +120,7 @@ def _render_lines(lines: Lines) -> Iterator[Json]:
     """Yields a section for each group of quoted or unquoted lines."""
     for is_quoted, grouped_lines in groupby(lines, _is_quoted):
         group = tuple(grouped_lines)
-        # Before a number, as in “> 20 trucks”, the mark means “more than”.
-        if is_quoted and not group[0].plain_text.removeprefix(QUOTE_PREFIX)[:1].isdecimal():
+        if is_quoted and not _means_more_than(group[0]):
             yield _render_lines_as_section(tuple(map(_unquote, group)), "rich_text_quote")
         else:
             yield _render_lines_as_section(group)
@@ -127,6 +135,11 @@ def _is_quoted(line: ProseLine) -> bool:
     )
 
 
+def _means_more_than(line: ProseLine) -> bool:
+    """Whether the line's “>” means “more than” and marks no quotation, as in “> 20 trucks”."""
+    return line.plain_text.removeprefix(QUOTE_PREFIX)[:1].isdecimal()
+
+
 def _unquote(line: ProseLine) -> ProseLine:
     first, *others = line.runs
     return replace(line, runs=(replace(first, text=first.text.removeprefix(QUOTE_PREFIX)), *others))
@@ -137,10 +150,12 @@ def _render_table_as_text(rows: Lines, colon: str, spare: SpareCapacity) -> Json
 
     The layouts are aligned columns, a label before each cell, and cells separated by “|”.
     """
+    # `spare` is what remains with the “|” layout, so the other two need to reserve only what they add to it.
     plain_length = sum(len(join_run_texts(add_link_hosts(row.inline_runs))) for row in rows)
     layouts = (("rich_text_preformatted", _align_rows(rows)), ("rich_text_section", _label_rows(rows, colon)))
     for kind, lines in layouts:
-        if lines and spare.try_reserve(sum(len(join_run_texts(line)) for line in lines) - plain_length):
+        length = sum(len(join_run_texts(line)) for line in lines)
+        if lines and spare.try_reserve(length - plain_length):
             return _join_into_section(lines, kind)
     header = ProseLine(_make_bold(rows[0].inline_runs))
     return _render_lines_as_section((header, *rows[1:]))
@@ -155,10 +170,7 @@ def _align_rows(rows: Lines) -> list[Cell]:
     if not is_narrow or not all(_FIXED_WIDTH.fullmatch(row.plain_text.replace("\t", "")) for row in rows):
         return []
     padded_columns = map(_pad_column, columns, widths, detect_numeric_columns(cells))
-    return [
-        tuple(run for cell in row for run in (Run(COLUMN_GAP), *cell))[1:]
-        for row in zip(*padded_columns, strict=True)
-    ]
+    return [_join_runs(row, COLUMN_GAP) for row in zip(*padded_columns, strict=True)]
 
 
 def _pad_column(column: Sequence[Cell], width: int, is_right_aligned: bool) -> Iterator[Cell]:
@@ -174,17 +186,16 @@ def _label_rows(rows: Lines, colon: str) -> list[Cell]:
     of an empty column.
     """
     header, *body_rows = (row.cells for row in rows)
-    has_empty_column = any(
-        column[0] and not any(column[1:]) for column in zip(header, *body_rows, strict=True)
-    )
+    columns = zip(header, *body_rows, strict=True)
+    has_empty_column = any(heading and not any(cells) for heading, *cells in columns)
     if len(header) <= 2 or has_empty_column or any(run.url for run in rows[0].runs):
         return []
     labels = [Run(f"{join_run_texts(cell)}{colon}" if cell else "") for cell in header]
     lines = []
     for first, *rest in body_rows:
         cells = zip(labels, (_make_bold(first), *rest), strict=True)
-        runs = [run for label, cell in cells if cell for run in (Run(" · "), label, *add_link_hosts(cell))]
-        lines.append((Run(f"{BULLET} "), *runs[1:]))
+        labelled_cells = [(label, *add_link_hosts(cell)) for label, cell in cells if cell]
+        lines.append((Run(f"{BULLET} "), *_join_runs(labelled_cells, " · ")))
     return lines
 
 
@@ -193,5 +204,10 @@ def _render_lines_as_section(lines: Lines, kind: str = "rich_text_section") -> J
 
 
 def _join_into_section(lines: Iterable[Cell], kind: str) -> Json:
-    runs = [run for line in lines for run in (Run("\n"), *line)]
-    return {"type": kind, "elements": render_runs(runs[1:])}
+    return {"type": kind, "elements": render_runs(_join_runs(lines, "\n"))}
+
+
+def _join_runs(pieces: Iterable[Cell], separator: str) -> Cell:
+    """Returns the runs of all pieces, with the separator between the pieces, like `str.join`."""
+    runs = tuple(run for piece in pieces for run in (Run(separator), *piece))
+    return runs[1:]

@@ -1,16 +1,22 @@
 """Decides where the reply to a request appears in Slack, and sends it there.
 
-A reply can be a normal message, an *ephemeral* one (which only one person sees, until they reload), a modal
-or the Home tab. After a press or a slash command, Slack gives us a *response_url*, through which we can
-answer, or replace or delete the pressed message. We may have appended "#channel:ts" to it, which identifies
-that message.
+A reply can be a normal (*permanent*) message, an *ephemeral* one (which only one person sees, until they
+reload), a modal or the Home tab. After a press or a slash command, Slack gives us a *response_url*, through
+which we can answer, or replace or delete the pressed message. We may have appended "#channel:ts" to it, which
+identifies that message.
 
-A *step* is a private preview or question that its result replaces. These flags of a `Reply` matter here:
+A *step* is a private preview or question that its result replaces. If a step's button opens a modal, the
+modal remembers the step's response_url as `step_url`. These flags of a `Reply` matter here:
 
+- `public`: everybody in the conversation may see it.
 - `posted`: the outbox posts the result, so the reply need not be shown.
-- `replaces`, `keeps`: the reply replaces the pressed message, or leaves it as it is.
-- `settles`: it replaces the private message that it comes from permanently.
+- `replaces`: it replaces the pressed message, or our earlier answer to a message that was edited.
+- `keeps`: the pressed message stays as it is.
+- `settles`: it permanently replaces the private message that the request came from, usually a step.
 - `lasts`: it must survive a reload, so it should not be ephemeral.
+
+A conversation is `personal` if it is between one person and the bot. `Request.origin` identifies the chat
+message that a request comes from, and stays the same when that message is edited.
 """
 
 from __future__ import annotations
@@ -19,6 +25,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from typing import NamedTuple
 
 import orjson
 from aiohttp import BytesPayload, ClientError, ClientSession
@@ -58,6 +65,14 @@ MAX_CACHE_ENTRIES = 10_000
 RESPONSE_URL_HOSTS = frozenset({"hooks.slack.com", "hooks.slack-gov.com"})
 
 
+class _Prerendered(NamedTuple):
+    """A message's `content`, which is valid only for this card and this target."""
+
+    card: Card
+    target: RenderTarget
+    content: Json
+
+
 class Replies:
     """Shows replies to the people of one workspace."""
 
@@ -76,13 +91,13 @@ class Replies:
         self._localizers = localizers
         self._changes = changes
         self._api_origin = URL(connection.api_url).origin()
-        self.openers = FormOpeners()
-        self.proposals = OpenProposals()
+        self.openers = FormOpeners()  # the arguments that are too long for *Open form* buttons
+        self.proposals = OpenProposals()  # our questions that a typed “yes” can still answer
         # The language of each user's last reply.
         self._spoken = BoundedDict[str, Language](MAX_CACHE_ENTRIES)
         # The `ts` (Slack's message id) of our answer to each message, by `Request.origin`.
         self._answers = BoundedDict[str, str](MAX_CACHE_ENTRIES)
-        self._prerendered = BoundedDict[str, tuple[Card, RenderTarget, Json]](MAX_PRERENDERED_CARDS)
+        self._prerendered = BoundedDict[str, _Prerendered](MAX_PRERENDERED_CARDS)  # by request id
 
     def prerender(self, view: View, request: Request) -> None:
         """Renders a view in advance, and raises if that fails. A card's result is cached for sending."""
@@ -90,7 +105,7 @@ class Replies:
             self.render_modal(view, request)
             return
         target = self._build_render_target(request)
-        self._prerendered[request.id] = (view, target, render_message(view, target))
+        self._prerendered[request.id] = _Prerendered(view, target, render_message(view, target))
 
     def render_message(self, reply: Reply, request: Request) -> Json:
         """Renders a reply for the whole conversation, or only for the person who asked."""
@@ -101,15 +116,21 @@ class Replies:
 
     def _render(self, reply: Reply, request: Request) -> Json:
         """Returns the text and the blocks of a reply. A form becomes a button that opens it."""
-        card, target = reply.view, self._build_render_target(request)
-        self._spoken[request.identity.user] = card.language
-        if isinstance(card, Form):
+        view = reply.view
+        target = self._build_render_target(request)
+        self._spoken[request.identity.user] = view.language
+        if isinstance(view, Form):
+            # `opens` is the command that opens the form, with its arguments. By default the button repeats
+            # the request.
             opener_button = reply.opens or (request.command, *request.args.to_button())
-            command, *args = self.openers.pack(opener_button, request.identity.user, card.command)
-            card = build_opener_card(card, target, command, tuple(args))
+            command, *args = self.openers.pack(opener_button, request.identity.user, view.command)
+            card = build_opener_card(view, target, command, tuple(args))
+        else:
+            card = view
         cached = self._prerendered.pop(request.id, None)
-        # The cache holds (card, target, content). The content is valid only for the same card and target.
-        return cached[2] if cached and cached[:2] == (card, target) else render_message(card, target)
+        if cached and (cached.card, cached.target) == (card, target):
+            return cached.content
+        return render_message(card, target)
 
     def get_l10n(self, request: Request) -> Localizer:
         """Returns a localizer without asking the store, which may be busy.
@@ -127,43 +148,52 @@ class Replies:
     async def answer_press(self, press: Press, reply: Reply) -> None:
         """Shows the reply to a press: in a modal, in place of the pressed message, or next to it."""
         request = press.request
-        if press.view_id and not press.is_on_home_tab:
-            # The button is in a modal, so the reply appears there.
-            await self.replace_step(press.step_url, reply, request)
-            await self.update_modal(
-                press.view_id, reply, request, get_remaining_step_url(press.step_url, reply)
-            )
-        elif press.view_id or isinstance(reply.view, Form):
-            # The button is on the Home tab, or the reply is a form.
+        is_in_view = bool(press.view_id)  # in a modal or on the Home tab, not in a message
+        if is_in_view and not press.is_on_home_tab:
+            await self._answer_in_same_modal(press, reply)
+        elif is_in_view or isinstance(reply.view, Form):
             await self.open_modal(reply, request, press.trigger_id, press.response_url, press.step_url)
-        elif reply.pressed_card:
+        elif reply.pressed_card:  # a new version of the pressed message, such as a poll with the new answer
             await self._answer_with_note(press.response_url, reply.pressed_card, reply, request)
         elif reply.posted:
-            # The outbox posts the result, so the pressed message is deleted. If the bot cannot post here, a
-            # hint replaces that message instead.
-            if reply.settles or (press.is_ephemeral and not reply.keeps):
-                reply_or_hint = await self.add_invite_hint(reply, request)
-                await self._replace_pressed(press.response_url, reply_or_hint, request)
+            await self._clear_pressed(press, reply)
         else:
-            replaces_ephemeral = press.is_ephemeral and not (reply.keeps or reply.public)
-            should_replace = reply.replaces or reply.settles or replaces_ephemeral
-            # A reply that must last needs a new message, unless it replaces a permanent one.
-            if (
-                reply.lasts
-                and (press.is_ephemeral or not should_replace)
-                and await self.try_post_permanently(reply, request)
-            ):
-                if should_replace:
-                    await self.respond(press.response_url, {"delete_original": True})
-                return
+            await self._answer_with_message(press, reply)
+
+    async def _answer_in_same_modal(self, press: Press, reply: Reply) -> None:
+        """Shows the reply in the modal whose button was pressed. It may also replace the modal's step."""
+        await self.replace_step(press.step_url, reply, press.request)
+        step_url = get_remaining_step_url(press.step_url, reply)
+        await self.update_modal(press.view_id, reply, press.request, step_url)
+
+    async def _clear_pressed(self, press: Press, reply: Reply) -> None:
+        """Deletes a private pressed message that is no longer needed, because the outbox posts the result.
+
+        If the bot cannot post here, a hint replaces that message instead.
+        """
+        if reply.settles or (press.is_ephemeral and not reply.keeps):
+            reply_or_hint = await self.add_invite_hint(reply, press.request)
+            await self._replace_pressed(press.response_url, reply_or_hint, press.request)
+
+    async def _answer_with_message(self, press: Press, reply: Reply) -> None:
+        """Shows the reply in place of the pressed message, or next to it."""
+        request = press.request
+        replaces_ephemeral = press.is_ephemeral and not (reply.keeps or reply.public)
+        should_replace = reply.replaces or reply.settles or replaces_ephemeral
+        replaces_permanent = should_replace and not press.is_ephemeral
+        # A reply that must last needs a new message, unless it replaces a permanent one.
+        needs_new_message = reply.lasts and not replaces_permanent
+        if needs_new_message and await self.try_post_permanently(reply, request):
             if should_replace:
-                await self._replace_pressed(press.response_url, reply, request)
-            else:
-                content = {**self.render_message(reply, request), "replace_original": False}
-                await self.respond(press.response_url, content)
+                await self.respond(press.response_url, {"delete_original": True})
+        elif should_replace:
+            await self._replace_pressed(press.response_url, reply, request)
+        else:
+            content = {**self.render_message(reply, request), "replace_original": False}
+            await self.respond(press.response_url, content)
 
     async def _answer_with_note(self, url: str, pressed_card: Card, note: Reply, request: Request) -> None:
-        """Brings the pressed message up to date, and shows the note to the person who pressed."""
+        """Replaces the pressed message with `pressed_card`, and shows the reply `note` next to it."""
         updated_message = Reply(pressed_card, public=not request.conversation.personal)
         content = self.render_message(note, request)
         await self._replace_pressed(url, updated_message, request)
@@ -175,7 +205,8 @@ class Replies:
             await self.respond(url, {"delete_original": True})
             return
         sending = self.respond(url, {**self.render_message(reply, request), "replace_original": True})
-        if reply.settles and (reference := url.partition("#")[2]):
+        _, _, reference = url.partition("#")  # "channel:ts" for a permanent message in a DM, otherwise empty
+        if reply.settles and reference:
             await asyncio.gather(sending, self._record_answer(reference, reply, request))
         else:
             await sending
@@ -183,7 +214,11 @@ class Replies:
     async def _record_answer(
         self, reference: str, reply: Reply, request: Request, *, is_new: bool = False
     ) -> None:
-        """Records what a private message shows, so that it is edited when a text that it quotes changes."""
+        """Records what a private message shows, so that it is edited when a text that it quotes changes.
+
+        `reference` is the message's "channel:ts". `is_new` says that it was just posted, so that there is no
+        earlier record to remove.
+        """
         if self._changes:
             await self._changes.record_reply(request.identity, reference, reply, is_new=is_new)
 
@@ -245,7 +280,8 @@ class Replies:
 
         In a channel, only a public reply is shown to everybody.
         """
-        request, thread = mention.request, mention.thread or None
+        request = mention.request
+        thread = mention.thread or None
         if reply.replaces and request.is_edit and request.conversation.personal:
             await self._replace_answer(reply, request, thread)
             return
@@ -260,12 +296,17 @@ class Replies:
     async def _send_message(
         self, method: Callable[..., Awaitable[AsyncSlackResponse]], message: Json
     ) -> AsyncSlackResponse:
-        return await send_with_retries(lambda: send_content(lambda fields: method(**fields), message))
+        """Calls an API method with the message's fields as its arguments, and retries if necessary."""
+
+        def call_method(fields: Json) -> Awaitable[AsyncSlackResponse]:
+            return method(**fields)
+
+        return await send_with_retries(lambda: send_content(call_method, message))
 
     async def _replace_answer(self, reply: Reply, request: Request, thread: str | None) -> None:
         """Edits our earlier answer to a message that was edited.
 
-        If this process cannot, it posts a new answer.
+        If this process does not know that answer, or the edit fails, it posts a new one.
         """
         if answer_ts := self._answers.get(request.origin):
             with suppress(Undelivered):
@@ -299,7 +340,8 @@ class Replies:
 
     async def respond(self, url: str, content: Json) -> None:
         """Posts to a response_url, and retries after temporary errors. Duplicates are harmless there."""
-        checked_url = parse_response_url(url.partition("#")[0], self._api_origin)
+        slack_url, _, _ = url.partition("#")  # without the reference that we may have appended
+        checked_url = parse_response_url(slack_url, self._api_origin)
         if checked_url is None:
             log.error("a response_url leads away from Slack")
             return
@@ -322,7 +364,7 @@ class Replies:
                 if response.status >= 500:
                     return 1.0
                 if response.status != 200 and has_picture(content):
-                    return 0.0
+                    return 0.0  # the next attempt has no picture
                 # After a reload, the ephemeral message to delete is already gone.
                 is_gone = response.status == 404 and "delete_original" in content
                 if response.status != 200 and not is_gone:
@@ -332,10 +374,12 @@ class Replies:
             return 1.0
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:
-        """Returns the reply, or a private hint if the bot cannot post it in this conversation.
+        """Returns the reply, or a substitute for it.
+
+        The substitute is used if the reply is for everybody and the bot cannot post in this conversation.
 
         Slack shows answers to slash commands everywhere, but later messages only in channels that we have
-        joined. In a channel, the hint says how to invite the bot.
+        joined. In a channel, the substitute is a private hint that says how to invite the bot.
         """
         is_for_everybody = (reply.public or reply.posted) and not request.conversation.personal
         if not is_for_everybody or isinstance(reply.view, Form):
@@ -349,7 +393,9 @@ class Replies:
             return reply
         if not request.conversation.id.startswith(DIRECT_MESSAGE_PREFIX):
             return Reply(self._build_invite_card(reply.view))
-        if request.written:  # nobody can invite us here, but both people see the answer to a slash command
+        # This is a DM between two people, where nobody can invite us.
+        is_typed = bool(request.written)
+        if is_typed:  # both people can see the answer to a slash command
             return Reply(reply.view, public=True)
         l10n = self._localizers(reply.view.language)
         title = l10n.words("I cannot post in a direct message between two people")

@@ -3,9 +3,12 @@
 Messages and modals have *rich text*: JSON blocks that contain sections, lists, quotations and code. A slash
 command has only *mrkdwn*, Slack's own markup, with `*bold*`, `_italic_` and tags such as `<url|label>`.
 
-A `ProseLine` consists of `Run`s, which are pieces of text with one style. A `style` parameter is a `Run` of
-which only the formatting is used. `named_tags` has the mrkdwn tags of the mentioned channels and user groups
-by id, because rich text lacks their names.
+A `ProseLine` consists of `Run`s, which are pieces of text with one style. Its `marker` is its bullet, number
+or checkbox in a list. `ProseLine(())` is an empty line, which `normalise_lines` replaces with the flag `gap`
+on the next line.
+
+A `style` parameter is a `Run` of which only the formatting is used. `named_tags` has the mrkdwn tags of the
+mentioned channels and user groups by id, because rich text lacks their names.
 """
 
 from __future__ import annotations
@@ -35,8 +38,13 @@ from bot.domain.prose import (
 )
 
 _MRKDWN = re.compile(
-    r"`[^`\n]+`|https?://[^\s<]+|(?P<tag><[^<>\n]+>)"
-    r"|(?<![^\W_])(?P<mark>[*_])(?=\S)(?P<inner>(?:<[^<>\n]*>|(?!(?P=mark))[^<\n])+)(?<=\S)(?P=mark)(?![^\W_])"
+    r"`[^`\n]+`"  # `inline code`
+    r"|https?://[^\s<]+"  # a bare URL
+    r"|(?P<tag><[^<>\n]+>)"  # <@U123> or <url|label>
+    # *bold* or _italic_, in three parts:
+    r"|(?<![^\W_])(?P<mark>[*_])(?=\S)"  # the opening mark, not after a letter or digit, nor before a space
+    r"(?P<inner>(?:<[^<>\n]*>|(?!(?P=mark))[^<\n])+)"  # whole tags, and characters other than that mark
+    r"(?<=\S)(?P=mark)(?![^\W_])"  # the closing mark, not after a space, nor before a letter or digit
 )
 """Matches a tag, or bold or italic text.
 
@@ -65,9 +73,11 @@ def read_mrkdwn(text: str) -> list[ProseLine]:
         # `split` puts the content of the code blocks at the odd indexes.
         if index % 2:
             lines += _read_code([Run(decode_text(passage))])
-        else:  # the line break after a code block does not make an empty line
-            markup = passage.removeprefix("\n") if index else passage
-            lines += _split_section(_read_inline_markup(markup, Run("")))
+        else:
+            # The line break after a code block does not make an empty line.
+            follows_code = index > 0
+            markup = passage.removeprefix("\n") if follows_code else passage
+            lines += _split_section(_read_inline_markup(markup, style=Run("")))
     return lines
 
 
@@ -88,11 +98,11 @@ def read_blocks(blocks: Iterable[object], named_tags: Mapping[str, str]) -> list
 
 def list_non_text_blocks(blocks: Iterable[object]) -> list[Run]:
     """Returns the titles of pictures, videos and other blocks that have no text to keep."""
+    skipped_types = ("rich_text", *TABLE_BLOCK_TYPES, *_APP_TEXT_BLOCK_TYPES, "actions", "divider", "input")
     return [
         Run(optional_text_at(block, "title", "text") or optional_text_at(block, "alt_text"))
         for block in blocks
-        if value_at(block, "type")
-        not in ("rich_text", *TABLE_BLOCK_TYPES, *_APP_TEXT_BLOCK_TYPES, "actions", "divider", "input")
+        if value_at(block, "type") not in skipped_types
     ]
 
 
@@ -116,7 +126,8 @@ def _read_cell(cell: object, named_tags: Mapping[str, str]) -> list[Run]:
         lines = flatten_lines(normalise_lines(_read_block(cell, named_tags)))
         return [run for line in lines for run in line.runs]
     number = value_at(cell, "value")
-    return [Run(optional_text_at(cell, "text") or (str(number) if isinstance(number, int | float) else ""))]
+    number_text = str(number) if isinstance(number, int | float) else ""
+    return [Run(optional_text_at(cell, "text") or number_text)]
 
 
 def quote_lines(lines: Iterable[ProseLine]) -> Iterator[ProseLine]:
@@ -125,6 +136,7 @@ def quote_lines(lines: Iterable[ProseLine]) -> Iterator[ProseLine]:
         if line.is_row or not line.plain_text.strip():
             yield line
         else:
+            # This writes a list marker as ordinary text, so that “> ” can come before it.
             (runs,) = render_plain_lines((line,))
             yield ProseLine((Run(QUOTE_PREFIX), *runs), gap=line.gap)
 
@@ -162,8 +174,10 @@ def _make_link(label: str, url: str, style: Run) -> Run:
     """
     if is_safe_url(url):
         return replace(style, text=label.strip() or url, url=url)
-    label_repeats_url = label in url or re.sub(r"[^\d+]", "", label) == url.removeprefix("tel:")
-    return replace(style, text=label or url if label_repeats_url else f"{label} ({url})")
+    phone_number = re.sub(r"[^\d+]", "", label)  # “+1 555 0100” repeats “tel:+15550100”
+    if label in url or phone_number == url.removeprefix("tel:"):
+        return replace(style, text=label or url)
+    return replace(style, text=f"{label} ({url})")
 
 
 def _read_block(block: object, named_tags: Mapping[str, str]) -> Iterator[ProseLine]:
@@ -171,8 +185,10 @@ def _read_block(block: object, named_tags: Mapping[str, str]) -> Iterator[ProseL
         match value_at(part, "type"):
             case "rich_text_list":
                 items = _read_list(part, named_tags)
-                # A list with a border is inside a quotation.
-                yield from quote_lines(items) if _number_at(part, "border") else items
+                if _number_at(part, "border"):  # the list is inside a quotation
+                    yield from quote_lines(items)
+                else:
+                    yield from items
             case "rich_text_quote":
                 yield from quote_lines(_split_section(_read_runs(part, named_tags)))
             case "rich_text_preformatted":
@@ -190,10 +206,12 @@ def _split_section(runs: Iterable[Run]) -> list[ProseLine]:
 def _read_list(part: object, named_tags: Mapping[str, str]) -> Iterator[ProseLine]:
     """Yields a list's items. Further lines within an item become ordinary lines."""
     depth = min(_number_at(part, "indent"), MAX_LIST_DEPTH - 1)
-    for number, item in enumerate(list_at(part, "elements"), _number_at(part, "offset") + 1):
+    first_number = _number_at(part, "offset") + 1
+    for number, item in enumerate(list_at(part, "elements"), first_number):
         first, *others = split_into_lines(_read_runs(item, named_tags))
         marker = f"{number}." if value_at(part, "style") == "ordered" else BULLET
-        yield from (_read_checkbox(replace(first, marker=marker, depth=depth)), *others)
+        yield _read_checkbox(replace(first, marker=marker, depth=depth))
+        yield from others
 
 
 def _read_checkbox(item: ProseLine) -> ProseLine:
@@ -209,38 +227,41 @@ def _read_code(runs: Iterable[Run]) -> list[ProseLine]:
     """Returns the lines of a code block, or a table if spaces arrange its text in columns."""
     lines = [*normalise_lines(split_into_lines(runs))]
     rows = [line for line in lines if not _HORIZONTAL_RULE.fullmatch(line.plain_text)]
-    gap_counts = {len(_COLUMN_GAP.findall(row.plain_text.strip())) for row in rows}
-    # A table has several rows, each with the same number of gaps, and no “|” or tab.
-    if (
-        len(rows) < 2
-        or len(gap_counts) > 1
-        or 0 in gap_counts
-        or any({"|", "\t"} & {*row.plain_text} for row in rows)
-    ):
+    if not _has_columns(rows):
         return lines
-    tabbed_rows = [
-        ProseLine(tuple(replace(r, text=_COLUMN_GAP.sub("\t", r.text)) for r in row.runs)) for row in rows
-    ]
-    return [
-        ProseLine(()),
-        *build_table([cell for cell in row.cells if cell] for row in tabbed_rows),
-        ProseLine(()),
-    ]
+    table = build_table(_split_at_gaps(row) for row in rows)
+    return [ProseLine(()), *table, ProseLine(())]
+
+
+def _has_columns(rows: list[ProseLine]) -> bool:
+    """Whether there are several rows, all with the same number of gaps, and none with a “|” or a tab."""
+    gap_counts = {len(_COLUMN_GAP.findall(row.plain_text.strip())) for row in rows}
+    if len(rows) < 2 or len(gap_counts) > 1 or 0 in gap_counts:
+        return False
+    return not any("|" in row.plain_text or "\t" in row.plain_text for row in rows)
+
+
+def _split_at_gaps(row: ProseLine) -> list[tuple[Run, ...]]:
+    """Returns the cells between the gaps. Each gap becomes a tab, because `cells` splits a line at tabs."""
+    tabbed_row = ProseLine(tuple(replace(run, text=_COLUMN_GAP.sub("\t", run.text)) for run in row.runs))
+    return [cell for cell in tabbed_row.cells if cell]
 
 
 def _read_runs(section: object, named_tags: Mapping[str, str]) -> Iterator[Run]:
     for element in list_at(section, "elements"):
-        bold, italic, strike = (
-            value_at(element, "style", name) is True for name in ("bold", "italic", "strike")
-        )
-        text, style = _read_element_text(element, named_tags), Run("", bold, italic)
-        run = (
-            _make_link(text, url, style)
-            if (url := optional_text_at(element, "url"))
-            else replace(style, text=text)
-        )
-        # A `Run` cannot be struck through. Without the tildes, such text would look valid.
-        yield from (Run("~"), run, Run("~")) if strike else (run,)
+        text = _read_element_text(element, named_tags)
+        style = Run("", bold=_has_style(element, "bold"), italic=_has_style(element, "italic"))
+        url = optional_text_at(element, "url")
+        run = _make_link(text, url, style) if url else replace(style, text=text)
+        if _has_style(element, "strike"):
+            # A `Run` cannot be struck through. Without the tildes, such text would look valid.
+            yield from (Run("~"), run, Run("~"))
+        else:
+            yield run
+
+
+def _has_style(element: object, name: str) -> bool:
+    return value_at(element, "style", name) is True
 
 
 def _read_element_text(element: object, named_tags: Mapping[str, str]) -> str:

@@ -2,7 +2,12 @@
 
 Slack limits both the blocks and the characters of a message or view. An element's *weight* is an estimate of
 the characters that it uses. If the body does not fit, buttons get their space first, then links to files, and
-then the other elements from the top, so that the end is cut off. A *part* is one inline element of rich text.
+then the other elements from the top, so that the end is cut off.
+
+A `Text` is a paragraph that consists of *spans*, such as strings, links and times. A `Prose` is a member's
+formatted text, whose lines consist of *runs*, which are pieces with one style. Both are rendered as *parts*,
+the inline elements of Slack's rich text. `Actions` are a group of buttons, and `OptionRows` the options of a
+poll or vote.
 """
 
 from __future__ import annotations
@@ -41,6 +46,7 @@ MAX_SECTIONS = 100  # in one rich text block or list
 MAX_TABLE_COLUMNS = 20
 MAX_RICH_TEXT_PARTS = 1000
 DATE_WEIGHT = 80  # the characters of a date in Slack's markup
+_BAR_WEIGHT = 30  # the characters counted for a bar and its number
 MAX_SEPARATE_OPTIONS = 10  # more options share one block, unless they have buttons
 PART_WEIGHT = 5  # the characters counted for the JSON around each span, cell or line
 
@@ -65,7 +71,7 @@ VIEW_CAPACITY = Capacity(blocks=100, characters=12_000)
 class SpareCapacity:
     """The space that is left after all content is in.
 
-    Tables use it for a better layout, and so displace nothing.
+    Tables may use this space for a better layout, so that their layout never pushes other content out.
     """
 
     blocks: int
@@ -76,7 +82,8 @@ class SpareCapacity:
     def try_reserve(self, characters: int) -> bool:
         """Uses up this many characters if they are left, and returns whether they were."""
         fits = characters <= self.characters
-        self.characters -= characters if fits else 0
+        if fits:
+            self.characters -= characters
         return fits
 
 
@@ -100,7 +107,8 @@ def _order_by_priority(body: Sequence[Element]) -> list[int]:
     """Returns the elements' indexes: buttons, then as many files as one text can have, then the rest."""
     buttons = [index for index, element in enumerate(body) if isinstance(element, Actions | OptionRows)]
     files = [index for index, element in enumerate(body) if find_file_link(element)][:MAX_ATTACHED_FILES]
-    return list(dict.fromkeys((*buttons, *files, *range(len(body)))))
+    all_indexes = range(len(body))
+    return list(dict.fromkeys((*buttons, *files, *all_indexes)))  # each index only where it first occurs
 
 
 def _measure_remaining(body: Sequence[Element], capacity: Capacity) -> Capacity | None:
@@ -125,7 +133,7 @@ def _is_within_element_limits(element: Element, weight: int) -> bool:
         return False
     if not isinstance(element, Actions | OptionRows):
         return True
-    # If all buttons together are this small, so is each of them.
+    # The weight includes every button's value. If it is within the limit for one value, so is each value.
     return weight <= MAX_BUTTON_VALUE_LENGTH or all(map(has_acceptable_value, element.buttons))
 
 
@@ -155,19 +163,18 @@ def _shorten(element: Element, capacity: Capacity) -> Element | None:
             return _cut_table(element, capacity.characters)
         case Chart(title=title, bars=bars):
             remaining = capacity.characters - len(title) - PART_WEIGHT
-            return (
-                replace(element, bars=_take_leading(bars, _weigh_bar, remaining)) if remaining > 0 else None
-            )
+            if remaining <= 0:
+                return None
+            return replace(element, bars=_take_leading(bars, _weigh_bar, remaining))
         case OptionRows():
             return _cut_options(element, capacity)
         case Divider():
             return element
         case Actions(buttons=buttons):
             usable_buttons = tuple(filter(has_acceptable_value, buttons))
-            kept_buttons = _take_leading(usable_buttons, _weigh_button, capacity.characters)[
-                : capacity.blocks * BUTTONS_PER_BLOCK
-            ]
-            return replace(element, buttons=kept_buttons)
+            kept_buttons = _take_leading(usable_buttons, _weigh_button, capacity.characters)
+            max_count = capacity.blocks * BUTTONS_PER_BLOCK
+            return replace(element, buttons=kept_buttons[:max_count])
         case _:
             assert_never(element)
 
@@ -186,17 +193,15 @@ def _cut_spans(spans: Spans, budget: int) -> Spans:
     kept_spans = _take_leading(spans, lambda span: _weigh_spans((span,)), budget)
     remaining = budget - _weigh_spans(kept_spans) - PART_WEIGHT
     next_span = spans[len(kept_spans)] if len(kept_spans) < len(spans) else None
-    return (
-        (*kept_spans, shorten_text(next_span, remaining))
-        if isinstance(next_span, str) and remaining > 1
-        else kept_spans
-    )
+    if isinstance(next_span, str) and remaining > 1:
+        return (*kept_spans, shorten_text(next_span, remaining))
+    return kept_spans
 
 
 def _cut_prose(prose: Prose, budget: int) -> Prose | None:
     """Shortens the text by at least a tenth at a time until it fits. Returns None if nothing of it does."""
-    characters = len(prose.words)
-    while not (_weigh_element(prose) <= budget and _count_parts(prose) <= MAX_RICH_TEXT_PARTS):
+    characters = len(prose.words)  # `words` is the plain text as one string
+    while _weigh_element(prose) > budget or _count_parts(prose) > MAX_RICH_TEXT_PARTS:
         characters = min(characters * 9 // 10, budget)
         if characters <= 0:
             return None
@@ -207,8 +212,8 @@ def _cut_prose(prose: Prose, budget: int) -> Prose | None:
 def _count_parts(prose: Prose) -> int:
     """Returns an upper bound for the parts of a text.
 
-    Besides its runs, each line may need a gap, a line break and a list marker, and each link is followed by
-    its host.
+    Each run is one part, and a link needs another for the host that is shown after it. Each line may need
+    three more: an empty line before it, a line break and a list marker.
     """
     return sum(3 + len(line.runs) + sum(bool(run.url) for run in line.runs) for line in prose.lines)
 
@@ -221,29 +226,27 @@ def _cut_table(table: Table, budget: int) -> Table | None:
             tuple(row[:MAX_TABLE_COLUMNS] for row in table.rows),
             table.language,
         )
-    remaining = budget - _weigh_row(tuple((name,) for name in table.header))
+    remaining = budget - _weigh_header(table.header)
     rows = _take_leading(table.rows, _weigh_row, remaining)[:MAX_TABLE_ROWS]
     return replace(table, rows=rows) if remaining >= 0 else None
 
 
 def _cut_options(options: OptionRows, capacity: Capacity) -> OptionRows:
-    """Returns the first options that fit. Unless they share one block, each needs two."""
-    rows = tuple(row for row in options.rows if not row.button or has_acceptable_value(row.button))
-    kept_options = replace(
-        options, rows=_take_leading(rows, _weigh_option, capacity.characters)[:MAX_TABLE_ROWS]
-    )
-    return (
-        kept_options
-        if _count_blocks(kept_options) <= capacity.blocks
-        else replace(kept_options, rows=kept_options.rows[: capacity.blocks // 2])
-    )
+    """Returns the first options that fit. Unless they share one block, each option needs two blocks."""
+    usable_rows = tuple(row for row in options.rows if not row.button or has_acceptable_value(row.button))
+    kept_rows = _take_leading(usable_rows, _weigh_option, capacity.characters)[:MAX_TABLE_ROWS]
+    kept_options = replace(options, rows=kept_rows)
+    if _count_blocks(kept_options) <= capacity.blocks:
+        return kept_options
+    return replace(options, rows=kept_rows[: capacity.blocks // 2])
 
 
 def _count_blocks(element: Element) -> int:
     if isinstance(element, OptionRows) and not is_compact(element):
-        return 2 * len(element.rows)
+        return 2 * len(element.rows)  # one for the label, and one for the bar
     if isinstance(element, Actions):
-        return math.ceil(len(element.buttons) / BUTTONS_PER_BLOCK) + bool(element.above)
+        text_blocks = 1 if element.above else 0  # `above` is the text above a menu
+        return text_blocks + math.ceil(len(element.buttons) / BUTTONS_PER_BLOCK)
     return 1
 
 
@@ -259,7 +262,7 @@ def _weigh_element(element: Element) -> int:
         case Fields(pairs=pairs):
             return sum(map(_weigh_pair, pairs))
         case Table(header=header, rows=rows):
-            return _weigh_row(tuple((name,) for name in header)) + sum(map(_weigh_row, rows))
+            return _weigh_header(header) + sum(map(_weigh_row, rows))
         case Chart(title=title, bars=bars):
             return len(title) + PART_WEIGHT + sum(map(_weigh_bar, bars))
         case OptionRows(rows=options):
@@ -279,19 +282,25 @@ def _weigh_pair(pair: tuple[str, Spans]) -> int:
     return len(label) + PART_WEIGHT + _weigh_spans(value)
 
 
+def _weigh_header(names: tuple[str, ...]) -> int:
+    return _weigh_row(tuple((name,) for name in names))
+
+
 def _weigh_row(row: tuple[Spans, ...]) -> int:
     return sum(_weigh_spans(cell) + PART_WEIGHT for cell in row)
 
 
 def _weigh_bar(bar: tuple[str, int]) -> int:
     label, _ = bar
-    return len(label) + 30 + PART_WEIGHT
+    return len(label) + _BAR_WEIGHT + PART_WEIGHT
 
 
 def _weigh_option(row: OptionRow) -> int:
-    label = len(row.label) if isinstance(row.label, str) else DATE_WEIGHT
-    button = _weigh_button(row.button) + MAX_LABEL_LENGTH if row.button else 0
-    return label + len(row.names) + 30 + 3 * PART_WEIGHT + button
+    label_weight = len(row.label) if isinstance(row.label, str) else DATE_WEIGHT
+    weight = label_weight + len(row.names) + _BAR_WEIGHT + 3 * PART_WEIGHT
+    if row.button:  # it has a visible text in addition to its label for screen readers
+        weight += _weigh_button(row.button) + MAX_LABEL_LENGTH
+    return weight
 
 
 def _weigh_button(button: Button) -> int:

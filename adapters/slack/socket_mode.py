@@ -22,9 +22,10 @@ log = logging.getLogger("plenary.slack")
 
 
 class SocketMode:
-    """The socket of an app for all its workspaces. Slack sends each payload over any of the app's sockets.
+    """The socket of an app, which receives the payloads of all its workspaces.
 
-    The app token authenticates payloads, as signatures do over HTTP.
+    If the app has several sockets, for example one per replica, Slack sends each payload over any one of
+    them. The app token authenticates payloads, as signatures do over HTTP.
     """
 
     def __init__(
@@ -49,7 +50,10 @@ class SocketMode:
         await self._client.close()  # type: ignore[no-untyped-call]
 
     async def _receive(self, client: AsyncBaseSocketModeClient, request: SocketModeRequest) -> None:
-        """Routes a payload. Only a success is acknowledged, so that Slack shows the person a failure."""
+        """Routes a payload, and acknowledges it if the result is status 200.
+
+        A failure is logged and not acknowledged, so that Slack shows the person an error.
+        """
         try:
             answer = await self._route(self._teams, request.payload)
         except RequestRejected as refusal:

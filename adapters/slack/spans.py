@@ -36,11 +36,16 @@ MAX_CONTEXT_LENGTH = 2000
 MAX_PART_LENGTH = 3000
 MAX_TIMESTAMP = 10**11
 DATE_FORMAT = "{date_short_pretty}, {time}"
-BOLD, CODE = {"bold": True}, {"code": True}
+BOLD = {"bold": True}
+CODE = {"code": True}
 
 _LINKABLE_URL = re.compile(r"(?:https?://|mailto:)[^\s<>]+")
 _CHANNEL_URL = re.compile(r"https://slack\.com/app_redirect\?team=(?P<team>\w+)&channel=(?P<channel>\w+)")
-_TEXT_CHUNK = re.compile(rf".{{1,{MAX_PART_LENGTH}}}(?:(?<=\s)|\Z)|.{{{MAX_PART_LENGTH}}}", re.DOTALL)
+_TEXT_CHUNK = re.compile(
+    rf".{{1,{MAX_PART_LENGTH}}}(?:(?<=\s)|\Z)"  # up to the last whitespace that fits, or to the text's end
+    rf"|.{{{MAX_PART_LENGTH}}}",  # otherwise a full part
+    re.DOTALL,
+)
 """As much text as fits into one part. It ends after whitespace if it can."""
 
 
@@ -109,9 +114,13 @@ def render_runs(runs: Iterable[Run]) -> list[Json]:
 
     Neighbours with the same style become one part, because Slack limits the number of parts.
     """
-    style_groups = groupby((run for run in runs if run.text), lambda run: replace(run, text=""))
-    merged_runs = (replace(style, text="".join(run.text for run in group)) for style, group in style_groups)
-    return [part for run in merged_runs for part in _render_run(run)]
+    parts: list[Json] = []
+    runs_with_text = (run for run in runs if run.text)
+    # A run without its text is its style, including its URL.
+    for style, neighbours in groupby(runs_with_text, key=lambda run: replace(run, text="")):
+        merged_text = "".join(run.text for run in neighbours)
+        parts += _render_run(replace(style, text=merged_text))
+    return parts
 
 
 def _render_run(run: Run) -> list[Json]:
@@ -128,6 +137,7 @@ def render_lines(lines: list[Spans], target: RenderTarget, kind: str = "rich_tex
 
 def render_spans(spans: Spans, target: RenderTarget) -> list[Json]:
     parts: list[Json] = []
+    # `prepare_paragraph` turns URLs into links, and keeps right-to-left names from reordering the text.
     for span in prepare_paragraph(spans):
         parts += _render_span(span, target)
     return parts[:MAX_RICH_TEXT_PARTS]
@@ -141,15 +151,14 @@ def _render_span(span: Span, target: RenderTarget) -> list[Json]:
             return _render_literal(span.text, BOLD)
         case Code():
             return _render_literal(span.text, CODE)
-        case Typed():
+        case Typed():  # a command for the reader to type
             return _render_literal(target.format_command(span.text), CODE)
         case Link():
             return _render_link(span, target)
-        case Person(name=name, references=references):
+        case Person(name=name, references=accounts):
+            # A person with an account in this workspace becomes a mention. Anybody else is shown by name.
             local_users = (
-                user
-                for platform, team, user in references
-                if (platform, team) == (Platform.SLACK, target.team)
+                user for platform, team, user in accounts if (platform, team) == (Platform.SLACK, target.team)
             )
             user = next(local_users, None)
             return [{"type": "user", "user_id": user}] if user else _render_literal(name)
@@ -163,7 +172,8 @@ def _render_link(link: Link, target: RenderTarget) -> list[Json]:
     """Renders a link. An unusable URL becomes plain text, and a channel of this workspace a mention."""
     if len(link.url) > MAX_URL_LENGTH or not _LINKABLE_URL.fullmatch(link.url):
         return _render_literal(link.text)
-    if (channel_match := _CHANNEL_URL.fullmatch(link.url)) and channel_match["team"] == target.team:
+    channel_match = _CHANNEL_URL.fullmatch(link.url)
+    if channel_match and channel_match["team"] == target.team:
         return [{"type": "channel", "channel_id": channel_match["channel"]}]
     return [{"type": "link", "url": link.url, "text": shorten_text(link.text or link.url, MAX_PART_LENGTH)}]
 
@@ -188,7 +198,8 @@ def render_date_text(at: datetime, target: RenderTarget, pattern: str = DATE_FOR
 
 def _render_date(at: datetime, target: RenderTarget) -> Json:
     """Renders a time in each reader's zone, or as fixed text if its year is out of Slack's range."""
-    timestamp, fallback_text = int(at.timestamp()), format_instant(at, target.zone)
+    timestamp = int(at.timestamp())
+    fallback_text = format_instant(at, target.zone)
     if not 0 <= timestamp < MAX_TIMESTAMP:
         return {"type": "text", "text": fallback_text}
     return {"type": "date", "timestamp": timestamp, "format": DATE_FORMAT, "fallback": fallback_text}

@@ -13,8 +13,10 @@ from adapters.text.emoji_names import replace_emoji_names
 
 _LINK_TAG = re.compile(r"<(?:mailto:)?([^<>|@#!][^<>|]*)(?:\|[^<>]*)?>")
 """A link. Its group is the URL, or the email address without "mailto:"."""
-_CHANNEL_OR_GROUP_TAG = re.compile(r"<(#)\w+(?:\|([^<>]*))?>|<!(\w+)[^<>|]*(?:\|@?([^<>]*))?>")
-"""Its groups are "#" and the name for a channel, or otherwise the keyword after "!" and the label."""
+_CHANNEL_OR_GROUP_TAG = re.compile(
+    r"<(?P<channel_sign>#)\w+(?:\|(?P<channel_name>[^<>]*))?>"  # <#C123> or <#C123|general>
+    r"|<!(?P<keyword>\w+)[^<>|]*(?:\|@?(?P<group_name>[^<>]*))?>"  # <!here> or <!subteam^S123|@leads>
+)
 _UNLABELLED_USER_TAG = re.compile(r"<@(\w+)>")
 
 
@@ -23,19 +25,20 @@ def decode_text(text: str) -> str:
 
     A person stays a tag, such as `<@U123|…>`, into which `insert_names` later writes their name.
     """
-    labelled_text = _UNLABELLED_USER_TAG.sub(r"<@\1|…>", text)
-    decoded_text = replace_emoji_names(
-        _CHANNEL_OR_GROUP_TAG.sub(_format_mention, _LINK_TAG.sub(r"\1", labelled_text))
-    )
-    return decoded_text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
+    text = _UNLABELLED_USER_TAG.sub(r"<@\1|…>", text)
+    text = _LINK_TAG.sub(r"\1", text)
+    text = _CHANNEL_OR_GROUP_TAG.sub(_format_mention, text)
+    text = replace_emoji_names(text)
+    return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&").replace("\0", "")
 
 
 def _format_mention(match: re.Match[str]) -> str:
     """Returns a channel as “#name”, and a group as “@name”, such as “@here”. An unknown name becomes “…”."""
-    is_channel, channel, keyword, group = match.groups()
-    if is_channel:
-        return f"#{channel or '…'}"
-    return f"@{group or ('…' if keyword == 'subteam' else keyword)}"
+    if match["channel_sign"]:
+        return f"#{match['channel_name'] or '…'}"
+    if match["group_name"]:
+        return f"@{match['group_name']}"
+    return "@…" if match["keyword"] == "subteam" else f"@{match['keyword']}"
 
 
 def mark_bot_mentions(text: str, bot_id: str) -> str:
