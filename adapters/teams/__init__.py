@@ -42,7 +42,9 @@ class TeamsConnection:
     """The tenant in which the bot is registered. A multi-tenant bot may leave it empty."""
     app_type: Literal["SingleTenant", "MultiTenant"] = "SingleTenant"
     openid_url: str = ""
+    """The URL of the OpenID document, which leads to the keys for verifying Microsoft's requests."""
     login_url: str = ""
+    """The base URL of the service that issues our tokens."""
     service_hosts: tuple[str, ...] = ()
     """Additional trusted hosts for service URLs, with or without a port.
 
@@ -57,6 +59,7 @@ class TeamsConnection:
     def __post_init__(self) -> None:
         if self.cloud not in CLOUDS:
             raise ValueError(f"MICROSOFT_CLOUD must be one of {', '.join(CLOUDS)}")
+        # The class is frozen, so its defaults cannot be filled in by assignment.
         object.__setattr__(self, "openid_url", self.openid_url or self.cloud_urls.openid)
         object.__setattr__(self, "login_url", self.login_url or self.cloud_urls.login)
         if not self.app_id.strip() or not self.app_password.strip():
@@ -86,6 +89,7 @@ class TeamsConnection:
 
     @property
     def registration(self) -> AppRegistration:
+        """The credentials with which we request a token, and that token's scope."""
         return AppRegistration(
             self.token_url, self.app_id, self.app_password, f"{self.cloud_urls.issuer}/.default"
         )
@@ -98,13 +102,17 @@ class TeamsConnection:
         scheme, host, port = match.groups()
         if host in self.service_hosts or f"{host}:{port}" in self.service_hosts:
             return scheme == "https" or host in LOOPBACK_HOSTS
-        is_microsoft_host = host in (PUBLIC_CLOUD.host, GCC_CLOUD.host, self.cloud_urls.host) or (
-            host.endswith(SERVICE_DOMAIN) and ".." not in host
-        )
-        return is_microsoft_host and scheme == "https" and port in (None, "443")
+        # GCC is the US government's community cloud. Its host is always trusted, because Teams may direct us
+        # there for a tenant.
+        is_cloud_host = host in (PUBLIC_CLOUD.host, GCC_CLOUD.host, self.cloud_urls.host)
+        is_in_service_domain = host.endswith(SERVICE_DOMAIN) and ".." not in host
+        return (is_cloud_host or is_in_service_domain) and scheme == "https" and port in (None, "443")
 
 
 def _is_secure_url(url: str) -> bool:
     """Whether the URL is well-formed, and either uses HTTPS or stays on this machine."""
     match = _STRICT_URL.fullmatch(url)
-    return match is not None and (match[1] == "https" or match[2] in LOOPBACK_HOSTS)
+    if match is None:
+        return False
+    scheme, host, _ = match.groups()
+    return scheme == "https" or host in LOOPBACK_HOSTS

@@ -1,7 +1,8 @@
 """The HTTP client for the Bot Connector, the REST API through which bots reach Teams.
 
 A `Reference` identifies a conversation, and has the base URL of the API for it (the service URL). Failed
-calls raise a subclass of `Undelivered`, as every `Messenger` does.
+calls raise a subclass of `Undelivered`, such as `Gone` (the conversation cannot be reached any more) or
+`Deferred` (it must wait).
 """
 
 from __future__ import annotations
@@ -55,7 +56,7 @@ class Connector:
 
     async def read_team(self, target: Reference, path: str = "") -> dict[str, Any]:
         """Fetches `path` below the team to which the channel `target` belongs. May raise `Undelivered`."""
-        return await self._call("GET", target, f"teams/{quote(target.team, safe='')}{path}", None)
+        return await self._call("GET", target, f"teams/{quote(target.team, safe='')}{path}", body=None)
 
     def download(self, url: str) -> ByteStream:
         """Streams the file at `url`. Raises the same exceptions as `FileSource.download`."""
@@ -76,14 +77,14 @@ class Connector:
         status, headers, response_body = await self._send_request(method, url, token, body)
         if status == 401:  # the token was revoked early; try once with a new one
             self._login.discard_token(token)
-            status, headers, response_body = await self._send_request(
-                method, url, await self._login.get_token(), body
-            )
+            new_token = await self._login.get_token()
+            status, headers, response_body = await self._send_request(method, url, new_token, body)
         if not 200 <= status < 300:
             error = classify_error(status, headers.get("Retry-After", ""), response_body)
             # The tenant is in the US government's community cloud (GCC), which has another host.
             if WRONG_HOST_CODE in str(error) and target.service_url != GCC_CLOUD.service:
                 return await self._call(method, replace(target, service_url=GCC_CLOUD.service), path, body)
+            # Too many requests: find out whether this conversation or its whole tenant must wait.
             if status == 429 and isinstance(error, Deferred):
                 error = self._rate_limits.classify(target.tenant, target.conversation, error)
             log.warning("the Bot Connector refused", extra={"reason": str(error)})

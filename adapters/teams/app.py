@@ -34,11 +34,15 @@ DRAIN_SECONDS = 5.0
 
 
 class TeamsApp:
-    """Implements `ChatApp` for Teams: `asgi` serves POST /api/messages, and `shared` sends to every tenant.
+    """Implements `ChatApp` for Teams. Each of the `connections` has the settings of one registered bot.
 
-    `now` must return the real time in UTC, because it decides when tokens expire. `clock` decides when cached
-    profiles and member lists are read again, and which year is left out of dates. `session` must stay open
-    until `close`.
+    `asgi` serves POST /api/messages. `messengers` has an entry for each bot's `key` (its tenant, or else its
+    app id), but all entries are `shared_messenger`, which chooses the bot for each message itself. `changes`
+    stores the events that are not requests, such as the bot's removal from a channel.
+
+    There are two clocks. `now` must return the real time in UTC, because it decides when tokens expire.
+    `clock` (by default `now`) decides when cached profiles and member lists are read again, and which year is
+    left out of dates. `session` must stay open until `close`.
     """
 
     def __init__(
@@ -62,15 +66,17 @@ class TeamsApp:
         }
         self.shared_messenger: Messenger = MultiBotMessenger(messengers_by_app)
         self.messengers: Mapping[str, Messenger] = {bot.key: self.shared_messenger for bot in connections}
+        # Each reply is first rendered as a trial, so that the handlers only get replies that they can show.
+        any_audience = Audience(zone="UTC", tenant="")
         checked_dispatch = check_rendering(
-            dispatch, lambda view, _: render_view(view, Audience("UTC", ""), localizers), localizers
+            dispatch, lambda view, _: render_view(view, any_audience, localizers), localizers
         )
         self._handlers = Handlers(
             checked_dispatch, now, localizers, messengers_by_app, ProfileCache(clock), changes
         )
         self._load_task: asyncio.Task[Turns] | None = None
         self._prepare_task: asyncio.Task[None] | None = None
-        self.installer = None
+        self.installer = None  # for Teams, Plenary has no page on which a tenant installs it
         self.asgi = Gate(self._tokens, limits, self._handlers, self._get_turns)
 
     async def warm_up(self) -> None:
@@ -103,6 +109,7 @@ class TeamsApp:
 
 
 def _require_distinct(connections: Sequence[TeamsConnection]) -> None:
-    for names in ([bot.app_id for bot in connections], [bot.key for bot in connections]):
-        if len(set(names)) < len(names):
-            raise ValueError("two Teams connections have the same app id or the same tenant")
+    app_ids = {bot.app_id for bot in connections}
+    keys = {bot.key for bot in connections}
+    if len(app_ids) < len(connections) or len(keys) < len(connections):
+        raise ValueError("two Teams connections have the same app id or the same tenant")

@@ -2,6 +2,8 @@
 
 An *activity* is one message or event from Teams, and a *turn* is the SDK's processing of one activity. The
 SDK calls a method of `_Handler` for each type of activity, and sends replies through `_Adapter`.
+`IncomingActivity` is our own parsed form of an activity, and `Activity` is the SDK's. The `thread` of an
+`IncomingActivity` is the chat, channel or channel's thread that it comes from.
 
 The SDK takes most of a second to load, so that happens after the start, and ballots never need it. Microsoft
 has archived it. Our own code therefore handles tokens, keys, credentials and sending, and no other module
@@ -46,8 +48,8 @@ class SdkTurns:
     async def process(self, activity: IncomingActivity) -> HttpResponse:
         """Handles the activity, and returns the empty HTTP response that acknowledges it.
 
-        A message can be slow, because its reply waits for the download of its files. It then continues in the
-        background.
+        A message can be slow, because its reply waits for the download of its files. `run_in_time` then
+        returns early, and the turn continues in the background.
         """
         if activity.type == ActivityTypes.message or activity.is_edit:
             await self._handlers.run_in_time(activity, partial(self._run_turn, activity))
@@ -68,11 +70,12 @@ class SdkTurns:
 def _make_sdk_activity(activity: IncomingActivity) -> Activity:
     """Builds the SDK's `Activity` with only the fields that it needs, because it fails on many others."""
     thread = activity.thread
+    action = activity.raw.get("action")
     fields = {
         "id": as_text(activity.raw.get("id")),
         "type": activity.type,
         "name": activity.name,
-        "action": activity.raw.get("action") if isinstance(activity.raw.get("action"), str) else None,
+        "action": action if isinstance(action, str) else None,
         "channelId": "msteams",
         "serviceUrl": thread.service_url,
         "from": {"id": activity.identity.user},
@@ -108,9 +111,8 @@ class _Adapter(BotAdapter):  # type: ignore[misc]  # the SDK has no types
             }
             if outgoing.reply_to_id and target == activity.thread:
                 message["replyToId"] = outgoing.reply_to_id
-            responses.append(
-                ResourceResponse(id=await self._replies.deliver(activity, reply, target, message))
-            )
+            message_id = await self._replies.deliver(activity, reply, target, message)
+            responses.append(ResourceResponse(id=message_id))
         return responses
 
     async def update_activity(self, context: TurnContext, activity: Activity) -> None:
@@ -134,9 +136,9 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         # Teams reports a press on an Action.Submit button as a message.
         if activity.button_data is not None:
             press_reply = await self._handlers.answer_press(activity, activity.button_data)
-            await self._handlers.replies.replace_step(
-                activity, find_step_id(activity, activity.button_data), press_reply
-            )
+            # If the button belongs to a step (a private preview, question or form), the reply replaces that.
+            step_id = find_step_id(activity, activity.button_data)
+            await self._handlers.replies.replace_step(activity, step_id, press_reply)
             await self._send_reply(turn_context, press_reply)
         elif (reply := await self._handlers.answer_typed(activity)) is not None:
             await self._send_reply(turn_context, reply)
@@ -161,15 +163,17 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         await self._handle_installation(turn_context)
 
     async def _handle_installation(self, turn: TurnContext) -> None:
-        """Sends a welcome message if the bot was added to the conversation, or records that it was
-        removed.
+        """Sends a welcome message if the bot was added to the conversation.
+
+        If the bot was removed, it records that instead.
         """
         activity: IncomingActivity = turn.turn_state[ACTIVITY_KEY]
         if activity.is_removal:
             await self._handlers.note_removal(activity)
-        reply = await self._handlers.answer_installation(activity) if activity.is_installation else None
-        if reply is not None:
-            await self._send_reply(turn, reply)
+        if activity.is_installation:
+            welcome = await self._handlers.answer_installation(activity)
+            if welcome is not None:
+                await self._send_reply(turn, welcome)
 
     async def _send_reply(self, turn: TurnContext, reply: Reply) -> None:
         """Sends the messages of a reply through the SDK.
@@ -179,10 +183,13 @@ class _Handler(ActivityHandler):  # type: ignore[misc]  # the SDK has no types
         activity: IncomingActivity = turn.turn_state[ACTIVITY_KEY]
         replies = self._handlers.replies
         try:
+            # The list is empty if nothing is left to send, for example because an earlier reply was edited.
             messages = await replies.route_reply(activity, reply)
         except TEMPORARY_ERRORS:
             replies.run_later(replies.send_reply(activity, reply))
             return
+        # `send_activity` calls `_Adapter.send_activities`, which reads the reply and the target from the
+        # turn.
         turn.turn_state[REPLY_KEY] = reply
         for target, message in messages:
             turn.turn_state[TARGET_KEY] = target

@@ -1,14 +1,18 @@
 """Renders buttons as Adaptive Card actions, with labels and rows that fit on a phone.
 
-A `Block` is one JSON element of a card. The `data` of an action is what Teams sends back when it is pressed.
-A *dialog* is a pop-up window that shows a card. A *refresh* is the automatic request with which a Teams
-client fetches its user's personal view of a shared message, such as their ballot.
+A `Block` is one JSON element of a card, and a *dialog* is a pop-up window that shows a card. Our buttons are
+usually an Action.Execute, whose response can replace the card; Action.Submit is the older type. Both send
+their `data` back when they are pressed.
+
+A *refresh* is the automatic request with which a Teams client fetches its user's personal view of a shared
+message, such as their ballot. A card can list at most sixty people for that (`Audience.refreshed_users`). Its
+audience `is_crowded` if there may be voters who are not listed.
 """
 
 from __future__ import annotations
 
 import secrets
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import lru_cache
 from os.path import commonprefix
 
@@ -52,8 +56,9 @@ def fit_labels(buttons: Sequence[Button], elements: Sequence[Element]) -> tuple[
     full text under a letter, the label begins with that letter and needs no line.
     """
     full_labels = [button.label.strip() or "…" for button in buttons]
-    are_distinct = len({label[:SHORT_LABEL_LENGTH] for label in full_labels}) == len({*full_labels})
-    if are_distinct and max(map(len, full_labels), default=0) <= MAX_LABEL_LENGTH:
+    beginnings = {label[:SHORT_LABEL_LENGTH] for label in full_labels}
+    differ_at_beginning = len(beginnings) == len(set(full_labels))
+    if differ_at_beginning and all(len(label) <= MAX_LABEL_LENGTH for label in full_labels):
         return full_labels, []
     short_labels = []
     lines = []
@@ -64,33 +69,35 @@ def fit_labels(buttons: Sequence[Button], elements: Sequence[Element]) -> tuple[
             continue
         if label not in letters:
             lines.append(f"{number}. {label}")
-        short_labels.append(
-            shorten_text(
-                f"{letters.get(label, number)}. {_strip_common_prefix(label, full_labels)}",
-                SHORT_LABEL_LENGTH,
-            )
-        )
+        letter_or_number = letters.get(label, number)
+        distinctive_part = _strip_common_prefix(label, full_labels)
+        short_labels.append(shorten_text(f"{letter_or_number}. {distinctive_part}", SHORT_LABEL_LENGTH))
     return short_labels, lines
 
 
 def _strip_common_prefix(label: str, labels: Sequence[str]) -> str:
     """Returns the label from the first word in which it differs from the most similar other label.
 
-    An ellipsis marks the omission, unless only the first word (the verb) was left out.
+    An ellipsis marks the omission, unless only the first word (the verb) was left out. Next to “Join the
+    northern group”, “Join the southern group” becomes “…southern group”.
     """
     prefixes = (commonprefix([label, other]) for other in labels if other != label)  # noqa: RUF071 - no paths
     prefix_length = max(map(len, prefixes), default=0)
     word_start = label.rfind(" ", 0, prefix_length) + 1
-    start = (
-        word_start if prefix_length - word_start < SHORT_LABEL_LENGTH // 2 else prefix_length - 3
-    )  # some languages have no spaces
-    skips_only_verb = start == label.find(" ") + 1
-    return label[start:] if skips_only_verb or not start else f"…{label[start:]}"
+    # Some languages have no spaces. If the word begins far back, start three characters before the
+    # difference.
+    is_word_start_near = prefix_length - word_start < SHORT_LABEL_LENGTH // 2
+    start = word_start if is_word_start_near else prefix_length - 3
+    second_word_start = label.find(" ") + 1
+    if start in (0, second_word_start):
+        return label[start:]
+    return f"…{label[start:]}"
 
 
 def _find_letters(elements: Sequence[Element]) -> Mapping[str, str]:
     """Maps each text that the card lists under a letter, such as an option of a vote, to that letter."""
     pairs = (pair for element in elements if isinstance(element, Fields) for pair in element.pairs)
+    # A label of one or two characters counts as a letter.
     return {plain(value): label for label, value in pairs if 0 < len(label) <= 2}
 
 
@@ -123,13 +130,14 @@ def render_rows(
 def render_menu(actions: Actions, number: int, l10n: Localizer, *, in_dialog: bool) -> Block:
     """Renders the buttons as one drop-down menu, next to a *Send* button that submits the choice.
 
-    `number` makes the menu's id unique within its card.
+    `actions.menu` is the menu's label. `number` makes the menu's id unique within its card.
     """
     menu_id = f"{MENU_KEY}{number}"
     values, data = _build_menu_data(actions.buttons)
     choices = [(value, button.label) for value, button in zip(values, actions.buttons, strict=True)]
     validation = {"isRequired": True, "errorMessage": l10n.words("This field is required.")}
-    menu = render_choices({"id": menu_id, "label": actions.menu, **validation}, choices, "", style="compact")
+    properties = {"id": menu_id, "label": actions.menu, **validation}
+    menu = render_choices(properties, choices, selection="", style="compact")
     send_button = _render_send_button(
         {"title": l10n.words("Send")}, {**data, MENU_KEY: menu_id}, in_dialog=in_dialog
     )
@@ -152,11 +160,10 @@ def _build_menu_data(buttons: Sequence[Button]) -> tuple[list[str], Block]:
     index, under which the data has that button's command and arguments.
     """
     first = buttons[0]
-    if all((button.command, button.args[:-1]) == (first.command, first.args[:-1]) for button in buttons):
-        return [button.args[-1] for button in buttons], {
-            "command": first.command,
-            "args": list(first.args[:-1]),
-        }
+    shared_args = first.args[:-1]
+    if all(button.command == first.command and button.args[:-1] == shared_args for button in buttons):
+        last_args = [button.args[-1] for button in buttons]
+        return last_args, {"command": first.command, "args": list(shared_args)}
     choices = {
         str(index): {"command": button.command, "args": list(button.args)}
         for index, button in enumerate(buttons)
@@ -173,6 +180,7 @@ def render_option_button(button: Button, label: str, option_name: str, *, in_dia
 def render_submit(form: Form, l10n: Localizer, *, in_dialog: bool) -> Block:
     """Renders the row with a form's submit button and its other buttons."""
     fields = {**build_hidden_fields(form), **list_defaults(form, l10n)}
+    # The random id lets us recognise a form that is submitted twice.
     data = {"command": form.command, "fields": fields, FORM_ID_KEY: secrets.token_urlsafe(12)}
     action = {
         "title": shorten_text(form.submit.strip(), MAX_LABEL_LENGTH) or "…",
@@ -193,8 +201,8 @@ def render_link(title: str, url: str) -> Block:
 def render_refresh(own: Own, audience: Audience) -> Block:
     """Renders a card's `refresh` property, with which Teams fetches each voter's personal view.
 
-    Other people can request their view in the message's menu. Without `userIds`, Teams refreshes the card for
-    everybody in a conversation of up to sixty people.
+    `own` has the command that returns this view. Other people can request their view in the message's menu.
+    Without `userIds`, Teams refreshes the card for everybody in a conversation of up to sixty people.
     """
     data = {
         "command": own.command,
@@ -203,44 +211,45 @@ def render_refresh(own: Own, audience: Audience) -> Block:
         **_build_refreshed_data(audience),
     }
     action = {"type": "Action.Execute", "title": "Refresh", "verb": ACTION_VERB, "data": data}
-    return (
-        {"action": action}
-        if own.is_for_all
-        else {"action": action, "userIds": list(audience.refreshed_users or ())}
-    )
+    if own.is_for_all:
+        return {"action": action}
+    return {"action": action, "userIds": list(audience.refreshed_users or ())}
 
 
 def add_refreshed_users(body: Iterable[Block], audience: Audience) -> list[Block]:
-    """Records in each button for whom Teams refreshes the message.
+    """Returns the blocks with a list in each button of the people for whom Teams refreshes the message.
 
-    Anybody else who votes with it also gets their receipt as a private message.
+    The list comes back with each press. A voter who is not on it also gets their receipt as a private
+    message, because the next edit of the shared message will hide the receipt there.
     """
     extra_data = _build_refreshed_data(audience)
 
     def extend_action(action: Block) -> Block:
-        return (
-            action | {"data": action["data"] | extra_data} if action["type"] == "Action.Execute" else action
-        )
+        if action["type"] == "Action.Execute":
+            return action | {"data": action["data"] | extra_data}
+        return action
 
-    return [
-        block | {"actions": [*map(extend_action, block["actions"])]} if "actions" in block else block
-        for block in body
-    ]
+    return _map_actions(body, extend_action)
 
 
 def add_button_data(body: Iterable[Block], data: Block) -> list[Block]:
     """Returns the blocks with `data` added to each button that sends something, and to its fallback."""
 
     def extend_action(action: Block) -> Block:
-        extended_action = action | {"data": action["data"] | data} if "data" in action else action
-        return (
-            extended_action | {"fallback": extend_action(action["fallback"])}
-            if "fallback" in action
-            else extended_action
-        )
+        changes = {}
+        if "data" in action:
+            changes["data"] = action["data"] | data
+        if "fallback" in action:
+            changes["fallback"] = extend_action(action["fallback"])
+        return action | changes
 
+    return _map_actions(body, extend_action)
+
+
+def _map_actions(body: Iterable[Block], change: Callable[[Block], Block]) -> list[Block]:
+    """Returns the blocks with `change` applied to each action in their rows of buttons."""
     return [
-        block | {"actions": [*map(extend_action, block["actions"])]} if "actions" in block else block
+        block | {"actions": [*map(change, block["actions"])]} if "actions" in block else block
         for block in body
     ]
 
@@ -250,11 +259,10 @@ def _build_refreshed_data(audience: Audience) -> Block:
 
     It is empty if Teams refreshes the message for every voter.
     """
-    return (
-        {REFRESHED_USERS_KEY: "".join(map(hash_user_id, audience.refreshed_users or ()))}
-        if audience.is_crowded
-        else {}
-    )
+    if not audience.is_crowded:
+        return {}
+    hashes = map(hash_user_id, audience.refreshed_users or ())
+    return {REFRESHED_USERS_KEY: "".join(hashes)}
 
 
 def _render_row(*actions: Block) -> Block:
@@ -276,11 +284,9 @@ def _render_button(button: Button, title: str, *, in_dialog: bool) -> Block:
         return _render_submit_action(action, data)
     # With this data, an Action.Submit opens a dialog.
     dialog_data = {"msteams": {"type": "task/fetch"}, **data}
-    return (
-        _render_submit_action(action, dialog_data)
-        if button.form
-        else _render_execute_action(action, data, fallback=dialog_data)
-    )
+    if button.form:  # it opens a form
+        return _render_submit_action(action, dialog_data)
+    return _render_execute_action(action, data, fallback=dialog_data)
 
 
 def _render_send_button(action: Block, data: Block, *, in_dialog: bool) -> Block:
@@ -288,11 +294,9 @@ def _render_send_button(action: Block, data: Block, *, in_dialog: bool) -> Block
 
     Its fallback is a plain Action.Submit, because a dialog would open without the inputs.
     """
-    return (
-        _render_submit_action(action, data)
-        if in_dialog
-        else _render_execute_action(action, data, fallback=data)
-    )
+    if in_dialog:
+        return _render_submit_action(action, data)
+    return _render_execute_action(action, data, fallback=data)
 
 
 def _render_submit_action(action: Block, data: Block) -> Block:

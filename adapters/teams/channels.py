@@ -38,13 +38,12 @@ async def fetch_channel(connector: Connector, conversation: Reference) -> Channe
 
     A channel that is missing from that list counts as private, unless it is the team's first channel.
     """
-    channels = map(
-        as_object, list_at(await fetch_team(connector, conversation, "/conversations"), "conversations")
-    )
-    for channel in channels:
+    response = await fetch_team(connector, conversation, "/conversations")
+    for channel in map(as_object, list_at(response, "conversations")):
         if channel.get("id") == conversation.root:
             return Channel(as_text(channel.get("name")), as_text(channel.get("type")) or STANDARD)
-    return Channel(type=STANDARD if conversation.root == conversation.team else PRIVATE)
+    is_first_channel = conversation.root == conversation.team
+    return Channel(type=STANDARD if is_first_channel else PRIVATE)
 
 
 async def fetch_team(connector: Connector, conversation: Reference, path: str = "") -> dict[str, Any]:
@@ -59,8 +58,9 @@ async def fetch_team(connector: Connector, conversation: Reference, path: str = 
 
 
 class ChannelCache:
-    """Caches the channels of one bot, each separately, because a team's cached list would lack new
-    channels.
+    """Caches the names and types of one bot's channels.
+
+    Each channel has an entry of its own, because a cached list for a whole team would lack new channels.
     """
 
     def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:

@@ -34,29 +34,30 @@ class Cloud:
 
 _COMMERCIAL = partial(
     Cloud,
-    "https://login.microsoftonline.com",
-    "https://login.botframework.com/v1/.well-known/openidconfiguration",
-    "https://api.botframework.com",
+    login="https://login.microsoftonline.com",
+    openid="https://login.botframework.com/v1/.well-known/openidconfiguration",
+    issuer="https://api.botframework.com",
 )
 _US_GOVERNMENT = partial(
     Cloud,
-    "https://login.microsoftonline.us",
-    "https://login.botframework.azure.us/v1/.well-known/openidconfiguration",
-    "https://api.botframework.us",
+    login="https://login.microsoftonline.us",
+    openid="https://login.botframework.azure.us/v1/.well-known/openidconfiguration",
+    issuer="https://api.botframework.us",
     tenant="MicrosoftServices.onmicrosoft.us",
 )
 CLOUDS: Mapping[str, Cloud] = {
-    "public": _COMMERCIAL("https://smba.trafficmanager.net/teams/"),
-    "gcc": _COMMERCIAL("https://smba.infra.gcc.teams.microsoft.com/teams/"),
+    "public": _COMMERCIAL(service="https://smba.trafficmanager.net/teams/"),
+    "gcc": _COMMERCIAL(service="https://smba.infra.gcc.teams.microsoft.com/teams/"),
     "gcc-high": _US_GOVERNMENT(
-        "https://smba.infra.gov.teams.microsoft.us/teams/",
+        service="https://smba.infra.gov.teams.microsoft.us/teams/",
         client="https://gov.teams.microsoft.us",
         sharepoint="sharepoint.us",
     ),
     "dod": _US_GOVERNMENT(
-        "https://smba.infra.dod.teams.microsoft.us/teams/",
+        service="https://smba.infra.dod.teams.microsoft.us/teams/",
         client="https://dod.teams.microsoft.us",
         sharepoint="sharepoint-mil.us",
     ),
 }
-PUBLIC_CLOUD, GCC_CLOUD = CLOUDS["public"], CLOUDS["gcc"]
+PUBLIC_CLOUD = CLOUDS["public"]
+GCC_CLOUD = CLOUDS["gcc"]

@@ -1,4 +1,7 @@
-"""Builds the links that open a channel or a group chat in Teams."""
+"""Builds the links that open a channel or a group chat in Teams.
+
+In a `Reference`, `root` is the id of the channel or chat, and `team` is the id of the channel's team.
+"""
 
 from __future__ import annotations
 
@@ -20,16 +23,19 @@ _PARAMETERS_BY_CHANNEL_TYPE = {
 async def fetch_entrance(connector: Connector, conversation: Reference) -> ChannelAccess:
     """Returns a conversation's link and name, and whether it is private. May raise `Undelivered`.
 
-    A team's first channel has the team's id. If it has no name, it gets that of the team, which has the same
-    members.
+    A team's first channel has the same id and the same members as the team. If Teams does not reveal that
+    channel's name, we use the team's name.
     """
     base_url = connector.connection.cloud_urls.client
     conversation_id = quote(conversation.root, safe="")
-    if not conversation.team:
+    if not conversation.team:  # a chat
         return ChannelAccess(f"{base_url}/l/chat/{conversation_id}/conversations", is_private=True)
     team = await fetch_team(connector, conversation)
     channel = await fetch_channel(connector, conversation)
-    name = channel.name or (as_text(team.get("name")) if conversation.root == conversation.team else "")
+    name = channel.name
+    is_first_channel = conversation.root == conversation.team
+    if is_first_channel and not name:
+        name = as_text(team.get("name"))
     group_id = as_text(team.get("aadGroupId"))
     query = {"groupId": group_id} if group_id else {}
     query |= {"tenantId": conversation.tenant, **_PARAMETERS_BY_CHANNEL_TYPE.get(channel.type, {})}

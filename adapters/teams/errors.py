@@ -1,5 +1,13 @@
 """Converts error responses of the Bot Connector (Teams' REST API for bots) to `Undelivered` exceptions.
 
+The class of the exception tells the caller what is affected:
+
+- `ContentRejected`: only this message. `Missing`: the message to edit or to reply to cannot be found.
+- `Deferred`: this conversation must wait. `Throttled`: the whole tenant must wait.
+- `Gone`: the conversation cannot be reached any more. It is `Forbidden` if a rule of Teams is the cause.
+- `ConnectionBroken`: nothing can be sent until somebody repairs the connection.
+- `Uncertain`: the message may or may not have been sent.
+
 The codes and statuses are those in Microsoft's documentation for bots. An exception's message includes the
 codes, so callers can search it for a constant such as `CHAT_NOT_FOUND_CODE`.
 """
@@ -56,13 +64,16 @@ WRONG_HOST_CODE = "InvalidBotApiHost"
 CHAT_NOT_FOUND_CODE = "ConversationNotFound"
 """Teams also sends this code for private chats that still exist. Creating such a chat again finds it."""
 NO_SUCH_USER_MESSAGE = "Invalid user identity"
-"""Means that the tenant has no such account. No code means only this, so we look for the error's message."""
+"""Means that the tenant has no such account.
+
+Teams has no separate code for this error, so we look for its message.
+"""
 
 
 def classify_error(status: int, retry_after: str, body: bytes) -> Undelivered:
     """Returns the exception for an error response. `retry_after` is its Retry-After header, or ""."""
     known_code, codes = _read_codes(body)
-    reason = f"status {status}{f' {codes}' if codes else ''}"
+    reason = f"status {status} {codes}" if codes else f"status {status}"
     if NO_SUCH_USER_MESSAGE.encode() in body:
         return Gone(f"{reason}: {NO_SUCH_USER_MESSAGE}")
     if status == 429:
@@ -73,7 +84,7 @@ def classify_error(status: int, retry_after: str, body: bytes) -> Undelivered:
         return Gone(reason, UnreachableReason.BLOCKED)
     if known_code:
         return ERRORS_BY_CODE[known_code](reason)
-    if status == 401:
+    if status == 401:  # `Connector` has already tried again with a new token
         return Throttled(TOKEN_RETRY_SECONDS, "a fresh token was refused")
     return ERRORS_BY_STATUS.get(status, Uncertain)(reason)
 
@@ -112,9 +123,8 @@ def _read_codes(body: bytes) -> tuple[str, str]:
         codes = [str(error[key]) for key in ("subCode", "code") if error.get(key)]
     except (ValueError, TypeError, KeyError, AttributeError):
         return "", ""
-    return next((code for code in codes if code in ERRORS_BY_CODE or code in BLOCKED_CODES), ""), " ".join(
-        codes
-    )[:100]
+    known_code = next((code for code in codes if code in ERRORS_BY_CODE or code in BLOCKED_CODES), "")
+    return known_code, " ".join(codes)[:100]
 
 
 def _parse_retry_after(retry_after: str) -> float:

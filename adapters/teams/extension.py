@@ -3,6 +3,9 @@
 It offers three commands: put a message to a vote, post a message as an update, and search for a vote to
 share. Each use arrives as an *invoke*, a request for which Teams expects the result in the HTTP response.
 Forms open in a *dialog*, a pop-up window that Teams' API calls a task.
+
+To run a Plenary command, this module passes `Handlers.answer_press` the data that a button or form for that
+command would send.
 """
 
 from __future__ import annotations
@@ -27,7 +30,8 @@ from bot.views import Card, Form
 INVOKE_PREFIX = "composeExtension/"
 """Begins the name of each invoke that belongs to the message extension."""
 QUERY_INVOKE = f"{INVOKE_PREFIX}query"
-PUT_VOTE_COMMAND, FIND_VOTE_COMMAND = "putvote", "findvote"
+PUT_VOTE_COMMAND = "putvote"
+FIND_VOTE_COMMAND = "findvote"
 """Each is both a command's id in the app's manifest and the name of the Plenary command that it runs."""
 POST_UPDATE_COMMAND = "postupdate"
 """The manifest's id of the command that posts a message as an update."""
@@ -44,15 +48,17 @@ async def answer_invoke(activity: IncomingActivity, handlers: Handlers) -> HttpR
     """
     value = as_object(activity.raw.get("value"))
     message = as_object(value.get("messagePayload"))
+    # "fetchTask" opens a dialog, and "submitAction" submits it.
     match activity.name.removeprefix(INVOKE_PREFIX), value.get("commandId"):
-        case "fetchTask", _ if "command" in as_object(value.get("data")):  # a button on a pasted card
+        # A button on a shared search result.
+        case "fetchTask", _ if "command" in as_object(value.get("data")):
             return HttpResponse.json(await answer_dialog(activity, handlers))
         case "fetchTask", command if command == PUT_VOTE_COMMAND:
             return HttpResponse.json(await _open_vote_form(activity, message, handlers))
         case "fetchTask", command if command == POST_UPDATE_COMMAND:
-            reply = await get_dialog_reply(
-                activity, "", partial(handlers.offer_update, activity, message), handlers
-            )
+            offer_update = partial(handlers.offer_update, activity, message)
+            # `step_id` is empty, because the reply replaces no earlier message.
+            reply = await get_dialog_reply(activity, step_id="", dispatch=offer_update, handlers=handlers)
             return HttpResponse.json(build_dialog_response(activity, reply.view, handlers))
         case "onCardButtonClicked", _:  # Teams does not show the response to this
             reply = await handlers.answer_press(activity, value)
@@ -71,17 +77,14 @@ async def _open_vote_form(activity: IncomingActivity, message: Json, handlers: H
 
     If the bot is not in the conversation yet, the dialog first asks to add it.
     """
-    fields = {
-        "question": " ".join(spell_out_lines(read_menu_message(activity, message).lines).split()),
-        "link": _read_link(message),
-    }
+    message_text = spell_out_lines(read_menu_message(activity, message).lines)
+    fields = {"question": " ".join(message_text.split()), "link": _read_link(message)}
     if await _is_bot_absent(activity, handlers):
-        dialog = build_dialog_response(
-            activity, _build_install_form(fields, handlers.get_l10n(activity)), handlers
-        )
+        install_form = _build_install_form(fields, handlers.get_l10n(activity))
+        dialog = build_dialog_response(activity, install_form, handlers)
         card = dialog["task"]["value"]["card"]["content"]
-        # Make the form's submit button, the first in the last row, install the app.
-        card["body"][-1]["actions"][0]["data"]["msteams"] = {"justInTimeInstall": True}
+        submit_button = card["body"][-1]["actions"][0]  # the first in the last row
+        submit_button["data"]["msteams"] = {"justInTimeInstall": True}  # pressing it installs the app
         return dialog
     reply = await handlers.answer_press(activity, {"command": PUT_VOTE_COMMAND, "fields": fields})
     return build_dialog_response(activity, reply.view, handlers)
@@ -96,7 +99,8 @@ def _read_link(message: Json) -> str:
 async def _is_bot_absent(activity: IncomingActivity, handlers: Handlers) -> bool:
     """Whether the bot is certainly not in the conversation, so that it could not post a vote there.
 
-    It finds that out by asking Teams for the sender's profile in this conversation.
+    It finds that out by asking Teams for the sender's profile in this conversation. The error `Gone` means
+    that the bot cannot reach the conversation; any other error proves nothing.
     """
     if activity.thread.kind == PERSONAL:
         return False
@@ -114,22 +118,20 @@ def _build_install_form(fields: dict[str, str], l10n: Localizer) -> Form:
     return Form(
         l10n.words("Add me to this conversation first."),
         PUT_VOTE_COMMAND,
-        (),
-        l10n.words("Add"),
-        l10n.language,
-        tuple(fields.items()),
+        inputs=(),
+        submit=l10n.words("Add"),
+        language=l10n.language,
+        args=tuple(fields.items()),
     )
 
 
 async def _find_votes(activity: IncomingActivity, query: Json, handlers: Handlers) -> dict[str, Any]:
     """Returns the search response: a card to share for each matching vote, or a sentence if there is none."""
     parameters = map(as_object, list_at(query, "parameters"))
-    search_text = next(
-        (as_text(field.get("value")) for field in parameters if field.get("name") == SEARCH_PARAMETER), ""
-    ).strip()
-    reply = await handlers.answer_press(
-        activity, {"command": FIND_VOTE_COMMAND, "args": [search_text] if search_text else []}
-    )
+    search_values = (field.get("value") for field in parameters if field.get("name") == SEARCH_PARAMETER)
+    search_text = as_text(next(search_values, "")).strip()
+    args = [search_text] if search_text else []
+    reply = await handlers.answer_press(activity, {"command": FIND_VOTE_COMMAND, "args": args})
     if not reply.found:
         return {"composeExtension": {"type": "message", "text": reply.view.title}}
     attachments = [
@@ -143,8 +145,10 @@ def _build_search_result(card: Card, content: Block) -> dict[str, Any]:
 
     The preview in the result list shows the vote's question and the first line below it.
     """
-    lines = (block["inlines"] for block in content["body"][1:] if block["type"] == "RichTextBlock")
-    preview = {"title": card.title, "text": "".join(run["text"] for run in next(lines, ()))}
+    blocks_below_title = content["body"][1:]
+    lines = (block["inlines"] for block in blocks_below_title if block["type"] == "RichTextBlock")
+    first_line = next(lines, ())
+    preview = {"title": card.title, "text": "".join(run["text"] for run in first_line)}
     return {
         "contentType": CARD_CONTENT_TYPE,
         "content": content,

@@ -25,9 +25,10 @@ from bot.ports.files import ByteStream
 from bot.requests import Download
 
 _PICTURE_PATH = re.compile(r"(?:/[\w-]+)*/v3/attachments/(?P<id>[\w:=-]+)(?:/views/\w+)?", re.ASCII)
-"""The path of a picture.
+"""The path of a picture, such as "/teams/v3/attachments/0-weu-d1/views/original".
 
-Only this path gets our token, which would open all others at the Bot Connector too.
+We only send our token to a path like this, because the same token is valid for all other paths of the Bot
+Connector.
 """
 _PICTURE_RETRY_STATUSES = RETRYABLE_STATUSES | {401, 403}
 """The Bot Connector sometimes refuses a picture that it sends a moment later."""
@@ -42,7 +43,7 @@ def read_document(file: Run, attachment: Json, bot: TeamsConnection) -> Run | Do
     if not url:
         return file
     unique_id = optional_text_at(attachment, "content", "uniqueId")[:MAX_ID_LENGTH]
-    return Download(file, unique_id or hash_text(repr(file)), _build_source(bot, url), expires=True)
+    return Download(file, id=unique_id or hash_text(repr(file)), source=_build_source(bot, url), expires=True)
 
 
 def read_picture(attachment: Json, number: int, bot: TeamsConnection) -> Download | None:
@@ -53,8 +54,10 @@ def read_picture(attachment: Json, number: int, bot: TeamsConnection) -> Downloa
     """
     url = as_text(attachment.get("contentUrl"), 4 * MAX_ID_LENGTH)
     picture_id = _find_picture_id(url, bot)
+    if not picture_id:
+        return None
     name = "picture.png" if number == 1 else f"picture-{number}.png"
-    return Download(Run(name), hash_text(picture_id), _build_source(bot, url)) if picture_id else None
+    return Download(Run(name), id=hash_text(picture_id), source=_build_source(bot, url))
 
 
 def _build_source(bot: TeamsConnection, url: str) -> str:
@@ -84,19 +87,26 @@ async def download_file(
 
     hosts = FileHosts(is_allowed)
     if _find_picture_id(url, bot):
-        hosts = FileHosts(is_allowed, is_picture, await login.get_token(), _PICTURE_RETRY_STATUSES)
+        token = await login.get_token()
+        hosts = FileHosts(
+            is_allowed, gets_token=is_picture, token=token, retryable_statuses=_PICTURE_RETRY_STATUSES
+        )
     try:
         async with aclosing(stream_file(session, url, hosts)) as content:
             async for chunk in content:
                 yield chunk
+    # `Deferred` means that the download failed for now, and can be retried.
     except Deferred:
         if hosts.token:
-            login.discard_token(hosts.token)  # it may have been revoked early
+            login.discard_token(hosts.token)  # the token may have been revoked early
         raise
 
 
 def _find_picture_id(url: str, bot: TeamsConnection) -> str:
     """Returns the attachment's id if this is the URL of an attachment at the Bot Connector, otherwise ""."""
+    # "https://host/a/b?c" has the origin "https://host" and the path "/a/b".
     parts = re.fullmatch(r"(?P<origin>\w+://[^/]+)(?P<path>[^?]*).*", url)
-    path = _PICTURE_PATH.fullmatch(parts["path"]) if parts and bot.is_trusted_url(parts["origin"]) else None
+    if not parts or not bot.is_trusted_url(parts["origin"]):
+        return ""
+    path = _PICTURE_PATH.fullmatch(parts["path"])
     return path["id"] if path else ""

@@ -1,4 +1,9 @@
-"""Renders the inputs of a form as Adaptive Card elements (`Block`s)."""
+"""Renders the inputs of a form as Adaptive Card elements (`Block`s).
+
+`Line` and `Paragraph` are text boxes. In a `Choice` people choose one option, in `Several` any number, and in
+a `Ranking` they give each option a rank. Options are (value, label) pairs. A *picker* is Teams' own input for
+a date, a time or a person.
+"""
 
 from __future__ import annotations
 
@@ -27,8 +32,9 @@ _PEOPLE_PICKER_SOURCE = {"type": "Data.Query", "dataset": "graph.microsoft.com/u
 
 def render_inputs(form: Form, writer: SpanWriter, l10n: Localizer) -> list[Block]:
     """Renders a form's inputs. Those that few people need are hidden behind a *More* button."""
+    # Only a ranking that offers “no opinion” uses menus. With n options, it needs n menus with about n ranks
+    # each.
     rankings = [field for field in form.inputs if isinstance(field, Ranking) and field.no_opinion]
-    # A ranking of n options needs n menus with about n ranks each.
     has_room_for_menus = sum(len(field.options) ** 2 for field in rankings) <= MAX_RANK_CHOICES
     renderer = _InputRenderer(writer, l10n, has_room_for_menus=has_room_for_menus)
     folded_fields = [field for field in form.inputs if is_folded(form, field)]
@@ -73,7 +79,8 @@ class _InputRenderer:
 
     def render(self, field: Input) -> list[Block]:
         match field:
-            # A date, a time or a person: pickers, and below them a text box as an alternative.
+            # `holds` is set if the value is a date, a time or a person. Such a field gets pickers, and below
+            # them a text box as an alternative.
             case Line() if field.holds:
                 text_box = self.render(build_text_box(field, self._l10n))
                 hint = self._render_hint(describe_requirement(field, self._l10n))
@@ -90,13 +97,13 @@ class _InputRenderer:
                     {"type": "Input.Text", **self._build_properties(field), **multiline, "value": field.value}
                 ]
             case Choice(options=options):
-                selection = field.value if any(field.value == value for value, _ in options) else ""
-                style = "filtered" if len(options) > MAX_UNFILTERED_CHOICES else "compact"
-                if len(options) <= MAX_RADIO_BUTTONS and not (selection or field.optional or field.hint):
-                    style = "expanded"  # radio buttons need one press instead of two
+                is_offered = any(field.value == value for value, _ in options)
+                selection = field.value if is_offered else ""
+                style = _choose_style(field, selection)
                 return [render_choices(self._build_properties(field), options, selection, style=style)]
             case Several(options=options):
                 selection = ",".join(value for value, _ in options if value in field.values)
+                # `field.menu` is set if the options belong in a closed menu, and is that menu's placeholder.
                 checkbox_properties = {
                     "style": "compact" if field.menu else "expanded",
                     "isMultiSelect": True,
@@ -126,7 +133,8 @@ class _InputRenderer:
             }
             if picker.value:
                 item["value"] = picker.value
-            columns.append({"type": "Column", "width": 3 if picker.kind == "date" else 2, "items": [item]})
+            relative_width = 3 if picker.kind == "date" else 2
+            columns.append({"type": "Column", "width": relative_width, "items": [item]})
         if columns:
             return {"type": "ColumnSet", "columns": columns}
         people = {
@@ -137,8 +145,9 @@ class _InputRenderer:
         return {"type": "Input.ChoiceSet", **people, "choices": []}
 
     def _build_properties(self, field: Input) -> Block:
-        """Returns the properties that all inputs share: id, label, placeholder, and whether it is
-        required.
+        """Returns the properties that all inputs share.
+
+        These are the id, the label, the placeholder, and whether the input is required.
         """
         block: Block = {"id": f"{INPUT_ID_PREFIX}{field.name}", "label": field.label or " "}
         if field.hint:
@@ -148,9 +157,9 @@ class _InputRenderer:
         return block
 
     def _render_hint(self, hint: str) -> list[Block]:
-        return (
-            self._writer.render_paragraphs((hint,), self._l10n.language, {"isSubtle": True}) if hint else []
-        )
+        if not hint:
+            return []
+        return self._writer.render_paragraphs((hint,), self._l10n.language, {"isSubtle": True})
 
     def _render_ranking(self, field: Ranking) -> list[Block]:
         """Renders a heading, and an optional input for the rank of each option.
@@ -158,13 +167,11 @@ class _InputRenderer:
         Number fields are small and easy to use on phones. Drop-down menus can offer “no opinion” by name, but
         need more space.
         """
-        uses_menus, ranks = self._has_room_for_menus and field.no_opinion, ranking.get_initial_ranks(field)
-        blocks = [
-            *render_heading(self._writer.list_runs((field.label,), self._l10n.language), "Medium"),
-            *self._render_hint(
-                field.hint if uses_menus else ranking.format_number_fields_hint(field, self._l10n)
-            ),
-        ]
+        uses_menus = self._has_room_for_menus and field.no_opinion
+        ranks = ranking.get_initial_ranks(field)
+        heading = render_heading(self._writer.list_runs((field.label,), self._l10n.language), "Medium")
+        hint = field.hint if uses_menus else ranking.format_number_fields_hint(field, self._l10n)
+        blocks = [*heading, *self._render_hint(hint)]
         rank_choices = ranking.list_rank_choices(field, self._l10n) if uses_menus else ()
         for value, label in field.options:
             block = {
@@ -172,12 +179,20 @@ class _InputRenderer:
                 "label": label or value or " ",
             }
             rank = ranks.get(value, ranking.UNRANKED_VALUE)
-            blocks.append(
-                render_choices(block, rank_choices, rank, style="compact")
-                if uses_menus
-                else _render_number(field, block, rank)
-            )
+            if uses_menus:
+                blocks.append(render_choices(block, rank_choices, rank, style="compact"))
+            else:
+                blocks.append(_render_number(field, block, rank))
         return blocks
+
+
+def _choose_style(field: Choice, selection: str) -> str:
+    """Returns Teams' name for the way in which a single choice is shown."""
+    if len(field.options) <= MAX_RADIO_BUTTONS and not (selection or field.optional or field.hint):
+        return "expanded"  # radio buttons, which need one press instead of two
+    if len(field.options) > MAX_UNFILTERED_CHOICES:
+        return "filtered"  # a drop-down menu with a search
+    return "compact"  # a drop-down menu
 
 
 def _render_number(field: Ranking, block: Block, rank: str) -> Block:

@@ -5,7 +5,14 @@ one for this person until the next reload, or a *toast*, a short notice that lea
 *dialog* is a pop-up window with a card; Teams' API calls it a task.
 
 A *refresh* is an automatic press with which a client fetches its user's personal view of a shared message. A
-*step* is a private preview, question or form that its result replaces permanently (`Reply.settles`).
+*step* is a private preview, question or form, such as “Post this?”.
+
+These flags of a `Reply` decide where it appears:
+
+- `keeps`: the pressed card stays as it is, so the reply becomes a message of its own.
+- `settles`: the reply permanently replaces the private message that was pressed, usually a step.
+- `public`: everybody in the conversation may see the reply.
+- `posted`: the outbox posts the result in the conversation, so the reply need not be shown.
 """
 
 from __future__ import annotations
@@ -51,52 +58,81 @@ async def _answer_card_action(activity: IncomingActivity, handlers: Handlers) ->
     data = as_object(action.get("data"))
     press = partial(handlers.answer_press, activity, data)
     task = asyncio.create_task(press())
-    if await handlers.is_late(task) and not activity.is_refresh:
-        handlers.finish_later(activity, find_step_id(activity, data), task, press)
+    is_late = await handlers.is_late(task)
+    if is_late and not activity.is_refresh:
+        handlers.finish_later(activity, find_step_id(activity, data), first_attempt=task, retry=press)
         return _build_toast_response(build_wait_reply(handlers.get_l10n(activity)).view)
     try:
         reply = await task
-    except NotForUs:
-        reply = None
-    if reply is None or (reply.refused and activity.is_refresh):
-        # After an error, Teams would write “Something went wrong” under the card.
-        l10n = handlers.get_l10n(activity)
-        return _build_toast_response(l10n.card(l10n.words("This card may be out of date.")))
+    except NotForUs:  # there is no reply; this only happens for a refresh
+        return _build_outdated_response(activity, handlers)
+    if activity.is_refresh and reply.refused:
+        return _build_outdated_response(activity, handlers)
     if activity.is_refresh and reply.public and isinstance(reply.view, Card):
         return _build_card_response(handlers.replies.render_shared(activity, reply.view))
-    # The pressed card is to stay, so try to send the reply as a message of its own.
-    if reply.keeps and OWN_VIEW_KEY not in data:
-        location = await handlers.wait_briefly(handlers.replies.send_separately(activity, reply))
-        if location is not ReplyLocation.NOT_SENT:
-            return _build_toast_response(
-                handlers.replies.render_replied_notice(reply)
-                if location is ReplyLocation.SAME_CONVERSATION
-                else reply.view
-            )
-    else:
+    return await _show_reply(activity, data, reply, handlers)
+
+
+def _build_outdated_response(activity: IncomingActivity, handlers: Handlers) -> dict[str, Any]:
+    """Returns the toast for a refresh that has failed.
+
+    We do not return an error response, because Teams would then write “Something went wrong” under the card.
+    """
+    l10n = handlers.get_l10n(activity)
+    return _build_toast_response(l10n.card(l10n.words("This card may be out of date.")))
+
+
+async def _show_reply(
+    activity: IncomingActivity, data: Json, reply: Reply, handlers: Handlers
+) -> dict[str, Any]:
+    """Shows the reply as a message of its own, or in place of the pressed card. Returns the response."""
+    asks_for_personal_view = OWN_VIEW_KEY in data  # that view always takes the card's place
+    keeps_pressed_card = reply.keeps and not asks_for_personal_view
+    if not keeps_pressed_card:
         await handlers.replies.post_if_public(activity, reply)
+        return await _replace_pressed_card(activity, data, reply, handlers)
+    location = await handlers.wait_briefly(handlers.replies.send_separately(activity, reply))
+    if location is ReplyLocation.NOT_SENT:
+        return await _replace_pressed_card(activity, data, reply, handlers)
+    if location is ReplyLocation.SAME_CONVERSATION:
+        return _build_toast_response(handlers.replies.render_replied_notice(reply))
+    return _build_toast_response(reply.view)  # the message went elsewhere, or is still being sent
+
+
+async def _replace_pressed_card(
+    activity: IncomingActivity, data: Json, reply: Reply, handlers: Handlers
+) -> dict[str, Any]:
+    """Returns the response that shows the reply in place of the pressed card.
+
+    That only lasts until the next reload. If the reply `settles`, we therefore also edit the message itself.
+    """
     step_id = find_step_id(activity, data) if reply.settles else ""
     if step_id:
         await handlers.wait_briefly(handlers.replies.replace_step(activity, step_id, reply))
+    # If Teams does not refresh the message for this person, its next edit hides the reply. A voter
+    # therefore also gets their receipt privately.
     is_temporary = is_reply_temporary(data, activity.sender_id)
-    # The next edit of the message will hide this receipt, so the voter also gets it privately.
     if is_temporary and data.get("command") == BALLOT_COMMAND and not reply.refused:
         handlers.replies.send_receipt(activity, reply.view)
     view = _merge_with_pressed_card(reply)
-    card = handlers.replies.render(
-        activity, view, is_crowded=is_temporary, step=step_id and get_step_marker(view)
-    )
+    # The new card may be the next step, whose buttons must replace this message again. `is_crowded` makes its
+    # buttons record that Teams does not refresh the message for this person.
+    step_marker = get_step_marker(view) if step_id else ""
+    card = handlers.replies.render(activity, view, is_crowded=is_temporary, step=step_marker)
     return _build_card_response(card)
 
 
 def _merge_with_pressed_card(reply: Reply) -> View:
-    """Returns the reply's view, appended to the new version of the pressed card if the reply has one.
+    """Returns the reply's view, appended to `reply.pressed_card` if that is set.
 
-    Teams shows the response in place of the pressed card, so both must be in one card.
+    `pressed_card` is the updated version of the card that was pressed. Teams shows only one card in its
+    place, so that card must also contain the reply.
     """
     card = reply.pressed_card
-    note = reply.view
-    return replace(card, body=(*card.body, *note.body)) if card and isinstance(note, Card) else note
+    view = reply.view
+    if card and isinstance(view, Card):
+        return replace(card, body=(*card.body, *view.body))
+    return view
 
 
 def _build_card_response(card: Json) -> dict[str, Any]:
@@ -127,12 +163,12 @@ async def answer_dialog(activity: IncomingActivity, handlers: Handlers) -> dict[
     """
     data = value_at(activity.raw, "value", "data")
     step_id = find_step_id(activity, data)
-    reply = await get_dialog_reply(
-        activity, step_id, partial(handlers.answer_press, activity, data), handlers
-    )
+    press = partial(handlers.answer_press, activity, data)
+    reply = await get_dialog_reply(activity, step_id, press, handlers)
     if reply.settles and isinstance(reply.view, Card):
         await handlers.wait_briefly(handlers.replies.replace_step(activity, step_id, reply))
-        step_id = step_id if reply.view.is_step else ""
+        if not reply.view.is_step:
+            step_id = ""  # that message now shows a result, which the dialog's buttons must not replace
     if reply.posted:
         return {}
     await handlers.replies.post_if_public(activity, reply)
@@ -163,7 +199,8 @@ def build_dialog_response(
 ) -> dict[str, Any]:
     """Returns the response that shows a view in a dialog.
 
-    `step_id` is the id of the step's message that has opened the dialog, or "".
+    If a step has opened the dialog, `step_id` is the id of its message, which the reply to the dialog's
+    buttons may replace.
     """
     card = handlers.replies.render(activity, view, in_dialog=True, step=step_id)
     attachment = {"contentType": CARD_CONTENT_TYPE, "content": card}

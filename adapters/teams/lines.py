@@ -1,7 +1,8 @@
 """Renders one line of an Adaptive Card, as a RichTextBlock or as a TextBlock.
 
 Teams reads Markdown in a TextBlock, but not in the TextRuns of a RichTextBlock, so most lines use TextRuns.
-Mentions, headings for screen readers, and links that every client can open only work in a TextBlock.
+Mentions, headings for screen readers, and links that every client can open only work in a TextBlock. Some
+text cannot be escaped so that every client shows it unchanged there; `can_escape` checks that.
 
 The input is a sequence of `Run`s, which are pieces of text with one style. `text_style` has Adaptive Card
 properties for the whole line, such as `{"isSubtle": True}`.
@@ -33,11 +34,12 @@ class Monospace(Run):
 def render_line(runs: Sequence[Run], text_style: Block) -> list[Block]:
     """Renders a line, usually as one block.
 
-    In a line with links or mentions, text that Markdown would change gets a block of its own.
+    A line with a link, a mention or a very long word becomes a TextBlock if possible. In a line with links or
+    mentions, text that Markdown would change gets a block of its own.
     """
     if not any(_is_link_or_mention(run) or _LONG_WORD.search(run.text) for run in runs):
         return [_render_text_runs(runs, text_style)]
-    return _render_parts(runs, text_style, {})
+    return _render_parts(runs, text_style, block_style={})
 
 
 def render_heading(runs: Sequence[Run], size: str) -> list[Block]:
@@ -58,12 +60,13 @@ def _render_parts(runs: Sequence[Run], text_style: Block, block_style: Block) ->
         return [_render_text_block(runs, text_style | block_style)]
     if not any(map(_is_link_or_mention, runs)):
         return [_render_text_runs(runs, text_style)]
-    first, *others = (
-        _render_text_block(part, text_style | block_style)
-        if any(map(_is_link_or_mention, part))
-        else _render_text_runs(part, text_style)
-        for part in _split_line(runs)
-    )
+    blocks = []
+    for part in _split_line(runs):
+        if any(map(_is_link_or_mention, part)):
+            blocks.append(_render_text_block(part, text_style | block_style))
+        else:
+            blocks.append(_render_text_runs(part, text_style))
+    first, *others = blocks
     return [first, *(block | {"spacing": "None"} for block in others)]
 
 
@@ -72,8 +75,11 @@ def _split_line(runs: Sequence[Run]) -> Iterator[Sequence[Run]]:
     pieces = (piece for run in runs for piece in _separate_title(run))
     for is_escapable, group in groupby(pieces, lambda run: _is_link_or_mention(run) or can_escape([run])):
         part = list(group)
-        # Runs that can be escaped separately may still form markup together.
-        yield from ([run] for run in part) if is_escapable and not can_escape(part) else [part]
+        if is_escapable and not can_escape(part):
+            # Runs that can be escaped separately may still form markup together.
+            yield from ([run] for run in part)
+        else:
+            yield part
 
 
 def _separate_title(run: Run) -> Iterator[Run]:

@@ -146,16 +146,18 @@ def _add_slash_commands(manifest: dict[str, Any]) -> None:
 
 
 def _translate(manifest: dict[str, Any], l10n: Localizer) -> dict[str, str]:
-    """Returns the manifest's texts in another language."""
+    """Returns the manifest's texts in another language, by their paths in it, such as "name.full"."""
     schema = _SCHEMA_URL.format(version=manifest["manifestVersion"], kind="Localization.schema")
     texts = {"$schema": schema, "name.short": manifest["name"]["short"]}
     texts |= {key: l10n.words(MANIFEST_TEXTS[key]) for key in MANIFEST_TEXTS}
     texts["name.full"] = texts["name.full"].replace(DEFAULT_APP_NAME, texts["name.short"])
+    # The menus of commands that people can type.
     for i, menu in enumerate(manifest["bots"][0]["commandLists"]):
         for j, command in enumerate(menu["commands"]):
             path = f"bots[0].commandLists[{i}].commands[{j}]"
             texts[f"{path}.title"] = l10n.name("verb", command["title"])
             texts[f"{path}.description"] = l10n.words(command["description"])
+    # The commands in the menus for messages. They and their parameters each have a title and a description.
     for i, command in enumerate(manifest["composeExtensions"][0]["commands"]):
         path = f"composeExtensions[0].commands[{i}]"
         parameters = {

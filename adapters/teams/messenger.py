@@ -1,10 +1,15 @@
 """Posts and edits cards in Teams, through the Bot Connector (Teams' REST API for bots).
 
-The outbox calls the methods of `Messenger` with an `Address`. Replies to a sender use the other methods, with
-a `Reference`, which has Teams' own ids for a conversation. An *activity* is the JSON of a message, and a
-*targeted* message is one in a channel or group chat that only one person sees.
+The outbox calls the methods of `Messenger` with an `Address`. That names a conversation, or the private chat
+with its `person` if one is set. Replies to a sender use the other methods, with a `Reference`, which has
+Teams' own ids for a conversation. An address contains serialised references.
 
-A person has two ids: their Entra id, which identifies their account, and an id that is specific to this bot.
+An *activity* is the JSON of a message, and a *targeted* message is one in a channel or group chat that only
+one person sees. A person has two ids: their Entra id, which identifies their account (`IdentityKey.user`),
+and an id that is specific to this bot (`Reference.user`).
+
+Failures are subclasses of `Undelivered`. `Gone` means that the conversation cannot be reached, and
+`ContentRejected` that Teams refuses only this message.
 """
 
 from __future__ import annotations
@@ -63,7 +68,8 @@ class TeamsMessenger:
     async def post(self, address: Address, card: Card, mark: str, *, repeat: bool) -> str:  # noqa: ARG002
         """Posts a card and returns its reference.
 
-        Bots cannot search for `mark` in Teams, so with `repeat` the card says that it may be a duplicate.
+        `repeat` means that an earlier attempt may have arrived. On other platforms, `find` looks for that
+        attempt by its `mark`. Bots cannot search Teams, so the card says instead that it may be a duplicate.
         """
         target = await self._find_target(address)
         if repeat:
@@ -86,9 +92,8 @@ class TeamsMessenger:
         if address.person is not None:  # it was posted in their private chat with us
             target = replace(target, kind=PERSONAL, tenant=address.person.tenant)
         activity = self.build_activity(card, await self._fetch_audience(address, target, card))
-        await self._send_activity(
-            "PUT", target, _build_activity_path(message.conversation, message.message), activity
-        )
+        path = _build_activity_path(message.conversation, message.message)
+        await self._send_activity("PUT", target, path, activity)
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
         """Returns None for “unknown”, because bots cannot read old messages in Teams."""
@@ -106,17 +111,16 @@ class TeamsMessenger:
         return await self.people.list_members(_load_reference(address, self._connection), cursor)
 
     async def is_closed(self, address: Address) -> bool:
-        """Whether the person's account is closed.
+        """Whether the account of the address's `person` is closed.
 
-        It finds out by opening their private chat, which nobody sees. Teams also rejects a user id that
-        belongs to another bot or tenant, so only an id for this bot proves anything. Without one, the method
-        raises.
+        It finds out by opening their private chat, which they do not notice. Teams answers “no such user” for
+        a closed account, but also for a user id that belongs to another bot or tenant. The method therefore
+        raises `Gone` unless the address has their id for this bot and their tenant.
         """
-        person, conversation = expect(address.person), _load_reference(address, self._connection)
-        if not conversation.user or (conversation.tenant, conversation.bot) != (
-            person.tenant,
-            f"{BOT_ID_PREFIX}{self._connection.app_id}",
-        ):
+        person = expect(address.person)
+        conversation = _load_reference(address, self._connection)
+        is_this_bot = conversation.bot == f"{BOT_ID_PREFIX}{self._connection.app_id}"
+        if not (conversation.user and is_this_bot and conversation.tenant == person.tenant):
             raise Gone("no id of this bot is known")
         try:
             await self._create_chat(conversation, person.tenant, conversation.user)
@@ -133,9 +137,11 @@ class TeamsMessenger:
     def build_audience(
         self, zone: str, conversation: Reference, refreshed_users: tuple[str, ...] | None = None
     ) -> Audience:
-        """Describes who reads a card in this conversation.
+        """Returns what the renderer must know about the readers of a card in this conversation.
 
-        Outside private chats, they must mention the bot.
+        Outside private chats, they must mention the bot by its name. `refreshed_users` are the people for
+        whom Teams fetches a personal view of the card, such as their ballot. It is None if the card has no
+        personal views.
         """
         bot_name = "" if conversation.kind == PERSONAL else self._connection.name
         return Audience(zone, conversation.tenant, bot_name, refreshed_users, year=self._now().year)
@@ -143,7 +149,7 @@ class TeamsMessenger:
     def build_activity(self, view: View, audience: Audience) -> dict[str, Any]:
         """Builds the activity that shows a view.
 
-        It has no text besides the card, because Teams would split the two.
+        It has no text besides the card, because Teams would split the two into separate messages.
         """
         attachment = {
             "contentType": CARD_CONTENT_TYPE,
@@ -153,10 +159,9 @@ class TeamsMessenger:
 
     async def send(self, target: Reference, activity: dict[str, Any]) -> str:
         """Posts an activity and returns its id."""
+        path = _build_activity_path(target.conversation)
         try:
-            return _read_id(
-                await self._send_activity("POST", target, _build_activity_path(target.conversation), activity)
-            )
+            return _read_id(await self._send_activity("POST", target, path, activity))
         except Gone as error:
             if CHAT_NOT_FOUND_CODE in str(error):
                 self._private_chat_ids.clear()  # the chat may be a cached one, and creating it again finds it
@@ -170,9 +175,8 @@ class TeamsMessenger:
         Outside a private chat, that is a targeted message.
         """
         query = "" if target.kind == PERSONAL else "?isTargetedActivity=true"
-        await self._send_activity(
-            "PUT", target, _build_activity_path(target.conversation, message_id) + query, activity
-        )
+        path = _build_activity_path(target.conversation, message_id) + query
+        await self._send_activity("PUT", target, path, activity)
 
     async def send_targeted(self, target: Reference, user: str, activity: dict[str, Any]) -> bool:
         """Posts a message that only `user` sees in a channel or group chat.
@@ -211,14 +215,14 @@ class TeamsMessenger:
     async def open_chat(self, person: IdentityKey, conversation: Reference, *others: Reference) -> Reference:
         """Returns the private chat with a person. Teams has only one, however often we create it.
 
-        Creating it needs their id for this bot, because their Entra id would only work if they had installed
-        the app themselves. If `conversation` does not have that id, we search its members and those of the
-        `others`.
+        To create it, we need their id for this bot, because their Entra id would only work if they had
+        installed the app themselves. If `conversation` does not have that id, we look for the person among
+        the members of `conversation` and of the `others`.
         """
         if person not in self._private_chat_ids:
-            user = conversation.user or await self.people.fetch_bot_user_id(
-                (conversation, *others), person.user
-            )
+            user = conversation.user
+            if not user:
+                user = await self.people.fetch_bot_user_id((conversation, *others), person.user)
             self._private_chat_ids[person] = await self._create_chat(conversation, person.tenant, user)
         return Reference(
             conversation.service_url,
@@ -240,23 +244,30 @@ class TeamsMessenger:
             "tenantId": tenant,
             "channelData": {"tenant": {"id": tenant}},
         }
-        return _read_id(await self._connector.call("POST", conversation, "", parameters))
+        return _read_id(await self._connector.call("POST", conversation, path="", body=parameters))
 
     async def _fetch_audience(self, address: Address, target: Reference, card: Card) -> Audience:
         """Describes who reads a card, including the conversation's members who have a personal view of it."""
-        if card.own is None or target.kind == PERSONAL:
+        personal_view = card.own  # what some readers see instead of the card, such as their ballot
+        if personal_view is None or target.kind == PERSONAL:
             return self.build_audience(address.zone, target)
-        if card.own.is_for_all:
-            return self.build_audience(address.zone, target, ())
+        if personal_view.is_for_all:  # so nobody has to be listed
+            return self.build_audience(address.zone, target, refreshed_users=())
         roster = await self.people.get_roster(target)
-        users = (user for platform, _, user in card.own.readers if platform == Platform.TEAMS)
-        member_ids = tuple(roster[user].id for user in dict.fromkeys(users) if user in roster)
-        audience = self.build_audience(address.zone, target, member_ids[:MAX_REFRESHED_USERS])
-        return replace(audience, is_crowded=len(member_ids) > MAX_REFRESHED_USERS or not roster)
+        entra_ids = (user for platform, _, user in personal_view.readers if platform == Platform.TEAMS)
+        bot_user_ids = tuple(roster[user].id for user in dict.fromkeys(entra_ids) if user in roster)
+        audience = self.build_audience(
+            address.zone, target, refreshed_users=bot_user_ids[:MAX_REFRESHED_USERS]
+        )
+        # `is_crowded` says that Teams may not fetch the personal view for all who have one. An empty roster
+        # (list of members) means that we could not fetch it.
+        may_miss_readers = len(bot_user_ids) > MAX_REFRESHED_USERS or not roster
+        return replace(audience, is_crowded=may_miss_readers)
 
     async def _find_target(self, address: Address) -> Reference:
-        """Returns where to post for an address: a channel's thread, a conversation, or the person's private
-        chat.
+        """Returns where to post for an address.
+
+        This is a channel's thread, a conversation, or the person's private chat.
         """
         reference = _load_reference(address, self._connection)
         if address.thread and reference.kind == CHANNEL:  # other conversations have no threads
@@ -269,8 +280,9 @@ class TeamsMessenger:
         return await self._open_chat_or_defer(address.person, address)
 
     async def _open_chat_or_defer(self, person: IdentityKey, address: Address) -> Reference:
-        """Like `open_chat`, but raises `Deferred` if the outcome is uncertain, so that the message is sent
-        later.
+        """Like `open_chat`, but raises `Deferred` if the outcome is uncertain.
+
+        The message is then sent later.
         """
         conversations = _list_references(address) or [_load_reference(address, self._connection)]
         try:
@@ -293,13 +305,18 @@ def _load_reference(address: Address, connection: TeamsConnection) -> Reference:
         raise Gone("no conversation of this tenant is known")
     kind = PERSONAL if key.personal else ""
     return Reference(
-        connection.cloud_urls.service, key.id, kind, f"{BOT_ID_PREFIX}{connection.app_id}", key.tenant
+        service_url=connection.cloud_urls.service,
+        conversation=key.id,
+        kind=kind,
+        bot=f"{BOT_ID_PREFIX}{connection.app_id}",
+        tenant=key.tenant,
     )
 
 
 def _list_references(address: Address) -> list[Reference]:
-    """Returns the address's own reference and those of related conversations, skipping any that cannot be
-    parsed.
+    """Returns the address's own reference, then those of other conversations that its `person` may be in.
+
+    It skips any reference that cannot be parsed.
     """
     references = []
     for text in (address.reference, *address.nearby_references):
@@ -354,8 +371,9 @@ class MultiBotMessenger:
         return self._get_bot(bot.removeprefix(BOT_ID_PREFIX))
 
     def _get_bot(self, app_id: str) -> TeamsMessenger:
-        """Returns the messenger for this app id, or the first one if that bot is unknown or has
-        been removed.
+        """Returns the messenger for this app id.
+
+        If that bot is unknown or has been removed, it returns the first messenger.
         """
         first, *_ = self.messengers.values()
         return self.messengers.get(app_id, first)

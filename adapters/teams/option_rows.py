@@ -1,4 +1,8 @@
-"""Renders the options of a poll or a vote, each with its bar and its button."""
+"""Renders the options of a poll or a vote, each with its bar and its button.
+
+The bar shows how many chose the option, and the row's `figures` follow it, as in “3 · Ana, Ben, Li”. Both are
+left out while the reader may not see the count. A `Block` is one JSON element of an Adaptive Card.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ def render_option_rows(options: OptionRows, writer: SpanWriter, *, in_dialog: bo
 
 
 def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, in_dialog: bool) -> Block:
-    lines = writer.render_paragraphs((row.label,), options.language, {})
+    lines = writer.render_paragraphs((row.label,), options.language, text_style={})
     if row.count is not None:
         spans = (f"{format_bar(row.count, options.total)} ", *row.figures)
         figures = writer.render_paragraphs(spans, options.language, _SMALL_TEXT)
@@ -24,7 +28,8 @@ def _render_row(row: OptionRow, options: OptionRows, writer: SpanWriter, *, in_d
     columns = [_render_column("stretch", lines)]
     if row.button:
         option_name = "".join(run.text for run in writer.list_runs((row.label,), options.language))
-        button = render_option_button(row.button, options.choose, option_name, in_dialog=in_dialog)
+        button_label = options.choose  # the same in every row
+        button = render_option_button(row.button, button_label, option_name, in_dialog=in_dialog)
         columns.append(_render_column("auto", [button]))
     return {"type": "ColumnSet", "columns": columns}
 

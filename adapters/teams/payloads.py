@@ -25,7 +25,8 @@ from bot.requests import Args, ConversationKey, Hints, Request
 Json = Mapping[str, Any]
 
 
-EDIT_EVENT, UNDELETE_EVENT = "editMessage", "undeleteMessage"
+EDIT_EVENT = "editMessage"
+UNDELETE_EVENT = "undeleteMessage"
 MAX_ID_LENGTH = 512
 MAX_NAME_LENGTH = 200
 MAX_ENTITIES = 64
@@ -51,7 +52,8 @@ def list_mentions(raw: Json) -> Iterator[tuple[dict[str, Any], str]]:
     for entity in map(as_object, list_at(raw, "entities")[:MAX_ENTITIES]):
         if entity.get("type") == "mention":
             mentioned = as_object(entity.get("mentioned"))
-            yield mentioned, as_text(entity.get("text")) or format_mention_tag(as_text(mentioned.get("name")))
+            tag = as_text(entity.get("text")) or format_mention_tag(as_text(mentioned.get("name")))
+            yield mentioned, tag
 
 
 def format_mention_tag(name: str) -> str:
@@ -74,7 +76,11 @@ class IncomingActivity:
     type: str
     """The activity's type, such as "message", "invoke" or "conversationUpdate"."""
     name: str
-    """The kind of an invoke, such as "adaptiveCard/action"; empty if the activity has no name."""
+    """The kind of an *invoke*, such as "adaptiveCard/action" for a press.
+
+    An invoke is an activity that expects its result in the HTTP response. The field is empty if the activity
+    has no name.
+    """
     connection: TeamsConnection
     """The bot that has received the activity."""
     identity: IdentityKey
@@ -117,14 +123,16 @@ class IncomingActivity:
 
     @property
     def is_for_us(self) -> bool:
-        """Whether the message is addressed to the bot: in a private chat, as a slash command, or by a
-        mention.
+        """Whether the message is addressed to the bot.
+
+        That is the case in a private chat, for a slash command, and if it mentions the bot.
         """
         mentions_us = any(mentioned.get("id") == self.thread.bot for mentioned, _ in list_mentions(self.raw))
         return self.conversation.personal or self.is_slash_command or mentions_us
 
     @property
     def is_slash_command(self) -> bool:
+        """Whether it was typed after a slash. Teams then *targets* it at the bot, and nobody else sees it."""
         return value_at(self.raw, "recipient", "isTargeted") is True
 
     @property
@@ -203,9 +211,17 @@ class IncomingActivity:
     ) -> Request:
         """Builds a request from this sender and conversation. `form` is the id of a submitted form."""
         return Request(
-            f"teams:{self.id}", self.identity, self.conversation, command, args, clicked_at, self.hints,
-            form=form, unasked=self.is_refresh, channel_name=self.channel_name,
-        )  # fmt: skip
+            id=f"teams:{self.id}",
+            identity=self.identity,
+            conversation=self.conversation,
+            command=command,
+            args=args,
+            clicked_at=clicked_at,
+            hints=self.hints,
+            form=form,
+            unasked=self.is_refresh,  # the client sends it without the person doing anything
+            channel_name=self.channel_name,
+        )
 
     @property
     def channel_name(self) -> str:
@@ -232,28 +248,33 @@ class IncomingActivity:
 
 def read_activity(raw: Json, connection: TeamsConnection) -> IncomingActivity:
     """Validates a parsed body, which must have a `type`. Raises `RequestRejected` if it is malformed."""
-    raw_conversation, sender = as_object(raw.get("conversation")), as_object(raw.get("from"))
+    raw_conversation = as_object(raw.get("conversation"))
+    sender = as_object(raw.get("from"))
+    # An activity names a tenant in two places. We take the one in `channelData` as the sender's, and the
+    # other as the conversation's.
     sender_tenant = _read_tenant(raw)
-    tenant = _require_id(raw_conversation.get("tenantId") or sender_tenant, "the tenant")
-    thread = _read_thread(raw, raw_conversation, sender, tenant, connection)
-    if thread.kind == PERSONAL and tenant != sender_tenant:
+    conversation_tenant = _require_id(raw_conversation.get("tenantId") or sender_tenant, "the tenant")
+    thread = _read_thread(raw, raw_conversation, sender, conversation_tenant, connection)
+    if thread.kind == PERSONAL and conversation_tenant != sender_tenant:
         raise RequestRejected(403, "a private chat names two tenants")
-    root = thread.root
+    root = thread.root  # the conversation's id without the thread
     reference_without_thread = thread if root == thread.conversation else replace(thread, conversation=root)
     user = sender.get("aadObjectId") or sender.get("id")
     # In a shared channel, both tenant ids may be the host's. `Handlers.resolve_sender_tenant` corrects that
     # later.
     identity = IdentityKey(Platform.TEAMS, sender_tenant, _require_id(user, "the sender"))
-    conversation = ConversationKey(Platform.TEAMS, tenant, root, thread.kind == PERSONAL)
+    conversation = ConversationKey(
+        Platform.TEAMS, conversation_tenant, root, personal=thread.kind == PERSONAL
+    )
     return IncomingActivity(
-        raw,
-        raw["type"],
-        as_text(raw.get("name")),
-        connection,
-        identity,
-        conversation,
-        thread,
-        _read_hints(raw, sender, reference_without_thread),
+        raw=raw,
+        type=raw["type"],
+        name=as_text(raw.get("name")),
+        connection=connection,
+        identity=identity,
+        conversation=conversation,
+        thread=thread,
+        hints=_read_hints(raw, sender, reference_without_thread),
     )
 
 
@@ -267,9 +288,9 @@ def _read_tenant(raw: Json) -> str:
 def _read_thread(
     raw: Json, raw_conversation: Json, sender: Json, tenant: str, connection: TeamsConnection
 ) -> Reference:
-    kind = as_text(raw_conversation.get("conversationType")) or (
-        "groupChat" if raw_conversation.get("isGroup") is True else PERSONAL
-    )
+    kind = as_text(raw_conversation.get("conversationType"))
+    if not kind:
+        kind = "groupChat" if raw_conversation.get("isGroup") is True else PERSONAL
     if as_text(raw_conversation.get("id"), MAX_ID_LENGTH).endswith(ONE_TO_ONE_CHAT_SUFFIX):
         kind = "groupChat"  # not private, because another person reads it too
     return Reference(
@@ -290,10 +311,22 @@ def build_contact(conversation: Reference, user: str) -> Reference:
     `user` is their id for this bot. The result is the same in all conversations of a tenant, so it is stored
     only once.
     """
-    return Reference(conversation.service_url, "", "", conversation.bot, conversation.tenant, user)
+    return Reference(
+        conversation.service_url,
+        conversation="",
+        kind="",
+        bot=conversation.bot,
+        tenant=conversation.tenant,
+        user=user,
+    )
 
 
 def _read_hints(raw: Json, sender: Json, reference: Reference) -> Hints:
+    """Returns what the activity says about its sender.
+
+    The hints also have the serialised references with which Plenary can later write to the conversation
+    (`reference`) and to the sender privately (`contact`).
+    """
     clients = (
         entity for entity in map(as_object, list_at(raw, "entities")) if entity.get("type") == "clientInfo"
     )
@@ -304,6 +337,6 @@ def _read_hints(raw: Json, sender: Json, reference: Reference) -> Hints:
         locale=as_text(raw.get("locale")) or as_text(client.get("locale")),
         zone=as_text(client.get("timezone")) or as_text(raw.get("localTimezone")),
         reference=reference.dump(),
-        may_be_guest=True,  # only the list of members says whether they are one
+        may_be_guest=True,  # only the list of members says whether they are a guest
         contact="" if reference.kind == PERSONAL else contact.dump(),
     )

@@ -1,9 +1,12 @@
 """Looks up the members of Teams conversations: their ids, tenants, names and email addresses.
 
 A person has two ids: their *Entra id*, which identifies their Microsoft account, and an id that is specific
-to this bot, which is needed to message them. A *roster* is the list of a conversation's members. A person's
-*home tenant* is the organisation that their account belongs to; in a shared channel, it may differ from the
-conversation's.
+to this bot (`bot_user_id`), which is needed to message them. A *roster* is the list of a conversation's
+members. A person's *home tenant* is the organisation that their account belongs to; in a shared channel, it
+may differ from the conversation's.
+
+A profile is returned as `Hints`. In a `Reference`, `root` is the id of the channel or chat, and `team` is the
+id of the channel's team.
 """
 
 from __future__ import annotations
@@ -47,8 +50,9 @@ def _read_entra_id(member: Mapping[str, Any]) -> str:
 
 
 def _read_account_id(member: Mapping[str, Any]) -> str:
-    """Returns the id under which a member's account is stored: their Entra id, or else their id for
-    this bot.
+    """Returns the id under which a member's account is stored.
+
+    This is their Entra id or, if they have none, their id for this bot.
     """
     return _read_entra_id(member) or as_text(member.get("id"), MAX_ID_LENGTH)
 
@@ -60,6 +64,7 @@ def _read_member(member: Mapping[str, Any], host_tenant: str) -> Member:
 
 
 def _is_guest(member: Mapping[str, Any]) -> bool:
+    """Whether the sign-in name is that of a guest, such as "ann_example.org#EXT#@host.onmicrosoft.com"."""
     return "#EXT#" in as_text(member.get("userPrincipalName"))
 
 
@@ -68,7 +73,7 @@ def _read_domain(member: Mapping[str, Any]) -> str:
 
     Reading the tenant's display name needs a permission that bots do not have.
     """
-    domain = as_text(member.get("userPrincipalName")).rpartition("@")[2]
+    _, _, domain = as_text(member.get("userPrincipalName")).rpartition("@")
     return domain.removesuffix(".onmicrosoft.com")
 
 
@@ -108,7 +113,7 @@ class MemberDirectory:
     def __init__(self, connector: Connector, now: Callable[[], datetime]) -> None:
         self._connector = connector
         self._rosters = LookupCache[Mapping[str, Member]](now, {}, ROSTER_CACHE_LIFETIME)
-        self._newcomers = LookupCache[Member](now, Member(""), ROSTER_CACHE_LIFETIME)
+        self._newcomers = LookupCache[Member](now, Member(id=""), ROSTER_CACHE_LIFETIME)
         """Members who were missing from a cached roster, and have been looked up individually."""
 
     async def fetch_entra_ids(self, conversation: Reference, ids: Iterable[str]) -> dict[str, str]:
@@ -116,15 +121,16 @@ class MemberDirectory:
         entra_ids: dict[str, str] = {}
         for bot_user_id in list(ids)[:MAX_MENTION_LOOKUPS]:
             with suppress(Undelivered):
-                if entra_id := _read_entra_id(await self._fetch_member(conversation, bot_user_id)):
+                member = await self._fetch_member(conversation, bot_user_id)
+                if entra_id := _read_entra_id(member):
                     entra_ids[bot_user_id] = entra_id
         return entra_ids
 
     async def fetch_bot_user_id(self, conversations: Sequence[Reference], user: str) -> str:
-        """Returns a person's id for this bot. Raises if they are in none of these conversations.
+        """Returns the id for this bot of the person whose Entra id is `user`.
 
-        Conversations in a team are searched before chats, and each team is asked only once for all its
-        channels.
+        Raises `Gone` if they are in none of these conversations. Conversations in a team are searched before
+        chats, and each team is asked only once for all its channels.
         """
         teams_first = sorted(conversations, key=lambda conversation: not conversation.team)
         conversations_by_id = {
@@ -145,7 +151,7 @@ class MemberDirectory:
         """Returns the tenant that a member's account belongs to, or "" if it is unknown."""
         roster = await self.get_roster(conversation)
         member = roster.get(user)
-        if member is None and roster:
+        if member is None and roster:  # the roster was fetched, but they may have joined since
 
             async def fetch() -> Member:
                 return _read_member(await self._fetch_member(conversation, user), conversation.tenant)
@@ -173,7 +179,8 @@ class MemberDirectory:
         for _ in range(MAX_ROSTER_PAGES):
             entries, token = await self._fetch_page(conversation, token)
             for entry in entries:
-                if (member := _read_member(entry, conversation.tenant)).id:
+                member = _read_member(entry, conversation.tenant)
+                if member.id:
                     roster |= {member.id: member, _read_account_id(entry): member}
             if not token:
                 break
@@ -185,12 +192,12 @@ class MemberDirectory:
         A group chat has only one page.
         """
         entries, next_token = await self._fetch_page(conversation, token)
-        profiles = {
-            user: _read_roster_profile(entry, conversation)
-            for entry in entries
-            if (user := _read_account_id(entry))
-        }
-        return RosterPage([*profiles], next_token, profiles)
+        profiles = {}
+        for entry in entries:
+            if user := _read_account_id(entry):
+                profiles[user] = _read_roster_profile(entry, conversation)
+        user_ids = list(profiles)
+        return RosterPage(user_ids, next_token, profiles)
 
     async def _fetch_page(self, conversation: Reference, token: str) -> tuple[list[dict[str, Any]], str]:
         """Returns the entries of one page of a roster, and the token of the next page ("" after the last)."""
@@ -200,5 +207,8 @@ class MemberDirectory:
             conversation,
             f"/{quote(conversation.root, safe='')}/pagedmembers?pageSize=500{continuation}",
         )
+        entries = [as_object(entry) for entry in list_at(page, "members")]
         next_token = page.get("continuationToken")
-        return [*map(as_object, list_at(page, "members"))], next_token if isinstance(next_token, str) else ""
+        if not isinstance(next_token, str):
+            next_token = ""
+        return entries, next_token

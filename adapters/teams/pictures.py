@@ -15,14 +15,13 @@ MAX_ALT_TEXT_LENGTH = 200
 
 
 def render_picture(picture: Picture, fallback_line: list[Block]) -> list[Block]:
-    """Renders an image that opens the file's link when it is pressed.
+    """Renders the image at `picture.url`. A press on it opens `picture.link`, whose text is the file's name.
 
     Returns only `fallback_line` if the picture has no name or an invalid URL.
     """
     name = shorten_title(picture.link.text, MAX_ALT_TEXT_LENGTH)
-    if not (
-        name and fallback_line and is_valid_link(picture.link) and is_valid_link(Link(name, picture.url))
-    ):
+    has_valid_urls = is_valid_link(picture.link) and is_valid_link(Link(name, picture.url))
+    if not (name and fallback_line and has_valid_urls):
         return fallback_line
     image = {
         "type": "Image",
@@ -41,4 +40,5 @@ def drop_picture(activity: Block) -> Block | None:
     body = [block["fallback"] if block["type"] == "Image" else block for block in card["body"]]
     if body == card["body"]:
         return None
-    return activity | {"attachments": [attachment | {"content": card | {"body": body}}]}
+    new_attachment = attachment | {"content": card | {"body": body}}
+    return activity | {"attachments": [new_attachment]}

@@ -67,9 +67,10 @@ _REFUSAL_CAUSES = {
 """Explains to the operator each reason for refusing a token that points to a wrong setting."""
 
 TEAMS = ChatPlatform(
-    Platform.TEAMS,
-    tuple[TeamsConnection, ...],
-    {
+    platform=Platform.TEAMS,
+    connections=tuple[TeamsConnection, ...],
+    # Each environment variable, with the field of `TeamsConnection` that it sets.
+    variables={
         "MICROSOFT_APP_ID": "app_id",
         "MICROSOFT_APP_PASSWORD": "app_password",
         "MICROSOFT_APP_PASSWORD_EXPIRES": "app_password_expires",
@@ -81,8 +82,8 @@ TEAMS = ChatPlatform(
         "MICROSOFT_APP_NAME": "name",
         "MICROSOFT_CLOUD": "cloud",
     },
-    "/api/messages",
-    _serve,
-    _check_credentials,
-    _REFUSAL_CAUSES,
+    route="/api/messages",
+    serve=_serve,
+    check=_check_credentials,
+    causes=_REFUSAL_CAUSES,
 )

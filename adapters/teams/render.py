@@ -1,10 +1,12 @@
 """Renders views as Adaptive Cards of version 1.5, the latest that Teams shows.
 
-After a press, that person sees another card in place of the pressed one. When the message is edited, Teams
-*refreshes* it: it requests the personal view (`Card.own`) again for everybody whom the card lists. A form
+After a press, the person who pressed sees another card in place of the pressed one. A shared card can also
+have a *personal view* (`Card.own`), which some readers see instead, such as their own ballot. When the
+message is edited, Teams *refreshes* it: it requests that view again for everybody whom the card lists. A form
 would lose its input then, so forms open in a dialog (a pop-up window) if several people see the message.
 
-A `Block` is one JSON element of a card, and an `Audience` describes who will read the card.
+A `Block` is one JSON element of a card, and an `Audience` describes who will read the card. Among a view's
+elements, `Text` is one of Plenary's paragraphs, and `Prose` is formatted text that a member wrote.
 """
 
 from __future__ import annotations
@@ -67,15 +69,14 @@ def render_view(view: View, audience: Audience, localizers: Localizers, *, in_di
     l10n = localizers(view.language)
 
     def render(view: View, *, is_shortened: bool = False) -> Block:
-        card = _CardRenderer(audience, l10n, in_dialog, is_compact=False).render(
-            view, is_shortened=is_shortened
-        )
+        renderer = _CardRenderer(audience, l10n, in_dialog, is_compact=False)
+        card = renderer.render(view, is_shortened=is_shortened)
         if _fits_size_limit(card):
             return card
-        return _CardRenderer(audience, l10n, in_dialog, is_compact=True).render(
-            view, is_shortened=is_shortened
-        )
+        compact_renderer = _CardRenderer(audience, l10n, in_dialog, is_compact=True)
+        return compact_renderer.render(view, is_shortened=is_shortened)
 
+    # Teams does not collapse long messages, so use `brief`, a shorter body with a button to the full text.
     if isinstance(view, Card) and view.brief:
         view = replace(view, body=view.brief)
     card = render(view)
@@ -88,7 +89,7 @@ def render_view(view: View, audience: Audience, localizers: Localizers, *, in_di
             view = ranking.render_form_too_long(view, l10n, "Teams")
             card = render(view)
         else:
-            return render(Card(view.title, (), view.language), is_shortened=True)
+            return render(Card(view.title, body=(), language=view.language), is_shortened=True)
     return card
 
 
@@ -104,7 +105,8 @@ def summarise_view(view: View) -> str:
 @lru_cache(buttons.CACHE_SIZE)
 def _render_title(text: str) -> tuple[Block, ...]:
     """Renders a card's title. It is plain text and the same for all readers, so it can be cached."""
-    return tuple(render_heading(SpanWriter(Audience("UTC", "")).list_runs((text,), ""), "Large"))
+    writer = SpanWriter(Audience(zone="UTC", tenant=""))
+    return tuple(render_heading(writer.list_runs((text,), language=""), "Large"))
 
 
 class _CardRenderer:
@@ -120,15 +122,18 @@ class _CardRenderer:
 
     def render(self, view: View, *, is_shortened: bool) -> Block:
         elements = view.body if isinstance(view, Card) else view.intro
-        # Only a message that several people see offers personal views.
-        own_view = view.own if isinstance(view, Card) and self._audience.refreshed_users is not None else None
+        # Only a message that several people see offers personal views. For any other message,
+        # `refreshed_users` (the people for whom Teams refreshes it) is None.
+        is_shared = self._audience.refreshed_users is not None
+        own_view = view.own if isinstance(view, Card) and is_shared else None
         body = self._render_elements(keep_first_picture(elements))
-        if isinstance(view, Form) or view.is_headed or not elements:
-            body[:0] = _render_title(shorten_text(view.title, MAX_TITLE_LENGTH))
-        if own_view and own_view.label:
-            row = self._render_actions(
-                Actions((Button(own_view.label, own_view.command, own_view.args),)), elements
-            )
+        # If a card's `is_headed` is false, its title is normally shown only in the notification.
+        shows_title = isinstance(view, Form) or view.is_headed or not elements
+        if shows_title:
+            body = [*_render_title(shorten_text(view.title, MAX_TITLE_LENGTH)), *body]
+        if own_view and own_view.label:  # a button with this label opens the personal view
+            button = Button(own_view.label, own_view.command, own_view.args)
+            row = self._render_actions(Actions((button,)), elements)
             body += buttons.add_button_data(row, {OWN_VIEW_KEY: True})
         if isinstance(view, Form):
             body += self._render_form(view)
@@ -136,11 +141,11 @@ class _CardRenderer:
             body += self._render_text(
                 self._l10n.text("This message is too long for Teams, so the end was cut off.", Style.MUTED)
             )
-        if self._audience.is_crowded:
+        if self._audience.is_crowded:  # Teams may not refresh the message for every voter
             body = buttons.add_refreshed_users(body, self._audience)
-        if self._audience.step:
+        if self._audience.step:  # tell the buttons which message their reply may replace
             body = buttons.add_button_data(body, {STEP_KEY: self._audience.step})
-        return {
+        card: Block = {
             "$schema": "http://adaptivecards.io/schemas/adaptive-card.json",
             "type": "AdaptiveCard",
             "version": "1.5",
@@ -148,28 +153,33 @@ class _CardRenderer:
             "fallbackText": shorten_text(_build_fallback_text(view.title, elements), MAX_FALLBACK_LENGTH),
             "body": body,
             "msteams": {"width": "Full", "entities": self._writer.entities},
-            **({"refresh": buttons.render_refresh(own_view, self._audience)} if own_view else {}),
         }
+        if own_view:
+            card["refresh"] = buttons.render_refresh(own_view, self._audience)
+        return card
 
     def _render_form(self, form: Form) -> list[Block]:
         inputs = render_inputs(form, self._writer, self._l10n)
-        # A ranked ballot is shown for review before it is cast.
+        # A ranked ballot is shown for review before it is cast; the hidden `PREVIEW_FIELD` asks for that.
+        # Other forms get no `review_label`.
         if review_label := name_preview_button(form, self._l10n):
             form = replace(form, submit=review_label, args=(*form.args, (PREVIEW_FIELD, "1")))
         return [*inputs, buttons.render_submit(form, self._l10n, in_dialog=self._in_dialog)]
 
     def _render_elements(self, elements: Sequence[Element]) -> list[Block]:
+        """Renders the elements. A divider becomes a line above the next block."""
         body: list[Block] = []
         follows_divider = False
         for element in elements:
-            blocks = (
-                self._render_actions(element, elements)
-                if isinstance(element, Actions)
-                else self._render_element(element)
-            )
+            if isinstance(element, Actions):
+                blocks = self._render_actions(element, elements)
+            else:
+                blocks = self._render_element(element)
             if follows_divider and blocks:
                 blocks[0] = {**blocks[0], "separator": True, "spacing": "Medium"}
-            follows_divider = isinstance(element, Divider) or (follows_divider and not blocks)
+                follows_divider = False
+            if isinstance(element, Divider):
+                follows_divider = True
             body += blocks
         return body
 
@@ -187,10 +197,8 @@ class _CardRenderer:
         else:
             titles, lines = buttons.fit_labels(actions.buttons, elements)
             rows = buttons.render_rows(actions.buttons, tuple(titles), in_dialog=self._in_dialog)
-        return [
-            *(block for line in lines for block in self._render_text(self._l10n.paragraph(line))),
-            *rows,
-        ]
+        blocks_above = [block for line in lines for block in self._render_text(self._l10n.paragraph(line))]
+        return [*blocks_above, *rows]
 
     def _render_element(
         self, element: Text | Prose | Fields | Table | Chart | OptionRows | Divider
@@ -236,19 +244,17 @@ class _CardRenderer:
         blocks: list[Block] = []
         for label, value in fields.pairs:
             spans = (Strong(shorten_text(label, MAX_LABEL_LENGTH)), "  ", *value)
-            blocks += self._writer.render_paragraphs(spans, fields.language, {})
+            blocks += self._writer.render_paragraphs(spans, fields.language, text_style={})
         return [{**block, "spacing": "Small"} for block in blocks]
 
     def _render_chart(self, chart: Chart) -> list[Block]:
         max_count = max((count for _, count in chart.bars), default=0)
-        blocks = self._writer.render_paragraphs((Strong(chart.title),), chart.language, {})
+        blocks = self._writer.render_paragraphs((Strong(chart.title),), chart.language, text_style={})
         for label, count in chart.bars:
-            bar = "█" * round(MAX_BAR_LENGTH * max(count, 0) / max_count) if max_count > 0 else ""
-            blocks += self._writer.render_paragraphs(
-                (f"{shorten_text(label, MAX_LABEL_LENGTH)}  ", Strong(str(count)), f"  {bar}"),
-                chart.language,
-                {},
-            )
+            bar_length = round(MAX_BAR_LENGTH * max(count, 0) / max_count) if max_count > 0 else 0
+            bar = "█" * bar_length
+            spans = (f"{shorten_text(label, MAX_LABEL_LENGTH)}  ", Strong(str(count)), f"  {bar}")
+            blocks += self._writer.render_paragraphs(spans, chart.language, text_style={})
         return [{**block, "spacing": "Small"} for block in blocks]
 
 

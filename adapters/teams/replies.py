@@ -1,11 +1,19 @@
 """Decides where the reply to a message or a press appears in Teams, and sends it.
 
-A public reply goes to the conversation. Any other reply is for the sender alone. In a channel or group chat,
-it is a *targeted* message, which only they see. If Teams refuses that, it goes to their private chat with the
-bot.
+A public reply goes to the conversation (`activity.thread`). Any other reply is for the sender alone. In a
+channel or group chat, it is a *targeted* message, which only they see. If Teams refuses that, it goes to
+their private chat with the bot.
 
-A *step* is a private preview, question or form that its result replaces (`Reply.settles`). A *proposal* is a
-question that Plenary asks before it acts, and that a typed “yes” can answer.
+A *step* is a private preview, question or form. A *proposal* is a question that Plenary asks before it acts,
+and that a typed “yes” can answer. To *refresh* a shared message, a Teams client fetches its user's personal
+view of it.
+
+These flags of a `Reply` also matter:
+
+- `posted`: the outbox posts the result, so the reply need not be sent.
+- `replaces`: the reply should take the place of the pressed message, or of our reply to a message that has
+  been edited.
+- `settles`: the reply permanently replaces the private message that the request comes from, usually a step.
 """
 
 from __future__ import annotations
@@ -37,9 +45,10 @@ from bot.views import Card, Form, View
 
 MAX_TRACKED_REPLIES = 10_000  # limits both the pending replies and the remembered message ids
 MAX_CONCURRENT_RECEIPTS = 3
-"""Teams allows a tenant 30 calls per second.
+"""How many ballot receipts are sent to private chats at the same time.
 
-If a whole hall's ballot receipts were sent at once, it would refuse most.
+Teams allows a tenant 30 calls per second. If all the receipts of a large meeting were sent at once, it would
+refuse most.
 """
 
 REPLIED_PRIVATELY_NOTE = gettext_noop("I have replied to you privately.")
@@ -79,6 +88,7 @@ class Replies:
             concurrency=MAX_TRACKED_REPLIES, max_queued=MAX_TRACKED_REPLIES
         )
         self._receipts = BackgroundTasks(MAX_CONCURRENT_RECEIPTS, max_queued=MAX_TRACKED_REPLIES)
+        """The ballot receipts that are waiting to be sent to private chats."""
 
     def get_messenger(self, activity: IncomingActivity) -> TeamsMessenger:
         """Returns the messenger of the bot that has received the activity."""
@@ -104,11 +114,11 @@ class Replies:
     def render_shared(self, activity: IncomingActivity, card: Card) -> Block:
         """Renders a card that the sender shares with others.
 
-        Each reader's client fetches its current version.
+        Each reader's client fetches the card's current version.
         """
-        content = render_view(
-            card, replace(self._build_audience(activity), refreshed_users=()), self._localizers
-        )
+        # With any value but None for `refreshed_users`, the card gets its `refresh` property.
+        audience = replace(self._build_audience(activity), refreshed_users=())
+        content = render_view(card, audience, self._localizers)
         content.get("refresh", {}).pop("userIds", None)  # Teams then refreshes it for up to sixty people
         return content
 
@@ -130,17 +140,13 @@ class Replies:
         try:
             private_message = await self._prepare_private_message(activity, reply.view)
         except Gone:
-            # People must not think that we lost a ballot or counted a refused one.
-            return [
-                self._build_note(
-                    activity, reply, CANNOT_MESSAGE_NOTE if reply.refused else REQUEST_RECEIVED_NOTE
-                )
-            ]
-        return (
-            [private_message]
-            if reply.replaces
-            else [private_message, self._build_note(activity, reply, REPLIED_PRIVATELY_NOTE)]
-        )
+            # We cannot reach the sender privately. Only a request that was not refused is reported as
+            # received, so that people neither think that we lost a ballot nor that we counted a refused one.
+            note = CANNOT_MESSAGE_NOTE if reply.refused else REQUEST_RECEIVED_NOTE
+            return [self._build_note(activity, reply, note)]
+        if reply.replaces:
+            return [private_message]
+        return [private_message, self._build_note(activity, reply, REPLIED_PRIVATELY_NOTE)]
 
     async def deliver(
         self, activity: IncomingActivity, reply: Reply, target: Reference, message: Block
@@ -161,13 +167,15 @@ class Replies:
             self.run_later(send_with_retries(attempt, error))
             return ""
         self._remember_proposal(activity, reply, message_id)
-        if activity.conversation.personal and activity.type.startswith("message"):
+        is_message_or_edit = activity.type.startswith("message")  # an edit has the type "messageUpdate"
+        if activity.conversation.personal and is_message_or_edit:
             self._reply_ids[activity.id] = message_id
         return message_id
 
     async def send_reply(self, activity: IncomingActivity, reply: Reply) -> None:
         """Sends a reply to where it belongs, and retries after temporary errors."""
-        for target, message in await send_with_retries(partial(self.route_reply, activity, reply)):
+        messages = await send_with_retries(partial(self.route_reply, activity, reply))
+        for target, message in messages:
             await self.deliver(activity, reply, target, message)
 
     def _record_private_reply(
@@ -179,8 +187,10 @@ class Replies:
         *,
         is_new: bool = False,
     ) -> None:
-        """Records which reply a message in a private chat shows, so that it is edited if a text that it
-        quotes changes.
+        """Records which reply a message in a private chat shows.
+
+        A reply may quote a member's text, such as an update, and Plenary edits the message when that text
+        changes. `is_new` means that the message was just posted, so that no earlier reply is recorded for it.
         """
         if self._changes and conversation.kind == PERSONAL:
             reference = MessageReference(conversation.conversation, message_id).dump()
@@ -194,9 +204,8 @@ class Replies:
     def close_proposal(self, activity: IncomingActivity, reply: Reply) -> None:
         """Replaces a proposal's message with the reply's title, if the sender has answered it by typing."""
         if message_id := self.proposals.pop_answered(activity.identity, reply):
-            self.run_later(
-                self.replace_step(activity, message_id, Reply(build_closed_card(reply), settles=True))
-            )
+            closing_reply = Reply(build_closed_card(reply), settles=True)
+            self.run_later(self.replace_step(activity, message_id, closing_reply))
 
     async def send_separately(self, activity: IncomingActivity, reply: Reply) -> ReplyLocation:
         """Sends the reply to a press as a message of its own, if Teams allows that. Returns where it went."""
@@ -206,17 +215,15 @@ class Replies:
         try:
             if reply.public or activity.conversation.personal:
                 await self.deliver(activity, reply, activity.thread, message)
-            elif not await self.get_messenger(activity).send_targeted(
-                activity.thread, activity.sender_id, message
-            ):
-                await self.deliver(
-                    activity, reply, *await self._prepare_private_message(activity, reply.view)
-                )
-                return ReplyLocation.ELSEWHERE
+                return ReplyLocation.SAME_CONVERSATION
+            if await self.get_messenger(activity).send_targeted(activity.thread, activity.sender_id, message):
+                return ReplyLocation.SAME_CONVERSATION
+            chat, private_message = await self._prepare_private_message(activity, reply.view)
+            await self.deliver(activity, reply, chat, private_message)
+            return ReplyLocation.ELSEWHERE
         except Undelivered as error:
             log.info("an answer is shown in the pressed message: %s", type(error).__name__)
             return ReplyLocation.NOT_SENT
-        return ReplyLocation.SAME_CONVERSATION
 
     def render_replied_notice(self, reply: Reply) -> Card:
         """Renders the notice for a pressed card whose reply is a new message in the same conversation."""
@@ -224,21 +231,18 @@ class Replies:
         return l10n.card(l10n.words("I have replied in a new message."))
 
     async def replace_step(self, activity: IncomingActivity, step_id: str, reply: Reply) -> bool:
-        """Edits the message `step_id` to show the reply, if the reply replaces it.
+        """Edits the message `step_id` to show the reply, if the reply `settles`.
 
-        Returns whether that is done. The edit is needed because Teams discards the card in the HTTP response
-        to a press at the next reload.
+        Returns whether the message has been edited. After a temporary error, it returns False and retries in
+        the background. The edit is needed because a card in the HTTP response to a press only lasts until the
+        next reload.
         """
         if not (step_id and reply.settles):
             return False
         self._record_private_reply(activity, reply, activity.thread, step_id)
         messenger = self.get_messenger(activity)
-        attempt = partial(
-            messenger.edit_private_message,
-            activity.thread,
-            step_id,
-            self._build_message(activity, reply.view),
-        )
+        message = self._build_message(activity, reply.view)
+        attempt = partial(messenger.edit_private_message, activity.thread, step_id, message)
         try:
             await attempt()
         except TEMPORARY_ERRORS as error:
@@ -256,9 +260,8 @@ class Replies:
         """
         if reply.public and not reply.replaces and not activity.conversation.personal:
             try:
-                await self.deliver(
-                    activity, reply, activity.thread, self._build_message(activity, reply.view)
-                )
+                message = self._build_message(activity, reply.view)
+                await self.deliver(activity, reply, activity.thread, message)
             except Undelivered as error:
                 log.warning("a public reply was not posted: %s", type(error).__name__)
 
@@ -270,7 +273,8 @@ class Replies:
 
         async def attempt() -> None:
             with suppress(Gone):  # they have blocked us, or their tenant does not have the app
-                await self.get_messenger(activity).send(*await self._prepare_private_message(activity, view))
+                chat, message = await self._prepare_private_message(activity, view)
+                await self.get_messenger(activity).send(chat, message)
 
         self._receipts.run(send_with_retries(attempt))
 
@@ -287,7 +291,9 @@ class Replies:
 
         That only works if this process has sent the earlier reply.
         """
-        if activity.is_edit and (message_id := self._reply_ids.get(activity.id)):
+        if not activity.is_edit:
+            return False
+        if message_id := self._reply_ids.get(activity.id):
             with suppress(Undelivered):
                 await self.get_messenger(activity).edit_private_message(activity.thread, message_id, message)
                 self._remember_proposal(activity, reply, message_id)

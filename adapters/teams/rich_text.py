@@ -2,9 +2,9 @@
 
 Teams sends a message as plain text, and often also as an HTML attachment. Only the HTML has tables and links.
 
-An attachment becomes a `Download` if Plenary can fetch it, and otherwise a `Run` with its name and perhaps a
-link. `Run("")` represents something without a name, so that the sender can still be told that it was left
-out.
+An attachment becomes a `Download` if Plenary can fetch it. Otherwise it becomes a `Run` (a piece of text)
+with its name and perhaps a link, so that Plenary can tell the sender what was left out. `Run("")` represents
+something that was left out and has no name.
 """
 
 from __future__ import annotations
@@ -27,12 +27,16 @@ from bot.domain.prose import Lines, ProseLine, Run, parse_plain_text
 from bot.requests import MAX_LINE_LENGTH, Download, Written
 from bot.views import Prose
 
+# HTML and URLs are read with one character more than their limit, so that we notice if they are too long.
 MAX_HTML_LENGTH = 2 * MAX_LINE_LENGTH  # Teams sends messages of up to 100 KB
 MAX_HTML_TAGS = 10_000  # parsing more would keep other requests waiting for seconds
 QUOTE_EXCERPT_LENGTH = 40
 
 _FORMATTING = re.compile(r"<(?!/?(?:p|br|div|span|at)\b)|schema\.skype\.com/(?!Mention)")
-"""Any element except those for lines and mentions."""
+"""Any element except those for lines and mentions.
+
+It is a tag such as `<b>`, or one of Teams' own item types, such as "schema.skype.com/Emoji".
+"""
 _COMPLEX_ELEMENTS = re.compile(r"<(?:table|blockquote|codeblock)\b", re.IGNORECASE)
 """The elements whose content the plain text may not represent correctly."""
 # The content types of attachments.
@@ -67,9 +71,11 @@ def read_rich_content(raw: Json, bot: TeamsConnection) -> RichContent:
         for html_attachment in attachments
         if html_attachment.get("contentType") == _HTML_TYPE
     )
-    html = next(html_versions, raw.get("text") if raw.get("textFormat") == "xml" else None)
+    text_as_html = raw.get("text") if raw.get("textFormat") == "xml" else None
+    html = next(html_versions, text_as_html)
     if not isinstance(html, str):
-        return RichContent((), tuple(_list_files(attachments, ParsedHtml(), bot)))
+        return RichContent(lines=(), files=tuple(_list_files(attachments, ParsedHtml(), bot)))
+    # For example {"Ann": "<at>Ann</at>"}.
     mention_tags = {re.sub("</?at>", "", tag): tag for _, tag in list_mentions(raw)}
     return _parse_html_message(html, attachments, mention_tags, bot)
 
@@ -83,18 +89,19 @@ def read_message_payload(message: Json, bot: TeamsConnection, mentioned_names: I
     content = as_text(body.get("content"), MAX_HTML_LENGTH + 1)
     attachments = [as_object(attachment) for attachment in list_at(message, "attachments")]
     if body.get("contentType") == "html":
-        rich_content = _parse_html_message(
-            content, attachments, {name: format_mention_tag(name) for name in mentioned_names}, bot
-        )
+        mention_tags = {name: format_mention_tag(name) for name in mentioned_names}
+        rich_content = _parse_html_message(content, attachments, mention_tags, bot)
     else:
         rich_content = RichContent(
             parse_plain_text(content), tuple(_list_files(attachments, ParsedHtml(), bot))
         )
     subject = " ".join(as_text(message.get("subject"), MAX_LINE_LENGTH).split())
-    lines = (
-        (ProseLine((Run(subject),), is_heading=True), *rich_content.lines) if subject else rich_content.lines
-    )
-    return add_attachments(Written("\n".join(line.plain_text for line in lines), lines), rich_content.files)
+    lines = rich_content.lines
+    if subject:
+        heading = ProseLine((Run(subject),), is_heading=True)
+        lines = (heading, *lines)
+    plain_text = "\n".join(line.plain_text for line in lines)
+    return add_attachments(Written(plain_text, lines), rich_content.files)
 
 
 def _parse_html_message(
@@ -108,7 +115,8 @@ def _parse_html_message(
         else:
             other_attachments.append(attachment)
     if len(html) > MAX_HTML_LENGTH or html.count("<") > MAX_HTML_TAGS:
-        return RichContent((), (*_list_files(other_attachments, ParsedHtml(), bot), Run("")))
+        files = _list_files(other_attachments, ParsedHtml(), bot)
+        return RichContent(lines=(), files=(*files, Run("")))  # `Run("")` reports the HTML as left out
     parsed_html = read_html(html, mention_tags)
     return RichContent(
         parsed_html.lines,
@@ -129,7 +137,9 @@ def _read_content(attachment: Json) -> Json:
 
 def _build_forwarded_html(attachment: Json) -> str:
     """Returns a forwarded message as an HTML quote below its author's name; "" for any other attachment."""
-    content = _read_content(attachment) if attachment.get("contentType") == _FORWARDED_TYPE else {}
+    if attachment.get("contentType") != _FORWARDED_TYPE:
+        return ""
+    content = _read_content(attachment)
     html = as_text(content.get("originalMessageContent"), MAX_HTML_LENGTH + 1)
     author = as_text(value_at(content, "originalMessageSender", "user", "displayName"))
     author_line = f"<p>{escape(author)}:</p>" if author else ""
@@ -158,15 +168,23 @@ def _list_files(
         is_emoji = as_text(attachment.get("contentUrl"), MAX_URL_LENGTH) in parsed_html.emoji_urls - {""}
         if content_type == _HTML_TYPE or is_emoji:
             continue
-        picture_count += content_type.startswith("image/")
-        other_count += not content_type.startswith("image/")
-        picture = read_picture(attachment, picture_count, bot) if content_type.startswith("image/") else None
-        yield from [picture] if picture else _read_attachment(content_type, attachment, bot)
-    # The HTML and the attachments may describe the same things, so only add those that the HTML has in
-    # excess.
-    yield from [Run("")] * (
-        max(parsed_html.picture_count - picture_count, 0) + max(parsed_html.embedded_count - other_count, 0)
-    )
+        picture = None
+        if content_type.startswith("image/"):
+            picture_count += 1
+            picture = read_picture(attachment, picture_count, bot)
+        else:
+            other_count += 1
+        if picture:
+            yield picture
+        else:
+            yield from _read_attachment(content_type, attachment, bot)
+    # The HTML and the attachments may describe the same pictures and objects. If the HTML has more of them,
+    # add a nameless entry for each additional one.
+    excess_pictures = max(parsed_html.picture_count - picture_count, 0)
+    excess_objects = max(parsed_html.embedded_count - other_count, 0)
+    for _ in range(excess_pictures + excess_objects):
+        yield Run("")
+    # Only a quote of a person is reported, not one of a bot.
     if parsed_html.quoted_author and not parsed_html.quoted_author.startswith(BOT_ID_PREFIX):
         yield _describe_quote(parsed_html.quoted_text)
 
@@ -178,12 +196,11 @@ def _read_attachment(content_type: str, attachment: Json, bot: TeamsConnection) 
         file = build_file_link(name, as_text(attachment.get("contentUrl"), MAX_URL_LENGTH + 1))
         yield read_document(file, attachment, bot)
     elif content_type == _LOOP_COMPONENT_TYPE:
-        yield build_file_link(
-            name or "Loop", as_text(_read_content(attachment).get("componentUrl"), MAX_URL_LENGTH + 1)
-        )
+        url = as_text(_read_content(attachment).get("componentUrl"), MAX_URL_LENGTH + 1)
+        yield build_file_link(name or "Loop", url)
     elif content_type == _QUOTED_TYPE:
         content = _read_content(attachment)
-        if value_at(content, "messageSender", "user"):
+        if value_at(content, "messageSender", "user"):  # a person wrote it, not a bot
             yield _describe_quote(as_text(content.get("messagePreview")))
     elif attachment.get("id") != "placeholderCard":  # it comes with every Loop component
         yield Run(name)
@@ -191,5 +208,5 @@ def _read_attachment(content_type: str, attachment: Json, bot: TeamsConnection) 
 
 def _describe_quote(text: str) -> Run:
     """Returns the first words of a quoted message as its name, because Teams does not send all of it."""
-    excerpt = Prose(parse_plain_text(text), "").excerpt(QUOTE_EXCERPT_LENGTH)
+    excerpt = Prose(parse_plain_text(text), language="").excerpt(QUOTE_EXCERPT_LENGTH)
     return Run(f"“{excerpt}”" if excerpt else "")

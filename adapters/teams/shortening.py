@@ -47,7 +47,9 @@ def shorten_view(view: View) -> View | None:
             shorter = _halve_longest(intro)
             if shorter is not None:
                 return replace(view, intro=shorter)
-            inputs = view.inputs if ranking.needs_all_options(view) else tuple(map(_halve_input, view.inputs))
+            if ranking.needs_all_options(view):  # a ballot, for example
+                return None
+            inputs = tuple(map(_halve_input, view.inputs))
             return None if inputs == view.inputs else replace(view, inputs=inputs)
         case _:
             assert_never(view)
@@ -58,16 +60,16 @@ def _halve_longest(elements: tuple[Element, ...]) -> tuple[Element, ...] | None:
     if not elements:
         return None
     sizes = list(map(_estimate_size, elements))
-    longest_index = max(range(len(elements)), key=sizes.__getitem__)
+    longest_index = sizes.index(max(sizes))
     # No element makes up a quarter of the total, so halving one would save little.
     if sizes[longest_index] * 4 < sum(sizes):
         return _drop_end(elements)
     shorter = _halve(elements[longest_index])
-    return (
-        *elements[:longest_index],
-        *([] if shorter is None else [shorter]),
-        *elements[longest_index + 1 :],
-    )
+    before = elements[:longest_index]
+    after = elements[longest_index + 1 :]
+    if shorter is None:
+        return (*before, *after)
+    return (*before, shorter, *after)
 
 
 def _estimate_size(element: Element) -> int:
@@ -83,7 +85,8 @@ def _estimate_size(element: Element) -> int:
 
 def _drop_end(elements: tuple[Element, ...]) -> tuple[Element, ...]:
     """Keeps the first three quarters of the elements, and the last one if it is a row of buttons."""
-    beginning, last = elements[: len(elements) * 3 // 4], elements[-1]
+    beginning = elements[: len(elements) * 3 // 4]
+    last = elements[-1]
     return (*beginning, last) if isinstance(last, Actions) else beginning
 
 
@@ -118,22 +121,27 @@ def _first_half(items: tuple[T, ...]) -> tuple[T, ...]:
 
 def _halve_spans(spans: Spans) -> Spans:
     match spans:
-        case (str() as text,):
+        case (str() as text,):  # a single piece of plain text
             return (f"{text[: len(text) // 2]}…",) if len(text) > 4 else ()
         case _:
             return _first_half(spans)
 
 
 def _halve_input(field: Input) -> Input:
-    """Shortens an input: a text box loses its hint, and a choice loses half of its options, but not the
-    chosen one.
+    """Shortens an input.
+
+    A text box loses its hint. A choice loses half of its options, but not the chosen one.
     """
     match field:
         case Line() | Paragraph():
             return replace(field, hint="")  # keep the value, or saving would erase the text
         case Choice(options=options):
             half = _first_half(options) if len(options) > 1 else options
-            chosen_options = (option for option in options if option[0] == field.value and option not in half)
+            chosen_options = (
+                (value, label)
+                for value, label in options
+                if value == field.value and (value, label) not in half
+            )
             return replace(field, options=(*half, *chosen_options))
         case Several() | Ranking():
             return field  # a ballot must have all its options

@@ -1,7 +1,8 @@
 """Converts the spans of a view to runs for Teams, with times and mentions that suit the card's readers.
 
-A span is a piece of a sentence with a meaning, such as a person, an instant or a link. A `Run` is a piece of
-final text with one style. A `Block` is a JSON element of an Adaptive Card.
+A span is a piece of a sentence with a meaning, such as a person, an instant (`Moment`), a command to type
+(`Typed`) or a link. A `Run` is a piece of final text with one style. A `Block` is a JSON element of an
+Adaptive Card.
 """
 
 from __future__ import annotations
@@ -21,7 +22,10 @@ from bot.views import Code, Language, Link, Moment, Person, Span, Spans, Strong,
 
 _LINE_FEED = re.compile(r"\r\n|[\n\r]")
 _UNSAFE_IN_MENTION = re.compile(r"[\\`*_\[\]<>~|&{\s]+|(?<=\))(?=[-+\d])")
-"""Whitespace and possible Markdown in a mentioned name. Each match is replaced with a space."""
+"""Whitespace and possible Markdown in a mentioned name. Each match is replaced with a space.
+
+It also matches between “)” and what could be a list marker, as in “(Ann)1.”.
+"""
 _LINK_URL = re.compile(r"(?:https?://|mailto:)[^\s<>\"\\]+")
 
 
@@ -36,18 +40,19 @@ class Audience:
     bot_name: str = ""
     """The name by which people must mention the bot; empty in a private chat."""
     refreshed_users: tuple[str, ...] | None = None
-    """The ids of at most 60 people for whom Teams fetches a personal view of a shared message.
+    """The ids of at most 60 people for whom Teams *refreshes* a shared message.
 
-    None if the card offers no personal views.
+    That means that it fetches their personal view of the message, such as their ballot. None if the card
+    offers no personal views.
     """
     is_crowded: bool = False
     """Whether the conversation may have voters for whom Teams does not refresh the message."""
     year: int = 0
     """The current year, which is left out of dates."""
     step: str = ""
-    """Tells the card's buttons which message their reply may replace; empty for none.
+    """Tells the card's buttons which message their reply may replace, such as a preview; empty for none.
 
-    See `button_data.STEP_KEY`.
+    It is "this" for the card's own message, or in a dialog the id of the message that opened the dialog.
     """
 
     def format_command(self, command: str) -> str:
@@ -80,6 +85,7 @@ class SpanWriter:
 
         `text_style` has Adaptive Card properties for the text, such as `{"isSubtle": True}`.
         """
+        # `prepare_paragraph` turns URLs into links, and keeps right-to-left names from reordering the text.
         lines = _split_lines(prepare_paragraph(spans))
         return [
             block for line in lines for block in render_line(self._convert_spans(line, language), text_style)
@@ -111,7 +117,9 @@ class SpanWriter:
                 mention_name = self._register_mention(span)
                 return Mention(mention_name) if mention_name else Run(span.name)
             case Link():
-                return Run(span.text or span.url, url=span.url) if is_valid_link(span) else Run(span.text)
+                if not is_valid_link(span):
+                    return Run(span.text)
+                return Run(span.text or span.url, url=span.url)
             case _:
                 assert_never(span)
 
@@ -124,14 +132,19 @@ class SpanWriter:
         name = _UNSAFE_IN_MENTION.sub(" ", person.name).strip()
         for platform, tenant, user in person.references:
             if platform == Platform.TEAMS and tenant == self._audience.tenant and name and user:
-                return name if self._user_ids_by_name.setdefault(name, user) == user else ""
+                first_user_with_name = self._user_ids_by_name.setdefault(name, user)
+                return name if first_user_with_name == user else ""
         return ""
 
 
 def _split_lines(spans: Spans) -> Iterator[Spans]:
+    """Yields the spans of each line. Only plain strings are split at their line breaks."""
     line: list[Span] = []
     for span in spans:
-        first, *others = _LINE_FEED.split(span) if isinstance(span, str) else (span,)
+        if not isinstance(span, str):
+            line.append(span)
+            continue
+        first, *others = _LINE_FEED.split(span)
         line.append(first)
         for other in others:
             yield tuple(line)

@@ -66,8 +66,11 @@ def render_facts(header: Cells, row: Cells) -> list[Block]:
             for label, cell in pairs
         ]
         return [{"type": "FactSet", "separator": True, "facts": facts}]
-    lines = ((*_make_bold(label), Run(": "), *cell) if label else cell for label, cell in pairs)
-    first, *others = (block for runs in lines for block in render_line(runs, {}))
+    blocks = []
+    for label, cell in pairs:
+        runs = (*_make_bold(label), Run(": "), *cell) if label else cell
+        blocks += render_line(runs, text_style={})
+    first, *others = blocks
     return [first | {"separator": True}, *(block | {"spacing": "None"} for block in others)]
 
 
@@ -78,13 +81,20 @@ def _measure_widths(rows: Sequence[Cells]) -> list[int]:
     left to right.
     """
     columns = [[*map(join_run_texts, cells)] for cells in zip(*rows, strict=True)]
-    widths = [max(map(len, " ".join(texts).split()), default=1) + COLUMN_GAP for texts in columns]
-    spare_width = PHONE_WIDTH - sum(widths)
+    widths = [_measure_longest_word(texts) + COLUMN_GAP for texts in columns]
+    spare_width = PHONE_WIDTH - sum(widths)  # negative if the table is too wide
     for index, texts in enumerate(columns):
-        extra_width = max(min(max(map(len, texts)) + COLUMN_GAP - widths[index], spare_width), 0)
+        unwrapped_width = max(map(len, texts)) + COLUMN_GAP
+        missing_width = unwrapped_width - widths[index]
+        extra_width = max(min(missing_width, spare_width), 0)
         widths[index] += extra_width
         spare_width -= extra_width
     return widths
+
+
+def _measure_longest_word(texts: Sequence[str]) -> int:
+    words = " ".join(texts).split()
+    return max(map(len, words), default=1)
 
 
 def _make_bold(cell: Cell) -> Cell:
@@ -92,5 +102,5 @@ def _make_bold(cell: Cell) -> Cell:
 
 
 def _render_row(cells: Cells) -> Block:
-    blocks = [{"type": "TableCell", "items": render_line(cell, {})} for cell in cells]
+    blocks = [{"type": "TableCell", "items": render_line(cell, text_style={})} for cell in cells]
     return {"type": "TableRow", "cells": blocks}

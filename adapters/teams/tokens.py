@@ -134,9 +134,8 @@ class PublishedKeys:
 
     async def refresh(self) -> None:
         """Waits for the current fetch, or starts one unless the last was too recent."""
-        if self._fetch_task is None and self._has_elapsed(
-            MIN_FETCH_INTERVAL if self._keys else INITIAL_FETCH_INTERVAL
-        ):
+        interval = MIN_FETCH_INTERVAL if self._keys else INITIAL_FETCH_INTERVAL
+        if self._fetch_task is None and self._has_elapsed(interval):
             self._start_fetch()
         if self._fetch_task is not None:
             # Shielded, because a caller who disconnects must not cancel it for others.
@@ -149,7 +148,10 @@ class PublishedKeys:
             await asyncio.gather(self._fetch_task, return_exceptions=True)
 
     def _has_elapsed(self, interval: timedelta) -> bool:
-        """Whether the last fetch began at least `interval` ago, or there has been none."""
+        """Whether the last fetch began at least `interval` ago, or there has been none.
+
+        It is also true if the clock has been set back by that much.
+        """
         return self._last_attempt_at is None or abs(self._now() - self._last_attempt_at) >= interval
 
     def _start_fetch(self) -> None:
@@ -259,9 +261,10 @@ class TokenVerifier:
             claims = jwt.decode(token, options={"verify_signature": False})
         except (jwt.PyJWTError, ValueError, TypeError) as error:
             raise Unauthorised("the token is garbage") from error
-        key_id, audience = header.get("kid"), claims.get("aud")
+        key_id = header.get("kid")
         if header.get("alg") != ALGORITHM or not isinstance(key_id, str) or claims.get("iss") not in ISSUERS:
             raise Unauthorised("the token is not the Bot Framework's")
+        audience = claims.get("aud")  # the id of the app that the token is for, or a list of such ids
         audiences = audience if isinstance(audience, list) else [audience]
         for app_id, connection in self._connections.items():
             if app_id in audiences:
@@ -271,7 +274,8 @@ class TokenVerifier:
     def _check_validity_period(self, claims: Mapping[str, Any]) -> float:
         """Returns the token's expiry in seconds since 1970; refuses tokens that are not valid now."""
         now = self._now().timestamp()
-        expires, not_before = claims.get("exp"), claims.get("nbf", 0)
+        expires = claims.get("exp")
+        not_before = claims.get("nbf", 0)
         if not _is_timestamp(expires) or not expires > now - CLOCK_SKEW_SECONDS:
             raise Unauthorised(EXPIRED_REASON)
         if not _is_timestamp(not_before) or not not_before <= now + CLOCK_SKEW_SECONDS:

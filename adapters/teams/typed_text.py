@@ -1,9 +1,11 @@
 """Reads the text of a Teams message with its mentions, and finds the message to which it replies.
 
-Teams sends a message as plain text and often also as HTML; this module combines the two. In both, a mention
-is a tag such as `<at>Ann</at>`, and a separate list says who is meant. A mention of a person becomes
-`<@id|name>`, with their Entra id (the id of their Microsoft account) if it is known. A mention of the bot
-becomes a placeholder character.
+Teams sends a message as plain text and often also as HTML; this module combines the two into a `Written`. Its
+`line` is the whole message as plain text, and its `lines` are the same message with formatting.
+
+In both of Teams' versions, a mention is a tag such as `<at>Ann</at>`, and a separate list says who is meant.
+A mention of a person becomes `<@id|name>`, with their Entra id (the id of their Microsoft account) if it is
+known. A mention of the bot becomes a placeholder character.
 """
 
 from __future__ import annotations
@@ -12,7 +14,7 @@ import hashlib
 import html
 import logging
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from adapters.chat.addressing import MENTION_PLACEHOLDER, replace_mentions
@@ -29,7 +31,7 @@ from adapters.teams.payloads import (
     list_mentions,
 )
 from adapters.teams.reference import THREAD_SEPARATOR, MessageReference
-from adapters.teams.rich_text import read_message_payload, read_rich_content
+from adapters.teams.rich_text import RichContent, read_message_payload, read_rich_content
 from adapters.text.emoji_names import replace_emoji_names
 from adapters.text.prose import read_markdown
 from bot.domain.markdown_writing import normalise_pasted_text, write_markdown
@@ -46,7 +48,7 @@ _ENTITY = re.compile(r"&#?\w+;")
 _PADDING = re.compile(r"\s{2,}|^\s|\s$")
 """Repeated, leading or trailing whitespace, where Teams' editor turns spaces into no-break spaces.
 
-A single no-break space between two words was typed by the writer.
+It does not match a single no-break space between two words, because the writer has typed that one.
 """
 QUOTE_SEARCH_LENGTH = 2_000  # characters of HTML to search for a quote, which comes first
 _QUOTE_IN_TEXT = re.compile(r"""<quoted\s+messageId=["'](\d{1,20})["']\s*/>""")
@@ -64,25 +66,25 @@ def hash_message(activity: IncomingActivity) -> str:
     """
     message = read_message(activity, {})
     words = (*message.line.split(), *write_markdown(message.lines).split())
+    # Pasted pictures have no link, and their names are only numbered, so only their ids tell them apart.
     picture_ids = (download.id for download in message.downloads if not download.file.url)
     content = " ".join((*words, repr(message.files), *picture_ids))
     return hashlib.sha256(content.encode("utf-8", "replace")).hexdigest()[:16]
 
 
 def find_replied_message(activity: IncomingActivity) -> str:
-    """Returns the reference of the quoted message, or else of the thread's first message; "" if there is
-    none.
+    """Returns the reference of the quoted message, or otherwise of the thread's first message.
+
+    It returns "" if there is neither.
     """
     conversation_id, _, first_message_id = activity.thread.conversation.partition(THREAD_SEPARATOR)
     quote = _QUOTE_IN_TEXT.search(as_text(activity.raw.get("text"), MAX_TEXT_LENGTH))
     for attachment in list_at(activity.raw, "attachments"):
         quote = quote or _QUOTE_IN_HTML.search(as_text(value_at(attachment, "content"), QUOTE_SEARCH_LENGTH))
     message_id = quote[1] if quote else first_message_id
-    return (
-        MessageReference(conversation_id, message_id).dump()
-        if message_id and message_id != activity.raw.get("id")
-        else ""
-    )
+    if not message_id or message_id == activity.raw.get("id"):  # a thread's first message replies to nothing
+        return ""
+    return MessageReference(conversation_id, message_id).dump()
 
 
 def list_unresolved_mentions(activity: IncomingActivity) -> list[str]:
@@ -94,21 +96,38 @@ def list_unresolved_mentions(activity: IncomingActivity) -> list[str]:
 def read_message(activity: IncomingActivity, entra_ids: Mapping[str, str]) -> Written:
     """Returns the message with a placeholder for each mention of the bot, and `<@id|name>` for each person.
 
-    `entra_ids` maps the ids in the activity to the Entra ids that it lacks.
+    `entra_ids` maps the ids in the activity to the Entra ids that it lacks. A text that is too long gets no
+    formatting.
     """
     rich_content = read_rich_content(activity.raw, activity.connection)
-    lines = _resolve_mentions_in_lines(rich_content.lines, _group_mentions_by_tag(activity), entra_ids)
-    if rich_content.replaces_text:
-        line = "\n".join(row.plain_text for row in lines).strip()
-    else:
-        text = _QUOTE_IN_TEXT.sub(" ", as_text(activity.raw.get("text"), MAX_TEXT_LENGTH))
-        line = _resolve_mentions(text, _group_mentions_by_tag(activity), entra_ids, is_escaped=True).strip()
-        if _has_same_words(line, lines):
-            line = _restore_line_breaks(line, lines)
-            lines = lines if rich_content.is_formatted else ()  # unformatted text may be Markdown
-    if len(line) > MAX_RICH_TEXT_LENGTH:
-        return add_attachments(Written(line, ()), rich_content.files)
-    return add_attachments(Written(line, lines or _read_formatting(line)), rich_content.files)
+    text, html_lines = _combine_text_and_html(activity, rich_content, entra_ids)
+    if len(text) > MAX_RICH_TEXT_LENGTH:
+        return add_attachments(Written(text, lines=()), rich_content.files)
+    lines = html_lines or _read_formatting(text)
+    return add_attachments(Written(text, lines), rich_content.files)
+
+
+def _combine_text_and_html(
+    activity: IncomingActivity, rich_content: RichContent, entra_ids: Mapping[str, str]
+) -> tuple[str, Lines]:
+    """Returns the message's plain text and its formatted lines, both with their mentions resolved.
+
+    It returns no lines if the HTML is missing or adds only line breaks, because the text may then be
+    Markdown.
+    """
+    # The HTML and the plain text each need their own result of `_group_mentions_by_tag`, because
+    # `_resolve_mentions` removes people from it.
+    html_lines = _resolve_mentions_in_lines(rich_content.lines, _group_mentions_by_tag(activity), entra_ids)
+    if rich_content.replaces_text:  # Teams' plain text is unreliable, for example for a table
+        return "\n".join(line.plain_text for line in html_lines).strip(), html_lines
+    raw_text = _QUOTE_IN_TEXT.sub(" ", as_text(activity.raw.get("text"), MAX_TEXT_LENGTH))
+    text = _resolve_mentions(raw_text, _group_mentions_by_tag(activity), entra_ids, is_escaped=True).strip()
+    if not _has_same_words(text, html_lines):
+        return text, html_lines
+    text_with_breaks = _restore_line_breaks(text, html_lines)
+    if rich_content.is_formatted:
+        return text_with_breaks, html_lines
+    return text_with_breaks, ()
 
 
 def _has_same_words(text: str, lines: Lines) -> bool:
@@ -121,23 +140,26 @@ def _restore_line_breaks(text: str, lines: Lines) -> str:
 
     An activity's plain text may have only a space between paragraphs, or nothing.
     """
-    html_text = "\n".join(f"\n{line.plain_text}" if line.gap else line.plain_text for line in lines).strip()
+    # `gap` means that an empty line comes first.
+    line_texts = (f"\n{line.plain_text}" if line.gap else line.plain_text for line in lines)
+    html_text = "\n".join(line_texts).strip()
     return html_text if len(html_text.splitlines()) > len(text.splitlines()) else text
 
 
 def read_menu_message(activity: IncomingActivity, message: Json) -> Written:
-    """Returns the message in whose menu somebody has chosen a command, with its mentions as in a typed
-    message.
+    """Returns the message in whose menu somebody has chosen a command.
+
+    Its mentions have the same form as in a typed message.
     """
     mentions = list(_list_menu_mentions(message, activity.thread.bot))
     people_by_tag: dict[str, list[Json]] = {}
     for name, person in mentions:
         people_by_tag.setdefault(format_mention_tag(name), []).append(person)
     chat_message = read_message_payload(message, activity.connection, (name for name, _ in mentions))
-    lines = _resolve_mentions_in_lines(chat_message.lines, people_by_tag, {})
-    return replace_mentions(
-        replace(chat_message, line="\n".join(line.plain_text for line in lines), lines=lines)
-    )
+    lines = _resolve_mentions_in_lines(chat_message.lines, people_by_tag, entra_ids={})
+    text = "\n".join(line.plain_text for line in lines)
+    # `replace_mentions` removes the placeholders for the bot, or turns them into its name.
+    return replace_mentions(replace(chat_message, line=text, lines=lines))
 
 
 def _list_menu_mentions(message: Json, bot_id: str) -> Iterator[tuple[str, Json]]:
@@ -170,9 +192,9 @@ def _group_mentions_by_tag(activity: IncomingActivity) -> dict[str, list[Json]]:
     """Maps each mention's tag to the people that it means, in order. Two people may have the same name."""
     people_by_tag: dict[str, list[Json]] = {}
     for person, tag in list_mentions(activity.raw):
-        people_by_tag.setdefault(tag, []).append(
-            _BOT_MENTION if person.get("id") == activity.thread.bot else person
-        )
+        is_our_bot = person.get("id") == activity.thread.bot
+        mentioned = _BOT_MENTION if is_our_bot else person
+        people_by_tag.setdefault(tag, []).append(mentioned)
     return people_by_tag
 
 
@@ -191,16 +213,30 @@ def _resolve_mentions(
 ) -> str:
     """Replaces the mention tags and emoji names in a text.
 
-    With `is_escaped`, it also decodes HTML entities.
+    With `is_escaped`, it also decodes HTML entities. People who share a tag are removed from `people_by_tag`
+    as they are used, so that the next call continues with the next of them.
     """
-    # The tags end up at the odd indexes, and the text between them at the even ones.
-    pieces = re.split(f"({'|'.join(map(re.escape, people_by_tag))})", text) if people_by_tag else [text]
-    if is_escaped:
-        pieces[::2] = (_ENTITY.sub(lambda entity: html.unescape(entity[0]), words) for words in pieces[::2])
-    pieces[::2] = (_PADDING.sub(lambda match: match[0].replace("\xa0", " "), words) for words in pieces[::2])
+    pieces = _split_at_tags(text, people_by_tag)
+    # The text between the tags is at the even indexes.
+    pieces[::2] = [_clean_text(piece, is_escaped=is_escaped) for piece in pieces[::2]]
     parts = _merge_split_names(_replace_tags_with_people(pieces, people_by_tag))
     words = (part if isinstance(part, str) else _format_mention(part, entra_ids) for part in parts)
     return replace_emoji_names("".join(words))
+
+
+def _split_at_tags(text: str, tags: Collection[str]) -> list[str]:
+    """Returns text and tags in turn: "Hi <at>Ann</at>" becomes ["Hi ", "<at>Ann</at>", ""]."""
+    if not tags:
+        return [text]
+    any_tag = "|".join(map(re.escape, tags))
+    return re.split(f"({any_tag})", text)
+
+
+def _clean_text(text: str, *, is_escaped: bool) -> str:
+    """Decodes HTML entities if `is_escaped`, and turns the editor's no-break spaces back into spaces."""
+    if is_escaped:
+        text = _ENTITY.sub(lambda entity: html.unescape(entity[0]), text)
+    return _PADDING.sub(lambda match: match[0].replace("\xa0", " "), text)
 
 
 def _is_person(mentioned: Json) -> bool:
@@ -231,8 +267,10 @@ def _replace_tags_with_people(
         candidates = people_by_tag.get(piece)
         if candidates is None:
             yield piece
+        elif len(candidates) > 1:
+            yield candidates.pop(0)
         else:
-            yield candidates.pop(0) if len(candidates) > 1 else candidates[0]
+            yield candidates[0]  # the last one stays, for any further use of the tag
 
 
 def _merge_split_names(parts: Iterable[str | Json]) -> list[str | Json]:
@@ -242,15 +280,25 @@ def _merge_split_names(parts: Iterable[str | Json]) -> list[str | Json]:
     """
     merged_parts: list[str | Json] = []
     for part in parts:
-        # Text and mentions alternate, so the previous mention is two places back.
-        previous_mention = as_object(merged_parts[-2]) if len(merged_parts) > 1 else {}
-        separator = merged_parts[-1] if previous_mention else None
-        is_adjacent = isinstance(separator, str) and separator.strip() in ("", ",")  # as in “Otieno, Ann”
-        if is_adjacent and not isinstance(part, str) and part.get("id") == previous_mention.get("id"):
-            name = (
-                f"{as_text(previous_mention.get('name'))}{str(separator).strip()} {as_text(part.get('name'))}"
-            )
-            merged_parts[-2:] = [{**previous_mention, "name": name}]
+        if longer_mention := _extend_previous_mention(merged_parts, part):
+            merged_parts[-2:] = [longer_mention]  # in place of that mention and the separator after it
         else:
             merged_parts.append(part)
     return merged_parts
+
+
+def _extend_previous_mention(earlier_parts: Sequence[str | Json], part: str | Json) -> Json | None:
+    """Returns the previous mention with the name in `part` appended; None if `part` does not continue it."""
+    if isinstance(part, str) or len(earlier_parts) < 2:
+        return None
+    # Text and mentions alternate, so the previous mention is two places back.
+    previous_mention = as_object(earlier_parts[-2])
+    text_between = earlier_parts[-1]
+    if not previous_mention or not isinstance(text_between, str):
+        return None
+    separator = text_between.strip()
+    is_adjacent = separator in ("", ",")  # as in “Otieno, Ann”
+    if not is_adjacent or part.get("id") != previous_mention.get("id"):
+        return None
+    name = f"{as_text(previous_mention.get('name'))}{separator} {as_text(part.get('name'))}"
+    return {**previous_mention, "name": name}
