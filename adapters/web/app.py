@@ -78,12 +78,16 @@ CACHE_FOR_EVER = "public, max-age=31536000, immutable"
 class WebApp:
     """The web application. The server runs its attribute `asgi`.
 
+    - `dispatch` passes a request to the command handler, and returns the reply.
     - `url` is the base URL that members use. If it starts with https, cookies only work over https.
     - `board_visibility` says who can see the board, the overview of decisions, groups and the next meeting.
+    - `demo` adds the pages and the top bar of a demonstration.
     - `can_send_email` says whether sign-in links can be sent.
     - `installs` adds the pages that install Plenary in a Slack workspace.
+    - `signer` signs the voting record, and the links in emails.
     - `find_refused` returns the buttons that a member would be refused, so that pages can leave them out.
-    - Without `stores_files`, pages offer no uploads, but earlier files can still be downloaded.
+    - `storage` has the contents of members' files. Without `stores_files`, pages offer no uploads, but
+      earlier files can still be downloaded.
     """
 
     def __init__(
@@ -107,6 +111,7 @@ class WebApp:
         retrying_store = RetryingPageStore(store)
         site = Site(
             store=retrying_store,
+            # The queue in which expensive pages are built one at a time.
             slow_lane=SlowLane(retrying_store),
             dispatch=retry_requests(dispatch),
             localizers=localizers,

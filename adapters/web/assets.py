@@ -28,7 +28,7 @@ class Asset:
 
 
 def _minify_css(source: bytes) -> bytes:
-    """Removes comments and unnecessary whitespace."""
+    """Removes comments and unnecessary whitespace: "a > b { top: 0; }" becomes "a>b{top:0;}"."""
     return re.sub(rb"/\*.*?\*/\s*|\s+(?=[{}>])|(?<=[{};:,>])\s+", b"", source, flags=re.DOTALL)
 
 
@@ -45,7 +45,9 @@ def _read_asset(file: Traversable) -> bytes:
     """
     if file.name.endswith(".css"):
         return _minify_css(file.read_bytes())
-    return _minify_script(file.read_bytes()) if file.name == "page.js" else file.read_bytes()
+    if file.name == "page.js":
+        return _minify_script(file.read_bytes())
+    return file.read_bytes()
 
 
 def load_assets() -> Mapping[str, Asset]:
@@ -54,7 +56,6 @@ def load_assets() -> Mapping[str, Asset]:
         extension = file.name.rpartition(".")[2]
         if extension in _MEDIA_TYPES:
             content = _read_asset(file)
-            assets[file.name] = Asset(
-                content, _MEDIA_TYPES[extension], hashlib.sha256(content).hexdigest()[:8]
-            )
+            version = hashlib.sha256(content).hexdigest()[:8]
+            assets[file.name] = Asset(content, _MEDIA_TYPES[extension], version)
     return assets

@@ -1,5 +1,7 @@
 """Serves calendar feeds, and the calendar files of single calls, meetings and sessions.
 
+A call is a group's own meeting, and a session is one part of a global meeting.
+
 There are two feeds: the public one with the meetings, and each member's personal one. The personal feed needs
 no sign-in, because its URL contains a secret token.
 """
@@ -37,33 +39,34 @@ Feed = tuple[str, list[Event]]
 def routes(site: Site) -> list[Route]:
     async def serve_public_feed(request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
-        feed = await site.read_or_404(
-            lambda tx: _build_public_feed(tx, site, visit) if site.board_visibility != "off" else None
-        )
+        # The board is the site's overview page. Unless it is switched off, anybody may get meeting times.
+        is_visible = site.board_visibility != "off"
+        feed = await site.read_or_404(lambda tx: _build_public_feed(tx, site, visit) if is_visible else None)
         return _send_feed(request, feed, "public")
 
     async def serve_personal_feed(request: HttpRequest) -> Response:
-        await site.start_visit(request)
+        await site.start_visit(request)  # applies the rate limit
         token = request.path_params["token"]
-        return _send_feed(
-            request, await site.read_or_404(lambda tx: _build_personal_feed(tx, site, token)), "private"
-        )
+        feed = await site.read_or_404(lambda tx: _build_personal_feed(tx, site, token))
+        return _send_feed(request, feed, "private")
 
     async def serve_meeting_or_session(
         build: Callable[[Transaction, int, Visit], Feed | None], request: HttpRequest
     ) -> Response:
-        visit, number = await site.start_visit(request), request.path_params["number"]
-        is_visible = visit.session is not None or site.board_visibility != "off"
+        visit = await site.start_visit(request)
+        number = request.path_params["number"]
+        is_signed_in = visit.session is not None
+        is_visible = is_signed_in or site.board_visibility != "off"
         feed = await site.read_or_404(lambda tx: build(tx, number, visit) if is_visible else None)
         return _send_feed(request, feed, "private")
 
     async def serve_call(request: HttpRequest) -> Response:
-        visit, number = await site.start_visit(request), request.path_params["number"]
+        visit = await site.start_visit(request)
+        number = request.path_params["number"]
         if not visit.is_confirmed:
             return site.deny_access(request, visit)
-        return _send_feed(
-            request, await site.read_or_404(lambda tx: _build_call(tx, number, visit)), "private"
-        )
+        feed = await site.read_or_404(lambda tx: _build_call(tx, number, visit))
+        return _send_feed(request, feed, "private")
 
     return [
         Route("/calendar/calls/{number:int}.ics", serve_call),
@@ -76,14 +79,17 @@ def routes(site: Site) -> list[Route]:
 
 def _build_public_feed(tx: Transaction, site: Site, visit: Visit) -> Feed:
     """Uses the community's first language, so that everybody gets the same file."""
+    # `fit` chooses the wording for a community of people or of organisations.
     l10n = site.localizers(tx.community.languages[0]).fit(tx.community)
-    return choose_name(tx.community.names, l10n.language), calendar_feeds.list_public_events(
-        tx, l10n, visit.url
-    )
+    name = choose_name(tx.community.names, l10n.language)
+    return name, calendar_feeds.list_public_events(tx, l10n, visit.url)
 
 
 def _build_personal_feed(tx: Transaction, site: Site, token: str) -> Feed | None:
-    """Returns a member's feed with what they may see today, or None if the token is unknown."""
+    """Returns a member's feed with what they may see today, or None if the token is unknown.
+
+    The token names a member and no account, so it is enough that one of their accounts is confirmed.
+    """
     member_id = tx.feeds.find_owner(token) if TOKEN_PATTERN.fullmatch(token) else None
     if member_id is None:
         return None
@@ -92,10 +98,9 @@ def _build_personal_feed(tx: Transaction, site: Site, token: str) -> Feed | None
         _is_confirmed(tx, member, identity.key) for identity in tx.accounts.of_member(member.id)
     )
     l10n = site.localizers(member.language).fit(tx.community)
-    name = choose_name(tx.community.names, l10n.language)
-    return f"{name}, {member.name}", calendar_feeds.list_member_events(
-        tx, member, l10n, site.url, has_member_access=is_confirmed
-    )
+    community_name = choose_name(tx.community.names, l10n.language)
+    events = calendar_feeds.list_member_events(tx, member, l10n, site.url, has_member_access=is_confirmed)
+    return f"{community_name}, {member.name}", events
 
 
 def _is_confirmed(tx: Transaction, member: Member, key: IdentityKey) -> bool:
@@ -104,6 +109,7 @@ def _is_confirmed(tx: Transaction, member: Member, key: IdentityKey) -> bool:
 
 
 def _build_meeting(tx: Transaction, number: int, visit: Visit) -> Feed | None:
+    """Returns an event for each session. Only confirmed members get the link to join online."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None

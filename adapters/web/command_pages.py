@@ -21,7 +21,8 @@ PAGE_BY_COMMAND = {
 def find_page(command_request: Request, reply: Reply, visit: Visit, pages: Mapping[str, str]) -> str:
     """Returns the path of the page that replaces the reply, or "" if there is none.
 
-    That needs a command in `pages` whose only argument is a number, such as `meeting 3`.
+    `pages` has a path for each command, like `PAGE_BY_COMMAND`. The command's only argument must be a number,
+    as in `meeting 3`, and the reader must be a confirmed member.
     """
     has_page = command_request.command in pages and visit.is_confirmed and not reply.refused
     number = read_number(" ".join(command_request.args.tokens))
@@ -31,20 +32,18 @@ def find_page(command_request: Request, reply: Reply, visit: Visit, pages: Mappi
 def find_report_page(command_request: Request, reply: Reply) -> str:
     """Returns the path of a group's report page if the reply is the form for its report, or "".
 
-    The page is better than the bare form, because it also has the facts.
+    The command `report` opens the form in which a group reports to a meeting, and `send-report` submits it.
+    The page is better than the bare form, because it also has facts about the group.
     """
-    # The command has no argument except perhaps the group, and was neither refused nor questioned.
-    only_opens_form = (
-        not (command_request.args.by_name or reply.refused or reply.is_question)
-        and len(command_request.args.tokens) < 2
-    )
     form = reply.view
-    if (
-        command_request.command == "report"
-        and only_opens_form
-        and isinstance(form, Form)
-        and form.command == "send-report"
-    ):
-        group = dict(form.args).get("group")
-        return f"/groups/{group}/report" if group else ""
-    return ""
+    if command_request.command != "report" or reply.refused or reply.is_question:
+        return ""
+    if not isinstance(form, Form) or form.command != "send-report":
+        return ""
+    args = command_request.args
+    # `tokens` are the positional arguments, and `by_name` the named ones. The path can only carry the group.
+    has_more_than_group = bool(args.by_name) or len(args.tokens) > 1
+    if has_more_than_group:
+        return ""
+    group = dict(form.args).get("group")
+    return f"/groups/{group}/report" if group else ""

@@ -1,6 +1,7 @@
 """Responds to the buttons in emails, which are links and therefore change nothing without asking first.
 
-`at` is the hidden field that says where a form was, so that it can be rebuilt if it is refused.
+Such a link leads to `/chat?press=BUTTON`. If its command shows something that has a page, the browser is
+redirected there. Otherwise it gets the command's reply.
 """
 
 from __future__ import annotations
@@ -20,9 +21,10 @@ from bot.domain.groups.groups import ACTIVE_STATES
 from bot.requests import Request
 
 LINK_PREFIX = "link/"
-"""Begins the `at` of a form that was opened by a link.
+"""Begins the location of a form that was opened by a link, as in `link/["update", "training"]`.
 
-Such a form is not stored. The rest of `at` is the link's button, which is dispatched again to rebuild it.
+Each form sends its location in the hidden field `at`, so that it can be rebuilt if it is refused. A form from
+a link is not stored, so the link's button is dispatched again to rebuild it.
 """
 _PAGE_BY_COMMAND_IN_EMAIL = {**PAGE_BY_COMMAND, "replies": "/updates/{}", "vote": "/votes/{}"}
 
@@ -33,18 +35,21 @@ async def open_link(site: Site, visit: Visit, press: str) -> Response:
     `press` is the button's value, a JSON list of its command and arguments.
     """
     command_request = parse_link(press, visit)
+    # `show GROUP` leads to the group's page, if it is an active working group.
     if command_request.command == "show" and len(command_request.args.tokens) == 1:
-        group = await site.store.read(lambda tx: find_working_group(tx, command_request.args.tokens[0]))
+        (slug,) = command_request.args.tokens
+        group = await site.store.read(lambda tx: find_working_group(tx, slug))
         if group and group.state in ACTIVE_STATES:
             return site.redirect(f"/groups/{group.slug}")
     reply = await site.dispatch(command_request)
-    if page := find_report_page(command_request, reply) or find_page(
-        command_request, reply, visit, _PAGE_BY_COMMAND_IN_EMAIL
-    ):
+    if report_page := find_report_page(command_request, reply):
+        return site.redirect(report_page)
+    if page := find_page(command_request, reply, visit, _PAGE_BY_COMMAND_IN_EMAIL):
         return site.redirect(page)
     return await show_answer(site, visit, Answer(reply), f"{LINK_PREFIX}{press}")
 
 
 def parse_link(press: str, visit: Visit) -> Request:
     """Returns the request for a button's value, marked as a link so that it changes nothing."""
-    return replace(visit.build_request("", *forms.parse_button(press)), is_link=True)
+    command, args = forms.parse_button(press)
+    return replace(visit.build_request(key="", command=command, args=args), is_link=True)

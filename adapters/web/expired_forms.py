@@ -1,6 +1,12 @@
 """Shows a form again that was sent after the session expired, so that its sender can check and resend it.
 
-The form comes from the cookie of `unsent_forms.py`, or from a page that was loaded before the last sign-in.
+The form was kept in a cookie during the sign-in (`unsent_forms.py`), or comes from a page that was loaded
+before the last sign-in. These of its fields matter here:
+
+- `text`: a typed command.
+- `press`: a pressed button. `because` is the reason that was typed next to it.
+- `form`: the command of a form with inputs, which are called `field-NAME`.
+- `at`: the page that the form was on.
 """
 
 from __future__ import annotations
@@ -21,7 +27,8 @@ from bot.service.all_commands import all_commands
 from bot.service.handler.sizes import truncate_oversized_values
 from bot.views import Actions, Button, Code, Style, Text
 
-COMMANDS = all_commands(()).commands
+COMMANDS = all_commands(localizers=()).commands
+"""The declarations of all commands, by name."""
 
 
 def render_truncation_notice(l10n: Localizer) -> Text:
@@ -38,20 +45,22 @@ def build_unsent_answer(tx: Transaction, submitted_form: Mapping[str, str], visi
     warning = l10n.text("Your session expired, so this form was not submitted. Check it and submit it again.")
     card = l10n.card(l10n.words("Not sent yet"), warning)
     truncated_form = _truncate_unsent(submitted_form)
+    # `TRUNCATED_FIELD` says that a text was already cut to fit into the cookie.
     if unsent_forms.TRUNCATED_FIELD in submitted_form or truncated_form != submitted_form:
         card = card.add_notes(render_truncation_notice(l10n))
     if "text" in truncated_form:
         return Answer(Reply(card), typed_line=truncated_form["text"])
     command, args = forms.parse_form(truncated_form)
-    if "form" in truncated_form and (form := find_form(tx, truncated_form.get("at", ""), command, visit)):
-        return Answer(Reply(card), refill_form(form, args.fields))
+    if "form" in truncated_form:
+        empty_form = find_form(tx, truncated_form.get("at", ""), command, visit)
+        if empty_form:
+            return Answer(Reply(card), refill_form(empty_form, args.fields))
     command_text, send_button = _render_resend(command, args, l10n)
     other_texts = (
         l10n.paragraph(text) for text in forms.list_texts(truncated_form) if text not in command_text.text
     )
-    return Answer(
-        Reply(l10n.card(card.title, *card.body, l10n.paragraph(command_text), *other_texts, send_button))
-    )
+    resend_card = l10n.card(card.title, *card.body, l10n.paragraph(command_text), *other_texts, send_button)
+    return Answer(Reply(resend_card))
 
 
 def _truncate_unsent(form: Mapping[str, str]) -> dict[str, str]:
@@ -65,9 +74,10 @@ def _truncate_unsent(form: Mapping[str, str]) -> dict[str, str]:
 def _render_resend(command: str, args: Args, l10n: Localizer) -> tuple[Code, Actions]:
     """Returns the command as somebody would type it, and a button that sends it."""
     params = COMMANDS[command].params if command in COMMANDS else ()
+    # The positional arguments, or otherwise the named ones in the order of the command's parameters.
     words = args.tokens or [args.by_name[param.name] for param in params if args.by_name.get(param.name)]
-    # On buttons, a vote's number has a suffix, its stamp ("12~…"), which nobody would type.
+    # `l10n.name` translates the command's name. On buttons, a vote's number has a random suffix, its stamp
+    # ("12~9f3a61c0"), which nobody would type.
     command_text = " ".join((l10n.name("verb", command), *map(stamps.drop_stamp, words)))
-    return Code(command_text), Actions(
-        (Button(l10n.words("Send"), command, args.to_button(), Style.PRIMARY),)
-    )
+    button = Button(l10n.words("Send"), command, args.to_button(), Style.PRIMARY)
+    return Code(command_text), Actions((button,))

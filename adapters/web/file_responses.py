@@ -22,7 +22,10 @@ HTTP_STATUS_BY_FILE_STATE = {
     FileState.NOT_KEPT: 404,
     FileState.REMOVED: 410,
 }
-"""Only a stored file gets a success status, so that no program saves an explanation as the file."""
+"""Only a stored (`KEPT`) file gets a success status, so that no program saves an explanation as the file.
+
+The content of a `WAITING` file is not stored yet, and that of a `NOT_KEPT` file could not be stored.
+"""
 _HEADERS = {
     "accept-ranges": "bytes",
     # Browsers may keep a copy, but must ask before each use, because the right to read it can end.
@@ -55,8 +58,8 @@ class _Download(StreamingResponse):
 def send_file(request: HttpRequest, storage: DatabaseFiles, file: StoredFile) -> Response:
     """Sends a stored file with its name.
 
-    Only pictures are displayed in the browser, because Plenary has rewritten those. Other files are
-    downloaded.
+    Only pictures are displayed in the browser, because Plenary has rewritten them before storing them. Other
+    files are downloaded.
     """
     disposition = format_content_disposition(file.name, "inline" if file.is_picture else "attachment")
     return _send_content(request, storage, file, {"content-disposition": disposition})

@@ -1,7 +1,7 @@
 """Looks up the subjects to which files can be attached, with their titles and pages.
 
-A subject is an update, a version of an output, an agenda item, a vote or a meeting. It is identified by a key
-such as "update:12", or "output:3:2" for version 2 of output 3.
+A subject is an update, a version of an output (a document that a group has produced), an agenda item, a vote
+or a meeting. It is identified by a key such as "update:12", or "output:3:2" for version 2 of output 3.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from bot.votes.cards.questions import describe_question
 from bot.votes.lookup import may_see_vote
 
 _KEY = re.compile(r"([a-z]+):([0-9]{1,9})(?::([0-9]{1,9}))?")
+"""Matches "update:12" or "output:3:2". The groups are the kind, the number and the version."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +56,10 @@ def find_subject(tx: Transaction, key: str, visit: Visit) -> FileSubject | None:
         Key.VOTE: _find_vote,
         Key.MEETING: _find_meeting,
     }
-    return finders[Key(kind)](tx, int(number), visit) if kind in finders and not version else None
+    if kind not in finders or version:  # only outputs have versions in their keys
+        return None
+    find = finders[Key(kind)]
+    return find(tx, int(number), visit)
 
 
 def _find_update(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
@@ -77,7 +81,8 @@ def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None
     item = tx.agenda.get(number)
     if item is None:
         return None
-    # The files are part of the item's background. An item for a vote uses the background of the vote.
+    # The files belong to the item's background, its reading material. An item for a vote shares the vote's
+    # background, so the owner is either the item or that vote.
     owner_kind, owner_id = locate_background(item)
     page = f"/meetings/{item.meeting_id}"
     return FileSubject(Key(owner_kind).of(owner_id), name_item(tx, item, visit.l10n), page)
@@ -85,6 +90,8 @@ def _find_item(tx: Transaction, number: int, visit: Visit) -> FileSubject | None
 
 def _find_vote(tx: Transaction, number: int, visit: Visit) -> FileSubject | None:
     vote = tx.votes.get(number)
+    # "Discarded unseen" is a draft that was discarded when only its proposer had seen it. `find_asker`
+    # returns the reader with their permissions.
     if vote is None or was_discarded_unseen(tx, vote) or not may_see_vote(tx, visit.find_asker(tx), vote):
         return None
     page = f"/drafts/{number}" if vote.state is VoteState.DRAFT else f"/votes/{number}"

@@ -26,7 +26,7 @@ from bot.domain.text_limits import truncate_refused_text
 from bot.requests import Args, split_command
 
 MAX_FORM_BYTES = 512 * 1024
-"""The longest list that a form accepts fits, even if each character is encoded as nine bytes."""
+"""The longest list that a member may enter fits, even if each character is URL-encoded as nine bytes."""
 MAX_OVERSIZED_FORM_BYTES = 4 * MAX_FORM_BYTES
 """A form that is too large is still read up to this size, to give the member their texts back."""
 MAX_FORM_FIELDS = 1000
@@ -34,7 +34,7 @@ _NONCE = re.compile(r"[0-9a-f]{16}")
 _PAGE_FIELDS = ("token", "once", "at", "back")
 _TEXT_FIELD_PREFIXES = ("field-", "text", "because")
 _CHECKBOX_NAME = re.compile(r"(tick|except)-[0-9]+-(.*)", re.DOTALL)
-"""The groups are the kind of checkbox and the name of its field; see `_merge_fields`."""
+"""Matches "tick-3-groups", and captures the kind of checkbox and its field; see `_merge_fields`."""
 
 
 def is_form_too_large(request: HttpRequest) -> bool:
@@ -85,7 +85,9 @@ def parse_form(form: Mapping[str, str]) -> tuple[str, Args]:
         case ["press"]:
             command, args = parse_button(form["press"])
             reason = form.get("because", "").strip()
-            return command, Args.from_button(*args.tokens, "because", reason) if reason else args
+            if reason:
+                return command, Args.from_button(*args.tokens, "because", reason)
+            return command, args
         case ["form"]:
             return form["form"], Args.from_form(_merge_fields(form))
         case ["text"]:
@@ -103,8 +105,8 @@ def parse_button(value: str) -> tuple[str, Args]:
     if not isinstance(tokens, list) or not tokens or not all(isinstance(token, str) for token in tokens):
         raise RequestRejected(400, "unknown button")
     # JSON escapes can contain NUL characters and lone surrogates. Both are removed.
-    cleaned = [token.replace("\0", "").encode("utf-8", "ignore").decode() for token in tokens]
-    return cleaned[0], Args.from_button(*cleaned[1:])
+    command, *arguments = (token.replace("\0", "").encode("utf-8", "ignore").decode() for token in tokens)
+    return command, Args.from_button(*arguments)
 
 
 def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
@@ -123,8 +125,13 @@ def _merge_fields(form: Mapping[str, str]) -> dict[str, str]:
     }
     for name, value in form.items():
         if checkbox := _CHECKBOX_NAME.fullmatch(name):
-            others = [other for other in inputs.get(checkbox[2], "").split(",") if other != value]
-            inputs[checkbox[2]] = ",".join(filter(None, (*others, value if checkbox[1] == "tick" else "")))
+            kind, field_name = checkbox.groups()
+            values = [other for other in inputs.get(field_name, "").split(",") if other != value]
+            if kind == "tick":
+                values.append(value)
+            inputs[field_name] = ",".join(filter(None, values))
+    # This joins the values of an input's date and time pickers into one. It also drops a stored value that
+    # only the browser has changed.
     return read_submitted_values(hidden_values | inputs)
 
 

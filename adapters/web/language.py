@@ -19,19 +19,20 @@ def routes(site: Site) -> list[Route]:
     async def change_language(request: HttpRequest) -> Response:
         """Stores the choice for a member, or in a visitor's cookie, and redirects back to the page."""
         visit = await site.start_visit(request)
-        form = await (site.read_form(request, visit) if visit.session else site.read_unchecked_form(request))
-        language, response = (
-            form.get("language", ""),
-            site.redirect(sanitise_path(form.get("page", "")) or "/"),
-        )
+        if visit.session:
+            form = await site.read_form(request, visit)
+        else:  # most pages give a visitor neither a cookie nor a CSRF token
+            form = await site.read_unchecked_form(request)
+        language = form.get("language", "")
+        response = site.redirect(sanitise_path(form.get("page", "")) or "/")
         if language not in visit.languages:
             return response
         if visit.session:
-            await site.dispatch(
-                visit.build_request(secrets.token_hex(16), "language", Args.from_button(language))
-            )
+            idempotency_key = secrets.token_hex(16)
+            await site.dispatch(visit.build_request(idempotency_key, "language", Args.from_button(language)))
         else:
             site.set_cookie(response, LANGUAGE_COOKIE, language, COOKIE_LIFETIME_SECONDS)
         return response
 
-    return [site.route_form("/language", change_language, "/")]
+    # A GET of "/language" redirects to `page_path`.
+    return [site.route_form("/language", change_language, page_path="/")]

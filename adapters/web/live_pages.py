@@ -1,12 +1,14 @@
 """Computes the current state of each kind of page that gets live updates.
 
-While a page is open, `live_rounds.py` calls its `Refresh` function and compares the result with the previous
-state. A page can have two kinds of live content:
+Open pages are updated together in rounds. In a round, `live_rounds.py` calls a page's `Refresh` function and
+compares the result with the previous state. A page can have two kinds of live content:
 
 - Live parts are sections whose HTML is replaced when it changes.
 - Counts are small values that change often, such as a vote's turnout. They are sent separately.
 
-The desk is the secretariat's page, and the screen is the view of a meeting that is projected in the hall.
+The desk is the secretariat's page. The chair's desk is the page from which a meeting is led, and the screen
+is the view of a meeting that is projected in the hall. `build_once(tx, f, …)` returns `f(tx, …)`, and shares
+that value among all pages of one round.
 """
 
 from __future__ import annotations
@@ -49,9 +51,15 @@ class PageState:
     parts: Mapping[str, str] = field(default_factory=dict)
     """The HTML of the live parts, by id."""
     refreshes_every_round: bool = False
-    """Whether somebody else's check-in or ballot can change more than the page's counts."""
+    """Whether somebody else's check-in or ballot can change more than the page's counts.
+
+    Other pages are not refreshed in a round that only has such events from other organisations.
+    """
     is_sending: bool = False
-    """Whether it shows messages that are being sent. Their counts change without an event in the log."""
+    """Whether the page shows the progress of reminders or invitations that are still being sent.
+
+    That progress adds nothing to the event log, so it has to be polled.
+    """
     source: object = None
     """The data from which the parts were rendered. While it is the same, they need no rendering."""
 
@@ -75,27 +83,32 @@ def choose_refresh(site: Site, visit: Visit) -> Refresh:
 
 
 def _refresh_desk(tx: Transaction, visit: Visit, previous: PageState) -> PageState | None:
+    """Keeps the fingerprint, because only counts are live: the progress of messages that are being sent."""
     if not visit.can_administer:
         return None
-    sendings = build_once(tx, count_recent_deliveries)
-    keys = [key for key, _ in describe_progress(sendings, visit.l10n)]
+    mailings = build_once(tx, count_recent_deliveries)
     return PageState(
         previous.fingerprint,
-        keys,
+        count_keys=[key for key, _ in describe_progress(mailings, visit.l10n)],
         refreshes_every_round=True,
-        is_sending=any(sending.is_under_way for sending in sendings),
+        is_sending=any(mailing.is_under_way for mailing in mailings),
     )
 
 
 def _refresh_home(tx: Transaction, visit: Visit, _: PageState) -> PageState:
+    """Has no live parts. The fingerprint changes with the open votes, and with new questions and polls.
+
+    The browser only learns from it that the page is out of date. The counts are the turnouts of the open
+    votes.
+    """
     vote_ids = [vote.id for vote in build_once(tx, list_open_votes)]
-    return PageState(
-        fingerprint_home(tx, expect(visit.member), vote_ids), [str(vote_id) for vote_id in vote_ids]
-    )
+    fingerprint = fingerprint_home(tx, expect(visit.member), vote_ids)
+    return PageState(fingerprint, count_keys=[str(vote_id) for vote_id in vote_ids])
 
 
 def _refresh_vote(number: int, _tx: Transaction, _visit: Visit, previous: PageState) -> PageState:
-    return PageState(previous.fingerprint, (str(number),))
+    """Keeps the fingerprint, because only the vote's turnout is live."""
+    return PageState(previous.fingerprint, count_keys=(str(number),))
 
 
 def _refresh_meeting(
@@ -111,7 +124,8 @@ def _refresh_meeting(
     if page is None:
         return None
     # The time is rounded down, so that time alone causes only one rendering an hour.
-    source = (page, replace(visit, now=tx.now.replace(minute=0, second=0, microsecond=0)))
+    hour = tx.now.replace(minute=0, second=0, microsecond=0)
+    source = (page, replace(visit, now=hour))
     if source == previous.source:
         return previous
     return replace(_render_state(tx, site, "meeting.html", page, visit), source=source)
@@ -124,18 +138,17 @@ def _refresh_screen(site: Site, number: int, tx: Transaction, visit: Visit, _: P
 
 def _render_screen(tx: Transaction, site: Site, number: int, visit: Visit) -> PageState | None:
     page = screen.build_page(tx, number, visit)
-    return (
-        replace(_render_state(tx, site, "screen.html", page, visit), refreshes_every_round=True)
-        if page
-        else None
-    )
+    if not page:
+        return None
+    return replace(_render_state(tx, site, "screen.html", page, visit), refreshes_every_round=True)
 
 
 def _render_state(tx: Transaction, site: Site, template: str, page: Content, visit: Visit) -> PageState:
     """Renders a page, and returns its state. A second pass omits buttons that the reader would be refused."""
     renderer = site.make_renderer(visit)
     text = site.render_html(visit, template, renderer, {"page": page})
-    if visit.member and (refused_buttons := site.find_refused(tx, visit.member, renderer.offered_buttons)):
+    refused_buttons = site.find_refused(tx, visit.member, renderer.offered_buttons) if visit.member else None
+    if refused_buttons:
         renderer = site.make_renderer(visit)
         renderer.refused_buttons = refused_buttons
         text = site.render_html(visit, template, renderer, {"page": page})
@@ -149,7 +162,7 @@ def read_count(
 
     - "room-3": who is present at meeting 3, and whether that is a quorum.
     - "names-3": its list of participants. In a large community this is only read with `reads_long_lists`.
-    - "12": the turnout of vote 12, while it is open.
+    - "12": the turnout of vote 12, while it is open. A consensus call, which asks for objections, has none.
     - "reminders" or "invitations": how far the sending of these has come.
     """
     l10n = visit.l10n
@@ -161,10 +174,13 @@ def read_count(
             if not reads_long_lists and not hall.has_few_members(tx):
                 return None
             names = build_once(tx, render_participant_list, current_meeting, l10n)
-            return {"html": site.make_renderer(visit).elements(tuple(names), 3)}
+            return {"html": site.make_renderer(visit).elements(tuple(names), level=3)}
         case [number] if number.isdigit():
             vote = find_open_vote(tx, int(number))
-            return describe_turnout(tx, vote, l10n) if vote and vote.rule.kind is not Kind.CONSENSUS else None
+            if vote is None or vote.rule.kind is Kind.CONSENSUS:
+                return None
+            return describe_turnout(tx, vote, l10n)
         case _:
             progress_texts = dict(describe_progress(build_once(tx, count_recent_deliveries), l10n))
+            # The page's script puts the text into the element that has `data-shows="said"`.
             return {"said": progress_texts[key]} if key in progress_texts else None

@@ -1,11 +1,15 @@
 """Computes one round of live updates: what to send to each open page, from one database snapshot.
 
 `live_updates.py` calls `read_updates` after data has changed, and at regular intervals (the heartbeat). A
-page gets two kinds of server-sent events: `turnout` with the counts that have changed, such as the number of
-ballots, and `news` with the HTML of the sections that have changed.
+page gets two kinds of server-sent events:
+
+- `turnout` has the counts that have changed, such as the number of ballots or of people present.
+- `news` has the HTML of the sections that have changed. The page's fingerprint, which usually consists of the
+  hashes of its sections, shows which these are.
 
 Rendering is expensive. If the community's event log shows only check-ins, sign-ups and ballots since the last
-round, most pages are only rendered for members of the organisations that caused them.
+round, most pages are only rendered for members of the organisations that caused them. The exceptions, such as
+the chair's page, have `refreshes_every_round`.
 """
 
 from __future__ import annotations
@@ -27,7 +31,7 @@ from bot.facts.page_parts import render_or_default
 from bot.ports import Transaction
 
 FREQUENT_EVENT_KINDS = frozenset({"checked-in", "registered", "ballot-cast"})
-"""Events that everybody in a hall causes.
+"""The logged events that everybody at a meeting causes: a check-in, a sign-up and a ballot.
 
 Other organisations only see them in counts, and they take no permission away from anybody.
 """
@@ -45,7 +49,9 @@ class OpenPage:
     """The request that opened the event stream."""
     visit: Visit
     refresh: Refresh
+    """Computes the page's new state from its previous one."""
     state: PageState
+    """The page's fingerprint, the HTML of its sections and the keys of its counts."""
     counts: Mapping[str, Count] = field(default_factory=dict)
     """The latest value that was sent of each count, by key."""
     is_new: bool = True
@@ -64,13 +70,14 @@ def read_updates(
     `previous_size` is the size that the last round returned. An update is None if the page's stream must end:
     the reader has lost access, or rendering has failed.
     """
+    # The voting record has an entry for each event in `tx.log`.
     size = tx.record.size()
     organisation_ids = None if is_heartbeat else _find_acting_organisations(tx, previous_size, size)
     steps = (
         partial(_build_page_update, tx, site, page, organisation_ids, is_heartbeat=is_heartbeat)
         for page in pages
     )
-    return size, [render_or_default(step, None) for step in steps]
+    return size, [render_or_default(step, fallback=None) for step in steps]
 
 
 def _find_acting_organisations(tx: Transaction, previous_size: int, size: int) -> set[int | None] | None:
@@ -78,7 +85,8 @@ def _find_acting_organisations(tx: Transaction, previous_size: int, size: int) -
 
     Returns None if the events may concern everybody.
     """
-    if not 0 <= size - previous_size <= MAX_EVENTS_PER_ROUND:
+    new_event_count = size - previous_size
+    if new_event_count < 0 or new_event_count > MAX_EVENTS_PER_ROUND:
         return None
     events = tx.log.list_numbered(previous_size)
     if any(event.kind not in FREQUENT_EVENT_KINDS for event in events):
@@ -114,15 +122,19 @@ def _build_page_update(
         events += f"id: {state.fingerprint}\nevent: news\ndata: {json.dumps(parts)}\n\n"
     if events or is_heartbeat or page.is_new:
         events += KEEP_ALIVE_EVENT
-    return replace(
-        page, visit=visit, state=state, counts={**page.counts, **changed_counts}, is_new=False
-    ), events
+    counts = {**page.counts, **changed_counts}
+    return replace(page, visit=visit, state=state, counts=counts, is_new=False), events
 
 
 def _read_changed_counts(
     tx: Transaction, site: Site, page: OpenPage, visit: Visit, state: PageState, *, reads_long_lists: bool
 ) -> dict[str, Count]:
-    """Returns the counts that differ from those last sent. Similar readers share each read."""
+    """Returns the counts that differ from those last sent.
+
+    The list of participants is sent like a count. In a large community it is only read with
+    `reads_long_lists`. `build_once` caches each read for the round, and the visit is anonymous so that
+    similar readers share it.
+    """
     anonymous_visit = replace(visit.anonymous, now=tx.now)
     counts = {
         key: build_once(tx, read_count, site, key, anonymous_visit, reads_long_lists=reads_long_lists)

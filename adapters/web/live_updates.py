@@ -39,6 +39,7 @@ SENDING_POLL_SECONDS = 2.0
 """The wait for the next round while a page shows messages being sent. Their progress logs no event."""
 _HEADERS = {"cache-control": "no-store", "x-accel-buffering": "no"}
 _FINGERPRINT = re.compile(r"[\w-]*", re.ASCII)
+"""Matches the hashes of what a page shows, such as "now_1a2b3c4d-course_5e6f7a8b"."""
 
 EventQueue = asyncio.Queue[str | None]
 """The events on their way to one page. None ends its stream."""
@@ -65,15 +66,13 @@ class PageHub:
             queue.put_nowait(None)
 
     def check_capacity(self, person: Hashable) -> None:
-        """Raises `RequestRejected` if too many pages are open, in total or for this person, or if the hub
-        is closed.
-        """
+        """Raises `RequestRejected` if the hub is closed, or is full in total or for this person."""
         if (
             self.is_closed
             or len(self._pages) >= self._max_pages
             or self._pages_per_person[person] >= MAX_OPEN_PAGES_PER_PERSON
         ):
-            raise RequestRejected(503, "too many open pages", 60)
+            raise RequestRejected(503, "too many open pages", retry_after=60)
 
     @contextmanager
     def register(self, person: Hashable) -> Iterator[EventQueue]:
@@ -85,9 +84,8 @@ class PageHub:
             yield queue
         finally:
             self._pages.discard(queue)
-            self._pages_per_person -= Counter(
-                {person: 1}
-            )  # the subtraction also removes people without pages
+            # Subtracting a `Counter` also removes people without pages.
+            self._pages_per_person -= Counter({person: 1})
 
 
 class PageUpdater:
@@ -111,8 +109,11 @@ class PageUpdater:
             self._pages[queue] = page
             self._hub.notify_change()
             try:
-                yield "retry: 5000\n\n"
-                while not self._hub.is_closed and (events := await queue.get()):
+                yield "retry: 5000\n\n"  # the milliseconds after which a browser reconnects
+                while not self._hub.is_closed:
+                    events = await queue.get()
+                    if not events:
+                        break
                     yield events
             finally:
                 del self._pages[queue]
@@ -134,10 +135,9 @@ class PageUpdater:
             # Pause at least as long as the round took, so that ballots get at least half of the time.
             await asyncio.sleep(max(MIN_PAUSE_SECONDS, time.monotonic() - started_at))
             is_sending = any(page.state.is_sending for page in self._pages.values())
+            max_wait = SENDING_POLL_SECONDS if is_sending else heartbeat_at - time.monotonic()
             with suppress(TimeoutError):
-                async with asyncio.timeout(
-                    SENDING_POLL_SECONDS if is_sending else heartbeat_at - time.monotonic()
-                ):
+                async with asyncio.timeout(max_wait):
                     await self._hub.change_signal.wait()
 
     async def _update_pages(self, *, is_heartbeat: bool) -> None:
@@ -151,8 +151,9 @@ class PageUpdater:
         for queue, update in zip(ready_pages, updates, strict=True):
             if update is None:
                 queue.put_nowait(None)
-            elif queue in self._pages:
-                self._pages[queue], events = update
+            elif queue in self._pages:  # the page may have been closed during the read
+                updated_page, events = update
+                self._pages[queue] = updated_page
                 if events:
                     queue.put_nowait(events)
 

@@ -26,8 +26,9 @@ SECURITY_HEADERS = (
     (b"cross-origin-resource-policy", b"same-origin"),
 )
 _SAFE_QUERY = re.compile(rf"({ANSWER_PARAMETER}=[\w-]+)?".encode())
-"""Matches a query that is empty, or only has the token of a form's stored answer."""
+"""Matches a query that is empty, or is "done=TOKEN", with which a page shows the answer to a form."""
 _FILE_PATH = re.compile(r"(/api/v1)?/files/[0-9]+")
+"""Matches the path of a member's file: "/files/12" or "/api/v1/files/12"."""
 
 
 class CompressionMiddleware:
@@ -46,7 +47,8 @@ class CompressionMiddleware:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         is_safe = _SAFE_QUERY.fullmatch(scope.get("query_string", b""))
-        app = self._gzip_app if is_safe and not _FILE_PATH.fullmatch(scope.get("path", "")) else self._app
+        is_file = _FILE_PATH.fullmatch(scope.get("path", ""))
+        app = self._gzip_app if is_safe and not is_file else self._app
         await app(scope, receive, send)
 
 
@@ -64,14 +66,16 @@ class SecurityMiddleware:
             if message["type"] == "http.response.start":
                 has_started = True
                 present_headers = dict(message.get("headers", ()))
-                missing_headers = (header for header in SECURITY_HEADERS if header[0] not in present_headers)
+                missing_headers = (
+                    (name, value) for name, value in SECURITY_HEADERS if name not in present_headers
+                )
                 message["headers"] = [*message.get("headers", ()), *missing_headers]
             await send(message)
 
         try:
             await self._app(scope, receive, send_with_headers)
         except Exception:
-            if not has_started:  # otherwise the error is already logged and answered
+            if not has_started:  # otherwise the app has already logged and answered the error
                 reference = secrets.token_hex(4)
                 log.exception("page failed", extra={"reference": reference})
                 content = {"error": "something went wrong here", "reference": reference}

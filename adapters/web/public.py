@@ -2,6 +2,10 @@
 
 An output is a document that a group has produced. It is endorsed if the global meeting has voted for one of
 its versions. A piece is an entry in the searchable archive, identified by its kind and number.
+
+A vote is live while it is open or suspended. Then it is closed, with a result. The result is final once it
+can no longer change: no tie has to be broken, and no certification is pending. If the vote's rule requires
+it, the secretariat certifies the result, and the vote's state changes from closed to certified.
 """
 
 from __future__ import annotations
@@ -29,20 +33,31 @@ def may_be_public(tx: Transaction, vote: Vote) -> bool:
 def has_public_page(tx: Transaction, vote: Vote) -> bool:
     """Whether visitors can open a vote's page and check its result.
 
-    Nobody certifies a show of hands, so it only has to be closed.
+    Nobody certifies a show of hands (a short vote in the room), so it only has to be closed and final.
     """
-    is_counted_by_hands = vote.state is VoteState.CLOSED and is_final(vote) and is_show_of_hands(tx, vote)
-    return (is_settled(vote) or is_counted_by_hands) and may_be_public(tx, vote)
+    is_final_show_of_hands = _is_final_without_certification(vote) and is_show_of_hands(tx, vote)
+    return (is_settled(vote) or is_final_show_of_hands) and may_be_public(tx, vote)
 
 
 def is_settled(vote: Vote) -> bool:
-    """Whether a result is certified, or is final because its vote closes by itself, as in a club."""
-    has_closed_itself = vote.rule.closes_when_all_voted and vote.state is VoteState.CLOSED and is_final(vote)
+    """Whether a result is certified, or is the final result of a vote that closes once everybody has voted.
+
+    A club's votes can have that rule.
+    """
+    has_closed_itself = vote.rule.closes_when_all_voted and _is_final_without_certification(vote)
     return vote.state is VoteState.CERTIFIED or has_closed_itself
 
 
+def _is_final_without_certification(vote: Vote) -> bool:
+    return vote.state is VoteState.CLOSED and is_final(vote)
+
+
 def list_public_pieces(tx: Transaction) -> PieceNumbers:
-    """Returns what visitors may see: the global meeting's results except elections, and endorsed outputs."""
+    """Returns what visitors may see in lists: endorsed outputs, and the global meeting's results.
+
+    Elections are left out. A vote is listed as soon as it is no longer live, even if visitors cannot open its
+    page.
+    """
     pieces = tx.archive.find(
         SearchCriteria(kinds=(PieceKind.VOTE,), groups=(tx.groups.plenary.id,)), MAX_SEARCHED_VOTES
     )
@@ -55,10 +70,13 @@ def list_public_pieces(tx: Transaction) -> PieceNumbers:
 
 def list_endorsed_pieces(tx: Transaction) -> PieceNumbers:
     """Returns the outputs that have an endorsed version, and the votes that endorsed something."""
-    vote_ids, output_ids = set(), set()
+    vote_ids = set()
+    output_ids = set()
+    # Each subject is one version of an output or a mandate. For an output, `key` is its id.
     for subject in list_endorsed_versions(tx):
         vote = find_endorsement(tx, subject).vote
-        vote_ids |= {vote.id} if vote else set()
-        if subject.kind is SubjectKind.OUTPUT:
+        if vote:
+            vote_ids.add(vote.id)
+        if subject.kind is SubjectKind.OUTPUT:  # a group's mandate can be endorsed too
             output_ids.add(int(subject.key))
     return {PieceKind.VOTE: vote_ids, PieceKind.OUTPUT: output_ids}

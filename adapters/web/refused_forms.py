@@ -24,7 +24,8 @@ class FormErrors:
 
 def refill_form(form: views.Form, fields: Mapping[str, str]) -> views.Form:
     """Fills a form with the values that were sent. `fields` contains them by the inputs' names."""
-    # One hidden field has hashes of the stored values that the sender saw. It keeps its submitted value.
+    # `args` are the hidden fields. One has hashes of the stored values that the sender saw, to detect other
+    # people's edits. It keeps its submitted value, while the others come from the rebuilt form.
     args = tuple(
         (name, fields.get(name, value) if name == SEEN_DIGESTS_FIELD else value) for name, value in form.args
     )
@@ -33,6 +34,8 @@ def refill_form(form: views.Form, fields: Mapping[str, str]) -> views.Form:
 
 def _refill_input(field: views.Input, fields: Mapping[str, str]) -> views.Input:
     match field:
+        # An input that was not sent keeps its value, unless it is a ranking. `Several` is a multiple choice,
+        # which sends its values joined by commas.
         case views.Line() | views.Paragraph() | views.Choice() | views.Several() if field.name not in fields:
             return field
         case views.Ranking():
@@ -55,36 +58,66 @@ def _parse_ranks(ranking: str) -> Iterator[tuple[str, str]]:
 
 
 def explain_refusal(form: views.Form, reply: Reply, reader: Reader) -> FormErrors:
-    """Distributes the text of a refusal over the form.
+    """Decides where in the form the reason for a refusal appears.
 
-    Required inputs that are empty get a short error. Otherwise the text goes next to the first input that the
-    refusal names (`reply.about`) or whose value it quotes, or above the form if there is none.
+    `reply.about` is the name of the input that caused the refusal, or "" if that is unknown. The first of
+    these rules that fits applies:
+
+    - If required inputs are empty, each gets "This field is required.", unless `reply.about` names another
+      input.
+    - The reason appears next to the first input that `reply.about` names, or whose value the reason quotes.
+    - The reason appears above the form.
     """
     l10n = reader.l10n
     view = reply.view
-    if isinstance(view, views.Card) and not reply.refused:  # a notice that nothing was sent yet
-        return FormErrors({}, (views.Text((views.Strong(view.title),), view.language), *view.body))
+    if isinstance(view, views.Card) and not reply.refused:  # such as "Not sent yet" after an expired session
+        return _place_above_form(view)
     empty_names = [field.name for field in form.inputs if not field.optional and is_input_empty(field)]
-    if empty_names and reply.about in ("", *empty_names):
-        return FormErrors(dict.fromkeys(empty_names, l10n.words("This field is required.")), ())
+    names_other_input = reply.about not in ("", *empty_names)
+    if empty_names and not names_other_input:
+        return FormErrors(dict.fromkeys(empty_names, l10n.words("This field is required.")), above_form=())
+    # A reply that is a form has the reason in its own introduction.
     if not isinstance(view, views.Card):
-        return FormErrors({}, ())
-    heading = views.Text((views.Strong(view.title),), view.language)
-    texts = [part for part in view.body if isinstance(part, views.Text)]
+        return FormErrors(by_input={}, above_form=())
+
     for field in form.inputs:
         value = "" if isinstance(field, views.Ranking | views.Several) else field.value.strip()
-        is_quoted_in_title = bool(value and re.search(rf"[“«]\s?{re.escape(value)}\s?[”»]", view.title))
-        has_specific_title = field.name == reply.about and view.title != l10n.words("That did not work")
-        is_quoted_in_body = len(value) > 1 and any(value in text.spans for text in texts)
-        if is_quoted_in_title or is_quoted_in_body or field.name == reply.about:
-            # There is no room for buttons next to an input.
-            title = [f"{view.title.rstrip('.')}."] if is_quoted_in_title or has_specific_title else []
-            error = " ".join([*title, *(_format_plain_text(text.spans, reader) for text in texts)])
-            return FormErrors(
-                {field.name: error},
-                tuple(element for element in view.body if isinstance(element, views.Actions)),
-            )
-    return FormErrors({}, (heading, *view.body))
+        if _is_quoted_in_title(value, view):
+            return _place_next_to_input(field.name, view, reader, with_title=True)
+        if field.name == reply.about:
+            # A refusal gets this title if its reason is all in the body.
+            has_generic_title = view.title == l10n.words("That did not work")
+            return _place_next_to_input(field.name, view, reader, with_title=not has_generic_title)
+        if _is_quoted_in_body(value, view):
+            return _place_next_to_input(field.name, view, reader, with_title=False)
+    return _place_above_form(view)
+
+
+def _is_quoted_in_title(value: str, card: views.Card) -> bool:
+    """Whether the title has the value in quotation marks, as in “Fridya” or « Fridya »."""
+    return bool(value and re.search(rf"[“«]\s?{re.escape(value)}\s?[”»]", card.title))
+
+
+def _is_quoted_in_body(value: str, card: views.Card) -> bool:
+    """Whether one of the card's texts has the value as a span of its own.
+
+    A text is a sequence of spans, such as strings, links and times. A single character does not count.
+    """
+    return len(value) > 1 and any(value in part.spans for part in card.body if isinstance(part, views.Text))
+
+
+def _place_above_form(card: views.Card) -> FormErrors:
+    heading = views.Text((views.Strong(card.title),), card.language)
+    return FormErrors(by_input={}, above_form=(heading, *card.body))
+
+
+def _place_next_to_input(name: str, card: views.Card, reader: Reader, *, with_title: bool) -> FormErrors:
+    """Puts the card's texts next to an input. There is no room for its buttons, so they go above the form."""
+    sentences = [_format_plain_text(part.spans, reader) for part in card.body if isinstance(part, views.Text)]
+    if with_title:
+        sentences.insert(0, f"{card.title.rstrip('.')}.")
+    buttons = tuple(part for part in card.body if isinstance(part, views.Actions))
+    return FormErrors(by_input={name: " ".join(sentences)}, above_form=buttons)
 
 
 def _format_plain_text(spans: views.Spans, reader: Reader) -> str:

@@ -2,6 +2,13 @@
 
 Each page gets its own `Renderer`, which templates know as `html`: `{{ html.view(card) }}`. The markup itself
 is in the macros of `templates/parts/elements.html`, which escape all values.
+
+A view is a card or a form. A card's body consists of elements, such as texts, tables and rows of buttons
+(`Actions`). A text consists of spans, such as strings, links and times (`Moment`). `Prose` is a formatted
+text that a member wrote.
+
+A page can be rendered twice. The first pass collects `offered_buttons`, and the caller checks which of them
+the reader would be refused. The second pass gets those as `refused_buttons`, and leaves them out.
 """
 
 from __future__ import annotations
@@ -39,7 +46,7 @@ MAX_BAR_LABEL_LENGTH = 20
 """How many characters fit next to a bar of a chart. Longer labels are placed above it."""
 MAX_HEADING_LEVEL = 6
 
-# http or https with a host, or a path on our site. “//host” would lead to another site.
+# Matches "https://example.org/a", or a path on our site such as "/votes/12". "//host" would lead elsewhere.
 LINKABLE_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?|/(?![/\\])[^\s\\]*", re.ASCII)
 
 _BALLOT_COMMANDS = ("vote", "answer")
@@ -56,9 +63,10 @@ _PICKERS = {
     "moment": ("datetime-local", re.compile(rf"{_DATE_PATTERN}T\d\d:\d\d")),
     "day": ("date", re.compile(_DATE_PATTERN)),
 }
-"""For each kind of value, the type of the browser's input and the format that it accepts.
+"""The browser's input for each kind of value that an input `holds`.
 
-A value in another format gets a plain text input.
+Each entry has the type of that input and the format that it accepts. A value in another format gets a plain
+text input.
 """
 
 
@@ -96,7 +104,8 @@ class Reader:
 class Renderer:
     """Renders the views of one page. All results are safe HTML.
 
-    `keys` is None for a page without forms and buttons. `root` is the path prefix of the site, usually empty.
+    `keys` are the hidden fields of the page's forms, or None for a page without forms and buttons. `root` is
+    the path prefix of the site, usually empty.
     """
 
     def __init__(
@@ -151,9 +160,7 @@ class Renderer:
         self._form_id = form_id
 
     def render_default_button(self) -> str:
-        """Renders an invisible button for the top of the page, because Enter presses a form's first
-        button.
-        """
+        """Renders an invisible button for the top of the page, because Enter presses the first button."""
         return self._call_macro("default_button", form_id=self._form_id) if self._form_id else ""
 
     def view(self, view: views.View, level: int = 2) -> str:
@@ -195,7 +202,8 @@ class Renderer:
             html = caller()
         finally:
             self.keys = keys
-        cache[name if self._moment_count == moments_before else zone_key] = html
+        depends_on_zone = self._moment_count != moments_before
+        cache[zone_key if depends_on_zone else name] = html
         return html
 
     def spans(self, spans: views.Spans) -> str:
@@ -210,16 +218,8 @@ class Renderer:
         match element:
             case views.Text(picture=views.Picture(link=link)):
                 return self._call_macro("picture", name=link.text, url=self._to_local_path(link.url))
-            case views.Text(spans=spans, language=language, style=style):
-                macro = "heading" if style in (views.Style.HEADING, views.Style.SUBHEADING) else "paragraph"
-                level = min(level + (style is views.Style.SUBHEADING), MAX_HEADING_LEVEL)
-                return self._call_macro(
-                    macro,
-                    spans=self.spans_with_links(spans),
-                    style=style.value,
-                    lang=self._lang_attribute(language),
-                    level=level,
-                )
+            case views.Text():
+                return self._render_text(element, level)
             case views.Prose():
                 return render_prose(element)
             case views.Fields(pairs=pairs, language=language):
@@ -227,17 +227,8 @@ class Renderer:
                 return self._call_macro("fields", rows=rows, lang=self._lang_attribute(language))
             case views.Table():
                 return self._render_table(element)
-            case views.Chart(title=title, bars=bars, language=language):
-                highest = max((number for _, number in bars), default=0)
-                measured_bars = [(label, number, _measure_bar(number, highest)) for label, number in bars]
-                has_long_label = any(len(label) > MAX_BAR_LABEL_LENGTH for label, _ in bars)
-                return self._call_macro(
-                    "chart",
-                    title=title,
-                    bars=measured_bars,
-                    lang=self._lang_attribute(language),
-                    long=has_long_label,
-                )
+            case views.Chart():
+                return self._render_chart(element)
             case views.OptionRows():
                 return self._render_options(element)
             case views.Divider():
@@ -246,6 +237,31 @@ class Renderer:
                 return self.actions(buttons)
             case _:
                 assert_never(element)
+
+    def _render_text(self, text: views.Text, level: int) -> str:
+        is_heading = text.style in (views.Style.HEADING, views.Style.SUBHEADING)
+        macro = "heading" if is_heading else "paragraph"
+        if text.style is views.Style.SUBHEADING:
+            level += 1
+        return self._call_macro(
+            macro,
+            spans=self.spans_with_links(text.spans),
+            style=text.style.value,
+            lang=self._lang_attribute(text.language),
+            level=min(level, MAX_HEADING_LEVEL),
+        )
+
+    def _render_chart(self, chart: views.Chart) -> str:
+        highest = max((number for _, number in chart.bars), default=0)
+        measured_bars = [(label, number, _measure_bar(number, highest)) for label, number in chart.bars]
+        has_long_label = any(len(label) > MAX_BAR_LABEL_LENGTH for label, _ in chart.bars)
+        return self._call_macro(
+            "chart",
+            title=chart.title,
+            bars=measured_bars,
+            lang=self._lang_attribute(chart.language),
+            long=has_long_label,
+        )
 
     def ballot(
         self, buttons: tuple[views.Button, ...], labelled_by: str, reason: views.Paragraph | None = None
@@ -262,34 +278,24 @@ class Renderer:
     ) -> str:
         """Renders buttons as a form. Pages without a session get none, because they could not send it.
 
-        The first muted button and all after it are folded under *More*, unless no button comes before it.
-        `kind` is the form's CSS class, and `labelled_by` the id of the element that labels it.
+        The buttons from the first muted one on are folded under *More*. `kind` is the form's CSS class,
+        `labelled_by` the id of the element that labels it, and `reason` an input that is sent with the
+        pressed button.
         """
         buttons = tuple(button for button in buttons if button not in self.refused_buttons)
         if self.keys is None or not buttons:
             return ""
         self.offered_buttons.update(button for button in buttons if button.command not in _BALLOT_COMMANDS)
-        # The answers of a ballot all look alike, unless the reader has already chosen one in an email.
-        is_chosen = buttons[0].command == "vote" and buttons[0].style is views.Style.PRIMARY
-        is_ballot = kind == "ballot" or (
-            sum(b.command in _BALLOT_COMMANDS for b in buttons) > 1 and not is_chosen
-        )
-        button_rows = [
-            (
-                b.label,
-                json.dumps((b.command, *b.args)),
-                "" if is_ballot else self._choose_css_class(b.style),
-                self._find_url(b),
-            )
-            for b in buttons
-        ]
-        unfolded_count = sum(
-            1 for _ in takewhile(lambda button: button.style is not views.Style.MUTED, buttons)
-        )
+        look_alike = kind == "ballot" or _is_unanswered_ballot(buttons)
+        button_rows = []
+        for button in buttons:
+            css_class = "" if look_alike else self._choose_css_class(button.style)
+            button_rows.append((button.label, _encode_press(button), css_class, self._find_url(button)))
+        unfolded_count = _count_unfolded(buttons)
         return self._call_macro(
             "actions",
-            buttons=button_rows[: unfolded_count or None],
-            folded=button_rows[unfolded_count:] if unfolded_count else (),
+            buttons=button_rows[:unfolded_count],
+            folded=button_rows[unfolded_count:],
             more=self._reader.l10n.words("More"),
             keys=self.keys,
             root=self._root,
@@ -300,7 +306,10 @@ class Renderer:
         )
 
     def _find_url(self, button: views.Button) -> str:
-        """Returns the URL of a button that is a link, or "" if it sends a command."""
+        """Returns the URL of a button that links to a URL or to one of our pages.
+
+        It returns "" if the button sends a command.
+        """
         return button.url or (button.page and f"{self._root}/{button.page}")
 
     def _to_local_path(self, url: str) -> str:
@@ -310,8 +319,10 @@ class Renderer:
 
     def claim_primary_class(self) -> str:
         """Returns the CSS class "primary" the first time, and then "". A page has one primary button."""
-        was_claimed, self._has_primary_button = self._has_primary_button, True
-        return "" if was_claimed else "primary"
+        if self._has_primary_button:
+            return ""
+        self._has_primary_button = True
+        return "primary"
 
     def _choose_css_class(self, style: str) -> str:
         return self.claim_primary_class() if style == views.Style.PRIMARY else style
@@ -322,11 +333,10 @@ class Renderer:
         if self.keys is None or command in self.hidden_commands or button in self.refused_buttons:
             return ""
         self.offered_buttons.add(button)
-        press = json.dumps((command, *button.args))
         return self._call_macro(
             "button",
             label=label,
-            value=press,
+            value=_encode_press(button),
             style=self._choose_css_class(style),
             described_by=described_by,
             keys=self.keys,
@@ -336,6 +346,7 @@ class Renderer:
 
     def upload_button(self, subject: str, style: str = "") -> str:
         """Renders *Add a file* for a subject such as "update:12", unless the reader would be refused."""
+        # The reader gets a link. This button is never shown, but decides whether they would be refused.
         button = views.Button("", ADD_FILE_COMMAND, (subject,))
         if self.keys is None or ADD_FILE_COMMAND in self.hidden_commands or button in self.refused_buttons:
             return ""
@@ -348,17 +359,15 @@ class Renderer:
     ) -> str:
         """Wraps a template's own inputs in a form that sends `command` with `args`.
 
-        Templates use it as `{% call(typed) html.command_form("update", group=slug)
-        %}`, and call their inputs `field-NAME`. If this form was just refused, `typed` contains the submitted
-        values by NAME.
+        Templates use it as `{% call(typed) html.command_form("update", group=slug) %}`, and call their inputs
+        `field-NAME`. If this form was just refused, `typed` contains the submitted values by NAME.
         """
         if self.keys is None:
             return ""
         refused_command, fields = self.refused_inline_form
-        is_refused = refused_command == command and all(
-            fields.get(name) == str(arg) for name, arg in args.items()
-        )
-        if is_refused:
+        has_same_args = all(fields.get(name) == str(arg) for name, arg in args.items())
+        is_refused = refused_command == command and has_same_args
+        if is_refused:  # only the first form that matches gets the values
             self.refused_inline_form = ("", {})
         inputs = caller(fields if is_refused else {})
         return self._call_macro(
@@ -370,25 +379,32 @@ class Renderer:
 
         Pages without a session get no buttons, which they could not send.
         """
-        offered = (
-            [button for button in options.buttons if button not in self.refused_buttons] if self.keys else []
-        )
-        rows = [
-            {
-                "label": self.spans_with_links((row.label,)),
-                "figures": self.spans(row.figures),
-                "share": _measure_bar(row.count or 0, max(options.total, row.count or 0)),
-                "name": row.button.label if row.button else "",
-                "press": json.dumps((row.button.command, *row.button.args))
-                if row.button and row.button in offered
-                else "",
-            }
-            for row in options.rows
-        ]
+        offered = []
+        if self.keys:
+            offered = [button for button in options.buttons if button not in self.refused_buttons]
+        rows = [self._describe_option(row, options.total, offered) for row in options.rows]
         return self._call_macro(
             "options", rows=rows, choose=options.choose, keys=self.keys if offered else None,
             root=self._root, form_id=self._form_id, lang=self._lang_attribute(options.language),
         )  # fmt: skip
+
+    def _describe_option(
+        self, row: views.OptionRow, total: int, offered: list[views.Button]
+    ) -> dict[str, object]:
+        """Returns what the macro shows of one option. `total` is the count at which its bar is full.
+
+        `figures` says how many chose the option and who, and `share` is the bar's length. `name` labels the
+        button for screen readers, and `press` is the value that it sends.
+        """
+        chosen_count = row.count or 0
+        button = row.button
+        return {
+            "label": self.spans_with_links((row.label,)),
+            "figures": self.spans(row.figures),
+            "share": _measure_bar(chosen_count, max(total, chosen_count)),
+            "name": button.label if button else "",
+            "press": _encode_press(button) if button and button in offered else "",
+        }
 
     def _render_table(self, table: views.Table) -> str:
         rows = [[self.spans_with_links(cell) for cell in row] for row in table.rows]
@@ -404,20 +420,26 @@ class Renderer:
         inputs = [
             (field.name, self._render_input(field, errors.get(field.name, ""))) for field in form.inputs
         ]
+        secondary_buttons = [
+            (button.label, _encode_press(button), self._find_url(button)) for button in form.others
+        ]
+        intro_level = level + 1 if level else 3
         return self._call_macro(
             "form",
             form=form,
             carried=build_hidden_fields(form),
-            others=[(b.label, json.dumps((b.command, *b.args)), self._find_url(b)) for b in form.others],
-            intro=self.elements(form.intro, level + 1 if level else 3),
+            others=secondary_buttons,
+            intro=self.elements(form.intro, intro_level),
             inputs=[html for name, html in inputs if name not in folded_names],
             folded=[html for name, html in inputs if name in folded_names],
+            # The collapsed inputs are shown if one of them has an error.
             unfolds=any(name in errors for name in folded_names),
             keys=self.keys,
             lang=self._lang_attribute(form.language),
             level=level,
             root=self._root,
-            fill=self.claim_primary_class(),
+            fill=self.claim_primary_class(),  # the CSS class of the button that submits the form
+            # The label of the button that previews a ranked ballot, or "" for any other form.
             look=name_preview_button(form, self._reader.l10n),
             words=self._reader.l10n.words,
         )
@@ -454,28 +476,29 @@ class Renderer:
                 assert_never(field)
 
     def _render_line(self, field: views.Line, macro_args: dict[str, Any], *, has_single_picker: bool) -> str:
-        """Renders a one-line input as date and time pickers, as a list of people, or as a text box."""
+        """Renders a one-line input as date and time pickers, as a list of people, or as a text box.
+
+        `field.holds` is the kind of its value, such as "day" or "person". Separate pickers for the day and
+        the time come with a text box, in which people can type the value instead.
+        """
         l10n = self._reader.l10n
         if has_single_picker:
-            picker = _PICKERS.get(field.holds)
-            is_accepted = picker and (not field.value or picker[1].fullmatch(field.value))
-            return self._call_macro("line", **macro_args, picker=picker[0] if picker and is_accepted else "")
+            return self._call_macro("line", **macro_args, picker=_choose_picker_type(field))
         if pickers := list_pickers(field, l10n):
             return self._call_macro("times", **macro_args, pickers=pickers, typed=build_text_box(field, l10n))
         is_listed = field.value in ("", *dict(self.people))
+        has_error = bool(macro_args["wrong"])
         # A name that is not in the list becomes an extra option. If it has an error, it stays in a text box.
-        if field.holds == "person" and self.people and (is_listed or not macro_args["wrong"]):
-            extra_options = () if is_listed else ((field.value, field.value),)
-            choice = views.Choice(
-                field.name, field.label, (*extra_options, *self.people), field.value, "", field.optional
-            )
+        if field.holds == "person" and self.people and (is_listed or not has_error):
+            options = self.people if is_listed else ((field.value, field.value), *self.people)
+            choice = views.Choice(field.name, field.label, options, field.value, optional=field.optional)
             return self._call_macro("choice", **{**macro_args, "field": choice})
         return self._call_macro("line", **macro_args, picker="")
 
     def _render_ranking(self, field: views.Ranking, macro_args: dict[str, Any]) -> str:
-        ranks, name = ranking.get_initial_ranks(field), field.name
+        ranks = ranking.get_initial_ranks(field)
         rows = [
-            (views.ranking_field(name, value), label or value, ranks.get(value, ""))
+            (views.ranking_field(field.name, value), label or value, ranks.get(value, ""))
             for value, label in field.options
         ]
         words = self._reader.l10n.words
@@ -524,6 +547,37 @@ def render_prose(text: views.Prose | str) -> str:
     """Renders a member's text, or its Markdown. Templates have it as the filter `prose`."""
     lines = read_markdown(text) if isinstance(text, str) else text.lines
     return do_mark_safe(f'<div class="text">{render_prose_html(lines, _PROSE_CLASSES)}</div>')
+
+
+def _encode_press(button: views.Button) -> str:
+    """Returns the value that a button sends, such as `["join", "training"]`."""
+    return json.dumps((button.command, *button.args))
+
+
+def _is_unanswered_ballot(buttons: tuple[views.Button, ...]) -> bool:
+    """Whether the buttons are the answers of a ballot, and the reader has not chosen one in an email.
+
+    After a choice in an email, the page asks for confirmation, and its first button is a primary one that
+    casts the ballot.
+    """
+    first = buttons[0]
+    is_chosen = first.command == "vote" and first.style is views.Style.PRIMARY
+    answer_count = sum(button.command in _BALLOT_COMMANDS for button in buttons)
+    return answer_count > 1 and not is_chosen
+
+
+def _count_unfolded(buttons: tuple[views.Button, ...]) -> int:
+    """Counts the buttons before the first muted one. If the very first is muted, none is folded."""
+    leading_buttons = list(takewhile(lambda button: button.style is not views.Style.MUTED, buttons))
+    return len(leading_buttons) or len(buttons)
+
+
+def _choose_picker_type(field: views.Line) -> str:
+    """Returns the type of the browser's input, such as "date", or "" for a plain text input."""
+    if field.holds not in _PICKERS:
+        return ""
+    input_type, accepted_format = _PICKERS[field.holds]
+    return input_type if not field.value or accepted_format.fullmatch(field.value) else ""
 
 
 def _measure_bar(number: int, maximum: int) -> int:

@@ -18,7 +18,10 @@ RETRY_TIMEOUT_SECONDS = 5.0
 
 @dataclass(frozen=True, slots=True)
 class RetryingPageStore:
-    """The store as pages use it. It retries work that could not start, but never work that has started."""
+    """The store as pages use it. It retries work that could not start, but never work that has started.
+
+    `run` is for work that writes. With `batched`, the work may share a commit with other work.
+    """
 
     store: Store
 
@@ -39,4 +42,4 @@ def retry_requests(dispatch: Dispatch) -> Dispatch:
 
 
 async def _retry(step: Callable[[], Awaitable[T]]) -> T:
-    return await retry_while_busy(step(), step, RETRY_TIMEOUT_SECONDS)
+    return await retry_while_busy(step(), retry=step, seconds=RETRY_TIMEOUT_SECONDS)

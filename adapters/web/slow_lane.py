@@ -39,22 +39,29 @@ class SlowLane:
 
     @cached_property
     def for_files(self) -> SlowLane:
-        """The lane for the contents of files, so that a page does not wait for every download before it."""
+        """A second lane for generated documents, such as PDFs, with this lane as its parent.
+
+        Only one of them is in this lane's queue at a time, so a page does not wait for all earlier downloads.
+        """
         return SlowLane(self._store, parent=self)
 
     async def read_cached(self, now: datetime, build: Callable[..., T], *args: Hashable) -> T:
         """Like `read`, but reuses the value until the store changes or the next minute begins."""
-        version = (await self._store.store.read_version(), now.replace(second=0, microsecond=0))
+        # The store's version is a value that changes when data is written.
+        store_version = await self._store.store.read_version()
+        minute = now.replace(second=0, microsecond=0)
+        version = (store_version, minute)
         if version != self._cache_version:
             self._cache_version = version
             self._cache = {}
-        cache = self._cache
+        cache = self._cache  # another request may replace `_cache` while this one waits for its read
         key = (build, args)
         if key not in cache:
             cache[key] = await self.read(build, *args)
         value: T = cache[key]
         if len(cache) > MAX_CACHED_VALUES:
-            del cache[next(iter(cache))]
+            oldest_key = next(iter(cache))
+            del cache[oldest_key]
         return value
 
     async def read(
@@ -62,13 +69,15 @@ class SlowLane:
     ) -> T:
         """Returns `build(tx, …)`. Callers who wait with equal arguments share the value, so do not mutate it.
 
-        Nobody joins a read that has begun, so the value is never older than the request.
+        A caller only shares a read that is still waiting for its turn, so the value is never older than the
+        request.
         """
         key = (build, args, *kwargs.items())
         if key not in self._waiting_reads:
             self._waiting_reads[key] = asyncio.create_task(
                 self._read(key, lambda tx: build(tx, *args, **kwargs))
             )
+        # If one caller is cancelled, the read goes on for the others.
         value: T = await asyncio.shield(self._waiting_reads[key])
         return value
 

@@ -1,7 +1,8 @@
 """Stores the answer to a submitted form, so that the browser can be redirected to a page that shows it.
 
 People can reload that page without sending the form again. The answer is encrypted with a random token that
-is part of the page's URL, and only the browser that sent the form knows the URL.
+is part of the page's URL, and only the browser that sent the form knows the URL. It is kept in `tx.codes`,
+the table of secrets that expire, which only knows the token's hash.
 """
 
 from __future__ import annotations
@@ -45,6 +46,7 @@ def store_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bo
         "form": to_json(answer.form),
         "vote": answer.vote_id,
         "typed": answer.typed_line,
+        # The input that caused a refusal, which `to_json` leaves out.
         "about": answer.reply.about,
         "back": answer.return_path,
         "unsent": answer.refused_inline_form,
@@ -53,7 +55,9 @@ def store_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bo
     # With its base64 padding, the token is a valid Fernet key.
     encrypted = Fernet(f"{token}=").encrypt(zlib.compress(json.dumps(content).encode())).decode()
     lifetime = CONFIRMATION_LIFETIME if goes_back else DEFAULT_LIFETIME
-    if answer.asks_for_input or answer.refused_inline_form[0]:
+    # An inline form is part of the page to which the reader returns. The command is "" unless it was refused.
+    refused_command, _ = answer.refused_inline_form
+    if answer.asks_for_input or refused_command:
         lifetime = FORM_LIFETIME
     tx.codes.issue(token, _CODE_KIND, {"sealed": encrypted}, tx.now + lifetime)
     return token
@@ -71,11 +75,15 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
     if content["reader"] != _identify_reader(visit):
         return None
     # Answers stored by the previous version have fewer fields.
-    reply = replace(from_json(content["reply"]), about=content.get("about", ""))
-    back = content.get("back", "")
-    unsent = tuple(content.get("unsent", ("", {})))
-    update = content.get("update", 0)
-    return Answer(reply, from_json(content["form"]), content["vote"], content["typed"], back, unsent, update)
+    return Answer(
+        reply=replace(from_json(content["reply"]), about=content.get("about", "")),
+        form=from_json(content["form"]),
+        vote_id=content["vote"],
+        typed_line=content["typed"],
+        return_path=content.get("back", ""),
+        refused_inline_form=tuple(content.get("unsent", ("", {}))),
+        update_id=content.get("update", 0),
+    )
 
 
 def _identify_reader(visit: Visit) -> list[str]:

@@ -30,6 +30,7 @@ class _TrackedContext(Context):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 - Jinja's own
         super().__init__(*args, **kwargs)
+        # `parent` has the template's variables, among them the list that `render_page` has passed in.
         self.parent.get(_CONTEXTS_VARIABLE, []).append(self)
 
 
@@ -67,8 +68,9 @@ def make_environment() -> Environment:
 def _format_initials(name: str) -> str:
     """Returns the initials of the first and the last word: "WT" for Wei Lin Tan."""
     # The first letter or digit of each word, after any punctuation.
-    initials = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
-    return "".join(initials[:1] + initials[1:][-1:]).upper()
+    first, *others = re.findall(r"(?<!\S)[^\w\s]*(\w)", name) or ["?"]
+    last = others[-1] if others else ""
+    return f"{first}{last}".upper()
 
 
 def _choose_hue(name: str) -> int:
@@ -77,7 +79,9 @@ def _choose_hue(name: str) -> int:
 
 def _find_host(url: str) -> str:
     """Returns the host of a URL, or "" for anything that must not become a link."""
+    if not LINKABLE_URL.fullmatch(url):
+        return ""
     try:
-        return (urlsplit(url).hostname or "") if LINKABLE_URL.fullmatch(url) else ""
+        return urlsplit(url).hostname or ""
     except ValueError:
         return ""

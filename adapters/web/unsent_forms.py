@@ -30,6 +30,7 @@ TRUNCATED_FIELD = "shortened"
 
 def save_form_and_redirect(site: Site, form: Mapping[str, str]) -> Response:
     """Redirects to the sign-in page, and saves the form in a cookie. Truncates its texts until it fits."""
+    # The CSRF token and the nonce belong to the old page.
     fields = {name: value for name, value in form.items() if name not in ("token", "once")}
     response = site.redirect("/sign-in")
     text_names = [name for name in fields if name.startswith(("text", "field-"))]
@@ -39,9 +40,10 @@ def save_form_and_redirect(site: Site, form: Mapping[str, str]) -> Response:
             fields[TRUNCATED_FIELD] = "yes"
     while len(packed := _pack_form(fields)) > MAX_COOKIE_LENGTH:
         longest_name = max(text_names, key=lambda name: len(fields[name]), default="")
-        if not fields.get(longest_name):
-            return response  # our own pages never send this much
-        fields[longest_name] = fields[longest_name][: len(fields[longest_name]) * 3 // 4]
+        longest_text = fields.get(longest_name)
+        if not longest_text:
+            return response  # too large even without its texts, which our own pages never send
+        fields[longest_name] = longest_text[: len(longest_text) * 3 // 4]
         fields[TRUNCATED_FIELD] = "yes"
     site.set_cookie(response, COOKIE_NAME, packed, COOKIE_LIFETIME_SECONDS)
     return response
@@ -50,12 +52,8 @@ def save_form_and_redirect(site: Site, form: Mapping[str, str]) -> Response:
 def read_saved_form(request: HttpRequest) -> dict[str, str]:
     """Returns the form in the browser's cookie, or an empty dict if it is missing or invalid."""
     try:
-        decompressor = zlib.decompressobj()
-        form = json.loads(
-            decompressor.decompress(
-                urlsafe_b64decode(request.cookies.get(COOKIE_NAME, "")), MAX_UNPACKED_BYTES
-            )
-        )
+        compressed = urlsafe_b64decode(request.cookies.get(COOKIE_NAME, ""))
+        form = json.loads(zlib.decompressobj().decompress(compressed, MAX_UNPACKED_BYTES))
         if not isinstance(form, dict) or not all(isinstance(value, str) for value in form.values()):
             return {}
         # Only called to validate the form.

@@ -2,6 +2,9 @@
 
 The page *Add a file* opens `Uploads.begin`, and calls `receive` and then `attach`. Before that, its script
 sends only the beginning of each file, which `predict_problems` checks.
+
+A file is kept if its content is stored, and waiting while its content is on its way, for example from a chat
+platform. A rejected file is not kept, and has a `FileProblem` that says why.
 """
 
 from __future__ import annotations
@@ -58,7 +61,7 @@ class Uploads:
         try:
             yield upload
         finally:
-            self._count_by_member -= Counter([member_id])
+            self._count_by_member -= Counter([member_id])  # also removes members without uploads
             await asyncio.shield(upload.delete_unattached())
 
 
@@ -88,15 +91,16 @@ class Upload:
             if part.filename:
                 self.files.append(await self._save(clean_file_name(part.filename), body))
             elif part.name in _PROBLEM_BY_NAME:
-                self.files.append(
-                    self._build_rejected_file(await body.read_text(), _PROBLEM_BY_NAME[part.name])
-                )
+                file_name = await body.read_text()
+                self.files.append(self._build_rejected_file(file_name, _PROBLEM_BY_NAME[part.name]))
 
     async def _save(self, name: str, body: MultipartBody) -> StoredFile:
         """Stores the current part of `body` as a file. A rejected file is returned with its problem."""
-        is_full = len({file.sha256 for file in self.files if file.is_kept}) >= self.subject.max_files
-        if problem := predict_file_problem(name, 0) or (FileProblem.TOO_MANY if is_full else None):
+        if problem := predict_file_problem(name, size=0):  # the size is not known yet
             return self._build_rejected_file(name, problem)
+        stored_hashes = {file.sha256 for file in self.files if file.is_kept}
+        if len(stored_hashes) >= self.subject.max_files:
+            return self._build_rejected_file(name, FileProblem.TOO_MANY)
         member_id = expect(self.visit.member).id
         file = await self.site.store.run(lambda tx: tx.files.add(member_id, name))
         self._added_ids.append(file.id)
@@ -120,13 +124,14 @@ class Upload:
             if not new_ids:
                 return None
             args = Args.from_names({"subject": self.subject.key, FILE_IDS_FIELD: format_file_ids(new_ids)})
-            reply = await self.site.dispatch(
-                self.visit.build_request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
-            )
+            request = self.visit.build_request(secrets.token_hex(16), ADD_FILE_COMMAND, args)
+            reply = await self.site.dispatch(request)
         attached_by_id = {file.id: file for file in await self._list_attached()}
-        if not attached_by_id.keys() >= set(new_ids):
+        is_refused = any(file_id not in attached_by_id for file_id in new_ids)
+        if is_refused:
             return reply
-        # Take over the stored state, because a file from a chat may have used the subject's last free slot.
+        # Use the files as they are stored now. In the meantime a file from a chat may have taken the
+        # subject's last free slot, so that one of these was not kept after all.
         self.files = [attached_by_id.get(file.id, file) for file in self.files]
         return None
 
@@ -134,9 +139,7 @@ class Upload:
         return await self.site.store.read(lambda tx: tx.files.list_attached(self.subject.key))
 
     def _drop_duplicates_and_excess(self, attached: Sequence[StoredFile]) -> None:
-        """Moves files whose content is already attached to `duplicates`, and rejects those above
-        the limit.
-        """
+        """Moves files whose content is already attached to `duplicates`, and rejects any over the limit."""
         files_by_hash = {file.sha256: file for file in attached if file.is_kept}
         free_slots = self.subject.max_files - sum(file.is_kept_or_waiting for file in attached)
         files = []
@@ -151,11 +154,14 @@ class Upload:
                 files.append(file)
             else:
                 files.append(self._build_rejected_file(file.name, FileProblem.TOO_MANY))
+        # Rejected files with the same name and problem are equal, and are listed once.
         self.files = list(dict.fromkeys(files))
 
     async def delete_unattached(self) -> None:
         def delete(tx: Transaction) -> None:
             for file_id in self._added_ids:
+                # `lock` finds nothing if the row is gone. A file without subjects is not attached to
+                # anything.
                 if tx.files.lock(file_id) and not tx.files.list_subjects(file_id):
                     tx.files.delete(file_id)
 
@@ -172,7 +178,7 @@ async def predict_problems(body: MultipartBody) -> list[FileProblem | None]:
     while part := await body.read_part():
         if part.filename:
             name = clean_file_name(part.filename)
-            problems.append(predict_file_problem(name, 0) or await _find_problem_in_head(name, body))
+            problems.append(predict_file_problem(name, size=0) or await _find_problem_in_head(name, body))
     return problems
 
 

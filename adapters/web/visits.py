@@ -79,7 +79,7 @@ class Visit:
     uses_endorsement: bool = False
     """Whether the community distinguishes work that a vote has endorsed from work that is only shared."""
     hidden_commands: frozenset[str] = frozenset()
-    """The commands that get no button, because the community does not use them; see `bot.facts.usage`."""
+    """The commands that get no button, because they belong to features that the community does not use."""
     stores_files: bool = False
     """Whether members can upload files."""
     now: datetime | None = None
@@ -119,7 +119,10 @@ class Visit:
         hints = Hints(locale=self.l10n.language)
         request = Request(key, session.identity, session.conversation, command, args, hints=hints)
         has_chat_account = session.identity.platform is not Platform.WEB  # only in the demo
-        return replace(request, in_chat=False) if has_chat_account and args.pressed else request
+        if has_chat_account and args.pressed:
+            # The button was pressed on a page, so the reply must not be built as a chat message.
+            return replace(request, in_chat=False)
+        return request
 
     def find_asker(self, tx: Transaction) -> MemberActor:
         """Returns the reader with their current permissions. The reader must be signed in."""
@@ -131,23 +134,23 @@ Content = dict[str, Any]
 
 
 LOCAL_PATH_PATTERN = re.compile(r"/[A-Za-z0-9/_.~%-]*(\?[A-Za-z0-9/_.~%=&+:,-]*)?", re.ASCII)
+"""Matches a path with an optional query, such as "/meetings/3?view=agenda"."""
 
 
 def sanitise_path(path: str) -> str:
     """Returns `path` if it is a path on our site, with or without a query, and otherwise "".
 
-    This makes a path from a link or form safe to redirect to.
+    This makes a path from a link or form safe to redirect to. "//host" would lead to another site.
     """
     return path if LOCAL_PATH_PATTERN.fullmatch(path) and not path.startswith("//") else ""
 
 
 def choose_visitor_language(request: HttpRequest, languages: Sequence[str]) -> str:
-    """Returns the language that a visitor has chosen, or else their browser's, or else the
-    community's first.
-    """
+    """Returns the language that a visitor has chosen, or their browser's, or the community's first."""
     cookie_language = request.cookies.get(LANGUAGE_COOKIE, "")
     if cookie_language in languages:
         return cookie_language
+    # The header looks like "fr-CH, fr;q=0.9, en;q=0.8".
     browser_languages = [
         part.partition(";")[0].strip() for part in request.headers.get("accept-language", "").split(",")
     ]

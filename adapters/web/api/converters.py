@@ -3,6 +3,10 @@
 An API token has one of two scopes: it reads what confirmed members see, or only what is public. Texts that
 others may quote have a `worth`: their status, such as merely shared by a group, or endorsed by a vote of the
 global meeting. Their `notice` states it in words.
+
+An output is a document that a group has produced, and a call is a group's own meeting. A result is final once
+it can no longer change. A vote is live while it is open or suspended, and void if it was cancelled. A file is
+kept if its content is stored, and waiting while it is downloaded from a chat platform.
 """
 
 from __future__ import annotations
@@ -65,7 +69,8 @@ class ApiReader:
     def may_see_vote(self, vote: Vote) -> bool:
         """Whether the token may read a vote.
 
-        As on the pages, the public only gets the global meeting's settled results, and no elections.
+        As on the pages, the public only gets the global meeting's results, and no elections. A result must be
+        settled: certified, or the final result of a vote that closes once everybody has voted.
         """
         return self.has_member_scope or (is_settled(vote) and may_be_public(self.tx, vote))
 
@@ -91,7 +96,8 @@ class ApiReader:
     def determine_worth(self, vote: Vote) -> schemas.Worth:
         if vote.state is VoteState.VOID:
             return schemas.Worth.CANCELLED
-        if vote.rule.body != Body.PLENARY or vote.rule.straw:
+        is_straw_poll = vote.rule.straw  # it decides nothing
+        if vote.rule.body != Body.PLENARY or is_straw_poll:
             return schemas.Worth.SHARED
         if not is_final(vote):
             return schemas.Worth.PENDING
@@ -100,6 +106,7 @@ class ApiReader:
 
 def convert_group(reader: ApiReader, group: Group) -> schemas.Group:
     """Converts a group without its people, so that everybody may see it."""
+    # Only working groups have a page. The others link to the list of groups.
     page = f"/{group.slug}" if group.kind is GroupKind.WORKING else ""
     return schemas.Group(
         id=group.slug,
@@ -116,10 +123,11 @@ def _convert_mandate(reader: ApiReader, group: Group) -> schemas.Mandate | None:
     mandate = reader.tx.mandates.get_current(group.id)
     if mandate is None:
         return None
-    is_endorsed = endorsements.find_endorsement(
-        reader.tx, EndorsementSubject.of_mandate(group, mandate.version)
-    ).is_endorsed
-    worth, charter = schemas.Worth.ENDORSED if is_endorsed else schemas.Worth.SHARED, mandate.charter
+    subject = EndorsementSubject.of_mandate(group, mandate.version)
+    endorsement = endorsements.find_endorsement(reader.tx, subject)
+    worth = schemas.Worth.ENDORSED if endorsement.is_endorsed else schemas.Worth.SHARED
+    # The charter is the content of this version of the mandate.
+    charter = mandate.charter
     return schemas.Mandate(
         worth=worth,
         notice=reader.translate_notice(worth),
@@ -134,6 +142,7 @@ def _convert_mandate(reader: ApiReader, group: Group) -> schemas.Mandate | None:
 def convert_meeting(reader: ApiReader, meeting: Meeting) -> schemas.Meeting:
     """Converts a meeting. Only a token with the members' scope gets the link to join online."""
     minutes = reader.tx.minutes.get(meeting.id)
+    has_published_minutes = minutes and minutes.number  # minutes get a number when they are published
     return schemas.Meeting(
         id=meeting.id,
         title=meeting.title,
@@ -144,6 +153,7 @@ def convert_meeting(reader: ApiReader, meeting: Meeting) -> schemas.Meeting:
         sessions=[
             schemas.Session(
                 id=session.id,
+                # `sitting` has the session's details, such as its times and its title.
                 title=session.sitting.title,
                 starts_at=session.starts_at,
                 ends_at=session.ends_at,
@@ -151,7 +161,7 @@ def convert_meeting(reader: ApiReader, meeting: Meeting) -> schemas.Meeting:
             for session in reader.tx.sessions.of_meeting(meeting.id)
         ],
         online_url=(meeting.link or None) if reader.has_member_scope else None,
-        note_url=f"{reader.url}/notes/{meeting.id}" if minutes and minutes.number else None,
+        note_url=f"{reader.url}/notes/{meeting.id}" if has_published_minutes else None,
         url=f"{reader.url}/meetings/{meeting.id}",
     )
 
@@ -238,9 +248,8 @@ def convert_output(reader: ApiReader, output: Output) -> schemas.Output:
 
 
 def _convert_version(reader: ApiReader, output: Output, version: OutputVersion) -> schemas.Version:
-    endorsement = endorsements.find_endorsement(
-        reader.tx, EndorsementSubject.of_output(output, version.number)
-    )
+    subject = EndorsementSubject.of_output(output, version.number)
+    endorsement = endorsements.find_endorsement(reader.tx, subject)
     worth = schemas.Worth.ENDORSED if endorsement.is_endorsed else schemas.Worth.SHARED
     return schemas.Version(
         worth=worth,
@@ -276,7 +285,9 @@ def convert_vote_to_decision(reader: ApiReader, vote: Vote) -> schemas.Decision 
 def convert_room_decision(reader: ApiReader, entry: Entry) -> schemas.Decision | None:
     """Converts a decision that was made in the room during a meeting.
 
-    Returns None if the entry is not a decision or is withdrawn, or if the token is a public one.
+    `entry` is something that was recorded for the minutes. Its `count` is the show of hands, if there was
+    one, and its `headcount` says how many voters were present. Returns None if the entry is not a decision or
+    is withdrawn, or if the token is a public one.
     """
     if not entry.is_decision or entry.is_withdrawn or not reader.has_member_scope:
         return None
@@ -320,8 +331,17 @@ def convert_vote_to_result(reader: ApiReader, vote: Vote) -> schemas.Result | No
     """
     if vote.opened_at is None or not reader.may_see_vote(vote):
         return None
+    # There are no figures for a consensus call, or if they would reveal who voted how, or the outcome of a
+    # pending random draw.
     counts = vote_figures.find_shown_figures(reader.tx, vote) if vote.state in COUNTED_STATES else None
-    worth, is_election = reader.determine_worth(vote), reader.tx.elections.of_vote(vote.id) is not None
+    worth = reader.determine_worth(vote)
+    is_election = reader.tx.elections.of_vote(vote.id) is not None
+    figures = None
+    options = None
+    if isinstance(counts, Tally):  # a yes/no question
+        figures = schemas.Figures(yes=counts.yes, no=counts.no, abstained=counts.abstain)
+    if isinstance(counts, Contest) and not is_election:  # a choice between options that are not people
+        options = _convert_options(reader, vote, counts)
     return schemas.Result(
         id=vote.id,
         state=_format_state(vote),
@@ -336,12 +356,8 @@ def convert_vote_to_result(reader: ApiReader, vote: Vote) -> schemas.Result | No
         closes_at=vote.closes_at,
         outcome=vote.result.value if vote.result else None,
         turnout=_convert_turnout(reader, vote, counts),
-        figures=schemas.Figures(yes=counts.yes, no=counts.no, abstained=counts.abstain)
-        if isinstance(counts, Tally)
-        else None,
-        options=_convert_options(reader, vote, counts)
-        if isinstance(counts, Contest) and not is_election
-        else None,
+        figures=figures,
+        options=options,
         url=f"{reader.url}/votes/{vote.id}",
     )
 
@@ -355,13 +371,16 @@ def _format_state(vote: Vote) -> str:
 
 
 def _find_question(reader: ApiReader, vote: Vote) -> Names:
-    """Returns the question. An election's own is used, because that of its vote may name a person."""
+    """Returns the question. For an election, it is the election's, because the vote's may name a person."""
     election = reader.tx.elections.of_vote(vote.id)
     return election.question if election else vote.rule.question
 
 
 def _convert_turnout(reader: ApiReader, vote: Vote, counts: Tally | Contest | None) -> schemas.Turnout | None:
-    """Returns the final turnout, or the current one of an open vote, which only members see."""
+    """Returns the current turnout of a live vote, or otherwise the turnout in `counts`.
+
+    Only a token with the members' scope gets here with a live vote.
+    """
     if vote.state in LIVE_STATES:
         turnout = reader.tx.ballots.count_turnout(vote.id)
         return schemas.Turnout(voted=turnout.cast, eligible=turnout.eligible, stayed_out=turnout.recused)
@@ -372,6 +391,8 @@ def _convert_turnout(reader: ApiReader, vote: Vote, counts: Tally | Contest | No
 
 def _convert_options(reader: ApiReader, vote: Vote, contest: Contest) -> list[schemas.Option]:
     count = contest.count
+    # A stage is one round of counting, and the first has the first preferences. A counting method that
+    # compares pairs has no stages.
     first_preferences = count.stages[0].totals if count.stages else {}
     return [
         schemas.Option(

@@ -64,30 +64,24 @@ def build_openapi_document(url: str) -> Json:
 def _describe_paths() -> Iterator[tuple[str, Json]]:
     """Yields each path that can be read, with its GET operation."""
     for resource in RESOURCES:
-        schema_name = resource.item_schema.__name__
-        id_parameter = {"name": "id", "in": "path", "required": True, "schema": {"type": "string"}}
-        yield (
-            f"/{resource.name}",
-            _describe_operation(
-                resource.name,
-                resource.summary,
-                resource.page_schema.__name__,
-                [*_describe_parameters(resource)],
-                {},
-            ),
-        )
-        errors = {"403": HIDDEN_ITEM_MESSAGE, "404": "No item has this `id`."}
-        yield (
-            f"/{resource.name}/{{id}}",
-            _describe_operation(
-                f"{resource.name}_one",
-                f"Get one {schema_name} by its `id`.",
-                schema_name,
-                [id_parameter],
-                errors,
-            ),
-        )
+        yield f"/{resource.name}", _describe_list(resource)
+        yield f"/{resource.name}/{{id}}", _describe_item(resource)
     yield "/files/{id}", _describe_download()
+
+
+def _describe_list(resource: Resource[Any, Any]) -> Json:
+    parameters = list(_describe_parameters(resource))
+    return _describe_operation(
+        resource.name, resource.summary, resource.page_schema.__name__, parameters, errors={}
+    )
+
+
+def _describe_item(resource: Resource[Any, Any]) -> Json:
+    schema_name = resource.item_schema.__name__
+    summary = f"Get one {schema_name} by its `id`."
+    id_parameter = {"name": "id", "in": "path", "required": True, "schema": {"type": "string"}}
+    errors = {"403": HIDDEN_ITEM_MESSAGE, "404": "No item has this `id`."}
+    return _describe_operation(f"{resource.name}_one", summary, schema_name, [id_parameter], errors)
 
 
 def _describe_post(post_type: type[Post]) -> Json:

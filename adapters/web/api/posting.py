@@ -30,7 +30,10 @@ MAX_BODY_BYTES = 64 * 1024
 MAX_IDEMPOTENCY_KEY_LENGTH = 255
 IDEMPOTENCY_KEY_HEADER = "Idempotency-Key"
 FALLBACK_CONVERSATION = ConversationKey(Platform.WEB, "web", "api", personal=True)
-"""A poll needs a conversation. This one is for owners who have no private conversation yet."""
+"""The conversation of the request if the token's owner has no private chat with Plenary yet.
+
+A poll cannot be started without a conversation.
+"""
 
 
 class Unprocessable(Exception):
@@ -46,14 +49,19 @@ async def submit_post(site: Site, post_type: type[Post], token: Token, http_requ
     key_hash = _hash_idempotency_key(http_request)
     post = await _read_post(post_type, http_request)
     content = orjson.dumps((post_type.route, post.model_dump(exclude_defaults=True)))
+    # `token_use` tells the command handler that a token made the request. The handler recognises a retry by
+    # the key, and by the digest it notices a key that is reused for other content.
     token_use = TokenUse(token.id, token.name, key_hash, digest=hash_text(content.decode()))
     request = await site.store.read(lambda tx: _build_request(tx, token, token_use, post))
 
     reply = await _dispatch(site, request)
     if reply.refused:
-        reason = to_plain_text(reply.view.body if isinstance(reply.view, Card) else reply.view.intro)
-        raise Unprocessable(reason, JSON_FIELD_BY_PARAMETER.get(reply.about, reply.about))
-    created_kind, number = split_key(reply.created)
+        # A refusal is a card, or a form with the reason in its introduction.
+        explanation = reply.view.body if isinstance(reply.view, Card) else reply.view.intro
+        # `reply.about` is the command's parameter that caused the refusal, or "".
+        refused_field = JSON_FIELD_BY_PARAMETER.get(reply.about, reply.about)
+        raise Unprocessable(to_plain_text(explanation), refused_field)
+    created_kind, number = split_key(reply.created)  # such as "poll:3"
     folder = "polls" if created_kind == Key.POLL else "updates"
     return Created(id=int(number), url=f"{site.url}/{folder}/{number}")
 
@@ -99,11 +107,13 @@ def _build_request(tx: Transaction, token: Token, token_use: TokenUse, post: Pos
 
     owner = tx.people.member(token.member_id)
     open_accounts = (candidate for candidate in tx.accounts.of_member(owner.id) if not candidate.is_closed)
+    # An account is admitted if it may use Plenary: its workspace is admitted, or its owner was admitted
+    # individually.
     accounts = [candidate for candidate in open_accounts if find_actor(tx, candidate.key, owner).admitted]
     if not accounts:
         raise RequestRejected(403, "the owner of this token has no active account in a connected workspace")
-    chats = filter(None, map(tx.conversations.get_private, accounts))
-    chat = next((candidate.key for candidate in chats), FALLBACK_CONVERSATION)
+    private_chats = (tx.conversations.get_private(account) for account in accounts)
+    chat = next((candidate.key for candidate in private_chats if candidate), FALLBACK_CONVERSATION)
     return Request(token_use.key, accounts[0].key, chat, post.command, args, in_chat=False, token=token_use)
 
 

@@ -113,8 +113,10 @@ class NewPoll(Post):
 
     @model_validator(mode="after")
     def _check_limit(self) -> Self:
-        if self.limit and "several" in self.model_fields_set and self.several != (self.limit > 1):
-            raise ValueError("`several` contradicts `limit`")
+        if self.limit and "several" in self.model_fields_set:  # both were sent
+            limit_allows_several = self.limit > 1
+            if self.several != limit_allows_several:
+                raise ValueError("`several` contradicts `limit`")
         return self
 
     def to_fields(self) -> dict[str, str]:

@@ -89,12 +89,13 @@ def _slice_list(
     reader: ApiReader, items: Sequence[Any], params: Paging, convert: Callable[[ApiReader, Any], S]
 ) -> ListPage[S]:
     """Returns one page of a short list. The cursor is the id of the previous page's last item."""
-    positions = {str(item.id): position for position, item in enumerate(items, 1)}
-    if params.cursor is not None and params.cursor not in positions:
+    start_by_cursor = {str(item.id): index + 1 for index, item in enumerate(items)}
+    if params.cursor is not None and params.cursor not in start_by_cursor:
         raise InvalidParameter("cursor", INVALID_CURSOR_MESSAGE)
-    start = positions[params.cursor] if params.cursor is not None else 0
+    start = start_by_cursor[params.cursor] if params.cursor is not None else 0
     page_items = items[start : start + params.limit]
-    cursor = str(page_items[-1].id) if start + len(page_items) < len(items) else None
+    has_next_page = start + len(page_items) < len(items)
+    cursor = str(page_items[-1].id) if has_next_page else None
     return ListPage([convert(reader, item) for item in page_items], cursor)
 
 
@@ -127,16 +128,24 @@ def _list_pieces(reader: ApiReader, params: Narrowing, *kinds: PieceKind) -> Lis
         kinds = tuple(kind for kind in kinds if kind is PieceKind.VOTE)
     if not (groups and kinds):
         return ListPage([])
+    group_ids = [group.id for group in groups]
     # Entries without a group, such as decisions made in the room, are listed with the plenary.
-    no_group = (NO_GROUP,) if any(group.kind is GroupKind.PLENARY for group in groups) else ()
-    search = SearchCriteria(
-        kinds=kinds, groups=(*(group.id for group in groups), *no_group), since=params.since
-    )
-    pieces = reader.tx.archive.list_after(_parse_cursor(params.cursor), search, params.limit + 1)
-    # Each entry is (position, piece). One more than the limit was read, to see whether a page follows.
-    page_entries = pieces[: params.limit]
-    next_cursor = "-".join(map(str, page_entries[-1][0])) if len(pieces) > len(page_entries) else None
-    return ListPage([piece for _, piece in page_entries], next_cursor)
+    if any(group.kind is GroupKind.PLENARY for group in groups):
+        group_ids.append(NO_GROUP)
+    search = SearchCriteria(kinds=kinds, groups=tuple(group_ids), since=params.since)
+    return _read_archive_page(reader, search, params)
+
+
+def _read_archive_page(reader: ApiReader, search: SearchCriteria, params: Paging) -> ListPage[Piece]:
+    # One entry more than the limit shows whether a page follows.
+    entries = reader.tx.archive.list_after(_parse_cursor(params.cursor), search, params.limit + 1)
+    page_entries = entries[: params.limit]
+    pieces = [piece for _, piece in page_entries]
+    if len(entries) == len(page_entries):
+        return ListPage(pieces)
+    last_position, _ = page_entries[-1]
+    time, row_id = last_position
+    return ListPage(pieces, cursor=f"{time}-{row_id}")
 
 
 def _parse_cursor(cursor: str | None) -> PageCursor | None:
@@ -161,10 +170,9 @@ def _list_visible(
     for _ in range(MAX_ARCHIVE_READS):
         pieces = _list_pieces(reader, next_params, *kinds)
         items += [item for piece in pieces.items if (item := read(reader, piece))]
-        next_params = next_params.model_copy(
-            update={"cursor": pieces.cursor, "limit": params.limit - len(items)}
-        )
-        if not (next_params.limit and next_params.cursor):
+        missing_count = params.limit - len(items)
+        next_params = next_params.model_copy(update={"cursor": pieces.cursor, "limit": missing_count})
+        if not missing_count or not pieces.cursor:  # the page is full, or the archive has no more
             break
     return ListPage(items, next_params.cursor)
 
@@ -174,6 +182,7 @@ def _list_decisions(reader: ApiReader, params: Narrowing) -> ListPage[schemas.De
 
 
 def _find_decision(reader: ApiReader, piece: Piece) -> schemas.Decision | None:
+    """Returns the decision for a piece, which is a decision made in the room (`DECISION`) or a vote."""
     if piece.kind is PieceKind.DECISION:
         entry = reader.tx.decisions.get_by_id(piece.number)
         return converters.convert_room_decision(reader, entry) if entry else None
@@ -192,9 +201,14 @@ def _make_lister(
     kind: PieceKind, get_item: Callable[[ApiReader, str], S | None]
 ) -> Callable[[ApiReader, Narrowing], ListPage[S]]:
     """Returns a `list_items` function for one kind of piece. It loads each item with `get_item`."""
-    return lambda reader, params: _list_visible(
-        reader, params, lambda _, piece: get_item(reader, str(piece.number)), kind
-    )
+
+    def read_piece(reader: ApiReader, piece: Piece) -> S | None:
+        return get_item(reader, str(piece.number))
+
+    def list_items(reader: ApiReader, params: Narrowing) -> ListPage[S]:
+        return _list_visible(reader, params, read_piece, kind)
+
+    return list_items
 
 
 def _get_result(reader: ApiReader, key: str) -> schemas.Result | None:
@@ -215,7 +229,11 @@ def _get_update(reader: ApiReader, key: str) -> schemas.Update | None:
 def _list_reports(reader: ApiReader, params: Paging) -> ListPage[schemas.Update]:
     meetings = reader.tx.meetings.all()[::-1] if reader.has_member_scope else ()
     reports = [
-        report for meeting in meetings for report in list_reports(reader.tx, meeting) if report.is_report
+        # For a meeting from a release without reports, `list_reports` returns ordinary updates.
+        report
+        for meeting in meetings
+        for report in list_reports(reader.tx, meeting)
+        if report.is_report
     ]
     return _slice_list(reader, reports, params, converters.convert_update)
 
@@ -227,11 +245,8 @@ def _get_report(reader: ApiReader, key: str) -> schemas.Update | None:
 
 def _list_outputs(reader: ApiReader, params: Paging) -> ListPage[schemas.Output]:
     newest_first = sorted(reader.tx.outputs.list_latest(), key=lambda output: -output.id)
-    visible = [
-        visible_output
-        for output in newest_first
-        if (visible_output := converters.select_versions(reader, output))
-    ]
+    with_readable_versions = (converters.select_versions(reader, output) for output in newest_first)
+    visible = [output for output in with_readable_versions if output]
     return _slice_list(reader, visible, params, converters.convert_output)
 
 

@@ -1,5 +1,8 @@
 """Serves the API under /api/v1: checks tokens, rate limits and parameters, and supports ETags.
 
+A token reads either what confirmed members see (the members' scope) or only what is public. An `ApiReader`
+has that scope and the request's transaction.
+
 Handlers raise exceptions for all errors, and `_handle_error` turns them into JSON (RFC 9457).
 """
 
@@ -44,8 +47,9 @@ from bot.sending.buckets import Rate
 
 log = logging.getLogger("plenary.api")
 
-TOKEN_RATE_LIMIT, IP_RATE_LIMIT = Rate(burst=60, per_second=1), Rate(burst=240, per_second=5)
-"""The limits for one token, and for one IP address with any number of tokens."""
+TOKEN_RATE_LIMIT = Rate(burst=60, per_second=1)
+IP_RATE_LIMIT = Rate(burst=240, per_second=5)
+"""The limit for one IP address with any number of tokens."""
 
 _UNAUTHORISED_MESSAGE = "this token is unknown, expired or revoked"
 _READ_ONLY_MESSAGE = (
@@ -129,7 +133,7 @@ class Api:
             raise RequestRejected(403, _READ_ONLY_MESSAGE)
         try:
             created = await submit_post(self.site, post_type, token, request)
-        except TokenEnded:
+        except TokenEnded:  # the token has stopped being valid since the check above
             raise _build_token_error(_UNAUTHORISED_MESSAGE) from None
         headers = {"location": created.url, "cache-control": "no-store"}
         return Response(created.model_dump_json(), 201, headers, "application/json")
@@ -137,8 +141,9 @@ class Api:
     def _read_secret(self, request: HttpRequest) -> str:
         """Returns the bearer token, and counts the request towards the rate limits."""
         scheme, _, secret = request.headers.get("authorization", "").partition(" ")
-        if wait := self.limits.count_request(secret, request.client.host if request.client else ""):
-            raise RequestRejected(429, "too many requests", wait)
+        host = request.client.host if request.client else ""
+        if wait := self.limits.count_request(secret, host):
+            raise RequestRejected(429, "too many requests", retry_after=wait)
         if scheme.lower() != "bearer" or not secret:
             raise _build_token_error("send a token: “Authorization: Bearer plenary_…”")
         return secret.strip()
@@ -158,9 +163,11 @@ class Api:
         def find(tx: Transaction) -> tuple[T, Token, bool]:
             token = _require_token(tx, secret)
             site = self.site
-            content = read(
-                ApiReader(tx, site.localizers, site.url, token.sees, site.board_visibility == "public")
+            has_public_board = site.board_visibility == "public"
+            reader = ApiReader(
+                tx, site.localizers, site.url, scope=token.sees, has_public_board=has_public_board
             )
+            content = read(reader)
             used_today = token.used_at is not None and token.used_at.date() == tx.now.date()
             return content, token, used_today
 
@@ -227,11 +234,9 @@ def _send_content(request: HttpRequest, content: bytes) -> Response:
 
 def _build_missing_error(reader: ApiReader) -> RequestRejected:
     """Returns the error for an item that is missing or hidden. A public token always gets status 403."""
-    return (
-        RequestRejected(404, "no item has this id")
-        if reader.has_member_scope
-        else RequestRejected(403, HIDDEN_ITEM_MESSAGE)
-    )
+    if reader.has_member_scope:
+        return RequestRejected(404, "no item has this id")
+    return RequestRejected(403, HIDDEN_ITEM_MESSAGE)
 
 
 def _build_token_error(reason: str) -> RequestRejected:

@@ -73,7 +73,7 @@ async def _find_subject(site: Site, request: HttpRequest, visit: Visit) -> FileS
 async def _show_page(site: Site, request: HttpRequest, visit: Visit) -> Response:
     subject = await _find_subject(site, request, visit)
     obstacle = await _find_obstacle(site, visit, subject)
-    return await _render_page(site, visit, subject, obstacle, 200)
+    return await _render_page(site, visit, subject, obstacle, status=200)
 
 
 async def _render_page(
@@ -88,6 +88,7 @@ async def _render_page(
             "name": format_file_name(file, l10n),
         }
         for file in attached
+        # Readers get a line for it: a link, or the reason why the secretariat has removed it.
         if file.is_listed
     ]
     return await site.render_response(
@@ -99,6 +100,7 @@ async def _render_page(
         rows=rows,
         largest=MAX_FILE_BYTES,
         limit=format_file_size(MAX_FILE_BYTES, l10n),
+        # How much of each file the page's script sends in advance, to have it checked.
         head=HEAD_BYTES,
         most=_describe_file_limit(subject, l10n),
     )
@@ -107,8 +109,10 @@ async def _render_page(
 async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obstacle | None:
     """Returns the reason why the reader cannot add any file at the moment, or None."""
     l10n = visit.l10n
-    trial_request = visit.build_request("", ADD_FILE_COMMAND, Args.from_names({"subject": subject.key}))
-    # With `is_link` the command changes nothing, so this only shows whether it would be refused.
+    args = Args.from_names({"subject": subject.key})
+    trial_request = visit.build_request(key="", command=ADD_FILE_COMMAND, args=args)
+    # The chat's command for adding a file checks the permissions. With `is_link` it changes nothing, so this
+    # only shows whether it would be refused.
     reply = await site.dispatch(replace(trial_request, is_link=True))
     if reply.refused and isinstance(reply.view, Card):
         cause = l10n.paragraph(reply.view.title)
@@ -118,7 +122,7 @@ async def _find_obstacle(site: Site, visit: Visit, subject: FileSubject) -> Obst
         limit_text = _describe_file_limit(subject, l10n)
         remedy = l10n.text("To add another file, remove one first.") if subject.kind == Key.UPDATE else None
         return Obstacle(l10n.card(l10n.words("The file limit has been reached"), limit_text, remedy), 409)
-    return await _find_space_obstacle(site, 0, l10n)
+    return await _find_space_obstacle(site, size=0, l10n=l10n)
 
 
 async def _find_space_obstacle(site: Site, size: int, l10n: Localizer) -> Obstacle | None:
@@ -174,13 +178,14 @@ async def _handle_upload(site: Site, uploads: Uploads, request: HttpRequest) -> 
     if not visit.is_confirmed:
         return site.deny_access(request, visit)
     subject = await _find_subject(site, request, visit)
+    # If the page is shown again, its buttons must lead back to it.
     visit = replace(visit, return_path=visit.path)
     l10n = visit.l10n
     size = _parse_size(request.query_params.get("size") or request.headers.get("content-length", ""))
 
-    obstacle = await _find_obstacle(site, visit, subject) or await _find_size_obstacle(
-        site, size, subject, l10n
-    )
+    obstacle = await _find_obstacle(site, visit, subject)
+    if obstacle is None:
+        obstacle = await _find_size_obstacle(site, size, subject, l10n)
     if obstacle is None and uploads.is_at_limit(visit):
         title = l10n.words("You have too many uploads in progress")
         obstacle = Obstacle(
@@ -191,13 +196,13 @@ async def _handle_upload(site: Site, uploads: Uploads, request: HttpRequest) -> 
 
     async with uploads.begin(visit, subject) as upload:
         if "size" in request.query_params:
-            return JSONResponse(
-                await predict_problems(await _open_form(request, visit, forms.MAX_FORM_BYTES))
-            )
+            file_beginnings = await _open_form(request, visit, forms.MAX_FORM_BYTES)
+            return JSONResponse(await predict_problems(file_beginnings))
         await upload.receive(await _open_form(request, visit, _max_request_bytes(subject)))
         refusal = await upload.attach()
     reply = _build_reply(upload, refusal, l10n)
     answer = Answer(reply, return_path=visit.path if reply.refused else subject.page_path)
+    # With `goes_back`, the reply appears on the page at `return_path`, and not on a page of its own.
     return await redirect_to_answer(site, visit, answer, goes_back=True)
 
 
@@ -213,7 +218,8 @@ async def _open_form(request: HttpRequest, visit: Visit, max_bytes: int) -> Mult
 def _build_reply(upload: Upload, refusal: Reply | None, l10n: Localizer) -> Reply:
     """Returns the reply that says for each file whether it was saved, rejected or already attached.
 
-    `refusal` is the reply of the command that attaches the files, if it was refused.
+    `refusal` is the reply of the command that attaches the files, if it was refused. An upload that has only
+    duplicates does not count as refused.
     """
     files = upload.files
     duplicate_notes = [

@@ -5,7 +5,8 @@ lost. The name of the pressed button says what happens after saving:
 
 - "press" runs the command in its value.
 - "go" leads to the path in its value.
-- "do" is a button of one row, such as *Move up*, and leads back to the editor.
+- "do" is a button of one row, such as *Move up*, and leads back to the editor. `save-agenda` itself moves the
+  row.
 """
 
 from __future__ import annotations
@@ -33,7 +34,10 @@ from bot.ports import CommitUnknown, Overloaded
 from bot.requests import Args
 
 _CONTROL_FIELDS = ("token", "once", "back", "press", "go")
-"""The fields that are not passed to the command `save-agenda`."""
+"""The fields that are not passed to the command `save-agenda`.
+
+Every form has the first three: the CSRF token, a nonce for the idempotency key, and the path to return to.
+"""
 _EDITOR_PATH = "/meetings/{number}?view=agenda"
 
 
@@ -44,6 +48,7 @@ def routes(site: Site) -> list[Route]:
 async def _handle_form(site: Site, request: HttpRequest) -> Response:
     visit = await site.start_visit(request)
     number = request.path_params["number"]
+    # The CSRF token is checked further down, so that the writer gets their text back if it is out of date.
     form = await site.read_unchecked_form(request)
     agenda_fields = {name: text for name, text in form.items() if name not in _CONTROL_FIELDS}
     fields_to_redisplay = {name: truncate_refused_text(text) for name, text in agenda_fields.items()}
@@ -76,9 +81,9 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
             site, visit, number, UnsavedAgenda(fields_to_redisplay, reply.view.title), 422
         )
     if "press" in form:
-        return await run_and_respond(
-            site, request, visit, visit.build_request(idempotency_key, *forms.parse_button(form["press"]))
-        )
+        command, args = forms.parse_button(form["press"])
+        command_request = visit.build_request(idempotency_key, command, args)
+        return await run_and_respond(site, request, visit, command_request)
     if destination := _find_destination(form, editor_path):
         return site.redirect(destination)
     return await redirect_to_answer(site, visit, Answer(reply, return_path=editor_path), goes_back=True)
@@ -98,7 +103,10 @@ def _find_destination(form: Mapping[str, str], editor_path: str) -> str:
 async def _render_editor_again(
     site: Site, visit: Visit, number: int, unsaved: UnsavedAgenda, status: int
 ) -> Response:
-    """Renders the meeting's page with everything that was typed, or a plain form if it has no editor."""
+    """Renders the meeting's page with everything that was typed.
+
+    If that page has no editor for this reader now, it renders the retry page instead.
+    """
     visit = replace(visit, path=f"/meetings/{number}", query={"view": "agenda"})
     page = await site.read_or_404(
         partial(build_page, number=number, visit=visit, mails=site.can_send_email, unsaved=unsaved)

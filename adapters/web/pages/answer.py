@@ -1,7 +1,8 @@
 """The page that shows the answer to a submitted form: a card, the next form, or the refused form again.
 
-`adapters.web.submissions` builds the `Answer`. `redirect_to_answer` stores it under a token and redirects the
-browser, so that reloading the page does not submit the form again.
+An `Answer` has the command's `reply`, and the `return_path` of the page from which the form was sent. Its
+`form` is the submitted form, filled in, if that is to be shown again. `redirect_to_answer` stores the answer
+under a token and redirects the browser, so that reloading the page does not submit the form again.
 
 A `form_location` identifies the page that shows a form, such as "start/ask" or "answers/TOKEN". The page's
 forms send it back, so that a refused one can be shown again.
@@ -54,11 +55,13 @@ def routes(site: Site) -> list[Route]:
 async def redirect_to_answer(
     site: Site, visit: Visit, answer: Answer, form_location: str = "", *, goes_back: bool = False
 ) -> Response:
-    """Stores an answer, and redirects to its own page.
+    """Stores an answer, and redirects to the page that shows it. That is usually `/answers/TOKEN`.
 
-    With `goes_back`, the answer appears on the page from which the form was sent instead. The forms and
-    drafts of new votes have their own pages. If the answer cannot be stored now, it is shown without a
-    redirect.
+    - With `goes_back`, it is the page from which the form was sent.
+    - If the form for a new vote has created or changed a draft, it is the draft's page. If that form is to be
+      shown again, it is the form's page.
+
+    If the answer cannot be stored now, it is shown without a redirect.
     """
     is_new_vote_form = new_vote.is_vote_form_location(form_location)
     if is_new_vote_form and (number := new_vote.find_draft_number(answer.reply)):
@@ -70,13 +73,14 @@ async def redirect_to_answer(
         return await show_answer(site, visit, answer)
     if goes_back:
         separator = "&" if "?" in answer.return_path else "?"
+        # The answer to a form below an update appears there, so the browser must scroll to it.
         fragment = "#answer" if answer.update_id else ""
         return site.redirect(
             f"{answer.return_path}{separator}{stored_answers.ANSWER_PARAMETER}={token}{fragment}"
         )
-    return site.redirect(
-        f"/{form_location}?answer={token}" if is_new_vote_form and answer.form else f"/answers/{token}"
-    )
+    if is_new_vote_form and answer.form:  # the form is shown again on its own page
+        return site.redirect(f"/{form_location}?answer={token}")
+    return site.redirect(f"/answers/{token}")
 
 
 async def show_answer(
@@ -84,7 +88,7 @@ async def show_answer(
 ) -> Response:
     """Shows an answer, together with the vote that it belongs to and the reader's pending votes.
 
-    If that context fails, the answer is shown alone.
+    If reading or rendering those extras fails, the answer is shown alone.
     """
 
     def read_context(tx: Transaction) -> Content:
@@ -99,9 +103,8 @@ async def show_answer(
         }
 
     try:
-        return await render_answer(
-            site, visit, answer, status, form_location, await site.store.read(read_context)
-        )
+        context = await site.store.read(read_context)
+        return await render_answer(site, visit, answer, status, form_location, context)
     except Exception:
         log.exception("what is around an answer failed")
         return await render_answer(site, visit, answer, status)
@@ -119,11 +122,9 @@ def _list_person_options(tx: Transaction, answer: Answer) -> tuple[tuple[str, st
     officers = (member for role in ("chair", "secretary") for member in tx.people.list_with_role(role))
     by_id = {member.id: member for member in (*tx.people.list_all_confirmed(), *officers)}
     members = sorted(by_id.values(), key=lambda member: member.name.casefold())
-    return (
-        tuple((f"#{m.id}", describe_member(tx, m)) for m in members)
-        if len(members) <= MAX_PERSON_OPTIONS
-        else ()
-    )
+    if len(members) > MAX_PERSON_OPTIONS:
+        return ()
+    return tuple((f"#{member.id}", describe_member(tx, member)) for member in members)
 
 
 async def render_answer(
@@ -137,13 +138,16 @@ async def render_answer(
     """Renders the answer's page. `context` is what `show_answer` has read, or None for the answer alone."""
     view = answer.reply.view
     visit = replace(visit, return_path=answer.return_path)
-    form = view if isinstance(view, Form) else None
+    # A reply that asks the voter to confirm a ballot is a form without inputs. `answer.form` is then the
+    # filled-in ballot, which the page offers for changing.
+    confirms_ballot = isinstance(view, Form) and answer.form is not None and not view.inputs
     renderer = site.make_renderer(visit, at=form_location)
     renderer.people = context["people"] if context else ()
     return await site.render_response(
         visit, "answer.html", renderer, status=status, answer=answer, page=context,
-        checks_buttons=False,  # the command has chosen them, and a ballot's receipt must be fast
-        shows_ballot=form is not None and answer.form is not None and not form.inputs,
+        # No dry run: the command chose the buttons, and a ballot's receipt must be fast.
+        checks_buttons=False,
+        shows_ballot=confirms_ballot,
         leads_home=isinstance(view, Card) and any(button.command == "home" for button in view.buttons),
         of_desk=any(command in DESK_COMMANDS for command in _list_commands(answer)),
     )  # fmt: skip

@@ -47,11 +47,9 @@ def routes(site: Site) -> list[Route]:
 def build_board(tx: Transaction, visit: Visit) -> Content:
     """Builds the board for one reader. Only confirmed members see people, turnout and the votes of groups."""
     meeting = tx.meetings.current_or_next()
-    latest_updates = (
-        tx.archive.find(SearchCriteria(kinds=(PieceKind.UPDATE,)), MAX_LATEST_ENTRIES)
-        if visit.is_confirmed
-        else ()
-    )
+    latest_updates: Sequence[Piece] = ()
+    if visit.is_confirmed:
+        latest_updates = tx.archive.find(SearchCriteria(kinds=(PieceKind.UPDATE,)), MAX_LATEST_ENTRIES)
     return {
         "meeting": _describe_meeting(meeting, visit) if meeting else (),
         "new": render_or_default(lambda: _render_since_last_visit(tx, visit), ()),
@@ -80,7 +78,10 @@ def _render_since_last_visit(tx: Transaction, visit: Visit) -> Sequence[Element]
 
 
 def _list_latest_decisions(tx: Transaction, visit: Visit) -> list[Piece]:
-    """Returns the latest decisions of the global meeting. Only confirmed members see who was elected."""
+    """Returns the latest decisions of the global meeting.
+
+    Readers who are not confirmed members only get the public ones, so they do not see who was elected.
+    """
     group_ids = (NO_GROUP, tx.groups.plenary.id)
     criteria = SearchCriteria(
         kinds=DECISION_KINDS,
@@ -90,9 +91,10 @@ def _list_latest_decisions(tx: Transaction, visit: Visit) -> list[Piece]:
     live_vote_ids = {vote.id for vote in tx.votes.list_in_state(states=LIVE_STATES)}
     # The index also has votes that are still under way. Read enough entries to leave those out.
     latest = tx.archive.find(criteria, MAX_LATEST_ENTRIES + len(live_vote_ids))
-    return [
+    decided = [
         piece for piece in latest if piece.kind is not PieceKind.VOTE or piece.number not in live_vote_ids
-    ][:MAX_LATEST_ENTRIES]
+    ]
+    return decided[:MAX_LATEST_ENTRIES]
 
 
 def _build_rows(tx: Transaction, pieces: Sequence[Piece], visit: Visit) -> list[ResultRow]:

@@ -1,7 +1,11 @@
 """The briefing for a meeting, with its agenda, votes and reports, as a page and as a file to download.
 
-A briefing is expensive to build, so it waits in the site's slow lane, and readers with the same language
-share the result. The page has a budget of characters, and cuts the longest texts to stay within it.
+A briefing is expensive to build, so it waits in the site's slow lane, a queue that builds one page at a time.
+Readers with the same language share the result. The page has a budget of characters, and cuts the longest
+texts to stay within it.
+
+A topic is one section of the briefing: a vote, a group's report or an agenda item. Its text is
+`background.text`.
 """
 
 from __future__ import annotations
@@ -42,21 +46,20 @@ def routes(site: Site) -> list[Route]:
         )
         if shared_content is None:
             raise NoSuchPage
-        page = shared_content | await site.slow_lane.read(
-            lambda tx: _build_for_reader(tx, shared_content, visit)
-        )
+        own_content = await site.slow_lane.read(lambda tx: _build_for_reader(tx, shared_content, visit))
+        page = shared_content | own_content
         return await site.render_response(visit, "briefing.html", is_long=True, page=page)
 
     async def download(request: HttpRequest, visit: Visit) -> Response:
         number, extension = request.path_params["number"], request.path_params["ending"]
         if extension not in MEDIA_TYPES:
             raise NoSuchPage
-        order = await site.slow_lane.for_files.read(
+        job = await site.slow_lane.for_files.read(
             _build_file_order, number, extension, visit.l10n, visit.zone, visit.url
         )
-        if order is None:
+        if job is None:
             raise NoSuchPage
-        content = await site.workshop.fetch(order)
+        content = await site.workshop.fetch(job)
         return build_download_response(
             content, MEDIA_TYPES[extension], f"briefing-{number}.{visit.l10n.language}.{extension}"
         )
@@ -89,12 +92,16 @@ def _build_shared_content(tx: Transaction, number: int, l10n: Localizer, url: st
         "briefing": briefing,
         # The template caches its HTML here, for the other readers.
         "rendered": {},
+        # Notes on the votes that the meeting can close early.
         "room_ends": render_early_close_notes(tx, meeting, l10n),
+        # The number of characters at which the template cuts each text.
         "room": _calculate_max_length(lengths, PAGE_TEXT_BUDGET, MIN_CUT_LENGTH),
         "attached": _describe_attached_updates(tx, briefing, PAGE_TEXT_BUDGET - sum(lengths), l10n),
         "is_cancelled": meeting.dropped_at is not None,
+        # A meeting is ahead until it ends, and coming until it starts.
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": tx.now < meeting.starts_at,
+        # The briefing may change until the agenda is closed (its “freeze”) or the meeting starts.
         "is_final": tx.agenda.get_freeze(meeting.id) is not None or meeting.starts_at <= tx.now,
     }
 
@@ -123,26 +130,29 @@ def _calculate_max_length(lengths: Sequence[int], budget: int, min_length: int) 
     """
     remaining = budget
     for index, length in enumerate(sorted(lengths)):
-        if length > (equal_share := remaining // (len(lengths) - index)):
+        equal_share = remaining // (len(lengths) - index)
+        if length > equal_share:
             return max(equal_share, min_length)
         remaining -= length
-    return PAGE_TEXT_BUDGET
+    return PAGE_TEXT_BUDGET  # all texts fit, so none is cut
 
 
 def _describe_attached_updates(
     tx: Transaction, briefing: Briefing, budget: int, l10n: Localizer
 ) -> dict[str, list[Content]]:
-    """Returns the latest updates of each report, by the report's anchor.
+    """Returns the latest updates of each report, by the report's anchor (its id in the HTML).
 
     They share the `budget` of characters that the other texts have left.
     """
     reports = [report for report in briefing.reports if report.updates]
-    # Each report gets as many updates as fit at their minimum length, and at least one.
-    max_per_report = max(budget // (MIN_CUT_LENGTH + UPDATE_OVERHEAD) // max(len(reports), 1), 1)
+    # Each report gets an equal share of the updates that fit at their minimum length, and at least one.
+    max_updates = budget // (MIN_CUT_LENGTH + UPDATE_OVERHEAD)
+    max_per_report = max(max_updates // max(len(reports), 1), 1)
     updates_by_anchor = {report.anchor: report.updates[:max_per_report] for report in reports}
     lengths = [len(update.text) for updates in updates_by_anchor.values() for update in updates]
     max_length = _calculate_max_length(lengths, budget - UPDATE_OVERHEAD * len(lengths), MIN_CUT_LENGTH)
-    # If there are many updates, load all authors at once.
+    # If there are many updates, load all people at once instead of each author separately. `preload_people`
+    # only looks at the size of its argument, and `lengths` has one entry per update.
     tx.preload_people(lengths)
     return {
         anchor: [_describe_update(tx, update, max_length, l10n) for update in updates]
@@ -166,7 +176,7 @@ def _describe_update(tx: Transaction, update: Update, max_length: int, l10n: Loc
 def _build_file_order(
     tx: Transaction, number: int, extension: str, l10n: Localizer, zone: str, url: str
 ) -> DocumentJob | None:
-    """Returns the job from which the workshop generates the file. None if there is no such meeting."""
+    """Returns the job from which `site.workshop` generates the file. None if there is no such meeting."""
     meeting = tx.meetings.get(number)
     if meeting is None:
         return None

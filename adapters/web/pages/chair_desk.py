@@ -2,7 +2,9 @@
 
 The chair's desk is the page from which a meeting is run; `adapters.web.parts.chair_desk` builds it. Its form
 has the notes on one agenda item. A button named "press" runs a command, and one named "go" leads to a page.
-The page's script also saves the notes in the background. It adds the field "script", and gets JSON back.
+The hidden field "back" is the path of the page that had the form.
+
+The page's script also saves the notes automatically. It adds the field "script", and gets JSON back.
 """
 
 from __future__ import annotations
@@ -45,7 +47,8 @@ class Notes:
     def from_form(cls, form: Mapping[str, str]) -> Notes:
         """Reads the notes from a form.
 
-        The text area's name changes with the stored text, so that browsers do not restore an outdated one.
+        The text area's name is "notes" plus a digest of the stored text, so that browsers do not restore an
+        outdated text. That is why it is found by its prefix.
         """
         text = next((text for name, text in form.items() if name.startswith("notes")), "")
         return cls(form.get("item", ""), form.get("base", ""), text)
@@ -72,9 +75,8 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
     visit = await site.start_visit(request)
     desk_path = f"/meetings/{request.path_params['number']}"
     session.check_same_origin(request.headers, site.url)
-    form = await forms.read_fields(
-        request, forms.MAX_OVERSIZED_FORM_BYTES if visit.session else forms.MAX_FORM_BYTES
-    )
+    max_bytes = forms.MAX_OVERSIZED_FORM_BYTES if visit.session else forms.MAX_FORM_BYTES
+    form = await forms.read_fields(request, max_bytes)
     notes = Notes.from_form(form)
     is_autosave = "script" in form
     try:
@@ -99,8 +101,9 @@ async def _handle_form(site: Site, request: HttpRequest) -> Response:
 
 
 def _check_sender(form: Mapping[str, str], visit: Visit) -> None:
-    """Raises `NotSaved` if the sender is signed out, or the form's CSRF token does not match their
-    session.
+    """Raises `NotSaved` if the sender is signed out.
+
+    It does the same if the form's CSRF token does not match their session.
     """
     l10n = visit.l10n
     if visit.session is None:
@@ -130,7 +133,10 @@ async def _save_notes(site: Site, visit: Visit, notes: Notes, request_id: str) -
 
 
 def _describe_saved(tx: Transaction, notes: Notes, visit: Visit) -> Content:
-    """Returns the notes as they are stored now. "others" lists the text that the writer's copy lacks."""
+    """Returns the notes as they are stored now, for the page's script.
+
+    "others" lists the stored text that the writer's copy lacks, such as another writer's additions.
+    """
     stored = build_notes(tx, expect(tx.agenda.get(read_number(notes.item))), visit)
     return stored | {"others": list_additions(stored["text"], normalise_pasted_text(notes.text).strip())}
 
@@ -144,9 +150,7 @@ async def _render_retry_page(
     """
     if not notes.is_changed:
         return site.redirect(desk_path if visit.session else f"/sign-in?to={desk_path}")
-    page = {name: truncate_refused_text(text) for name, text in asdict(notes).items()} | {
-        "desk": desk_path,
-        "reason": failure.reason,
-    }
+    fields = {name: truncate_refused_text(text) for name, text in asdict(notes).items()}
+    page = fields | {"desk": desk_path, "reason": failure.reason}
     renderer = site.make_renderer(visit, needs_forms=True)
     return await site.render_response(visit, "unsaved_notes.html", renderer, status=failure.status, page=page)

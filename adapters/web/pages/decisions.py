@@ -1,8 +1,11 @@
 """The page “Decisions”, which searches the archive, and the pages of single decisions, outputs and calls.
 
 An entry in the archive is called a piece. It is a vote, a decision made in the room, an output (a group's
-document), an update, a call or a meeting's minutes. Readers who are not confirmed members only find public
-pieces, such as the outputs that a vote has endorsed.
+document), an update, a call or a meeting's minutes. A kind and a number identify it, such as vote 12.
+
+Readers who are not confirmed members only find public pieces, such as the outputs that a vote has endorsed.
+They also need access to the board, the page “Overview”, which the site's settings open to everybody, to those
+who are signed in, or to nobody.
 """
 
 from __future__ import annotations
@@ -69,16 +72,15 @@ class Query:
     @classmethod
     def from_params(cls, params: QueryParams) -> Query:
         """Parses the query parameters, and ignores invalid ones."""
-        page, when = params.get("page", ""), params.get("when", "")
         kind = params.get("kind", "")
-        number = when.removeprefix("m")
+        when = params.get("when", "")
         return cls(
-            params.get("q", "").replace("\0", "").strip()[:MAX_SEARCH_LENGTH],
-            kind if kind in _KIND_LABELS else "",
-            params.get("group", ""),
-            when if len(number) <= 9 and number.isascii() and number.isdecimal() and int(number) else "",
-            "yes" if params.get("endorsed") else "",
-            min(int(page[:9]), MAX_PAGES) if page.isascii() and page.isdecimal() and int(page[:9]) else 1,
+            q=params.get("q", "").replace("\0", "").strip()[:MAX_SEARCH_LENGTH],
+            kind=kind if kind in _KIND_LABELS else "",
+            group=params.get("group", ""),
+            when=when if _is_year_or_meeting(when) else "",
+            endorsed="yes" if params.get("endorsed") else "",
+            page=_parse_page_number(params.get("page", "")),
         )
 
     @property
@@ -89,6 +91,19 @@ class Query:
         """Returns the path and query of another page of the same results."""
         values = asdict(self) | {"page": page if page > 1 else ""}
         return f"/decisions?{urlencode({name: value for name, value in values.items() if value})}"
+
+
+def _is_year_or_meeting(when: str) -> bool:
+    """Whether this is a positive number of up to nine digits, with or without an "m" before it."""
+    number = when.removeprefix("m")
+    return len(number) <= 9 and number.isascii() and number.isdecimal() and int(number) > 0
+
+
+def _parse_page_number(text: str) -> int:
+    """Returns a number from 1 to `MAX_PAGES`. An invalid text means the first page."""
+    if not (text.isascii() and text.isdecimal()):
+        return 1
+    return min(int(text[:9]), MAX_PAGES) or 1
 
 
 def routes(site: Site) -> list[Route]:
@@ -114,6 +129,7 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Cont
     pieces = tx.archive.find(criteria, RESULTS_PER_PAGE, (query.page - 1) * RESULTS_PER_PAGE)
     total = tx.archive.count(criteria)
     has_more = total > query.page * RESULTS_PER_PAGE and query.page < MAX_PAGES
+    # With this, a result shows only the endorsed versions of an output.
     only_endorsed = bool(query.endorsed) or not visit.is_confirmed
     hits = search.list_hits(tx, pieces, l10n, RELATIVE_BASE_URL, criteria.terms, only_endorsed=only_endorsed)
     return {
@@ -128,9 +144,11 @@ def _build_page(tx: Transaction, query: Query, visit: Visit, site: Site) -> Cont
         ],
         "groups": [(group.slug, group.title_in(l10n.language)) for group in tx.groups.all()],
         "times": _list_periods(tx, l10n),
+        # Links to the minutes appear only before the reader has searched for anything.
         "records": minutes.link_published_minutes(tx, l10n, RELATIVE_BASE_URL) if query == Query() else (),
         "older": query.link_to(query.page + 1) if has_more else "",
-        "wider": Query(query.q).link_to(1),
+        # The same search without its filters.
+        "wider": Query(q=query.q).link_to(page=1),
     }
 
 
@@ -144,51 +162,57 @@ def _describe_search(query: Query, total: int, l10n: Localizer) -> str:
     if query.has_filters:
         count = l10n.count_words("{count} result", "{count} results", total)
         return count if total else l10n.words("No results")
-    return (
-        l10n.words("Decisions are listed first, followed by outputs") if total else l10n.words("Nothing yet.")
-    )
+    if not total:
+        return l10n.words("Nothing yet.")
+    return l10n.words("Decisions are listed first, followed by outputs")
 
 
 def _build_criteria(tx: Transaction, query: Query, visit: Visit, site: Site) -> SearchCriteria:
     """Converts the query to search criteria, restricted to what the reader may see."""
-    allowed_numbers = None if visit.is_confirmed else list_public_pieces(tx)
-    if allowed_numbers and site.board_visibility == "public":
-        allowed_numbers = {
-            **allowed_numbers,
-            PieceKind.PUBLIC_MINUTES: tx.minutes.list_published_meeting_ids(),
-        }
-    if query.endorsed:
-        allowed_numbers = _intersect(list_endorsed_pieces(tx), allowed_numbers)
+    allowed_numbers = _find_allowed_numbers(tx, query, visit, site)
     criteria = replace(
         search.parse_search_query(tx, query.q, site.localizers),
         allowed_numbers=allowed_numbers,
         puts_decisions_first=True,
     )
+    # Without a search, the page lists votes, decisions made in the room, and outputs.
     if not (query.q or query.has_filters):
         return replace(criteria, kinds=(*DECISION_KINDS, PieceKind.OUTPUT))
     if query.kind:
         kind = PieceKind(query.kind)
-        # The index has two kinds for minutes: the members' edition and the public one.
-        criteria = replace(
-            criteria, kinds=tuple(EDITION_BY_PIECE_KIND) if kind in EDITION_BY_PIECE_KIND else (kind,)
-        )
+        # The archive has two kinds of piece for minutes: the members' edition and the public one. A search
+        # for minutes includes both.
+        kinds = tuple(EDITION_BY_PIECE_KIND) if kind in EDITION_BY_PIECE_KIND else (kind,)
+        criteria = replace(criteria, kinds=kinds)
     if group := tx.groups.find_by_slug(query.group):
         # A search in the plenary also finds the pieces that belong to no group.
         no_group = (NO_GROUP,) if group.kind is GroupKind.PLENARY else ()
         criteria = replace(criteria, groups=(group.id, *no_group))
     if query.when.startswith("m"):
-        return replace(criteria, meeting_id=int(query.when[1:]))
+        return replace(criteria, meeting_id=int(query.when.removeprefix("m")))
     if query.when and 1970 <= int(query.when) <= 9998:
-        year_start, next_year_start = (
-            datetime(int(query.when) + n, 1, 1, tzinfo=ZoneInfo(tx.community.zone)) for n in (0, 1)
-        )
-        return replace(criteria, since=year_start, until=next_year_start)
+        year = int(query.when)
+        zone = ZoneInfo(tx.community.zone)
+        year_start = datetime(year, 1, 1, tzinfo=zone)
+        return replace(criteria, since=year_start, until=year_start.replace(year=year + 1))
     return criteria
+
+
+def _find_allowed_numbers(tx: Transaction, query: Query, visit: Visit, site: Site) -> PieceNumbers | None:
+    """Returns the numbers of the only pieces that this search may find, by kind. None allows all pieces."""
+    numbers = None if visit.is_confirmed else list_public_pieces(tx)
+    if numbers and site.board_visibility == "public":
+        numbers = {**numbers, PieceKind.PUBLIC_MINUTES: tx.minutes.list_published_meeting_ids()}
+    if query.endorsed:
+        return _intersect(list_endorsed_pieces(tx), numbers)
+    return numbers
 
 
 def _intersect(numbers: PieceNumbers, other: PieceNumbers | None) -> PieceNumbers:
     """Returns the numbers of each kind that are in both. If `other` is None, it restricts nothing."""
-    return numbers if other is None else {kind: {*numbers[kind]} & {*other[kind]} for kind in numbers}
+    if other is None:
+        return numbers
+    return {kind: set(numbers[kind]) & set(other[kind]) for kind in numbers}
 
 
 def _list_periods(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
@@ -200,7 +224,8 @@ def _list_periods(tx: Transaction, l10n: Localizer) -> list[tuple[str, str]]:
     listed_meetings = [
         m for m in tx.meetings.all() if not m.dropped_at and (m.starts_at <= tx.now or m == next_meeting)
     ]
-    years = range(tx.now.year, min((m.starts_at.year for m in listed_meetings), default=tx.now.year) - 1, -1)
+    first_year = min((m.starts_at.year for m in listed_meetings), default=tx.now.year)
+    years = reversed(range(first_year, tx.now.year + 1))
     meeting_options = [(f"m{m.id}", l10n.title(m)) for m in reversed(listed_meetings)]
     return [*meeting_options, *((str(year), str(year)) for year in years)]
 
@@ -218,7 +243,8 @@ class ResultRow:
 def _make_piece_handler(site: Site, kind: PieceKind) -> Callable[[HttpRequest], Awaitable[Response]]:
     async def show_piece(request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
-        number, can_see_board = request.path_params["number"], site.shows_board(visit)
+        number = request.path_params["number"]
+        can_see_board = site.shows_board(visit)
         card = await site.store.read(
             lambda tx: _render_piece(tx, Piece(kind, number), visit, can_see_board=can_see_board)
         )
@@ -231,15 +257,18 @@ def _make_piece_handler(site: Site, kind: PieceKind) -> Callable[[HttpRequest], 
 
 def _render_piece(tx: Transaction, piece: Piece, visit: Visit, *, can_see_board: bool) -> Card | None:
     """Returns the card of one piece, or None if it does not exist or the reader may not see it."""
-    if not visit.is_confirmed and not (
+    may_see = visit.is_confirmed or (
         can_see_board and piece.number in list_public_pieces(tx).get(piece.kind, ())
-    ):
+    )
+    if not may_see:
         return None
     card = search.render_piece(
         tx, piece, visit.member, visit.l10n, RELATIVE_BASE_URL, only_endorsed=not visit.is_confirmed
     )
     output = tx.outputs.get(piece.number) if piece.kind is PieceKind.OUTPUT and visit.is_confirmed else None
-    if card and output and (buttons := _build_output_buttons(tx, output, visit)):
+    if card is None or output is None:
+        return card
+    if buttons := _build_output_buttons(tx, output, visit):
         return replace(card, body=(*card.body, Actions(buttons)))
     return card
 
@@ -256,7 +285,10 @@ def _build_output_buttons(tx: Transaction, output: Output, visit: Visit) -> tupl
 
 
 def build_result_rows(hits: Iterable[search.Hit], visit: Visit) -> list[ResultRow]:
-    """Returns the rows for one reader. Those who are not confirmed members can only open final results."""
+    """Returns the rows for one reader.
+
+    Those who are not confirmed members get no link to a vote whose result has not been certified yet.
+    """
     return [
         ResultRow(
             hit,

@@ -1,6 +1,6 @@
 """The secretariat's desk: a page with its urgent tasks, and a form to import a list of organisations.
 
-An uploaded list is converted to text, and passed to the command `load`.
+An uploaded list is converted to text, and passed to `load`, the command that imports such lists.
 """
 
 from __future__ import annotations
@@ -59,7 +59,9 @@ def routes(site: Site) -> list[Route]:
         args = Args.from_form(
             {
                 "list": forms.clean_text(table.text),
+                # The command accepts a longer list from a web page than from a chat.
                 FROM_PAGE_FIELD: "yes",
+                # The names of the sheets that were read, if the file has several.
                 SHEETS_FIELD: forms.clean_text(table.sheets),
             }
         )

@@ -38,7 +38,8 @@ def routes(site: Site) -> list[Route]:
         number = request.path_params["number"]
         vote = await site.read_or_404(lambda tx: tx.votes.get(number))
         if vote.state is not VoteState.DRAFT:
-            return site.redirect(sanitise_path(f"/votes/{number}?{request.url.query}".rstrip("?")) or "/chat")
+            vote_path = f"/votes/{number}?{request.url.query}".rstrip("?")
+            return site.redirect(sanitise_path(vote_path) or "/chat")
         return await site.read_and_render(visit, "draft.html", lambda tx: _build_page(tx, vote, visit, site))
 
     return [Route("/drafts/{number:int}", site.require_sign_in(show_draft))]
@@ -54,6 +55,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     profile = tx.community.find_profile(vote.rule.profile)
     if profile is None or not may_change_draft(tx, reader, vote):
         return None
+    # The voter list. Its entries are called units, and are usually organisations.
     eligible_voters = build_roll(tx, vote, profile)
     group = tx.groups.get(vote.group_id)
     may_open = has_vote_right(reader, OPEN_ACTION_BY_BODY, vote)
@@ -61,10 +63,9 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
     obstacle_text = l10n.explain(obstacle) if obstacle else None
     has_public_board = site.board_visibility == "public"
     missing_file = render_missing_file_warning(tx, reader, vote, l10n, has_public_board=has_public_board)
+    units_without_voter = list_units_without_voter(tx, vote, eligible_voters)
     remarks = (
-        *drafts.render_warnings(
-            tx, vote, eligible_voters, list_units_without_voter(tx, vote, eligible_voters), l10n
-        ),
+        *drafts.render_warnings(tx, vote, eligible_voters, units_without_voter, l10n),
         *drafts.render_inactive_organisations(tx, vote, l10n),
         *(render_public_file_warning(tx, vote, l10n) if has_public_board else ()),
     )
@@ -74,6 +75,7 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "group": group.title_in(l10n.language),
         "question": questions.describe_question(vote.rule, l10n),
         "about": (
+            # What the vote would endorse, if anything.
             *render_subject(tx, vote, l10n, RELATIVE_BASE_URL),
             *(missing_file if visit.stores_files else ()),
             *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
@@ -82,14 +84,17 @@ def _build_page(tx: Transaction, vote: Vote, visit: Visit, site: Site) -> Conten
         "options": [
             name_option_with_letter(vote.rule, option.key, l10n.language) for option in vote.rule.options
         ],
+        # What the result will mean. A straw poll only says that it is not binding.
         "means": next(iter(describe_straw_poll(vote.rule, l10n)), describe_effect(vote.rule, group, l10n)),
         "secrecy": describe_secrecy(vote.rule, l10n),
         "voters": [unit.name for unit in eligible_voters],
         "rules": describe_rule(vote.rule, len(eligible_voters), l10n),
         "warnings": [part for part in remarks if _is_warning(part)],
         "remarks": [part for part in remarks if not _is_warning(part)],
+        # If there is such a text, it replaces the button *Open voting*.
         "instead_of_opening": obstacle_text if may_open else drafts.render_who_opens(tx, vote, l10n),
         "can_be_changed": drafting.can_edit_draft(tx, reader, vote),
+        # This is for the button *Add vote to agenda*.
         "can_be_handed_in": can_be_added_to_agenda(tx, vote),
     }
 

@@ -55,7 +55,8 @@ def make_exception_handlers(site: Site) -> dict[Any, Handler]:
         answer_token = request.query_params.get(ANSWER_PARAMETER)
         match error:
             case RequestRejected(status=403 | 404) if answer_token and request.method == "GET":
-                # A button has removed the page that it was on, so show its answer on the home page.
+                # The browser was sent back to a page to see the answer to a button, but that button has
+                # removed the page or the reader's access to it. Show the answer on the home page instead.
                 return site.redirect(f"/chat?{urlencode({ANSWER_PARAMETER: answer_token})}")
             case NotConfirmed():
                 return await _build_error_response(
@@ -63,7 +64,7 @@ def make_exception_handlers(site: Site) -> dict[Any, Handler]:
                 )
             case RequestRejected():
                 return await _build_error_response(
-                    site, request, error.status, error.reason, error.retry_after
+                    site, request, error.status, error.reason, retry_after=error.retry_after
                 )
             case HTTPException():
                 response = await _build_error_response(site, request, error.status_code, "no such page")
@@ -72,10 +73,10 @@ def make_exception_handlers(site: Site) -> dict[Any, Handler]:
             case Disconnected():
                 return Response(status_code=400)  # the client has already gone
             case Overloaded():
-                return await _build_error_response(site, request, 503, "too busy", 2)
+                return await _build_error_response(site, request, 503, "too busy", retry_after=2)
             case DocumentNotReady():
                 return await _build_error_response(
-                    site, request, 503, "the file is not ready", 60, message=_NOT_READY
+                    site, request, 503, "the file is not ready", retry_after=60, message=_NOT_READY
                 )
             case DocumentFailed():
                 return await _build_error_response(
@@ -132,8 +133,9 @@ async def _render_error_page(
 
 
 async def refuse_oversized_form(site: Site, request: HttpRequest, visit: Visit) -> Response:
-    """Refuses a form that is too large, and shows its texts again, because the browser may have
-    dropped them.
+    """Refuses a form that is too large.
+
+    It shows the form's texts again, because the browser may have dropped them.
     """
     form = await forms.read_fields(request, forms.MAX_OVERSIZED_FORM_BYTES)
     session.check_csrf_token(form.get("token", ""), visit.token)

@@ -33,7 +33,8 @@ async def answer_fewer_emails_link(site: Site, request: HttpRequest, visit: Visi
     reader = await site.store.read(lambda tx: _find_reader(tx, site, proof))
     if reader is None:
         return None
-    if is_done := request.method == "POST":
+    is_done = request.method == "POST"
+    if is_done:
         await site.store.run(lambda tx: tx.people.set(reader.id, wants_fewer=True))
     return await site.render_response(visit, "fewer_mails.html", proof=proof, is_done=is_done)
 
@@ -58,14 +59,13 @@ async def _answer_stop_link(site: Site, request: HttpRequest) -> Response:
 
 def _find_reader(tx: Transaction, site: Site, proof: str) -> Member | None:
     """Returns the member to whom the link was sent, if that email address is still theirs."""
+    member_id, _, _ = proof.partition(".")  # a proof is "MEMBER_ID.SIGNATURE"
     try:
-        member = tx.people.member(read_number(proof.partition(".")[0]))
+        member = tx.people.member(read_number(member_id))
     except LookupError:
         return None
+    # The mailbox has their verified address, which can differ from the one stored with the member.
     addresses = filter(None, (tx.mailboxes.get(member.id).address, member.mail))
     valid_proofs = (site.signer.build_reader_proof(member.id, address) for address in addresses)
-    return (
-        member
-        if any(hmac.compare_digest(proof.encode(), valid_proof.encode()) for valid_proof in valid_proofs)
-        else None
-    )
+    is_valid = any(hmac.compare_digest(proof.encode(), valid_proof.encode()) for valid_proof in valid_proofs)
+    return member if is_valid else None

@@ -1,7 +1,11 @@
 """Serves the files that members have uploaded, the page about one file, and the pictures that chats fetch.
 
-Members' files need a session or an API token, except the files of endorsed outputs, which are visible with
-the board. Chat platforms fetch pictures without signing in, so a picture's URL contains a secret.
+Members' files need a session or an API token. The files of endorsed outputs are an exception: anybody who may
+see the board (the page “Overview”) may have them. Chat platforms fetch pictures without signing in, so a
+picture's URL contains a secret.
+
+A file is “kept” if its content is stored. Otherwise it is still waiting to be stored, was not saved, or has
+been removed.
 """
 
 from __future__ import annotations
@@ -78,9 +82,8 @@ async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: Store
         return site.ask_to_sign_in(request)
     if file is None and not visit.is_confirmed:
         reason = l10n.text("You are not currently a confirmed member.")
-        return await _render_page(
-            site, visit, l10n.card(l10n.words("Only members can open files"), reason), 403
-        )
+        card = l10n.card(l10n.words("Only members can open files"), reason)
+        return await _render_page(site, visit, card, 403)
     if file is None:
         reason = l10n.text(
             "The file may have been deleted along with the update it was attached to, or the "
@@ -88,18 +91,17 @@ async def _show_page(site: Site, request: HttpRequest, visit: Visit, file: Store
         )
         card = l10n.card(l10n.words("This file is not available"), reason)
         return await _render_page(site, visit, card, 404)
-    subject = (
-        await site.store.read(lambda tx: _find_first_subject(tx, file, visit)) if visit.is_confirmed else None
-    )
-    return await _render_page(
-        site, visit, _render_file_card(file, l10n), HTTP_STATUS_BY_FILE_STATE[file.state], subject
-    )
+    subject = None
+    if visit.is_confirmed:
+        subject = await site.store.read(lambda tx: _find_first_subject(tx, file, visit))
+    card = _render_file_card(file, l10n)
+    return await _render_page(site, visit, card, HTTP_STATUS_BY_FILE_STATE[file.state], subject)
 
 
 async def _render_page(
     site: Site, visit: Visit, card: Card, status: int, subject: FileSubject | None = None
 ) -> Response:
-    # As on other error pages, changing the language then leads to the start page.
+    # With `is_error`, changing the language leads to the start page, as it does on other error pages.
     is_error = status != 200
     return await site.render_response(
         visit, "file.html", status=status, card=card, subject=subject, is_error=is_error
@@ -107,8 +109,9 @@ async def _render_page(
 
 
 def _find_first_subject(tx: Transaction, file: StoredFile, visit: Visit) -> FileSubject | None:
-    """Returns the first thing, such as an update, to which the file is attached and that the reader
-    may see.
+    """Returns the first thing, such as an update, to which the file is attached.
+
+    Only things that the reader may see count.
     """
     subjects = (find_subject(tx, key, visit) for key in tx.files.list_subjects(file.id))
     return next(filter(None, subjects), None)
@@ -147,5 +150,6 @@ async def _serve_picture(site: Site, request: HttpRequest) -> Response:
 
 
 def _find_picture(tx: Transaction, secret: str) -> StoredFile | None:
+    """Returns the picture with this secret, if it is attached to something that has not been withdrawn."""
     file = tx.files.find_by_secret(secret)
     return file if file and file.is_picture and is_posted(tx, file) else None

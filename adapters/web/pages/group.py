@@ -27,8 +27,9 @@ from bot.ports import Transaction
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
-        """Shows the tab “About” instead to readers who are not confirmed members, because they see no
-        updates.
+        """Shows the tab “About” instead to readers who are not confirmed members.
+
+        The reason is that they see no updates.
         """
         slug = request.path_params["slug"]
         if not visit.is_confirmed:
@@ -55,6 +56,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     call = tx.calls.get_next(group.id)
     return build_group_heading(tx, group, visit) | {
         **list_posts(tx, latest_updates, visit, shows_group=False),
+        # The number of chat channels in which a new update will also appear.
         "channels": len(tx.conversations.list_followers(group.id)),
         "votes": [
             build_vote_panel(tx, vote, visit) for vote in list_open_votes(tx) if vote.group_id == group.id
@@ -67,6 +69,7 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "news_schedule": news_schedules.render_group_schedule(tx, group, expect(visit.member), visit.l10n),
         "ask": request_updates_button(group, visit.l10n),
         "has_outputs": can_have_outputs(group) and uses_outputs(tx),
+        # Whether the reader may start a formal vote in this group, and whether they may start a poll.
         "starts": FORMAL_VOTE_FORM in allowed_forms,
         "asks": POLL_FORM in allowed_forms,
     }

@@ -1,7 +1,7 @@
 """The tab “About” of a working group: its mandate, outputs and links, and buttons to rename or close it.
 
-A mandate sets the group's objectives and deliverables for a period. An output is a document that the group
-has produced. A vote can endorse either of them.
+A mandate sets the group's objectives and deliverables for a period; its `charter` has that content. An output
+is a document that the group has produced. A vote can endorse a mandate or an output.
 """
 
 from __future__ import annotations
@@ -48,22 +48,26 @@ def build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     l10n = visit.l10n
     mandate = tx.mandates.get_current(group.id)
     objectives = mandate.charter.objectives if mandate else ()
+    # If the group has no purpose of its own, the page's heading shows the first objective as its purpose.
     if not group.entry.purpose:
-        objectives = objectives[1:]  # the first is shown as the purpose
-    subject = EndorsementSubject.of_mandate(group, mandate.version) if mandate else None
+        objectives = objectives[1:]
+    mandate_to_endorse = EndorsementSubject.of_mandate(group, mandate.version) if mandate else None
     page: Content = build_group_heading(tx, group, visit) | {
         "objectives": [plain(choose_translation(objective.texts, l10n)) for objective in objectives],
         "mandate": _build_mandate_bars(tx, mandate, l10n) if mandate else (),
-        "about": [endorsements.render_endorsement(tx, subject, l10n, RELATIVE_BASE_URL)] if subject else [],
+        "about": [endorsements.render_endorsement(tx, mandate_to_endorse, l10n, RELATIVE_BASE_URL)]
+        if mandate_to_endorse
+        else [],
     }
     if not visit.is_confirmed:
         return page
+    can_manage = page["runs"]  # true for the group's leads and for the secretariat
     return page | {
         "about": [*page["about"], *lifecycle.render_group_warnings(tx, group, l10n)],
-        # `page["runs"]` is true for the group's leads and for the secretariat.
-        "publishes": page["runs"] and can_have_outputs(group) and uses_outputs(tx),
+        # Whether the reader gets the button *Publish an output*, and the buttons to edit and close the group.
+        "publishes": can_manage and can_have_outputs(group) and uses_outputs(tx),
         "edits": visit.can_administer and group.state not in ENDED_STATES,
-        "outputs": _list_outputs(tx, group, visit, can_manage=page["runs"]),
+        "outputs": _list_outputs(tx, group, visit, can_manage=can_manage),
         "report": describe_report_status(tx, group, visit),
         "links": tx.groups.list_links(group.id),
     }
@@ -91,8 +95,9 @@ def _build_output_buttons(tx: Transaction, output: Output, visit: Visit) -> tupl
 
 
 def _build_mandate_bars(tx: Transaction, mandate: Mandate, l10n: Localizer) -> list[ProgressBar]:
-    """Returns one bar for the deliverables that are done, if there are any, and one for the time that has
-    passed.
+    """Returns one bar for the deliverables that are done, and one for the time that has passed.
+
+    The first bar is left out if there are no deliverables.
     """
     zone = tx.community.zone
     progress = classify_deliverables(mandate, tx.now, zone)
@@ -101,24 +106,24 @@ def _build_mandate_bars(tx: Transaction, mandate: Mandate, l10n: Localizer) -> l
 
 
 def _build_deliverables_bar(progress: DeliverableProgress, l10n: Localizer) -> ProgressBar:
-    done, late = len(progress.done), len(progress.overdue)
-    label = (
-        l10n.words(
-            "{done} of {of} deliverables done, {late} overdue", done=done, of=progress.total, late=late
-        )
-        if late
-        else l10n.words("{done} of {of} deliverables done", done=done, of=progress.total)
-    )
-    return label, 100 * done // progress.total, 100 * late // progress.total
+    done = len(progress.done)
+    late = len(progress.overdue)
+    total = progress.total
+    if late:
+        label = l10n.words("{done} of {of} deliverables done, {late} overdue", done=done, of=total, late=late)
+    else:
+        label = l10n.words("{done} of {of} deliverables done", done=done, of=total)
+    return label, 100 * done // total, 100 * late // total
 
 
 def _build_time_bar(mandate: Mandate, now: datetime, zone: str, l10n: Localizer) -> ProgressBar:
     starts_at = datetime.combine(mandate.charter.start, time(), ZoneInfo(zone))
     ends_at = find_mandate_end(mandate.charter, zone)
     elapsed_fraction = min(max((now - starts_at) / (ends_at - starts_at), 0), 1)
-    label = (
-        l10n.words("The mandate ended {ago}", ago=format_relative_time(ends_at, now, l10n.language))
-        if now >= ends_at
-        else l10n.words("The mandate ends {ahead}", ahead=format_relative_time(ends_at, now, l10n.language))
-    )
-    return f"{label} ({format_day(mandate.charter.end, l10n.language)})", int(100 * elapsed_fraction), 0
+    relative_end = format_relative_time(ends_at, now, l10n.language)
+    if now >= ends_at:
+        label = l10n.words("The mandate ended {ago}", ago=relative_end)
+    else:
+        label = l10n.words("The mandate ends {ahead}", ahead=relative_end)
+    last_day = format_day(mandate.charter.end, l10n.language)
+    return f"{label} ({last_day})", int(100 * elapsed_fraction), 0  # no part of this bar is overdue

@@ -22,7 +22,8 @@ def routes(site: Site) -> list[Route]:
 def _list_groups(tx: Transaction, visit: Visit) -> list[Content]:
     """Returns the groups that the reader gets to see, working groups first.
 
-    The others are groups that only share updates, which only confirmed members see, and bodies with seats.
+    Everybody also sees the bodies that have seats. Confirmed members also see the information groups, which
+    only share updates; `JOINABLE_KINDS` are these and the working groups.
     """
     groups = sorted(tx.groups.all(), key=lambda group: group.kind is not GroupKind.WORKING)
     entries = ((group, _describe_group(tx, group, visit)) for group in groups)
@@ -37,15 +38,13 @@ def _describe_group(tx: Transaction, group: Group, visit: Visit) -> Content:
     open_vote_count = len(tx.votes.list_live_in_group(group.id)) if visit.is_confirmed else 0
     is_member = visit.member is not None and any(m.member_id == visit.member.id for m in memberships)
     has_asked_to_join = visit.member is not None and group.id in tx.join_wishes.of_member(visit.member.id)
-    lead, call = (find_lead(tx, group), tx.calls.get_next(group.id)) if visit.is_confirmed else (None, None)
-    facts = (
-        l10n.count_words("{count} organisation", "{count} organisations", organisation_count)
-        if organisation_count
-        else "",
-        l10n.count_words("{count} open vote", "{count} open votes", open_vote_count)
-        if open_vote_count
-        else "",
-    )
+    lead = find_lead(tx, group) if visit.is_confirmed else None
+    call = tx.calls.get_next(group.id) if visit.is_confirmed else None
+    facts = []
+    if organisation_count:
+        facts.append(l10n.count_words("{count} organisation", "{count} organisations", organisation_count))
+    if open_vote_count:
+        facts.append(l10n.count_words("{count} open vote", "{count} open votes", open_vote_count))
     return {
         "slug": group.slug,
         "has_page": group.kind is GroupKind.WORKING,

@@ -1,7 +1,10 @@
 """The tab “People” of a working group: one list in which to add people and to change or end their roles.
 
-The list is a form with a menu of roles for each person. It carries digests of the roles that it showed
-("seen"), so that saving applies only the reader's own changes.
+The list is a form with a menu of roles for each person. A person can hold several roles, and the menu shows
+their main one. `OFFICE_ROLES` are the roles of those in charge: the leads and the focal point.
+
+The form carries digests of the roles that it showed ("seen"), so that saving applies only the reader's own
+changes.
 """
 
 from __future__ import annotations
@@ -49,12 +52,14 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
     search_text = visit.query.get("q", "")[:MAX_SEARCH_LENGTH].strip()
     start = read_number(visit.query.get("after", ""))
     matches = _find_people(tx, roles_by_member, search_text)
-    people_on_page = matches[start : start + PEOPLE_PER_PAGE]
+    end = start + PEOPLE_PER_PAGE
+    people_on_page = matches[start:end]
     stored_roles = {
         person_field_name(person.id): find_main_role(roles_by_member[person.id]) or NO_ROLE
         for person in people_on_page
     }
     selected_roles = {**stored_roles, **_read_unsaved_roles(visit, stored_roles)}
+    # People with the same roles get the same menu, so it is built once for each set of roles.
     list_options = cache(partial(_list_role_options, tx, group, visit.find_asker(tx), visit))
     rows = [
         {
@@ -71,12 +76,12 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "rows": rows,
         "seen": format_seen_digests(stored_roles),
         "new_roles": options_for_newcomers,
+        # The people who can be added. With None, the form has an input for typing a name instead.
         "others": _list_addable_people(tx, roles_by_member) if options_for_newcomers else None,
         "words": search_text,
         "is_long": len(roles_by_member) > PEOPLE_PER_PAGE,
-        "next": urlencode({"q": search_text, "after": start + PEOPLE_PER_PAGE})
-        if matches[start + PEOPLE_PER_PAGE :]
-        else "",
+        "next": urlencode({"q": search_text, "after": end}) if len(matches) > end else "",
+        # Organisations that will be removed from the group, because their last representative has left.
         "lapses": render_unrepresented_warnings(
             tx, list_last_representatives(tx, group)[:MAX_NAMED_VOTERS], visit.l10n
         ),
@@ -105,6 +110,7 @@ def _find_people(tx: Transaction, roles_by_member: Mapping[int, Roles], search_t
 
 def _read_unsaved_roles(visit: Visit, stored_roles: Mapping[str, str]) -> dict[str, str]:
     """Returns the roles that the reader had changed, by input name, if saving them was just refused."""
+    # `visit.answer` is the result of the form from which the reader has just returned, if any.
     command, fields = visit.answer.refused_inline_form if visit.answer else ("", {})
     if command != SAVE_ROLES_COMMAND or SEEN_DIGESTS_FIELD not in fields:
         return {}
@@ -119,7 +125,8 @@ def _list_role_options(
     Empty if the reader can change nothing.
     """
     choices = [] if group.state in ENDED_STATES else list_role_choices(tx, reader, group, current_roles)
-    return list_role_options(choices, visit.l10n) if set(choices) - {find_main_role(current_roles)} else []
+    other_choices = set(choices) - {find_main_role(current_roles)}
+    return list_role_options(choices, visit.l10n) if other_choices else []
 
 
 def _describe_person(tx: Transaction, person: Member, current_roles: Roles, visit: Visit) -> Content:
@@ -136,8 +143,9 @@ def _describe_person(tx: Transaction, person: Member, current_roles: Roles, visi
 
 
 def _list_addable_people(tx: Transaction, group_member_ids: Container[int]) -> list[tuple[str, str]] | None:
-    """Returns (value, label) options for the people who can be added, or None if there are too many
-    to list.
+    """Returns (value, label) options for the people who can be added.
+
+    It returns None if there are too many to list.
     """
     others = [person for person in tx.people.list_all_confirmed() if person.id not in group_member_ids]
     if len(others) > MAX_PERSON_OPTIONS:
@@ -147,6 +155,7 @@ def _list_addable_people(tx: Transaction, group_member_ids: Container[int]) -> l
 
 
 def _describe_voters(tx: Transaction, group: Group, visit: Visit) -> Content:
+    """Names the first entries of the group's voter list, which are usually organisations."""
     names = [unit.name for unit in list_group_units(tx, group.id)]
     return {
         "voters": visit.l10n.join_some(names[:MAX_NAMED_VOTERS], len(names)) if names else "",

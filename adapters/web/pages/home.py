@@ -1,15 +1,19 @@
 """A member's home page: their pending votes and duties, their groups' updates, and what is coming up.
 
 Duties are the things that a member has been asked to do, such as signing up for a meeting. Tasks are the
-secretariat's to-do list. `render_or_default` returns its second argument if building a section fails, so that
-the rest of the page still works.
+secretariat's to-do list. A panel is the dict that describes an open vote; its "waiting" is true if the reader
+still has to vote.
+
+`render_or_default` returns its second argument if building a section fails, so that the rest of the page
+still works.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import timedelta
 from functools import partial
+from typing import TypeVar
 from urllib.parse import urlencode
 
 from starlette.requests import Request as HttpRequest
@@ -57,6 +61,9 @@ MAX_RESULTS = 3
 MAX_POLLS = 5
 MAX_CALLS = 2
 
+T = TypeVar("T")
+D = TypeVar("D")
+
 
 def routes(site: Site) -> list[Route]:
     return [Route("/chat", partial(_show_home, site))]
@@ -66,18 +73,21 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
     """Shows the home page, unless the request has something else to finish first.
 
     Links in emails lead here with `?press=`, a button's command and arguments as JSON, or with `?fewer=`,
-    which asks for fewer emails. A form that was submitted while the member was signed out is offered again.
+    which asks for fewer emails. For a member who is signed in, `?fewer=` counts as a button with the command
+    `fewer`. A form that was submitted while the member was signed out is offered again.
     """
     visit = await site.start_visit(request)
     button_value = '["fewer"]' if "fewer" in request.query_params else request.query_params.get("press", "")
     if visit.session is None:
         sign_in_path = f"/sign-in?{urlencode({'press': button_value})}" if button_value else "/sign-in"
-        return await fewer_mails.answer_fewer_emails_link(site, request, visit) or site.redirect(sign_in_path)
+        fewer_emails_page = await fewer_mails.answer_fewer_emails_link(site, request, visit)
+        return fewer_emails_page or site.redirect(sign_in_path)
     if button_value:
         return await open_link(site, visit, button_value)
     if unsent_form := unsent_forms.read_saved_form(request):
         answer = await site.store.read(lambda tx: build_unsent_answer(tx, unsent_form, visit))
-        response = await redirect_to_answer(site, visit, answer, unsent_form.get("at", ""))
+        # The form's hidden field "at" identifies the page that showed it.
+        response = await redirect_to_answer(site, visit, answer, form_location=unsent_form.get("at", ""))
         unsent_forms.delete_saved_form(response)
         return response
     return await site.read_and_render(
@@ -86,62 +96,52 @@ async def _show_home(site: Site, request: HttpRequest) -> Response:
 
 
 def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
-    """Builds a member's home page. "others" are the open votes that need nothing from them."""
+    """Builds a member's home page. `mails` says whether Plenary can send email."""
     member = expect(visit.member)
     l10n = visit.l10n
+
     open_votes = list_vote_panels(tx, visit) if visit.is_confirmed else []
     pending_votes = [panel for panel in open_votes if panel["waiting"]]
-    tasks = (
-        render_or_default(lambda: list_secretariat_tasks(tx, l10n, can_send_email=mails), [])
-        if visit.can_administer
-        else []
-    )
-    # Leave out the duties that the list of tasks already shows.
-    duties = [
-        card
-        for _, card in list_to_dos(
-            tx, member, l10n, RELATIVE_BASE_URL, excluded_kinds=ON_DESK_KINDS if tasks else ()
-        )
-    ]
+    tasks = []
+    if visit.can_administer:
+        tasks = render_or_default(lambda: list_secretariat_tasks(tx, l10n, can_send_email=mails), [])
+    duties = _list_duties(tx, member, l10n, has_tasks=bool(tasks))
     sign_up_duty = next(filter(_asks_to_sign_up, duties), None)
     to_do_count = len(pending_votes) + len(duties) + len(tasks)
-    heading = l10n.count_words("{count} thing to do", "{count} things to do", to_do_count)
-    asker, max_results = visit.find_asker(tx), 1 if to_do_count else MAX_RESULTS
+
+    asker = visit.find_asker(tx)
     # An unconfirmed member may be waiting for confirmation that they work for their organisation.
     claim = None if visit.is_confirmed else find_claim(tx, member)
     claim_notice = render_pending_claim(tx, claim, l10n) if claim else None
-    own_group_ids = tx.memberships.list_group_ids(member.id) if visit.is_confirmed else set()
-    open_groups = (
-        g for g in tx.groups.all() if g.state not in FINAL_GROUP_STATES and g.kind is not GroupKind.PLENARY
-    )
-    groups = [group for group in open_groups if group.id in own_group_ids]
-    updates = (
-        render_or_default(lambda: _list_updates(tx, groups, visit), None) if visit.is_confirmed else None
-    )
-    idle_heading = claim_notice.title if claim_notice else l10n.words("Nothing to do")
+    groups = _list_own_groups(tx, member, visit)
+    max_results = 1 if to_do_count else MAX_RESULTS
+
+    def for_confirmed(build: Callable[[], T], fallback: D) -> T | D:
+        """Builds a section that only confirmed members get."""
+        return render_or_default(build, fallback) if visit.is_confirmed else fallback
+
+    updates = for_confirmed(lambda: _list_updates(tx, groups, visit), None)
     return {
-        "heading": heading if to_do_count else idle_heading,
+        "heading": _format_heading(to_do_count, claim_notice, l10n),
         "has_only_news": bool(updates and updates["posts"]) and not (to_do_count or claim_notice),
         "awaited": claim_notice,
-        "is_older": read_before_id(visit) is not None,
+        "is_older": read_before_id(visit) is not None,  # a later page, which has older updates
         "groups": _list_groups(tx, groups, l10n),
         "news": updates,
-        "calls": render_or_default(lambda: _list_calls(tx, groups, l10n), []) if visit.is_confirmed else [],
+        "calls": for_confirmed(lambda: _list_calls(tx, groups, l10n), []),
         **select_pending_votes(open_votes, l10n),
+        # The open votes that need no ballot from the reader.
         "others": [panel for panel in open_votes if not panel["waiting"]],
-        "duties": sorted(duties, key=lambda duty: duty is not sign_up_duty),
+        "duties": sorted(duties, key=lambda duty: duty is not sign_up_duty),  # signing up comes first
         "sign_up": sign_up_duty,
         "tasks": tasks,
         "now": tx.now,
-        "polls": render_or_default(lambda: _render_polls(tx, member, visit), [])
-        if visit.is_confirmed
-        else (),
-        "results": render_or_default(lambda: list(_list_results(tx, visit, max_results)), [])
-        if visit.is_confirmed
-        else (),
+        "polls": for_confirmed(lambda: _render_polls(tx, member, visit), ()),
+        "results": for_confirmed(lambda: list(_list_results(tx, visit, max_results)), ()),
         "meeting": render_or_default(
             lambda: _describe_meeting(tx, member, visit, has_sign_up_duty=bool(sign_up_duty)), None
         ),
+        # Whether the reader may start a vote, and whether they may start a poll.
         "starts": may_start_vote(asker),
         "asks": bool(list_pollable_groups(tx, asker)),
         "more": () if claim_notice else _list_buttons(visit, has_several_votes=len(pending_votes) > 1),
@@ -149,11 +149,36 @@ def build_home(tx: Transaction, visit: Visit, *, mails: bool) -> Content:
     }
 
 
+def _list_duties(tx: Transaction, member: Member, l10n: Localizer, *, has_tasks: bool) -> list[Card]:
+    """Returns the member's duties, without those that the list of tasks already shows."""
+    excluded_kinds = ON_DESK_KINDS if has_tasks else ()
+    to_dos = list_to_dos(tx, member, l10n, RELATIVE_BASE_URL, excluded_kinds=excluded_kinds)
+    return [card for _due_at, card in to_dos]
+
+
+def _list_own_groups(tx: Transaction, member: Member, visit: Visit) -> list[Group]:
+    """Returns a confirmed member's open groups, without the plenary (the group of all organisations)."""
+    own_group_ids = tx.memberships.list_group_ids(member.id) if visit.is_confirmed else set()
+    open_groups = (
+        g for g in tx.groups.all() if g.state not in FINAL_GROUP_STATES and g.kind is not GroupKind.PLENARY
+    )
+    return [group for group in open_groups if group.id in own_group_ids]
+
+
+def _format_heading(to_do_count: int, claim_notice: Card | None, l10n: Localizer) -> str:
+    if to_do_count:
+        return l10n.count_words("{count} thing to do", "{count} things to do", to_do_count)
+    return claim_notice.title if claim_notice else l10n.words("Nothing to do")
+
+
 def fingerprint_home(tx: Transaction, member: Member, open_vote_ids: Iterable[int]) -> str:
     """Returns a text that changes with the open votes, and with each new question or poll for this member.
 
-    A home page that is open in a browser compares it with its own, to notice that it is out of date.
+    A question is a private message that adds something to their to-do list. A home page that is open in a
+    browser has the fingerprint from when it was built. If the current one differs, the page is out of date.
     """
+    # Each generator yields at most one time: when the latest question was sent, and when the latest poll
+    # opened.
     question_times = (at for _, at in tx.messages.list_sent_to(member.id, 1, QUESTION_KINDS))
     poll_times = (poll.opened_at for poll in list_group_polls(tx, member)[:1])
     newest = max((*question_times, *poll_times), default=None)
@@ -197,7 +222,8 @@ def _list_calls(tx: Transaction, groups: Sequence[Group], l10n: Localizer) -> li
 def _render_polls(tx: Transaction, member: Member, visit: Visit) -> list[Card]:
     """Renders the polls of the member's groups.
 
-    If they have just pressed a button of a poll, that poll is at the top of the page, and is left out here.
+    If they have just pressed a button of a poll, the reply (`visit.answer`) already shows that poll at the
+    top of the page, so it is left out here.
     """
     answer_card = visit.answer.notice if visit.answer else None
     polls = list_group_polls(tx, member)[:MAX_POLLS]
@@ -209,12 +235,16 @@ def _render_polls(tx: Transaction, member: Member, visit: Visit) -> list[Card]:
 
 def _identify_poll(card: Card) -> tuple[object, ...]:
     """Returns a key for a poll's card. Two polls may have the same question, but their buttons differ."""
-    return card.title, *((button.command, button.args) for button in card.buttons[:1])
+    if not card.buttons:
+        return (card.title,)
+    first_button = card.buttons[0]
+    return card.title, (first_button.command, first_button.args)
 
 
 def _list_results(tx: Transaction, visit: Visit, limit: int) -> Iterator[tuple[int, str, str, Spans]]:
-    """Yields each recent result as the vote's number, the outcome, the style of its badge, and the
-    question.
+    """Yields each recent result.
+
+    A result consists of the vote's number, the outcome, the style of its badge, and the question.
     """
     l10n = visit.l10n
     for vote in tx.votes.list_in_state(states=COUNTED_STATES, limit=limit, latest=True):
@@ -238,7 +268,7 @@ def _describe_meeting(
     if has_sign_up_duty:
         participation = ()
     elif meeting.starts_at > tx.now and find_own_answer(tx, meeting, member):
-        # The meeting's page has the buttons.
+        # They have answered, so leave out the buttons. The meeting's page has them.
         participation = tuple(part for part in participation if isinstance(part, Text))
     return {
         "path": f"/meetings/{meeting.id}",

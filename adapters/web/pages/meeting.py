@@ -1,10 +1,14 @@
 """The page of a meeting before, during and after it.
 
 Live updates refresh some sections while the page is open. `build_live_parts` builds those, and `build_page`
-adds the rest. `build_once` lets all open pages share the parts that do not depend on the reader.
+adds the rest. `build_once` caches the parts that do not depend on the reader, so that all open pages share
+them. `render_or_default` returns its second argument if building a section fails.
 
 The “hall” is the state of a running meeting: its current item and votes. It is None at other times. While a
 meeting runs, the chair and the secretariat get the chair's desk instead of this page.
+
+A meeting is “coming” until it starts, and “ahead” until it ends. A cancelled one (`dropped_at`) is neither. A
+panel is the dict that describes an open vote. Papers are the links and files of an agenda item.
 """
 
 from __future__ import annotations
@@ -112,31 +116,31 @@ def build_page(
 ) -> Content | None:
     """Builds the whole page, or returns None if there is no such meeting.
 
-    Only confirmed members see names, the agenda and the link to take part. `unsaved` is an agenda form that
-    could not be saved, and is shown again.
+    Only confirmed members see names, the agenda and the link to take part. `mails` says whether Plenary can
+    send email. `unsaved` is an agenda form that could not be saved, and is shown again.
     """
     page = build_live_parts(tx, number, visit, mails=mails)
     if page is None:
         return None
     meeting = read_meeting(tx, number)
     l10n = visit.l10n
-    is_confirmed = visit.is_confirmed
-    editor = (
-        render_or_default(lambda: build_editor(tx, meeting, visit, unsaved), None)
-        if page["is_edited"]
-        else None
-    )
-    is_not_cancelled = meeting.dropped_at is None
+    editor = None
+    if page["is_edited"]:
+        editor = render_or_default(lambda: build_editor(tx, meeting, visit, unsaved), None)
+    is_cancelled = meeting.dropped_at is not None
     return page | {
+        # The first three keys replace values from `build_live_parts`. "is_whole" is false in a live update,
+        # and "room" has the texts about who is present.
         "is_whole": True,
         "room": describe_attendance(tx, meeting, l10n) if page["hall"] else None,
-        "is_edited": editor is not None,
+        "is_edited": editor is not None,  # also false if building the editor has failed
         "editor": editor,
-        "online": meeting.link if is_confirmed else "",
-        "timelines": render_or_default(lambda: _list_timelines(tx, meeting, visit), [])
-        if is_not_cancelled
-        else (),
+        "online": meeting.link if visit.is_confirmed else "",
+        "timelines": (
+            () if is_cancelled else render_or_default(lambda: _list_timelines(tx, meeting, visit), [])
+        ),
         "participants": render_or_default(lambda: _render_participants(tx, meeting, visit), []),
+        # In a small community, the list of participants is expanded from the start.
         "has_few": has_few_members(tx),
         "list_buttons": build_participant_buttons(meeting, l10n) if visit.can_administer else (),
         "signed_up": _count_signed_up(tx, meeting, visit),
@@ -151,44 +155,50 @@ def build_live_parts(tx: Transaction, number: int, visit: Visit, *, mails: bool)
         return None
     shared_content = build_once(tx, _describe_meeting, meeting, visit.anonymous)
     member = visit.member
-    is_confirmed = visit.is_confirmed
-    is_not_cancelled = meeting.dropped_at is None
+    is_cancelled = meeting.dropped_at is not None
+    is_over = not meeting.is_ahead(tx.now)
+    is_next = shared_content["is_next"]
+
+    # The agenda's editor takes the place of both the hall and the list of items.
     may_edit = visit.can_chair and can_edit_agenda(tx, visit.find_asker(tx), meeting.id)
     shows_editor = may_edit and can_be_edited(meeting, tx.now)
-    hall = build_hall(tx, meeting, visit) if is_confirmed and not shows_editor else None
-    is_over = not meeting.is_ahead(tx.now)
-    votes = _build_votes(tx, meeting, visit, hall) if hall or (is_confirmed and is_over) else None
+    shows_agenda = visit.is_confirmed and not shows_editor
+    hall = build_hall(tx, meeting, visit) if shows_agenda else None
+
+    # Open votes are shown during and after the meeting, and checking in only during it.
+    votes = _build_votes(tx, meeting, visit, hall) if hall or (visit.is_confirmed and is_over) else None
     panels = votes["panels"] if votes else ()
     participation = render_participation(tx, member, meeting, visit.l10n) if hall and member else []
     buttons = [button for part in participation if isinstance(part, Actions) for button in part.buttons]
+
     has_organisation = member is not None and member.organisation_id is not None
-    is_next = shared_content["is_next"]
+    is_agenda_open_to_reader = may_edit or (has_organisation and not shared_content["is_closed"])
+    shows_missing_reports = is_next and shared_content["is_coming"]
+    shows_preparation = visit.can_administer and not is_cancelled
     return shared_content | {
         "is_whole": False,
         "room": None,
         "is_edited": shows_editor,
+        # The first argument of the template's buttons whose other arguments are pairs of name and value.
         "by_name": NAMED_VALUES_MARKER,
         "hall": hall,
         "votes": votes,
+        # A past meeting links to the next one.
         "coming": tx.meetings.current_or_next() if is_over and not hall else None,
         "own": None if hall else build_personal_card(tx, meeting, visit),
-        "owed": find_open_duties(tx, member).updates
-        if member and is_next and shared_content["is_coming"]
-        else (),
-        "preparation": build_preparation(tx, meeting, visit, mails=mails)
-        if visit.can_administer and is_not_cancelled
-        else None,
-        "agenda": render_or_default(lambda: _list_agenda(tx, meeting, visit), [])
-        if is_confirmed and not shows_editor
-        else (),
-        "may_propose": is_next
-        and is_not_cancelled
-        and (may_edit or (has_organisation and not shared_content["is_closed"])),
+        # The groups that the reader leads, and that have not reported yet.
+        "owed": find_open_duties(tx, member).updates if member and shows_missing_reports else (),
+        "preparation": build_preparation(tx, meeting, visit, mails=mails) if shows_preparation else None,
+        "agenda": render_or_default(lambda: _list_agenda(tx, meeting, visit), []) if shows_agenda else (),
+        "may_propose": is_next and not is_cancelled and is_agenda_open_to_reader,
+        # The first vote in which the reader still has to vote, or 0.
         "to_vote": next((panel["number"] for panel in panels if panel["waiting"]), 0),
         "leads": visit.can_chair,
+        # The title of the minutes. The shared one is for ordinary readers, but the chair also sees drafts.
         "minutes": _find_minutes_title(tx, meeting, visit) if visit.can_chair else shared_content["minutes"],
         "link": meeting.link if hall else "",
         "taking_part": participation,
+        # A highlighted button among these asks the reader to check in.
         "should_check_in": any(button.style is Style.PRIMARY for button in buttons),
     }
 
@@ -197,8 +207,8 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
     """Builds the part of the page that has nothing about the individual reader."""
     l10n = visit.l10n
     is_confirmed = visit.is_confirmed
-    is_not_cancelled = meeting.dropped_at is None
-    is_coming = meeting.starts_at > tx.now and is_not_cancelled
+    is_cancelled = meeting.dropped_at is not None
+    is_coming = meeting.starts_at > tx.now and not is_cancelled
     papers_due_at = find_phases(tx, meeting)[Phase.PAPERS]
     days = format_day_range(meeting.starts_at, meeting.ends_at, visit.zone, l10n.language, has_year=True)
     return {
@@ -210,16 +220,16 @@ def _describe_meeting(tx: Transaction, meeting: Meeting, visit: Visit) -> Conten
         "is_ahead": meeting.is_ahead(tx.now),
         "is_coming": is_coming,
         "is_next": is_confirmed and is_next_meeting(tx, meeting.starts_at),
-        "is_cancelled": not is_not_cancelled,
-        "is_closed": tx.agenda.get_freeze(meeting.id) is not None,
+        "is_cancelled": is_cancelled,
+        "is_closed": tx.agenda.get_freeze(meeting.id) is not None,  # whether the agenda is closed
         "is_under_way": is_under_way(meeting, tx.now),
-        "summary": build_once(tx, _summarise, meeting, l10n) if is_confirmed and is_not_cancelled else (),
+        "summary": build_once(tx, _summarise, meeting, l10n) if is_confirmed and not is_cancelled else (),
         "papers_due": l10n.say("Papers are due {at}.", at=papers_due_at) if papers_due_at > tx.now else (),
-        "decided": render_or_default(lambda: list_decision_rows(tx, meeting, visit), [])
-        if is_confirmed
-        else (),
+        "decided": (
+            render_or_default(lambda: list_decision_rows(tx, meeting, visit), []) if is_confirmed else ()
+        ),
         "minutes": _find_minutes_title(tx, meeting, visit),
-        # Only the start and end, without the notice that a cancelled meeting has before them.
+        # Only the last element, which has the start and end. A cancelled meeting has a notice before it.
         "facts": cards.render_meeting_times(meeting, l10n)[-1:],
     }
 
@@ -247,8 +257,9 @@ def build_personal_card(tx: Transaction, meeting: Meeting, visit: Visit) -> Cont
     if member is None or member.organisation_id is None or not meeting.is_ahead(tx.now):
         return None
     answer = find_own_answer(tx, meeting, member)
-    question, *organisation_status, buttons = render_registration(tx, member, meeting, l10n)
+    own_status, *organisation_status, buttons = render_registration(tx, member, meeting, l10n)
     is_attending = is_signed_up(tx, meeting, member.organisation_id) and answer not in (None, Attendance.NO)
+    status_lines = [own_status] if is_attending else [own_status, *organisation_status]
     tasks = describe_member_duties(tx, meeting, member, l10n)
     time_zone_notes = [l10n.words("Local time: {place}", place=visit.zone_name)]
     if to_local(meeting.starts_at, meeting.zone) != to_local(meeting.starts_at, visit.zone):
@@ -257,7 +268,7 @@ def build_personal_card(tx: Transaction, meeting: Meeting, visit: Visit) -> Cont
     return {
         "begins": visit.reader.format_time(meeting.starts_at),
         "clocks": " · ".join(time_zone_notes),
-        "lines": (question, *(() if is_attending else organisation_status), *tasks),
+        "lines": (*status_lines, *tasks),
         "has_answered": answer is not None,
         "comes": answer is not Attendance.NO,
         "buttons": buttons.buttons if isinstance(buttons, Actions) else (),
@@ -283,6 +294,8 @@ def _count_signed_up(tx: Transaction, meeting: Meeting, visit: Visit) -> Content
     registrations = tx.sign_ups.registrations(meeting.id)
     answers = Counter(registration.attendance for registration in registrations)
     organisation_ids = {
+        # The member organisations, from the snapshot that is stored for the meeting, or otherwise as of
+        # today.
         *tx.days.list_organisations(meeting.id),
         *(sign_up.organisation_id for sign_up in registrations),
     }
@@ -316,8 +329,10 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
     items = build_once(tx, list_agenda_items, meeting)
     progress = build_once(tx, read_progress, meeting) if is_under_way(meeting, tx.now) else Progress()
     states = dict.fromkeys(progress.done_ids, l10n.words("finished"))
-    states |= {progress.next.id: l10n.words("next")} if progress.next else {}
-    states |= {progress.current.id: l10n.words("now")} if progress.current else {}
+    if progress.next:
+        states[progress.next.id] = l10n.words("next")
+    if progress.current:
+        states[progress.current.id] = l10n.words("now")
     return [
         {
             "item": item,
@@ -337,27 +352,27 @@ def _describe_items(tx: Transaction, meeting: Meeting, l10n: Localizer) -> list[
 def _find_minutes_title(tx: Transaction, meeting: Meeting, visit: Visit) -> str:
     """Returns the title of the meeting's minutes, or "" if there are none that the reader may see."""
     minutes = tx.minutes.get(meeting.id)
-    # Minutes get their number when they are published. Visitors see only those.
-    if minutes and (
-        minutes.number or visit.can_chair or (visit.is_confirmed and find_members_version(tx, minutes))
-    ):
+    if minutes is None:
+        return ""
+    # Minutes get their number when they are published. Before that, members may read a version that was sent
+    # to them for review.
+    is_published = bool(minutes.number)
+    if is_published or visit.can_chair or (visit.is_confirmed and find_members_version(tx, minutes)):
         return minutes_cards.format_minutes_title(tx, minutes, visit.l10n)
     return ""
 
 
 def _list_timelines(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Content]:
-    """Returns each session with one timeline per `ParticipantZone`, which is a time zone from which people
-    take part.
-    """
-    rooms = find_rooms(tx, meeting)
+    """Returns each session with one timeline for each time zone from which people take part."""
+    zones = find_rooms(tx, meeting)
     return [
         {
             "name": sessions.format_session_name(tx, session, number, visit.l10n),
             "id": session.id,
             "when": _format_period(session, visit),
-            "asleep": sessions.render_night_note(session, rooms, visit.l10n),
+            "asleep": sessions.render_night_note(session, zones, visit.l10n),
             "file": f"{RELATIVE_BASE_URL}/calendar/sessions/{session.id}.ics",
-            "rows": [_build_timeline(session, room, visit) for room in rooms],
+            "rows": [_build_timeline(session, zone, visit) for zone in zones],
         }
         for number, session in number_sessions(tx, meeting)
     ]
@@ -374,15 +389,18 @@ def _format_period(session: Session, visit: Visit) -> str:
     return f"{visit.reader.format_time(session.starts_at)}–{until}"
 
 
-def _build_timeline(session: Session, room: ParticipantZone, visit: Visit) -> Content:
-    """Describes the day around a session in one time zone, as text and as bars for the session and the
-    nights.
+def _build_timeline(session: Session, participant_zone: ParticipantZone, visit: Visit) -> Content:
+    """Describes the day around a session in one time zone.
+
+    The description consists of text, and of bars for the session and the nights.
     """
     begins, ends = find_day_around(session)
     return {
-        "where": sessions.describe_room_zone(room, visit.l10n),
-        "words": sessions.format_local_hours(session, room.zone, visit.l10n),
-        "nights": [_measure_bar(night, begins, ends) for night in find_nights(begins, ends, room.zone)],
+        "where": sessions.describe_room_zone(participant_zone, visit.l10n),
+        "words": sessions.format_local_hours(session, participant_zone.zone, visit.l10n),
+        "nights": [
+            _measure_bar(night, begins, ends) for night in find_nights(begins, ends, participant_zone.zone)
+        ],
         "session": _measure_bar((session.starts_at, session.ends_at), begins, ends),
     }
 

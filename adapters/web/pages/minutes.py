@@ -1,6 +1,10 @@
 """Serves the minutes of a meeting: their page, on which the secretariat edits them, and their files.
 
 Minutes have numbered versions, and two editions: one for members, and a public one without people's names.
+The draft is not a stored version, but is generated from the current data. A `MinutesSelection` has one
+version, or None for the draft, and the editions that the reader may see. An `Audience` is a reader's language
+and permissions, without anything personal.
+
 One handler serves `/notes/MEETING[/VERSION][/RESOURCE]`, where the resource is:
 
 - nothing for the page, or "public" for the page with the public edition
@@ -23,7 +27,7 @@ from adapters.text.local_urls import is_local_url
 from adapters.web.downloads import build_download_response, build_file_name, describe_missing_font
 from adapters.web.parts.minutes_sheet import MinutesSelection, build_sheet
 from adapters.web.site import NoSuchPage, Site
-from adapters.web.visits import RELATIVE_BASE_URL, Audience, Content
+from adapters.web.visits import RELATIVE_BASE_URL, Audience, Content, Visit
 from bot.domain.community import Logo, choose_name
 from bot.domain.expecting import expect
 from bot.domain.meetings.minutes import Edition, Minutes, MinutesPart, MinutesState
@@ -49,7 +53,7 @@ _ANNEX_PARTS = (MinutesPart.VOTES, MinutesPart.ELECTIONS, MinutesPart.ATTENDANCE
 class _Download:
     name: str
     content: DocumentJob | bytes
-    """The file's bytes, or the job from which the workshop generates them."""
+    """The file's bytes, or the job from which `site.workshop`, the document generator, writes them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,11 +67,14 @@ class _Unreleased:
 
 def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest) -> Response:
-        visit, params = await site.start_visit(request), request.path_params
+        visit = await site.start_visit(request)
+        params = request.path_params
         resource = params.get("file", "")
-        extension = resource.rpartition(".")[2]
-        lane = site.slow_lane.for_files if extension in MEDIA_TYPES else site.slow_lane
-        content = await lane.read_cached(
+        # Minutes are expensive to build, so they wait in a queue, the slow lane. Documents such as PDFs have
+        # a separate queue. The result is reused until the store changes or the next minute begins.
+        is_document = _get_extension(resource) in MEDIA_TYPES
+        lane = site.slow_lane.for_files if is_document else site.slow_lane
+        found = await lane.read_cached(
             expect(visit.now),
             _read_resource,
             params["meeting"],
@@ -76,26 +83,36 @@ def routes(site: Site) -> list[Route]:
             site,
             visit.audience,
         )
-        if content is None and visit.session is None:
+        if found is None and visit.session is None:
             return site.ask_to_sign_in(request)
-        if content is None:
+        if found is None:
             raise NoSuchPage
-        if isinstance(content, _Unreleased):
-            status = 403 if content.is_written and not resource else 404
-            return await site.render_response(visit, "card.html", status=status, page=content.card)
-        if isinstance(content, dict):
-            template = "minutes_files.html" if resource == "downloads" else "minutes.html"
-            return await site.render_response(visit, template, is_long=True, page=content)
-        if isinstance(content, Logo):
-            return Response(content.image, media_type=content.media)
-        file = content.content
-        file_bytes = file if isinstance(file, bytes) else await site.workshop.fetch(file)
-        return build_download_response(
-            file_bytes, MEDIA_TYPES.get(extension, "application/json"), content.name
-        )
+        return await _respond(site, visit, resource, found)
 
-    paths = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
-    return [Route(f"/notes/{{meeting:int}}{params}", show) for params in paths]
+    suffixes = ("", "/{version:int}", "/{version:int}/{file}", "/{file}")
+    return [Route(f"/notes/{{meeting:int}}{suffix}", show) for suffix in suffixes]
+
+
+def _get_extension(file_name: str) -> str:
+    return file_name.rpartition(".")[2]
+
+
+async def _respond(
+    site: Site, visit: Visit, resource: str, found: Content | _Download | Logo | _Unreleased
+) -> Response:
+    """Turns the result of `_read_resource` into a notice, a page, the logo or a download."""
+    if isinstance(found, _Unreleased):
+        status = 403 if found.is_written and not resource else 404
+        return await site.render_response(visit, "card.html", status=status, page=found.card)
+    if isinstance(found, dict):  # the `Content` of a page
+        template = "minutes_files.html" if resource == "downloads" else "minutes.html"
+        return await site.render_response(visit, template, is_long=True, page=found)
+    if isinstance(found, Logo):
+        return Response(found.image, media_type=found.media)
+    content = found.content
+    file_bytes = content if isinstance(content, bytes) else await site.workshop.fetch(content)
+    media_type = MEDIA_TYPES.get(_get_extension(resource), "application/json")
+    return build_download_response(file_bytes, media_type, found.name)
 
 
 def _read_resource(
@@ -119,11 +136,9 @@ def _read_resource(
         return _build_downloads(tx, selection, site, audience)
     if resource == Edition.PUBLIC:
         return build_sheet(tx, selection.choose_public_edition(), audience, site.url)
-    return (
-        _find_file(tx, selection, resource, site, audience)
-        if resource
-        else build_sheet(tx, selection, audience, site.url)
-    )
+    if resource:
+        return _find_file(tx, selection, resource, site, audience)
+    return build_sheet(tx, selection, audience, site.url)
 
 
 def _find_minutes(
@@ -131,29 +146,32 @@ def _find_minutes(
 ) -> MinutesSelection | _Unreleased | None:
     """Selects the version and the editions that the reader gets. None if there is nothing for them.
 
-    The chair and the secretariat have a draft from the start of the meeting. Visitors only get the published
-    version, and only if the board is public.
+    - The chair and the secretariat get every version, and have a draft from the start of the meeting.
+    - Other confirmed members get only the versions that are released to members, and otherwise a notice.
+    - Visitors get only the published version, and only if the board (the page “Overview”) is public.
     """
-    meeting, minutes = tx.meetings.get(meeting_id), tx.minutes.get(meeting_id)
+    meeting = tx.meetings.get(meeting_id)
+    minutes = tx.minutes.get(meeting_id)
     if meeting is None or (minutes is None and not meeting.has_begun(tx.now)):
         return None
-    minutes = minutes or Minutes(meeting_id, ())
+    minutes = minutes or Minutes(meeting_id, versions=())
     state = read_minutes_state(tx, minutes)
     version = next((version for version in minutes.versions if version.number == version_number), None)
     if version_number and version is None:
         return None
     has_draft = state is MinutesState.DRAFT or (audience.can_chair and has_unsent_corrections(tx, minutes))
+    # A URL without a version means the draft if there is one, and `version` then stays None. Otherwise it
+    # means the latest version.
     if not version_number and not has_draft:
         version = minutes.latest
     if audience.can_chair:
         return MinutesSelection(meeting, minutes, state, version, tuple(Edition), reads_drafts=True)
     if audience.is_confirmed:
+        # Instead of the draft, a member gets the latest version that members may read.
         version = version or find_members_version(tx, minutes)
         if version is None or not can_members_read(tx, minutes, version):
-            return _Unreleased(
-                render_unreadable_version(tx, minutes, audience.l10n, RELATIVE_BASE_URL),
-                bool(minutes.versions),
-            )
+            notice = render_unreadable_version(tx, minutes, audience.l10n, RELATIVE_BASE_URL)
+            return _Unreleased(notice, is_written=bool(minutes.versions))
         return MinutesSelection(meeting, minutes, state, version, tuple(Edition))
     is_public = (
         state is MinutesState.PUBLISHED and version is minutes.latest and site.board_visibility == "public"
@@ -163,6 +181,7 @@ def _find_minutes(
 
 def _build_downloads(tx: Transaction, selection: MinutesSelection, site: Site, audience: Audience) -> Content:
     l10n = audience.l10n
+    lists_versions = audience.is_confirmed and bool(selection.minutes.versions)
     return {
         "minutes": selection,
         "title": cards.format_minutes_title(tx, selection.minutes, l10n),
@@ -175,20 +194,16 @@ def _build_downloads(tx: Transaction, selection: MinutesSelection, site: Site, a
             selection.minutes, selection.version, selection.editions[0], l10n
         ),
         "gives_content": selection.can_download_content(tx, l10n),
-        "versions": _list_versions(tx, selection, l10n)
-        if audience.is_confirmed and selection.minutes.versions
-        else None,
+        "versions": _list_versions(tx, selection, l10n) if lists_versions else None,
     }
 
 
 def _list_versions(tx: Transaction, selection: MinutesSelection, l10n: Localizer) -> Table:
     minutes = selection.minutes
     rows: list[tuple[Spans, ...]] = []
-    for version in (
-        stored_version
-        for stored_version in minutes.versions
-        if selection.reads_drafts or can_members_read(tx, minutes, stored_version)
-    ):
+    for version in minutes.versions:
+        if not (selection.reads_drafts or can_members_read(tx, minutes, version)):
+            continue
         member = tx.people.member(version.member_id) if version.member_id is not None else None
         author = name_in_document(member, l10n) if member else "Plenary"
         link = Link(str(version.number), f"/notes/{minutes.meeting_id}/{version.number}")
@@ -213,11 +228,12 @@ def _find_file(
     for edition in selection.editions:
         for language in tx.community.languages:
             if name in (f"{edition}.{language}.{extension}" for extension in MEDIA_TYPES):
-                document = _build_document(
-                    tx, selection, edition, site.localizers(language).fit(tx.community), site.url
-                )
-                order = build_document_job(document, name.rpartition(".")[2])
-                return _Download(build_file_name(document.footer, suffix), order)
+                # `fit` chooses the wording for a club or for a community of organisations.
+                l10n = site.localizers(language).fit(tx.community)
+                document = _build_document(tx, selection, edition, l10n, site.url)
+                job = build_document_job(document, _get_extension(name))
+                title = document.footer
+                return _Download(build_file_name(title, suffix), job)
     return None
 
 
@@ -225,7 +241,8 @@ def _build_document(
     tx: Transaction, selection: MinutesSelection, edition: Edition, l10n: Localizer, url: str
 ) -> Document:
     """Builds the document from which the files of one edition are generated."""
-    minutes, version = selection.minutes, selection.version
+    minutes = selection.minutes
+    version = selection.version
     content = selection.read_content(tx, l10n)
     card = full_text.render_edition(
         tx, minutes, content, version, edition, l10n, url=None if is_local_url(url) else url
@@ -237,7 +254,8 @@ def _build_document(
     document = Document(
         card, selection.meeting.zone, at, author, card.title, font_notice=describe_missing_font(l10n)
     )
-    # A version that was drafted without item numbers has no summary, and gets another layout.
+    # Early versions were drafted without item numbers and without a summary of the outcomes. They keep their
+    # layout, in which the annex begins on a new page.
     if read_summary(content.find_outcomes(l10n.language)) is None:
         return replace(document, annex=_find_annex(card, content, l10n))
     title = cards.format_minutes_title(tx, minutes, l10n, has_number=False)
@@ -246,12 +264,17 @@ def _build_document(
 
 
 def _find_annex(card: Card, content: minutes_versions.Content, l10n: Localizer) -> Text:
-    """Returns the heading with which the annex begins, in a version that was drafted without item numbers."""
+    """Returns the heading with which the annex begins, in a version that has the early layout.
+
+    That is the first heading of one of the `_ANNEX_PARTS`. The earliest versions have no `outcomes`, and use
+    their last heading.
+    """
     annex_titles = {
         part.title for part_kind, part in content.list_parts(l10n.language) if part_kind in _ANNEX_PARTS
     }
     headings = [part for part in card.body if isinstance(part, Text) and part.style is Style.HEADING]
-    return next(
-        (heading for heading in headings if content.outcomes and plain(heading.spans) in annex_titles),
-        headings[-1],
-    )
+    if content.outcomes:
+        for heading in headings:
+            if plain(heading.spans) in annex_titles:
+                return heading
+    return headings[-1]

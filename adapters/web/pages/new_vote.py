@@ -2,14 +2,15 @@
 
 `/start` links to the two forms, to the reader's drafts, and to earlier votes that can be repeated.
 
-A `form_location` is the path of a page with a form, without its first slash: "start/ask", "start/decide" or
-"drafts/12/change". A form name, which the template calls a “door”, is "ask" or "decide".
+Each form has a name: "ask" for a poll, and "decide" for a formal vote. URL patterns and the template call
+that name a “door”. A `form_location` is the path of a page with a form, without its first slash: "start/ask",
+"start/decide" or "drafts/12/change".
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from urllib.parse import urlencode
@@ -60,12 +61,8 @@ def routes(site: Site) -> list[Route]:
         page = await site.store.read(lambda tx: _build_form_page(tx, form_location, visit))
         if page is None:
             return site.redirect("/start")
-        return await site.render_response(
-            visit,
-            "new_vote_form.html",
-            site.make_renderer(replace(visit, return_path="/chat"), at=form_location),
-            page=page,
-        )
+        renderer = site.make_renderer(replace(visit, return_path="/chat"), at=form_location)
+        return await site.render_response(visit, "new_vote_form.html", renderer, page=page)
 
     return [
         site.route("/start", "new_vote.html", _build_page),
@@ -106,8 +103,12 @@ def find_draft_number(reply: Reply) -> int:
 
     A draft is recognised by its *Discard* button.
     """
-    buttons = reply.view.buttons if isinstance(reply.view, Card) and not reply.refused else ()
-    return next((parse_vote_number(button.args[0]) for button in buttons if button.command == "discard"), 0)
+    if not isinstance(reply.view, Card) or reply.refused:
+        return 0
+    for button in reply.view.buttons:
+        if button.command == "discard":
+            return parse_vote_number(button.args[0])
+    return 0
 
 
 def list_groups_by_form(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
@@ -121,12 +122,14 @@ def list_groups_by_form(tx: Transaction, visit: Visit) -> dict[str, set[int]]:
 
 
 def _choose_form_name(vote: Vote) -> str:
+    # A straw poll is a vote that decides nothing.
     return POLL_FORM if vote.rule.straw else FORMAL_VOTE_FORM
 
 
 def find_repeat_path(tx: Transaction, vote: Vote, groups_by_form: Mapping[str, Container[int]]) -> str:
-    """Returns the path of a form that is filled in from an earlier vote, or "" if the reader cannot repeat
-    it.
+    """Returns the path of a form that is filled in from an earlier vote.
+
+    It returns "" if the reader cannot repeat that vote.
     """
     form_name = _choose_form_name(vote)
     can_repeat = vote.group_id in groups_by_form.get(form_name, ()) and new_votes.can_be_repeated(tx, vote)
@@ -141,13 +144,11 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
     may_start_formal_vote = FORMAL_VOTE_FORM in groups_by_form
     group = visit.query.get("group", "")
     group_query = f"?{urlencode({'group': group})}" if group else ""
-    recent_votes = (
-        tx.votes.list_in_state(states=COUNTED_STATES, limit=RECENT_VOTES_SEARCHED, latest=True)
-        if groups_by_form
-        else ()
-    )
+    recent_votes: Sequence[Vote] = ()
+    if groups_by_form:
+        recent_votes = tx.votes.list_in_state(states=COUNTED_STATES, limit=RECENT_VOTES_SEARCHED, latest=True)
+    # A reader who may not start a formal vote sees who may, and who leads their groups.
     leads = () if may_start_formal_vote else tuple(_list_leads(tx, member, l10n))
-    repeat_paths = ((vote, find_repeat_path(tx, vote, groups_by_form)) for vote in recent_votes)
     return {
         "doors": [
             (
@@ -160,14 +161,23 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
         "who": () if may_start_formal_vote else _explain_who_may_start(tx, visit),
         "leads": (Fields(leads, l10n.language),) if leads else (),
         "drafts": [
-            _describe_vote(tx, vote, f"/drafts/{vote.id}", l10n)
-            | {"can_be_changed": drafting.can_edit_draft(tx, visit.find_asker(tx), vote)}
-            for vote in drafting.list_drafts(tx, visit.find_asker(tx))
+            _describe_draft(tx, vote, visit) for vote in drafting.list_drafts(tx, visit.find_asker(tx))
         ],
-        "past": [_describe_vote(tx, vote, path, l10n) for vote, path in repeat_paths if path][
-            :MAX_REPEATABLE_VOTES
-        ],
+        "past": _list_repeatable_votes(tx, recent_votes, groups_by_form, l10n),
     }
+
+
+def _describe_draft(tx: Transaction, vote: Vote, visit: Visit) -> Content:
+    description = _describe_vote(tx, vote, f"/drafts/{vote.id}", visit.l10n)
+    return description | {"can_be_changed": drafting.can_edit_draft(tx, visit.find_asker(tx), vote)}
+
+
+def _list_repeatable_votes(
+    tx: Transaction, votes: Sequence[Vote], groups_by_form: Mapping[str, Container[int]], l10n: Localizer
+) -> list[Content]:
+    repeat_paths = ((vote, find_repeat_path(tx, vote, groups_by_form)) for vote in votes)
+    repeatable = [_describe_vote(tx, vote, path, l10n) for vote, path in repeat_paths if path]
+    return repeatable[:MAX_REPEATABLE_VOTES]
 
 
 def _describe_vote(tx: Transaction, vote: Vote, path: str, l10n: Localizer) -> Content:
@@ -175,6 +185,7 @@ def _describe_vote(tx: Transaction, vote: Vote, path: str, l10n: Localizer) -> C
     form_name = _choose_form_name(vote)
     return {
         "number": vote.id,
+        # The small line above the question.
         "over": f"{l10n.words(_TITLES[form_name])} · {group}",
         "question": describe_question(vote.rule, l10n),
         "address": path,
@@ -182,10 +193,10 @@ def _describe_vote(tx: Transaction, vote: Vote, path: str, l10n: Localizer) -> C
 
 
 def _explain_who_may_start(tx: Transaction, visit: Visit) -> Spans:
-    action = Action.DRAFT_GROUP_VOTE
-    return visit.l10n.phrase(
-        build_permission_refusal(action, NO_TARGET, visit.find_asker(tx), tx, visit.l10n.language).phrase
-    )
+    """Returns the text with which drafting a vote would be refused. It says who may do that."""
+    reader = visit.find_asker(tx)
+    refusal = build_permission_refusal(Action.DRAFT_GROUP_VOTE, NO_TARGET, reader, tx, visit.l10n.language)
+    return visit.l10n.phrase(refusal.phrase)
 
 
 def _list_leads(tx: Transaction, member: Member, l10n: Localizer) -> Iterator[tuple[str, Spans]]:
@@ -207,26 +218,32 @@ def _build_form_page(tx: Transaction, form_location: str, visit: Visit) -> Conte
     the earlier vote in `?like=`.
     """
     answer = stored_answers.find_answer(tx, visit.query.get("answer", ""), visit)
-    vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
+    earlier_vote = tx.votes.get(parse_vote_number(visit.query.get("like", "")))
     values = {"group": visit.query.get("group", "")}
-    if vote and find_repeat_path(tx, vote, list_groups_by_form(tx, visit)):
-        values = new_votes.build_repeat_values(tx, vote, visit.l10n)
+    if earlier_vote and find_repeat_path(tx, earlier_vote, list_groups_by_form(tx, visit)):
+        values = new_votes.build_repeat_values(tx, earlier_vote, visit.l10n)
     form = answer.form if answer and answer.form else find_form(tx, form_location, visit, values)
+    # If somebody else has saved the draft in the meantime, the reply is a form that shows their version. That
+    # form is recognised by `others`, the buttons that it has next to its submit button.
     if answer and isinstance(answer.reply.view, Form) and answer.reply.view.others:
-        form = answer.reply.view  # it shows the version that somebody else has saved
+        form = answer.reply.view
     if form is None:
         return None
-    fault = explain_refusal(form, answer.reply, visit.reader) if answer else FormErrors({}, ())
+    no_errors = FormErrors(by_input={}, above_form=())
+    errors = explain_refusal(form, answer.reply, visit.reader) if answer else no_errors
     collapsed_inputs = [field.name for field in form.inputs if is_folded(form, field)]
     return {
         "at": form_location,
         "form": _localise_date_pickers(form, tx.now, visit),
-        "fault": fault,
+        "fault": errors,
+        # The number of the draft that the form changes, or "" for a new vote.
         "draft": dict(form.args).get("vote", ""),
-        # Every form except the poll's leads to a draft, which voters do not see yet.
+        # Every form except the poll's, whose command is `askgroup`, leads to a draft, which voters do not see
+        # yet.
         "stays_private": form.command != "askgroup",
+        # The inputs below *More*. That section is expanded if one of them has an error.
         "folded": collapsed_inputs,
-        "unfolds": any(name in fault.by_input for name in collapsed_inputs),
+        "unfolds": any(name in errors.by_input for name in collapsed_inputs),
     }
 
 

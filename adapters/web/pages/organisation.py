@@ -20,7 +20,10 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """Builds the page. Returns None if there is no such organisation, or it only stands for one person."""
+    """Builds the page. Returns None if there is no such organisation.
+
+    It also returns None for the organisation that is stored for a member who takes part as an individual.
+    """
     organisation = tx.organisations.find_listed(number)
     if organisation is None or organisation.is_person:
         return None

@@ -73,6 +73,7 @@ def _build_page(tx: Transaction, visit: Visit, *, is_file: bool = False) -> Cont
         "files": render_file_links(
             list_stored_files(tx, member.id), l10n, visit.url if is_file else RELATIVE_BASE_URL
         ),
+        # Who has downloaded a record that contains the member's votes.
         "exports": (cards.render_exports(tx, member, l10n),),
         "forget": erasure_buttons(tx, member, l10n),
     }
@@ -89,14 +90,18 @@ def _render_table(
 ) -> Table:
     """Renders one line per row: first the rows without a time, and then the others, newest first."""
     l10n = visit.l10n
-    dated_rows = sorted(
-        ((_find_time(row), row) for row in rows), key=lambda pair: (pair[0] is None, pair[0]), reverse=True
-    )
-    lines = tuple(
-        ((Moment(at),) if at else ("–",), _describe_context(tx, row, visit), (describe(row),))
-        for at, row in dated_rows
-    )
-    return Table((l10n.words("When"), l10n.words("Where"), l10n.words("Content")), lines, l10n.language)
+    lines = []
+    dated_rows = ((_find_time(row), row) for row in rows)
+    for at, row in sorted(dated_rows, key=_rank_by_time, reverse=True):
+        when: Spans = (Moment(at),) if at else ("–",)
+        lines.append((when, _describe_context(tx, row, visit), (describe(row),)))
+    header = (l10n.words("When"), l10n.words("Where"), l10n.words("Content"))
+    return Table(header, tuple(lines), l10n.language)
+
+
+def _rank_by_time(dated_row: tuple[datetime | None, StoredRow]) -> tuple[bool, datetime | None]:
+    at, _ = dated_row
+    return at is None, at
 
 
 def _find_time(row: StoredRow) -> datetime | None:
@@ -114,7 +119,8 @@ def _describe_context(tx: Transaction, row: StoredRow, visit: Visit) -> Spans:
         names.append(tx.groups.get(values["group_id"]).name_in(l10n.language))
     if organisation := name_organisation(tx, values.get("organisation_id")):
         names.append(organisation)
-    if meeting := tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None:
+    meeting = tx.meetings.get(values["meeting_id"]) if "meeting_id" in values else None
+    if meeting:
         names.append(l10n.title(meeting))
     return (", ".join(names) or "–",)
 
@@ -126,9 +132,9 @@ def _describe_row(row: StoredRow) -> str:
         for name, value in row.values.items()
         if not name.endswith("id") and not isinstance(value, datetime)
     }
-    return " · ".join(
-        (row.table.replace("_", " "), *(f"{name}: {_format_value(value)}" for name, value in values.items()))
-    )
+    table_name = row.table.replace("_", " ")
+    columns = (f"{name}: {_format_value(value)}" for name, value in values.items())
+    return " · ".join((table_name, *columns))
 
 
 def _format_value(value: Any) -> str:  # noqa: ANN401 - the value of any column

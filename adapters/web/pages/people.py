@@ -48,7 +48,10 @@ def _build_page(tx: Transaction, visit: Visit) -> Content:
         "claims": [_describe_claim(tx, claim, visit) for claim in open_claims[:MAX_LISTED_CLAIMS]],
         "has_more_claims": len(open_claims) > MAX_LISTED_CLAIMS,
         "has_organisations": has_organisations(tx),
-        "rows": [_describe_entry(tx, *hit, visit) for hit in hits if has_organisations(tx)],
+        # The organisations, of which a club lists none. Individuals are in "people".
+        "rows": [
+            _describe_entry(tx, entry, matches, visit) for entry, matches in hits if has_organisations(tx)
+        ],
         "people": [
             describe_person(tx, member, visit)
             for entry, _ in hits
@@ -68,6 +71,7 @@ def _list_claims(tx: Transaction, visit: Visit) -> list[Claim]:
     organisation_ids = {
         delegation.organisation_id
         for delegation in delegations
+        # A delegate for the whole organisation, and not only for one group.
         if delegation.rank is Rank.DELEGATE and delegation.group_id is None
     }
     return [

@@ -20,7 +20,8 @@ def routes(site: Site) -> list[Route]:
 def _render_poll(tx: Transaction, visit: Visit, number: int) -> Card | None:
     """Renders the poll.
 
-    Returns None unless the reader is asked by it, is its author, or is in the secretariat.
+    Returns None unless the reader is asked by it, is its author, or is in the secretariat. A poll without a
+    group only asks the people in one chat conversation, and has no page.
     """
     poll = tx.quick_polls.get(number)
     if poll is None or poll.group_id is None:

@@ -17,15 +17,17 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, visit: Visit) -> Content:
-    """Returns the member's profile without its heading, and the path and name of each of their working
-    groups.
+    """Returns the member's profile without its heading.
+
+    It also returns the path and name of each of their working groups.
     """
     member = expect(visit.member)
     own_group_ids = tx.memberships.list_group_ids(member.id)
     groups = (
         group for group in tx.groups.all() if group.id in own_group_ids and group.kind is GroupKind.WORKING
     )
+    _heading, *profile = start.render_profile(tx, member, visit.l10n)
     return {
-        "about": start.render_profile(tx, member, visit.l10n)[1:],
+        "about": profile,
         "groups": [(f"/groups/{group.slug}", group.name_in(visit.l10n.language)) for group in groups],
     }

@@ -63,17 +63,18 @@ def _build_download_routes(site: Site) -> list[Route]:
         return files.sign_files(await site.read_or_404(write), site.signer)
 
     async def download_zip(request: HttpRequest, visit: Visit) -> Response:
-        scope_kind, number = request.path_params.get("of", "community"), request.path_params.get("number", 0)
-        scope_kind = scope_kind.removesuffix("s")
+        # For "/votes/12/record.zip" these are "vote" and 12, and for "/record.zip" "community" and 0.
+        scope_kind = request.path_params.get("of", "community").removesuffix("s")
+        number = request.path_params.get("number", 0)
         content = await asyncio.to_thread(write_zip, await export(scope_kind, number))
         await _log_download(site, visit, f"{scope_kind}:{number}" if number else FULL_EXPORT_SUBJECT)
-        return build_download_response(
-            content, "application/zip", f"{scope_kind}-{number}.zip" if number else "record.zip"
-        )
+        file_name = f"{scope_kind}-{number}.zip" if number else "record.zip"
+        return build_download_response(content, "application/zip", file_name)
 
     async def download_json(request: HttpRequest, _: Visit) -> Response:
-        """Returns a vote's signed files as one JSON object, for the script that checks them in the
-        browser.
+        """Returns a vote's signed files as one JSON object.
+
+        This is for the script that checks them in the browser.
         """
         signed_files = await export("vote", request.path_params["number"])
         texts = {name: content.decode() for name, content in signed_files.items()}
@@ -117,8 +118,10 @@ def _build_check_page(tx: Transaction, number: int, visit: Visit) -> Content | N
         "number": vote.id,
         "title": questions.name_vote_with_group(tx, vote, visit.l10n),
         "question": questions.describe_question(vote.rule, visit.l10n),
-        # The check needs a counted vote, and all of its events must be numbered in the record.
+        # The check needs a counted vote. All of its events must also be in the record; an event is
+        # “unnumbered” until it is added there.
         "over": vote.state in COUNTED_STATES and not tx.record.has_unnumbered_events(Key.VOTE.of(vote.id)),
+        # The record's root hash at the time when the vote closed.
         "witness": receipts.render_witness(tx, vote.id, visit.l10n),
     }
 
@@ -133,6 +136,7 @@ def _find_receipt(tx: Transaction, code: str, visit: Visit) -> Content:
         return {"code": code, "entry": (), "file": None}
     vote, entry = ballot
     return {
+        # The nonce identifies the ballot's entry in the record.
         "code": format_receipt(entry.nonce),
         "entry": receipts.render_ballot_entry(tx, vote, entry, visit.member, visit.l10n),
         "file": prove_receipt(tx, entry) if receipts.is_own_ballot(tx, vote, entry, visit.member) else None,

@@ -1,7 +1,9 @@
 """The page on which a lead writes the group's report for the next meeting.
 
-Other members only see the report's status. The group's own pages show that too, with
-`describe_report_status`.
+A report is stored as a special update. Its `state` says how the group is doing, such as “on track”. Its
+status also says whether it has been sent, and when it is due.
+
+Other members only see the status. The group's own pages show that too, with `describe_report_status`.
 """
 
 from __future__ import annotations
@@ -53,7 +55,7 @@ def routes(site: Site) -> list[Route]:
     async def show(request: HttpRequest, visit: Visit) -> Response:
         slug = request.path_params["slug"]
         page = await site.read_or_404(lambda tx: _build_page(tx, slug, visit))
-        # The page only has "facts" if the reader may write the report.
+        # `_build_page` only adds "facts", the group's recent activity, if the reader may write the report.
         if "facts" in page:
             page |= await _open_form(site, slug, visit)
         return await site.render_response(visit, "report.html", page=page)
@@ -66,8 +68,10 @@ async def _open_form(site: Site, slug: str, visit: Visit) -> Content:
 
     "refill" is a function that fills the form with the fields of a refused submission.
     """
-    form_request = replace(visit.build_request("", "report-from", Args.from_button(slug)), is_link=True)
-    form = (await site.dispatch(form_request)).view
+    form_request = visit.build_request("", "report-from", Args.from_button(slug))
+    # With `is_link` the command changes nothing, so it needs no idempotency key.
+    reply = await site.dispatch(replace(form_request, is_link=True))
+    form = reply.view
     if not isinstance(form, Form):
         return {}
     warnings = tuple(part for part in form.intro if isinstance(part, Text) and part.style is Style.NOTICE)
@@ -80,7 +84,9 @@ def find_working_group(tx: Transaction, slug: str) -> Group | None:
 
 def _find_meeting_to_report_to(tx: Transaction, group: Group) -> Meeting | None:
     """Returns the next meeting, or None if there is none or the group does not report."""
-    return next(iter(list_coming_meetings(tx)), None) if group in list_reporting_groups(tx) else None
+    if group not in list_reporting_groups(tx):
+        return None
+    return next(iter(list_coming_meetings(tx)), None)
 
 
 def describe_report_status(tx: Transaction, group: Group, visit: Visit) -> Content | None:
@@ -102,11 +108,13 @@ def describe_report_status(tx: Transaction, group: Group, visit: Visit) -> Conte
     return previous_content | {
         "month": _name_month(meeting, l10n),
         "sent": report,
+        # Whether another file can be attached.
         "has_room": report is not None and count_files(tx, Key.UPDATE.of(report.id)) < MAX_ATTACHED_FILES,
         "badge": _name_status(report, l10n),
         "tone": BADGE_TONES.get(report.state, "") if report else "",
         "due": format_local_short_day(due_at, visit.zone, l10n.language),
         "is_late": due_at < tx.now,
+        # Whether the reader may write the report: as a lead, a co-lead, the focal point or a secretary.
         "writes": visit.member is not None and bool(list_acting_roles(tx, group, visit.member)),
     }
 
@@ -139,7 +147,8 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         return page
     facts = reports.collect_group_activity(tx, group, meeting)
     previous_report = status["previous"]
-    # The members whom the lead can ask for an update. The silent ones have not posted for some weeks.
+    # The group's members, for the button that requests updates from them. The `askable` ones have not been
+    # asked recently. The `silent` ones have not posted for some weeks.
     audience = find_request_audience(tx, group, expect(visit.member).id)
     draft = tx.report_drafts.get_saved(group.id, meeting.id)
     updates = reports.list_attachable_updates(tx, group, meeting)
@@ -156,9 +165,11 @@ def _build_page(tx: Transaction, slug: str, visit: Visit) -> Content | None:
         "silent": describe_silent_count(len(audience.silent), l10n),
         "ask": request_updates_button(group, l10n) if audience.askable else None,
         "asks_again": audience.next_askable_at,
-        "excerpt": l10n.prose(previous_report.markdown).cut(characters=PREVIOUS_REPORT_EXCERPT_LENGTH)
-        if previous_report
-        else None,
+        "excerpt": (
+            l10n.prose(previous_report.markdown).cut(characters=PREVIOUS_REPORT_EXCERPT_LENGTH)
+            if previous_report
+            else None
+        ),
         "nothing": cards.nothing_to_report_button(group, l10n),
     }
 

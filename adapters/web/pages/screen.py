@@ -1,7 +1,7 @@
 """The screen in the meeting room: the current item, the time left, a vote or its result, and a QR code.
 
-`build_hall` supplies the state of the running meeting, and returns None before and after it. Live updates
-call `build_page` too, to refresh the screen.
+`build_hall` supplies the state of the running meeting, and returns None before and after it. A show of hands
+is a short vote among those who are present. Live updates call `build_page` too, to refresh the screen.
 """
 
 from __future__ import annotations
@@ -61,7 +61,9 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         return None
     visit = replace(visit, zone=meeting.zone)
     hall = build_hall(tx, meeting, visit)
-    item, panel, counted_vote = (hall["item"], hall["vote"], hall["counted"]) if hall else (None, None, None)
+    item = hall["item"] if hall else None
+    panel = hall["vote"] if hall else None  # the dict for the open vote that the room is dealing with
+    counted_vote = hall["counted"] if hall else None  # the vote that has just ended under this item
     open_vote = read_vote(tx, panel["number"]) if panel else None
     # Before the day's first item, do not show a vote that has been open since an earlier day.
     if (
@@ -70,10 +72,13 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         and has_night_passed(expect(open_vote.opened_at), tx.now, tx.sessions.of_meeting(number))
     ):
         panel = open_vote = None
-    url = visit.url + (f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}")
+    path = f"/votes/{panel['number']}" if panel else f"/meetings/{meeting.id}"
+    url = visit.url + path
     is_coming = meeting.starts_at > tx.now and meeting.dropped_at is None
+    # The group's report if the item is about one, and otherwise the item's background.
     topic = build_topic(tx, meeting, item, visit) if item else None
-    main_result = counted_vote if not panel else None
+    # An open vote takes the place of the latest result.
+    main_result = None if panel else counted_vote
     other_results = [other for other in list_recent_results(tx, meeting) if other != main_result]
     return {
         "number": meeting.id,
@@ -81,18 +86,21 @@ def build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "away": format_relative_time(meeting.starts_at, tx.now, visit.l10n.language) if is_coming else "",
         "hall": hall,
         "panel": panel,
+        # The screen says welcome until an item begins, a result is in, or a show of hands opens.
         "is_welcome": hall and not (item or counted_vote or (open_vote and is_show_of_hands(tx, open_vote))),
         "room": describe_attendance(tx, meeting, visit.l10n) if hall else None,
         "clock": f"{to_local(tx.now, meeting.zone):%H:%M}",
         "left": describe_time_left(tx, item, visit) if item else "",
         "topic": topic,
-        "request": visit.l10n.prose(escape_plain_text(topic.request)).excerpt(REQUEST_EXCERPT_LENGTH)
-        if topic
-        else "",
+        "request": (
+            visit.l10n.prose(escape_plain_text(topic.request)).excerpt(REQUEST_EXCERPT_LENGTH)
+            if topic
+            else ""
+        ),
         "result": _build_result(tx, main_result, visit) if main_result else None,
         "earlier": [_build_result(tx, other, visit) for other in other_results[:MAX_EARLIER_RESULTS]],
         "has_ended": hall is None and meeting.dropped_at is None and not is_coming,
-        "address": url.partition("://")[2],
+        "address": url.partition("://")[2],  # without "https://"
         "code": render_qr_code(url),
     }
 
@@ -104,8 +112,9 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """
     l10n = visit.l10n
     outcome = expect(vote.result)
+    # None if the counts may not be shown, or if the vote is a consensus call.
     figures = find_shown_figures(tx, vote)
-    is_motion = vote.rule.kind is Kind.MOTION
+    is_motion = vote.rule.kind is Kind.MOTION  # a yes/no question
     result: Content = {
         "question": describe_question(vote.rule, l10n),
         "outcome": plain(name_outcome(outcome, l10n) if figures else describe_outcome(tx, vote, l10n)),
@@ -124,9 +133,11 @@ def _build_result(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         (label, count, 100 * count // highest_count, style)
         for (label, count), style in zip(chart.bars, styles, strict=False)
     ]
+    if len(bars) > MAX_BARS:  # keep those with the highest counts
+        bars = sorted(bars, key=lambda bar: -bar[1])[:MAX_BARS]
     return result | {
         "caption": "" if is_motion else chart.title,
-        "bars": bars if len(bars) <= MAX_BARS else sorted(bars, key=lambda bar: -bar[1])[:MAX_BARS],
+        "bars": bars,
         "turnout": l10n.words(
             "{cast} of {eligible} have voted", cast=figures.cast, eligible=figures.eligible
         ),

@@ -49,26 +49,28 @@ EMAILED_LINK_RATE = Rate(burst=3, per_second=1 / 600)
 def routes(site: Site) -> list[Route]:
     async def show_form(request: HttpRequest) -> Response:
         # Chat programs open every link to preview it, so GET must not use up the code.
-        visit, query = await site.start_visit(request), request.query_params
+        visit = await site.start_visit(request)
+        query = request.query_params
+        # After a form of this page was sent, `_redirect_with_result` has put its result into a cookie.
         last_result = _read_result_cookie(request) if "answered" in query else {}
         can_send_email = site.can_send_email and await site.store.read(
             lambda tx: EMAIL_CONNECTION not in tx.senders.list_broken()
         )
-        code, press, destination = (
-            last_result.get(name, query.get(name, "")) for name in ("code", "press", "to")
-        )
+        values = {**query, **last_result}
+        destination = values.get("to", "")
         renderer = site.make_renderer(visit, needs_forms=True)
         return await site.render_response(
             visit,
             "sign_in.html",
             renderer,
-            code=code[:MAX_CODE_LENGTH],
-            press=press,
+            code=values.get("code", "")[:MAX_CODE_LENGTH],
+            press=values.get("press", ""),
             to=sanitise_path(destination),
             failed="failed" in last_result,
             mailed=last_result.get("mailed", "") if can_send_email else "",
             odd=last_result.get("odd"),
             mails=can_send_email,
+            # Whether a form that was sent while they were signed out will be restored.
             kept=bool(unsent_forms.read_saved_form(request)),
             is_for_file=bool(FILE_PATH_PATTERN.fullmatch(destination)),
         )
@@ -80,22 +82,22 @@ def routes(site: Site) -> list[Route]:
         zone = form.get("zone", "")
         hints = Hints(locale=visit.l10n.language, zone=zone if zone in _list_zones() else "")
         token = await site.store.run(lambda tx: _sign_in(tx, code, hints, visit.token)) if code else None
-        press, destination = form.get("press", ""), _find_destination(request, form)
+        press = form.get("press", "")
+        destination = _find_destination(request, form)
         if token is None:
             return _redirect_with_result(site, code=code, press=press, to=destination, failed="yes")
         if press and not destination:
             destination = f"/chat?{urlencode({'press': press})}"
+        # With an unsent form, they go to the home page, which offers it again.
         if not destination and not unsent_forms.read_saved_form(request):
             destination = await site.store.read(lambda tx: _find_first_page(tx, token))
-        response = site.redirect(
-            f"{destination}/download" if FILE_PATH_PATTERN.fullmatch(destination) else destination or "/chat"
-        )
+        response = _redirect_after_sign_in(site, destination)
         site.cookie.set_token(response, token)
         return response
 
     async def handle_sign_out(request: HttpRequest) -> Response:
         visit = await site.start_visit(request)
-        await site.read_form(request, visit)
+        await site.read_form(request, visit)  # checks the CSRF token
         await site.store.run(lambda tx: session.end(tx, visit.token))
         response = site.redirect("/sign-in")
         site.cookie.delete_token(response)
@@ -109,12 +111,20 @@ def routes(site: Site) -> list[Route]:
     ]
 
 
+def _redirect_after_sign_in(site: Site, destination: str) -> Response:
+    # After a redirect to a file itself, such as "/files/12", the browser would still show the sign-in form.
+    if FILE_PATH_PATTERN.fullmatch(destination):
+        return site.redirect(f"{destination}/download")
+    return site.redirect(destination or "/chat")
+
+
 def _redirect_with_result(site: Site, **result: str) -> Response:
     """Redirects to the sign-in page, which shows the result of its form.
 
     - `failed` means that the code was wrong.
-    - `mailed` is the email address that gets a link, if it is known.
+    - `mailed` is the email address that was typed. It gets a link if it belongs to a member.
     - `odd` is a typed text that is not a valid email address.
+    - `code`, `press` and `to` are put back into the form.
 
     The values are passed in a cookie, because email addresses must not appear in URLs.
     """
@@ -126,7 +136,9 @@ def _redirect_with_result(site: Site, **result: str) -> Response:
 def _find_destination(request: HttpRequest, form: Mapping[str, str]) -> str:
     """Returns the path to open after signing in, or "".
 
-    If the form names no destination, as after an emailed link, it comes from the browser's `RESULT_COOKIE`.
+    It is the form's "to", if the form has "to" or "press", or if a form that was sent while signed out is
+    waiting to be offered again. Otherwise, as after an emailed link, it is the "to" in the browser's
+    `RESULT_COOKIE`.
     """
     if form.get("to") or form.get("press") or unsent_forms.read_saved_form(request):
         return sanitise_path(form.get("to", ""))
@@ -159,7 +171,9 @@ def _find_first_page(tx: Transaction, token: str) -> str:
     member = tx.people.member(account.member_id)
     if member.organisation_id is not None and not tx.memberships.of_member(member.id):
         return "" if list_votes_awaiting_ballot(tx, member) else "/welcome"
-    return "/desk" if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed() else ""
+    if member.id in list_secretary_ids(tx) and not tx.organisations.all_listed():
+        return "/desk"
+    return ""
 
 
 def _build_email_link_route(site: Site) -> Route:
@@ -169,21 +183,19 @@ def _build_email_link_route(site: Site) -> Route:
         """Looks up the address only after responding, so that the response never reveals who is a member."""
         visit = await site.start_visit(request)
         form = await site.read_form(request, visit)
-        typed_address, press = form.get("mail", "").strip(), form.get("press", "")
-        destination = sanitise_path(
-            form.get("to") or (f"/chat?{urlencode({'press': press})}" if press else "")
-        )
+        typed_address = form.get("mail", "").strip()
+        press = form.get("press", "")
+        button_path = f"/chat?{urlencode({'press': press})}" if press else ""
+        destination = sanitise_path(form.get("to") or button_path)
         address = parse_email_address(typed_address)
         if not address:
             return _redirect_with_result(site, odd=typed_address[:MAX_CODE_LENGTH], to=destination)
         response = _redirect_with_result(site, mailed=address, to=destination)
-        # `count_request` returns the time to wait, which is 0 within the limit.
-        if not limits.count_request(address.casefold(), "mail"):
+        seconds_to_wait = limits.count_request(address.casefold(), "mail")
+        if not seconds_to_wait:
+            link_destination = destination if len(destination) < MAX_PATH_LENGTH else ""
             response.background = BackgroundTask(
-                site.store.run,
-                lambda tx: send_sign_in_link(
-                    tx, address, destination if len(destination) < MAX_PATH_LENGTH else ""
-                ),
+                site.store.run, lambda tx: send_sign_in_link(tx, address, link_destination)
             )
         return response
 

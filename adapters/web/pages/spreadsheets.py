@@ -21,7 +21,7 @@ from bot.phrases import Localizer
 from bot.ports import Transaction
 
 MEMBER_COLUMNS = ("name", "organisation", "class", "mail", "group", "role", "language")
-"""The columns that the import reads."""
+"""The columns that the import of a list reads. "class" is the kind of the organisation."""
 CLUB_COLUMNS = ("name", "mail", "group", "language")
 """The columns for a community of individuals, which has no organisations."""
 
@@ -54,10 +54,11 @@ def _require_secretariat(visit: Visit) -> None:
 def write_members(tx: Transaction, l10n: Localizer) -> bytes:
     """Returns an XLSX file with one row for each person, and one for each organisation without people."""
     group_names = _list_group_names(tx, l10n)
-    tx.delegations.read_all()
+    tx.delegations.read_all()  # preloads them for the loop
     rows: list[dict[str, str]] = []
     for entry, _ in search_directory(tx, "", by_email=False):
         organisation = entry.organisation
+        # A member who takes part as an individual is stored as an organisation with `is_person`.
         organisation_cells = (
             {} if organisation.is_person else {"organisation": organisation.name, "class": organisation.kind}
         )
@@ -65,6 +66,7 @@ def write_members(tx: Transaction, l10n: Localizer) -> bytes:
         if not entry.people:
             rows.append(organisation_cells)
         for person in entry.people:
+            # Their ranks for the whole organisation, such as delegate, and not those for a single group.
             ranks = (
                 delegation.rank.value
                 for delegation in delegations

@@ -1,7 +1,7 @@
 """The page of one update or report, with its full text and its replies.
 
-Both are paginated by the size of their HTML. `?from=` is the index of the first element of the text, and
-`?before=` shows only the replies with a lower id.
+The text and the replies are each paginated by the estimated size of their HTML. `?from=` is the index of the
+first element of the text, and `?before=` shows only the replies with a lower id.
 """
 
 from __future__ import annotations
@@ -66,14 +66,15 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
         "content": content,
         "removes_files": (visit.can_administer or post["is_own"])
         and count_files(tx, Key.UPDATE.of(update.id)) > 0,
-        "rest": end if all_elements[end:] else 0,
+        "rest": end if end < len(all_elements) else 0,
     }
 
 
 def _take_fitting(content: list[Element]) -> list[Element]:
-    """Returns the first elements that fit on one page, cut only after a whole text, and at least one text.
+    """Returns the first elements that fit on one page.
 
-    A report can have more updates than fit on one page.
+    A report includes the group's updates, and can have more than fit. A page only ends after a whole written
+    text, which is a `Prose` element, and has at least one of those.
     """
     text_ends = [position for position, part in enumerate(content, 1) if isinstance(part, Prose)]
     for end, next_end in pairwise(text_ends):
@@ -92,8 +93,10 @@ def _list_replies(
     before = read_before_id(visit)
     all_replies = tx.remarks.of_update(update.id) if update.withdrawn_at is None else ()
     replies: list[Content] = []
-    for reply in reversed([reply for reply in all_replies if before is None or reply.id < before]):
+    candidates = [reply for reply in all_replies if before is None or reply.id < before]
+    for reply in reversed(candidates):
         reply_content = describe_reply(tx, update, reply, visit, actor, is_listed=False)
+        # The weight is the estimated size of its HTML in bytes.
         remaining_bytes -= reply_content["weight"]
         if replies and remaining_bytes < 0:
             return {"replies": replies, "earlier": reply.id + 1}

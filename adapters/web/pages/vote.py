@@ -1,7 +1,10 @@
 """The page of a vote: the ballot and the discussion while it is open, and then the result.
 
-An open vote is shown as a panel; see `adapters.web.parts.vote_panel`. For any other vote, the page takes a
-card and splits it into sections.
+An open vote is shown as a panel, the dict with its question, ballot, turnout and rules. For any other vote,
+the page renders a card and splits it into sections.
+
+Readers who are not confirmed members only see public results, and only if they may see the board (the page
+“Overview”).
 """
 
 from __future__ import annotations
@@ -28,7 +31,7 @@ from bot.facts.agenda import was_discarded_unseen
 from bot.files.cards import render_files
 from bot.minutes.cards.persons import anonymise_voters, hide_persons
 from bot.ports import Transaction
-from bot.views import Card, Element, Style, Text, plain
+from bot.views import Card, Element, Spans, Style, Text, plain
 from bot.votes.cards import (
     backgrounds,
     channel_message,
@@ -47,7 +50,8 @@ from bot.votes.remarks import build_comment_target
 
 def routes(site: Site) -> list[Route]:
     async def show_vote(request: HttpRequest) -> Response:
-        visit, number = await site.start_visit(request), request.path_params["number"]
+        visit = await site.start_visit(request)
+        number = request.path_params["number"]
         build = _build_page if visit.is_confirmed else _build_public_page
         page = await site.store.read(lambda tx: build(tx, number, visit))
         if page is None or not (visit.is_confirmed or site.shows_board(visit)):
@@ -60,7 +64,11 @@ def routes(site: Site) -> list[Route]:
 
 
 def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
-    """Builds the page for a confirmed member. Returns None for drafts, which only their movers may see."""
+    """Builds the page for a confirmed member.
+
+    Returns None for a draft, which only its mover (the member who proposes it) may see, and for one that was
+    discarded before anybody else saw it.
+    """
     vote = tx.votes.get(number)
     if vote is None or vote.state is VoteState.DRAFT or was_discarded_unseen(tx, vote):
         return None
@@ -72,24 +80,28 @@ def _build_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
             "discussion": _build_discussion(tx, vote, visit),
             "remind": offer_lead_reminder(tx, vote, visit.find_asker(tx), visit.l10n),
         }
-    is_counted = vote.state in COUNTED_STATES
-    card = (result_sheet.render_result_sheet if is_counted else votes.render_vote)(
-        tx, vote, visit.l10n, RELATIVE_BASE_URL
-    )
-    if is_counted and visit.member:
+    if vote.state in COUNTED_STATES:
+        card = _render_counted_vote(tx, vote, visit)
+    else:
+        card = votes.render_vote(tx, vote, visit.l10n, RELATIVE_BASE_URL)
+    page = _build_closed_page(tx, vote, card, visit)
+    # "again" is the path of a form that starts a new vote from this one, or "".
+    return page | {"again": find_repeat_path(tx, vote, list_groups_by_form(tx, visit))}
+
+
+def _render_counted_vote(tx: Transaction, vote: Vote, visit: Visit) -> Card:
+    """Renders the result, with the offer to challenge it and with the vote's background."""
+    card = result_sheet.render_result_sheet(tx, vote, visit.l10n, RELATIVE_BASE_URL)
+    if visit.member:
         question, *rest = card.body
         # Insert the offer to challenge the result before the first heading.
         first_heading = next((index for index, part in enumerate(rest) if _is_heading(part)), len(rest))
         challenge = build_challenge_actions(tx, vote, visit.member.id, visit.l10n)
         card = replace(card, body=(question, *rest[:first_heading], *challenge, *rest[first_heading:]))
-    if is_counted and (
-        background := backgrounds.render_full_background(tx, vote, visit.l10n, RELATIVE_BASE_URL)
-    ):
+    if background := backgrounds.render_full_background(tx, vote, visit.l10n, RELATIVE_BASE_URL):
         heading = visit.l10n.text("Background and papers", Style.HEADING)
         card = replace(card, body=(*card.body, heading, *background))
-    return _build_closed_page(tx, vote, card, visit) | {
-        "again": find_repeat_path(tx, vote, list_groups_by_form(tx, visit))
-    }
+    return card
 
 
 def _is_heading(element: Element) -> bool:
@@ -99,19 +111,22 @@ def _is_heading(element: Element) -> bool:
 def _build_public_page(tx: Transaction, number: int, visit: Visit) -> Content | None:
     """Builds the page for visitors, or returns None if the result is not public.
 
-    It shows a final result of the global meeting, without people's names and the files of the background.
+    It shows a final result of the global meeting. It leaves out people's names, the files of the vote's
+    background, and other files that are only for members.
     """
     vote = tx.votes.get(number)
     if vote is None or not has_public_page(tx, vote):
         return None
-    result = channel_message.render_result(tx, vote, visit.l10n, RELATIVE_BASE_URL)
-    files = render_files(
+    result_card = channel_message.render_result(tx, vote, visit.l10n, RELATIVE_BASE_URL)
+    background_file_lines = render_files(
         tx.backgrounds.get(BackgroundSubject.VOTE, vote.id).files, visit.l10n, RELATIVE_BASE_URL
     )
-    body = hide_members_files(tx, vote, result.body, visit.l10n, RELATIVE_BASE_URL)
-    public_elements = tuple(element for element in body if element not in files)
+    body = hide_members_files(tx, vote, result_card.body, visit.l10n, RELATIVE_BASE_URL)
+    public_elements = tuple(element for element in body if element not in background_file_lines)
     anonymised_elements = hide_persons(anonymise_voters(public_elements, visit.l10n))
-    card = replace(result, body=(*anonymised_elements, *result_sheet.render_arithmetic(tx, vote, visit.l10n)))
+    card = replace(
+        result_card, body=(*anonymised_elements, *result_sheet.render_arithmetic(tx, vote, visit.l10n))
+    )
     return _build_closed_page(tx, vote, card, visit)
 
 
@@ -122,18 +137,18 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     result is taken out of those, because the page shows it on its own.
     """
     figures = vote_figures.find_shown_figures(tx, vote) if vote.state in COUNTED_STATES else None
-    result = (
-        results.describe_short_result(vote.rule, vote.result, figures, visit.l10n)
-        if figures and vote.result
-        else ()
-    )
+    result: Spans = ()
+    if figures and vote.result:
+        result = results.describe_short_result(vote.rule, vote.result, figures, visit.l10n)
     question, *rest = card.body
-    parts: list[tuple[str, list[Element]]] = [("", [])]
+    current_elements: list[Element] = []
+    parts = [("", current_elements)]
     for element in rest:
         if isinstance(element, Text) and element.style is Style.HEADING:
-            parts.append((plain(element.spans), []))
-        elif not (result and isinstance(element, Text) and element.spans[: len(result)] == result):
-            parts[-1][1].append(element)
+            current_elements = []
+            parts.append((plain(element.spans), current_elements))
+        elif not (result and _begins_with(element, result)):
+            current_elements.append(element)
     return {
         "number": vote.id,
         "title": card.title,
@@ -146,10 +161,15 @@ def _build_closed_page(tx: Transaction, vote: Vote, card: Card, visit: Visit) ->
     }
 
 
+def _begins_with(element: Element, spans: Spans) -> bool:
+    return isinstance(element, Text) and element.spans[: len(spans)] == spans
+
+
 def _build_discussion(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """Returns the remarks on a vote, and the forms to add one if the reader may comment."""
     reader = visit.find_asker(tx)
     may_comment = is_allowed(reader, Action.COMMENT, build_comment_target(tx, vote, expect(visit.member)))
+    # One form adds a comment, and the other says that the question is unclear.
     kinds = (RemarkKind.COMMENT, RemarkKind.UNCLEAR) if may_comment else ()
     return {
         "remarks": remarks.render_discussion(tx, vote, visit.l10n, reader),

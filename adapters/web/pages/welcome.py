@@ -35,9 +35,10 @@ def routes(site: Site) -> list[Route]:
         form = await site.read_form(request, visit)
         if visit.session is None:
             return site.redirect("/sign-in")
-        for slug in (
-            name.removeprefix(_GROUP_FIELD_PREFIX) for name in form if name.startswith(_GROUP_FIELD_PREFIX)
-        ):
+        for name in form:
+            if not name.startswith(_GROUP_FIELD_PREFIX):
+                continue
+            slug = name.removeprefix(_GROUP_FIELD_PREFIX)
             idempotency_key = f"{forms.build_idempotency_key(form)}:{slug}"
             reply = await site.dispatch(visit.build_request(idempotency_key, "join", Args.from_button(slug)))
             if reply.refused:

@@ -1,8 +1,14 @@
 """Builds the form in which the chair and the secretariat edit an agenda: sessions, items and empty rows.
 
 The name of an input is a letter and its row's key: "t7" is the title of item 7, "m7" its duration in minutes,
-and "p7" its new position. A row for a new item has "SESSION_ID-INDEX" as its key. One row at a time can be
-expanded with *More*. `adapters.web.pages.agenda_editor` handles the submitted form.
+and "p7" its new position. A row for a new item has "SESSION_ID-INDEX" as its key.
+`adapters.web.pages.agenda_editor` handles the submitted form.
+
+One row at a time can be expanded with *More*. `focus` is the value of the row's button that was pressed last,
+such as "more-7" or "up-7".
+
+An item that repeats at every meeting belongs to a series. A pending item is proposed, but not accepted yet.
+An item's `source` is the group or the vote for which it was added automatically.
 """
 
 from __future__ import annotations
@@ -77,7 +83,8 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     edits = parse_agenda_edits(tx, items, submitted_fields, l10n)
     errors = {name: _describe_refusal(refusal, l10n) for name, refusal in edits.errors.items()}
     changed_values = {name: submitted_fields[name] for name in edits.changed_inputs}
-    # If the unsaved form changed an input of the expanded row, expand that row again.
+    # Only the expanded row has inputs for the position and for repeating. If the unsaved form changed one of
+    # these, expand that row again.
     expanded_item_id = next(
         (item.id for item in items if submitted_fields.get(f"p{item.id}") or item.id in edits.repeats), None
     )
@@ -86,25 +93,33 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
     def build_row(item: Item) -> Content:
         is_expanded = focus == f"more-{item.id}"
         repeats = find_series(tx, item) is not None
+        starts_at = start_times[item]
         return {
             "key": item.id,
-            "at": _format_hour(at, visit) if (at := start_times[item]) else "",
+            "at": _format_hour(starts_at, visit) if starts_at else "",
             "title": changed_values.get(f"t{item.id}", titles[item]),
             "minutes": changed_values.get(f"m{item.id}", item.minutes or ""),
             "state": _find_item_status(tx, meeting, item, visit),
             "is_waiting": item.is_pending,
+            # The number of the item's links and files.
             "papers": read_background(tx, item).count_papers(),
             "is_open": is_expanded,
             "place": submitted_fields.get(f"p{item.id}", ""),
+            # "repeats" is the stored setting, and "is_ticked" is its checkbox, which the unsaved form may
+            # have changed.
             "repeats": repeats,
             "is_ticked": edits.repeats.get(item.id, repeats),
             "can_repeat": is_expanded and can_repeat(tx, item),
+            # This is for the button *Add background*.
             "can_describe": is_expanded and can_edit_background(tx, visit.find_asker(tx), item),
         }
 
     new_rows = _list_new_rows(sessions, submitted_fields)
     row_keys = {str(item.id) for item in items} | {key for _, key in list_new_rows(submitted_fields)}
+    # Errors of rows that are not on the agenda any more. An input's name without its letter is the row's key.
+    errors_without_row = (error for name, error in errors.items() if name[1:] not in row_keys)
     return {
+        # A hidden field, from which saving learns what the form has shown.
         "rows": encode_shown_rows(titles),
         "sessions": [
             {
@@ -112,13 +127,13 @@ def build_editor(tx: Transaction, meeting: Meeting, visit: Visit, unsaved: Unsav
                 "name": _name_session(session, visit),
                 "rows": [build_row(item) for item in items if item.session_id == session.id],
                 "new": new_rows[session.id],
+                # Minutes that are still available. It is negative if the items take longer than the session.
                 "free": count_free_minutes(items, session),
             }
             for session in sessions
         ],
         "faults": errors,
-        # Errors of rows that are not on the agenda any more. The page shows them above the form.
-        "lost": list(dict.fromkeys(error for name, error in errors.items() if name[1:] not in row_keys)),
+        "lost": list(dict.fromkeys(errors_without_row)),  # shown above the form, each once
         "unsaved": unsaved,
         "focus": "" if unsaved else focus,
         "new_minutes": DEFAULT_ITEM_MINUTES,
@@ -141,10 +156,12 @@ def _list_new_rows(
             "title": submitted_fields[f"t{key}"],
             "minutes": submitted_fields.get(f"m{key}", ""),
         }
-        rows.get(session_id, rows[sessions[-1].id]).append(row)
+        last_session_rows = rows[sessions[-1].id]
+        rows.get(session_id, last_session_rows).append(row)
         used_keys.add(key)
     empty_rows_per_session = max(min(TOTAL_EMPTY_ROWS // len(sessions), MAX_EMPTY_ROWS_PER_SESSION), 1)
     for session in sessions:
+        # These are enough keys, even if all the used ones are among them.
         keys = (f"{session.id}-{number}" for number in range(empty_rows_per_session + len(used_keys)))
         free_keys = [key for key in keys if key not in used_keys][:empty_rows_per_session]
         rows[session.id] += [{"key": key, "title": "", "minutes": ""} for key in free_keys]
@@ -174,7 +191,7 @@ def _find_item_status(tx: Transaction, meeting: Meeting, item: Item, visit: Visi
     l10n = visit.l10n
     if item.is_pending:
         proposer = tx.people.member(item.member_id).name if item.member_id else ""
-        return ItemStatus(l10n.words("Proposed"), "soon", proposer)
+        return ItemStatus(l10n.words("Proposed"), tone="soon", note=proposer)
     if find_series(tx, item):
         return ItemStatus(l10n.words("Recurring"))
     if item.source_kind is SourceKind.GROUP:
@@ -192,9 +209,8 @@ def _describe_report(tx: Transaction, meeting: Meeting, group_id: int, visit: Vi
     if report:
         label = name_report_state(report.state, l10n) if report.state else l10n.words("Submitted")
         address = f"/meetings/{meeting.id}/briefing#group-{group_id}"
-        return ItemStatus(
-            label, _REPORT_TONES.get(report.state or "", ""), link=l10n.words("Read report"), address=address
-        )
+        tone = _REPORT_TONES.get(report.state or "", "")
+        return ItemStatus(label, tone, link=l10n.words("Read report"), address=address)
     if group.kind is not GroupKind.WORKING:
         return None
     has_draft = visit.can_administer and tx.report_drafts.get(group_id, meeting.id) is not None
@@ -210,9 +226,10 @@ def _describe_vote(tx: Transaction, vote_id: int, l10n: Localizer) -> ItemStatus
     if vote.state not in UNOPENED_STATES:
         return ItemStatus(label, "info", link=l10n.words("View vote"), address=f"/votes/{vote.id}")
     if vote.state is VoteState.SCHEDULED:
-        return ItemStatus(label, "info", l10n.words("opens when the meeting starts"))
+        return ItemStatus(label, "info", note=l10n.words("opens when the meeting starts"))
+    # Plenary opens the vote by itself, unless that is left to a person.
     if is_step_automatic(tx, Routine.OPEN, vote.id):
         note = l10n.words("opens when this item starts")
     else:
         note = l10n.words("to be opened by the chair or the secretariat")
-    return ItemStatus(label, "info", note, l10n.words("View draft"), f"/drafts/{vote.id}")
+    return ItemStatus(label, "info", note, link=l10n.words("View draft"), address=f"/drafts/{vote.id}")

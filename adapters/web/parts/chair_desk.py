@@ -3,12 +3,15 @@
 While the meeting takes place, the desk replaces its ordinary page for them. It shows one agenda item with its
 notes, decisions, action items and votes. That is the current item, or the one in `?item=`.
 `adapters.web.pages.chair_desk` handles its form.
+
+A panel is the dict that describes an open vote. A show of hands is a short vote among those who are present.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import datetime
+from itertools import pairwise
 
 from adapters.web.parts.hall import (
     build_hall,
@@ -68,20 +71,21 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         return None
     if visit.query.get("view") == "agenda" or not visit.can_chair:
         return None
-    hall = expect(build_hall(tx, meeting, visit))
+    hall = expect(build_hall(tx, meeting, visit))  # the state of the running meeting
     timetable = build_timetable(tx, meeting)
     items = [item for item, _ in timetable]
     progress = read_progress(tx, meeting)
-    item = next(
-        (agenda_item for agenda_item in items if str(agenda_item.id) == visit.query.get("item")),
-        progress.current,
-    )
+    items_by_id = {str(item.id): item for item in items}
+    item = items_by_id.get(visit.query.get("item", ""), progress.current)
     is_current = item == progress.current
     item_name = name_item(tx, item, visit.l10n) if item else ""
+    # The item's decisions, votes and action items. The key None has those that belong to no item.
     proceedings = read_proceedings(tx, meeting)[item.id if item else None]
     item_votes = proceedings.votes if item else ()
     room_votes, other_votes = _split_open_votes(tx, meeting, item_votes)
     participation = render_participation(tx, expect(visit.member), meeting, visit.l10n)
+    # One kind of agenda item reviews the action items that were carried over from earlier meetings.
+    reviews_actions = item is not None and item.source_kind is SourceKind.ACTIONS
     return {
         "number": meeting.id,
         "title": visit.l10n.title(meeting),
@@ -94,10 +98,13 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
         "is_current": is_current,
         "opens_vote": item and opens_with_item(tx, item),
         "left": describe_time_left(tx, item, visit) if item and is_current else "",
+        # The group's report if the item is about one, and otherwise the item's background.
         "topic": build_topic(tx, meeting, item, visit) if item else None,
-        "carried": [render_action(tx, action, visit.l10n) for action in tx.actions.list_carried_over(meeting)]
-        if item and item.source and item.source.kind is SourceKind.ACTIONS
-        else (),
+        "carried": (
+            [render_action(tx, action, visit.l10n) for action in tx.actions.list_carried_over(meeting)]
+            if reviews_actions
+            else ()
+        ),
         "notes": build_notes(tx, item, visit) if item else None,
         "rows": _list_outcome_rows(tx, proceedings, visit),
         "draft": _describe_draft(tx, item, visit),
@@ -109,11 +116,14 @@ def build_chair_desk(tx: Transaction, number: int, visit: Visit) -> Content | No
             (vote.id, describe_question(vote.rule, visit.l10n), describe_outcome(tx, vote, visit.l10n))
             for vote in _list_results(tx, meeting, item_votes)
         ],
+        # These two are for the buttons *Take attendance* and *Ask the room*.
         "can_mark": has_right(tx, expect(visit.member), Action.ADMINISTER),
         "can_ask": is_current and find_show_of_hands_profile(tx) is not None,
         "previous": _describe_previous_item(tx, items, progress, visit),
+        # A running meeting has exactly one such button: for the next item, or to end the meeting.
         "next": build_next_buttons(tx, meeting, visit.l10n, shows_title=item is not None)[0],
         "today": _list_todays_items(tx, meeting, timetable, progress, visit),
+        # The reader's own attendance, as texts and as buttons.
         "own_lines": [part for part in participation if not isinstance(part, Actions)],
         "own_buttons": [
             button for part in participation if isinstance(part, Actions) for button in part.buttons
@@ -126,12 +136,14 @@ def _describe_previous_item(
 ) -> tuple[int, str] | None:
     """Returns the id of the item before the current one and the label for going back to it, or None.
 
-    In the morning, before an item has begun, it is the last item of the day before.
+    In the morning, before an item has begun, `progress` has no current item. The previous one is then the
+    last item of the day before.
     """
-    item = find_progress(items).current
     if progress.current:
-        # This maps each item to the one before it.
-        item = dict(zip(items[1:], items, strict=False)).get(progress.current)
+        previous_by_item = {later: earlier for earlier, later in pairwise(items)}
+        item = previous_by_item.get(progress.current)
+    else:
+        item = find_progress(items).current  # the item that began last, on whichever day
     return (item.id, describe_next_item(tx, item, visit.l10n)) if item else None
 
 
@@ -173,11 +185,13 @@ def _list_outcome_rows(tx: Transaction, proceedings: Proceedings, visit: Visit) 
 
 
 def _describe_draft(tx: Transaction, item: Item | None, visit: Visit) -> Content | None:
-    """Describes the item's own vote if it is still a draft, with the reason why it cannot be
-    opened, if any.
+    """Describes the item's own vote if it is still a draft.
+
+    If the draft cannot be opened, the description says why.
     """
-    is_vote = item and item.source and item.source.kind is SourceKind.VOTE
-    vote = tx.votes.get(item.source.id) if item and item.source and is_vote else None
+    if not (item and item.source and item.source.kind is SourceKind.VOTE):
+        return None
+    vote = tx.votes.get(item.source.id)
     if vote is None or vote.state is not VoteState.DRAFT:
         return None
     obstacle = find_opening_obstacle(tx, vote)
@@ -204,6 +218,7 @@ def _build_chair_panel(tx: Transaction, meeting: Meeting, vote: Vote, visit: Vis
     return build_vote_panel(tx, vote, visit) | {
         "entering": build_enter_ballot_buttons(tx, [vote], visit.find_asker(tx), visit.l10n),
         "latecomers": tuple(render_latecomers(tx, vote, present, visit.l10n)),
+        # If true, the button reads *Close voting*, and otherwise *Close in one minute*.
         "can_close": is_show_of_hands_complete(tx, vote),
         "closing": tuple(build_closing_buttons(tx, vote, visit.l10n)),
     }

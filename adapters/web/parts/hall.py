@@ -1,9 +1,11 @@
 """Describes a running meeting, called the “hall”: its current item, its votes, and who is present.
 
 The meeting's page, the chair's desk and the screen in the room all use it. Live updates rebuild these for
-every open browser, so `build_once` shares the parts that do not depend on the reader.
+every open browser, so `build_once` caches the parts that do not depend on the reader.
 
-A show of hands is a short vote among those who are present. Other votes can stay open for days.
+A show of hands is a short vote among those who are present. Other votes can stay open for days. A panel is
+the dict that describes an open vote for one reader. A `Gathering` counts the voters who are present,
+eligible, and needed for a quorum.
 """
 
 from __future__ import annotations
@@ -62,7 +64,7 @@ def list_decision_rows(tx: Transaction, meeting: Meeting, visit: Visit) -> list[
 
 
 def _describe_decision(decision: Entry, visit: Visit) -> DecisionRow:
-    if decision.count or decision.lacks_quorum:
+    if decision.count or decision.lacks_quorum:  # `count` has the hands, if they were counted
         return describe_decision_result(decision, visit.l10n), (decision.text,), 0
     return visit.l10n.say("Decided in the room, without a vote"), (decision.text,), 0
 
@@ -97,37 +99,28 @@ def _describe_hall(tx: Transaction, meeting: Meeting, visit: Visit) -> Content:
     running_sessions = [
         (number, session)
         for number, session in number_sessions(tx, meeting)
+        # This is true from shortly before the session starts until it ends.
         if session.is_open_for_check_in(tx.now)
     ]
     votes = [vote for vote in facts.list_open_votes(tx) if vote.meeting_id == meeting.id]
     current_vote = _find_current_vote(tx, votes, progress.current)
-    results = [
-        v
-        for v in _list_counted_votes(tx, meeting)
-        if _was_opened_during(v, progress.current) and v.ended_at > tx.now - HOUR
-    ]
-    counted_vote = max(results, key=lambda vote: vote.ended_at, default=None)
-    if (
-        current_vote
-        and counted_vote
-        and counted_vote.opened_at
-        and current_vote.opened_at
-        and current_vote.opened_at < counted_vote.opened_at
-    ):
-        current_vote = None  # a vote that is open for days does not hide the result of a show of hands
+    counted_vote = _find_latest_result(tx, meeting, progress.current)
+    # An open vote must not hide the result of one that was opened after it. For example, a vote that is open
+    # for days gives way to the result of a show of hands.
+    if current_vote and counted_vote and _was_opened_before(current_vote, counted_vote):
+        current_vote = None
     other_votes = [vote for vote in votes if vote != current_vote]
     gathering = build_once(tx, count_present, meeting)
+    item_begun_at = progress.current.begun_at if progress.current else None
     return {
         "session": " · ".join(
             sessions.format_session_name(tx, session, number, l10n) for number, session in running_sessions
         ),
         "now": name_item(tx, progress.current, l10n) if progress.current else "",
-        "since": f"{to_local(progress.current.begun_at, visit.zone):%H:%M}"
-        if progress.current and progress.current.begun_at
-        else "",
+        "since": f"{to_local(item_begun_at, visit.zone):%H:%M}" if item_begun_at else "",
         "next": name_item(tx, progress.next, l10n) if progress.next else "",
         "vote": current_vote,
-        "votes": other_votes[: MAX_SHOWN_VOTES - 1],
+        "votes": other_votes[: MAX_SHOWN_VOTES - 1],  # one place is kept for the current vote
         "has_more": len(other_votes) >= MAX_SHOWN_VOTES,
         "item": progress.current,
         "counted": counted_vote,
@@ -145,6 +138,20 @@ def _find_current_vote(tx: Transaction, votes: Sequence[Vote], item: Item | None
         or (item and item.source == Source(SourceKind.VOTE, vote.id))
     )
     return max(in_room, key=lambda vote: (vote.opened_at, vote.id), default=None)
+
+
+def _find_latest_result(tx: Transaction, meeting: Meeting, item: Item | None) -> Vote | None:
+    """Returns the vote that ended last under this item, if that was within the past hour."""
+    results = [
+        vote
+        for vote in _list_counted_votes(tx, meeting)
+        if _was_opened_during(vote, item) and vote.ended_at > tx.now - HOUR
+    ]
+    return max(results, key=lambda vote: vote.ended_at, default=None)
+
+
+def _was_opened_before(vote: Vote, other: Vote) -> bool:
+    return vote.opened_at is not None and other.opened_at is not None and vote.opened_at < other.opened_at
 
 
 def _was_opened_during(vote: Vote, item: Item | None) -> bool:
@@ -178,21 +185,23 @@ def describe_time_left(tx: Transaction, item: Item, visit: Visit) -> str:
     minutes_left = ceil(item.minutes - spent / MINUTE)
     if minutes_left > 0:
         return visit.l10n.count_words("{count} minute left", "{count} minutes left", minutes_left)
-    return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", 1 - minutes_left)
+    minutes_over = 1 - minutes_left  # a minute that has begun counts
+    return visit.l10n.count_words("{count} minute over time", "{count} minutes over time", minutes_over)
 
 
 def build_topic(tx: Transaction, meeting: Meeting, item: Item, visit: Visit) -> BriefingTopic:
     """Returns the group report that an item is about, or otherwise the item's background."""
-    is_group = item.source and item.source.kind is SourceKind.GROUP
-    report = tx.updates.find_report(item.source.id, meeting.id) if item.source and is_group else None
-    if report and report.is_report:
-        return build_report_topic(tx, report, meeting, visit.l10n, RELATIVE_BASE_URL)
-    return BriefingTopic("", "", background=read_background(tx, item))
+    if item.source and item.source.kind is SourceKind.GROUP:
+        report = tx.updates.find_report(item.source.id, meeting.id)
+        if report and report.is_report:
+            return build_report_topic(tx, report, meeting, visit.l10n, RELATIVE_BASE_URL)
+    return BriefingTopic(anchor="", title="", background=read_background(tx, item))
 
 
 def has_few_members(tx: Transaction) -> bool:
-    """Whether the list of participants is short enough to be shown expanded, and refreshed at each
-    check-in.
+    """Whether the list of participants is short enough to be shown expanded.
+
+    Such a list is also refreshed at each check-in.
     """
     return len(tx.organisations.all_listed()) <= MAX_INLINE_PARTICIPANTS
 

@@ -1,6 +1,8 @@
 """Builds the editors on the page of the minutes. They have the same inputs as the forms in a chat.
 
-The minutes consist of passages, such as the text for one agenda item. Each passage has one editor.
+The minutes consist of passages, such as the text for one agenda item. Each passage has one editor. A passage
+has `editable_texts`, such as its title and its discussion, and `outcomes`, which are its decisions and action
+items. Each of these is an “original”: a text in its current wording, before any translation.
 """
 
 from __future__ import annotations
@@ -39,8 +41,9 @@ class PassageEditor:
 
     @property
     def seen(self) -> str:
-        """Digests of the texts in the inputs, which reveal on saving whether somebody else has
-        changed them.
+        """Digests of the texts in the inputs.
+
+        On saving, they reveal whether somebody else has changed those texts.
         """
         return format_seen_digests({box.name: box.value for box in self.boxes})
 
@@ -50,6 +53,7 @@ def list_editors(
 ) -> list[PassageEditor]:
     texts = read_minutes_texts(tx, meeting.id, minutes, l10n)
     passages = list_passages(tx, meeting, texts, l10n)
+    # The texts that get a preview in the public edition: discussions, decisions and action items.
     originals = [
         source
         for passage in passages
@@ -57,18 +61,21 @@ def list_editors(
         if source.kind is TextKind.DISCUSSION and source.text
     ]
     originals += (outcome for passage in passages for outcome in passage.outcomes)
+    # One element per text, with people's names replaced as in the public edition.
     public_elements = render_for_visitors(tx, meeting.id, (source.text for source in originals), l10n)
     public_by_original = dict(zip(originals, public_elements, strict=True))
     return [
         PassageEditor(
-            passage,
-            editors.format_editor_title(passage, l10n),
-            [editors.build_text_field(original, original.text, l10n) for original in passage.editable_texts],
-            editors.format_save_label(passage, l10n),
-            [*editors.list_outcome_rows(tx, passage, l10n)],
-            editors.build_adding_buttons(passage, l10n),
-            [*editors.list_language_rows(tx, meeting.id, passage, texts, l10n)],
-            [
+            passage=passage,
+            title=editors.format_editor_title(passage, l10n),
+            boxes=[
+                editors.build_text_field(original, original.text, l10n) for original in passage.editable_texts
+            ],
+            submit=editors.format_save_label(passage, l10n),
+            outcomes=[*editors.list_outcome_rows(tx, passage, l10n)],
+            additions=editors.build_adding_buttons(passage, l10n),
+            languages=[*editors.list_language_rows(tx, meeting.id, passage, texts, l10n)],
+            public=[
                 public_by_original[original]
                 for original in (*passage.editable_texts, *passage.outcomes)
                 if original in public_by_original

@@ -1,6 +1,9 @@
 """Builds the page of the minutes: one sheet of text, on which the secretariat also edits them.
 
 Minutes have numbered versions, and two editions: one for members, and a public one without people's names.
+The minutes as a whole get a `number`, such as "2027/1", when they are published. A version's fingerprint is
+the hash of its stored text.
+
 `adapters.web.pages.minutes` selects what the reader gets. This module renders that as a card, and splits the
 card into sections, so that each agenda item can be followed by its editor.
 """
@@ -71,7 +74,8 @@ class MinutesSelection:
 
         Before publication, the secretariat gets what would be published, including its unsent corrections.
         """
-        version = None if self.reads_drafts and not self.minutes.number else self.version
+        is_published = bool(self.minutes.number)
+        version = None if self.reads_drafts and not is_published else self.version
         return replace(self, version=version, editions=(Edition.PUBLIC,))
 
     def read_content(self, tx: Transaction, l10n: Localizer) -> minutes_versions.Content:
@@ -87,11 +91,13 @@ class MinutesSelection:
         if self.version is None:
             return False
         content = self.read_content(tx, l10n)
+        # Hidden text means typed names, or words that a correction has removed.
         if Edition.MEMBERS not in self.editions and content.has_hidden_text:
             return False
         is_published = self.minutes.number and self.version == self.minutes.latest
         if content.corrections and not (self.reads_drafts or is_published):
             return False  # the original text is stored next to its correction
+        # The reader's edition must not leave out or change anything.
         return select_edition(tx, self.meeting.id, content, self.editions[0], l10n) == content
 
 
@@ -111,7 +117,7 @@ class Section:
 
 
 def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience, url: str) -> Content:
-    """Builds the page's content.
+    """Builds the page's content. `audience` is the reader's language and permissions.
 
     The result is cached for later readers, so it must not hold the texts of the other versions.
     """
@@ -121,22 +127,20 @@ def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience
     content = selection.read_content(tx, l10n)
     card = full_text.render_edition(tx, minutes, content, selection.version, edition, l10n, url=url)
     sections = list(_split_sections(card.body, l10n))
+    # The draft is always current. The latest version is current too, unless the minutes have become a draft
+    # again.
     is_current = selection.version is None or (
         selection.version is minutes.latest and selection.state is not MinutesState.DRAFT
     )
-    is_preview = audience.is_confirmed and edition is Edition.PUBLIC
+    is_preview = audience.is_confirmed and edition is Edition.PUBLIC  # a member looks at what visitors get
+    is_members_view = audience.is_confirmed and not is_preview
     can_manage = audience.can_administer and is_current and not is_preview
     can_edit = can_manage and selection.meeting.has_begun(tx.now) and can_be_corrected(tx, minutes)
-    editors = (
-        list_editors(tx, selection.meeting, minutes if minutes.versions else None, l10n) if can_edit else []
-    )
+    stored_minutes = minutes if minutes.versions else None
+    editors = list_editors(tx, selection.meeting, stored_minutes, l10n) if can_edit else []
     item_numbers = {section.item for section in sections}
-    is_under_review = audience.is_confirmed and not is_preview and selection.state is MinutesState.CIRCULATED
-    badge_label, tone = (
-        _STATE_BADGES[selection.state] if is_current else (gettext_noop("Earlier version"), "")
-    )
-    if selection.version is None and not is_preview:
-        badge_label, tone = _STATE_BADGES[MinutesState.DRAFT]
+    is_under_review = is_members_view and selection.state is MinutesState.CIRCULATED
+    badge_label, tone = _choose_badge(selection, is_current=is_current, is_preview=is_preview)
     return {
         "meeting": selection.meeting,
         "address": selection.path,
@@ -146,26 +150,38 @@ def build_sheet(tx: Transaction, selection: MinutesSelection, audience: Audience
         "title": card.title,
         "heading": cards.format_minutes_title(tx, minutes, l10n, has_number=False),
         "number": cards.format_minutes_number(tx, minutes),
+        # Early versions have no summary of the outcomes. They keep their layout, which has no logo.
         "has_logo": bool(tx.community.logo and read_summary(content.find_outcomes(l10n.language))),
         "badge": (l10n.words(badge_label), tone),
         "sections": sections,
         # The template caches its HTML here, for the other readers.
         "rendered": {},
+        # A passage is the part of the minutes that one editor changes. Its number is its position on the
+        # agenda, or 0. Editors whose number is in no heading are listed below the sheet.
         "editors": {str(editor.passage.number): editor for editor in editors},
         "other_editors": [editor for editor in editors if str(editor.passage.number) not in item_numbers],
         "replaced": render_replaced_part_warnings(content, l10n) if can_edit else (),
+        # What happens to the minutes next, with the secretariat's buttons for it.
         "step": find_next_minutes_step(tx, selection.meeting, l10n) if can_manage else None,
         "is_sent": selection.state is not MinutesState.DRAFT,
-        "comments": cards.render_comments(tx, minutes, l10n)
-        if audience.is_confirmed and not is_preview
-        else (),
+        "comments": cards.render_comments(tx, minutes, l10n) if is_members_view else (),
         "is_preview": is_preview,
         "shows_codes": shows_verification_codes(tx),
         "possible_names": list_possible_names(tx, selection.meeting.id, card.body) if is_preview else (),
-        # The id of the consensus call in which members review the minutes.
+        # The id of the consensus call (a vote with only objections) in which members review the minutes.
         "call": minutes.calls[-1] if is_under_review else None,
+        # The path of the downloads, without the extension.
         "files": f"{selection.path}/{edition}.{_choose_language(audience)}",
     }
+
+
+def _choose_badge(selection: MinutesSelection, *, is_current: bool, is_preview: bool) -> tuple[str, str]:
+    """Returns the untranslated label and the style of the badge for the sheet's state."""
+    if selection.version is None and not is_preview:
+        return _STATE_BADGES[MinutesState.DRAFT]
+    if is_current:
+        return _STATE_BADGES[selection.state]
+    return gettext_noop("Earlier version"), ""
 
 
 def _choose_language(audience: Audience) -> str:
@@ -173,6 +189,8 @@ def _choose_language(audience: Audience) -> str:
 
 
 def _split_sections(body: Sequence[Element], l10n: Localizer) -> Iterator[Section]:
+    # The style of the badge for each label of a report's state. `l10n.minutes` has the wording that is
+    # printed in minutes.
     tones_by_label = {
         name_report_state(state, l10n.minutes): "good" if state is ReportState.ON_TRACK else "soon"
         for state in ReportState
@@ -196,8 +214,6 @@ def _begin_section(heading: Spans, tones_by_label: Mapping[str, str]) -> Section
     If its heading ends in a report's state, such as “ — On track”, that becomes a badge.
     """
     title, dash, state = plain(heading).rpartition(" — ")
-    return (
-        Section((title,), (state, tones_by_label[state]))
-        if dash and state in tones_by_label
-        else Section(heading)
-    )
+    if dash and state in tones_by_label:
+        return Section(heading=(title,), badge=(state, tones_by_label[state]))
+    return Section(heading)

@@ -54,7 +54,8 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, shows
     Pass one update more than `MAX_POSTS_PER_PAGE`, to show whether there are older ones. "older" is the value
     of `?before=` for the next page, or 0 if there is none. With `shows_group`, each post names its group.
     """
-    # A withdrawn update is only listed if it was hidden.
+    # Withdrawn updates are left out. An update that a lead has hidden has `withdrawn_at` too, but it keeps an
+    # entry in the list.
     updates = [
         update for update in latest[:MAX_POSTS_PER_PAGE] if update.hidden or update.withdrawn_at is None
     ]
@@ -76,19 +77,20 @@ def list_posts(tx: Transaction, latest: Sequence[Update], visit: Visit, *, shows
             return {"posts": posts, "older": update.id + 1}
         fitting_content = fit_content(content, remaining_bytes, estimate_html_bytes)
         remaining_bytes -= estimate_html_bytes(content)
+        # Whether the update's own page shows more than this entry does.
         has_more = update.withdrawn_at is None and (fitting_content != content or update.is_report)
         post = describe_post(tx, update, visit, actor, shows_group=shows_group)
-        total_replies = len(visible_replies) if len(visible_replies) > len(listed_replies) else 0
-        posts.append(
-            post
-            | {
-                "content": fitting_content,
-                "has_more": has_more,
-                "replies": listed_replies,
-                "count": total_replies,
-            }
-        )
-    return {"posts": posts, "older": latest[MAX_POSTS_PER_PAGE].id + 1 if latest[MAX_POSTS_PER_PAGE:] else 0}
+        has_unlisted_replies = len(visible_replies) > len(listed_replies)
+        post |= {
+            "content": fitting_content,
+            "has_more": has_more,
+            "replies": listed_replies,
+            "count": len(visible_replies) if has_unlisted_replies else 0,  # for a link to all replies
+        }
+        posts.append(post)
+    if len(latest) > MAX_POSTS_PER_PAGE:
+        return {"posts": posts, "older": latest[MAX_POSTS_PER_PAGE].id + 1}
+    return {"posts": posts, "older": 0}
 
 
 def describe_post(
@@ -100,12 +102,12 @@ def describe_post(
     is_own = is_allowed(actor, Action.EDIT_UPDATE, Target(member_id=update.member_id))
     can_manage_group = is_allowed(actor, Action.RUN_GROUP, Target(group_id=update.group_id))
     has_max_files = is_own and count_files(tx, Key.UPDATE.of(update.id)) >= MAX_ATTACHED_FILES
+    names_group = shows_group and not update.is_announcement
     details = (
+        # The name of the API token that posted it, if any.
         describe_via(update.via, l10n),
         cards.name_source(tx, update, l10n),
-        tx.groups.get(update.group_id).name_in(l10n.language)
-        if shows_group and not update.is_announcement
-        else "",
+        tx.groups.get(update.group_id).name_in(l10n.language) if names_group else "",
         format_age(update.posted_at, tx.now, visit),
         l10n.words("edited") if update.version > 1 else "",
     )
@@ -115,7 +117,10 @@ def describe_post(
         "author": tx.people.member(update.member_id).name,
         "about": " · ".join(filter(None, details)),
         "is_shown": is_shown,
+        # A publication is the update that announces an output. It has no buttons to edit, withdraw or hide
+        # it.
         "is_own": is_own and not update.is_publication,
+        # At the limit, *Remove a file* takes the place of *Add a file*.
         "is_full": has_max_files,
         "removes_files": has_max_files,
         "hides": can_manage_group and not (is_own or update.is_publication),
@@ -164,8 +169,6 @@ def format_age(at: datetime, now: datetime, visit: Visit) -> str:
     language = visit.l10n.language
     if now - at < timedelta(minutes=1):
         return visit.l10n.words("just now")
-    return (
-        format_relative_time(at, now, language)
-        if now - at < RELATIVE_TIME_LIMIT
-        else format_local_day(at, visit.zone, language)
-    )
+    if now - at < RELATIVE_TIME_LIMIT:
+        return format_relative_time(at, now, language)
+    return format_local_day(at, visit.zone, language)

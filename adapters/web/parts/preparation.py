@@ -7,6 +7,7 @@ on hold with the button *Do this manually*.
 from __future__ import annotations
 
 from datetime import datetime
+from typing import NamedTuple
 
 from adapters.text.times import format_day_range, format_local_short_day
 from adapters.web.visits import Content, Visit
@@ -25,7 +26,16 @@ PlannedAction = tuple[str, str, str]
 """Something that Plenary will do, as three texts: when, what, and to whom."""
 
 
+class _Milestone(NamedTuple):
+    """A stage before its status is known, which depends on the other stages too."""
+
+    name: str
+    dates: str
+    is_done: bool
+
+
 def build_preparation(tx: Transaction, meeting: Meeting, visit: Visit, *, mails: bool) -> Content:
+    """Builds this part of the page. `mails` says whether Plenary can send email."""
     return {
         "stages": _list_stages(tx, meeting, visit),
         "now": tx.now,
@@ -46,78 +56,103 @@ def _list_planned_actions(
     Each is paired with the arguments of its button *Do this manually*, which are empty if it has none.
     """
     rows = [
-        (sending.first_at, _describe_sending(sending, visit))
-        for sending in list_upcoming_messages(tx, meeting, can_send_email=mails)
+        (message.first_at, _describe_sending(message, visit))
+        for message in list_upcoming_messages(tx, meeting, can_send_email=mails)
     ]
     hold_args: dict[PlannedAction, tuple[str, ...]] = {}
     for step in forecast_steps(tx, meeting, visit.l10n):
-        plan = (format_local_short_day(step.at, visit.zone, visit.l10n.language), step.name, "")
-        rows.append((step.at, plan))
-        if step.hold:
+        action = (format_local_short_day(step.at, visit.zone, visit.l10n.language), step.name, "")
+        rows.append((step.at, action))
+        if step.hold:  # a secretary can put it on hold
+            # The kind of step, and the id of the thing that it acts on, such as a vote.
             routine, subject_id = step.hold
-            # Steps with the same day and name share one row, so its button carries all their ids.
-            earlier_ids = hold_args.get(plan, ())[1:]
-            hold_args[plan] = (routine.value, ",".join((*earlier_ids, str(subject_id))))
-    rows.sort(key=lambda row: row[0])
-    return [(plan, hold_args.get(plan, ())) for plan in dict.fromkeys(plan for _, plan in rows)]
+            # Steps with the same day and name share one row, so its button carries all their ids. The
+            # button's two arguments are the kind of step and the ids, such as "12,13".
+            earlier_ids = hold_args.get(action, ())[1:]
+            hold_args[action] = (routine.value, ",".join((*earlier_ids, str(subject_id))))
+    rows.sort(key=lambda row: row[0])  # by time
+    unique_actions = dict.fromkeys(action for _, action in rows)
+    return [(action, hold_args.get(action, ())) for action in unique_actions]
 
 
-def _describe_sending(sending: UpcomingMessage, visit: Visit) -> PlannedAction:
-    days = format_day_range(sending.first_at, sending.last_at, visit.zone, visit.l10n.language)
-    if sending.first_at == sending.last_at:
-        days = format_local_short_day(sending.first_at, visit.zone, visit.l10n.language)
-    audience = describe_audience(len(sending.readers), sending.channel_count, visit.l10n)
+def _describe_sending(message: UpcomingMessage, visit: Visit) -> PlannedAction:
+    days = format_day_range(message.first_at, message.last_at, visit.zone, visit.l10n.language)
+    if message.first_at == message.last_at:
+        days = format_local_short_day(message.first_at, visit.zone, visit.l10n.language)
+    audience = describe_audience(len(message.readers), message.channel_count, visit.l10n)
     return (
         days,
-        sending.name(visit.l10n),
-        audience if sending.readers or sending.channel_count else "",  # perhaps nobody has signed up yet
+        message.name(visit.l10n),
+        audience if message.readers or message.channel_count else "",  # perhaps nobody has signed up yet
     )
 
 
 def _list_stages(tx: Transaction, meeting: Meeting, visit: Visit) -> list[Stage]:
+    milestones = _list_milestones(tx, meeting, visit)
+    # The current stage is the one after the last that is done.
+    current_index = max((index + 1 for index, stage in enumerate(milestones) if stage.is_done), default=0)
+
+    def name_status(index: int) -> str:
+        if index < current_index:
+            return "done"
+        return "now" if index == current_index else ""
+
+    return [(stage.name, stage.dates, name_status(index)) for index, stage in enumerate(milestones)]
+
+
+def _list_milestones(tx: Transaction, meeting: Meeting, visit: Visit) -> list[_Milestone]:
     l10n = visit.l10n
-    phases = find_phases(tx, meeting)
+    # When reports are due (`PAPERS`), the agenda closes (`FREEZE`), voting ends (`VOTING`), and the minutes
+    # are drafted (`RECORD`).
+    deadlines = find_phases(tx, meeting)
     minutes = tx.minutes.get(meeting.id)
 
     def format_dates(*days: datetime) -> str:
         return format_day_range(days[0], days[-1], visit.zone, l10n.language)
 
-    # Sign-up begins with the earliest reminder to sign up.
+    # Sign-up begins with the earliest reminder to sign up. A reminder rule's `before` lists how long before
+    # the meeting it is sent.
     lead_times = [
         max(rule.before) for rule in tx.community.prompts if rule.about == "registration" and rule.before
     ]
     sign_up_starts_at = meeting.starts_at - max(lead_times) if lead_times else None
-    freeze = tx.agenda.get_freeze(meeting.id)
-    earliest_briefing_at = min(
-        phases[Phase.PAPERS], phases[Phase.FREEZE]
-    )  # a briefing may be overdue from the start
-    briefing_at = freeze.at if freeze else max(find_briefing_time(tx, meeting), earliest_briefing_at)
-    results_at = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
-    results_at = phases[Phase.VOTING] if tx.now < meeting.starts_at else results_at
+
+    # Once the agenda is closed, the briefing is dated at that time.
+    if agenda_closing := tx.agenda.get_freeze(meeting.id):
+        briefing_at = agenda_closing.at
+    else:
+        # The briefing can be overdue as soon as the meeting is planned. Its stage is still not dated before
+        # the earlier of these two deadlines.
+        earliest_briefing_at = min(deadlines[Phase.PAPERS], deadlines[Phase.FREEZE])
+        briefing_at = max(find_briefing_time(tx, meeting), earliest_briefing_at)
+
+    # Before the meeting, results are expected when the voting window closes. Once it has started, they are
+    # expected when the meeting and all its votes have ended.
+    last_end = max([meeting.ends_at, *(vote.ended_at for vote in list_votes_held(tx, meeting))])
+    results_at = deadlines[Phase.VOTING] if tx.now < meeting.starts_at else last_end
+
     is_published = minutes is not None and read_minutes_state(tx, minutes) is MinutesState.PUBLISHED
-    stages = (
-        (
+    return [
+        _Milestone(
             l10n.words("Sign-up"),
             l10n.words("from {day}", day=format_dates(sign_up_starts_at)) if sign_up_starts_at else "",
-            sign_up_starts_at is None or sign_up_starts_at <= tx.now,
+            is_done=sign_up_starts_at is None or sign_up_starts_at <= tx.now,
         ),
-        (
+        _Milestone(
             l10n.words("Reports"),
-            l10n.words("due {day}", day=format_dates(phases[Phase.PAPERS])),
-            phases[Phase.PAPERS] <= tx.now,
+            l10n.words("due {day}", day=format_dates(deadlines[Phase.PAPERS])),
+            is_done=deadlines[Phase.PAPERS] <= tx.now,
         ),
-        (l10n.words("Briefing"), format_dates(briefing_at), briefing_at <= tx.now),
-        (l10n.words("Meeting"), format_dates(meeting.starts_at, meeting.ends_at), meeting.ends_at <= tx.now),
-        (l10n.words("Results"), format_dates(results_at), results_at <= tx.now),
-        (
+        _Milestone(l10n.words("Briefing"), format_dates(briefing_at), is_done=briefing_at <= tx.now),
+        _Milestone(
+            l10n.words("Meeting"),
+            format_dates(meeting.starts_at, meeting.ends_at),
+            is_done=meeting.ends_at <= tx.now,
+        ),
+        _Milestone(l10n.words("Results"), format_dates(results_at), is_done=results_at <= tx.now),
+        _Milestone(
             l10n.words("Minutes"),
-            l10n.words("by {day}", day=format_dates(phases[Phase.RECORD])),
-            is_published,
+            l10n.words("by {day}", day=format_dates(deadlines[Phase.RECORD])),
+            is_done=is_published,
         ),
-    )
-    # The current stage is the one after the last that is done.
-    current_index = max((index + 1 for index, (*_, is_done) in enumerate(stages) if is_done), default=0)
-    return [
-        (name, days, "done" if index < current_index else "now" if index == current_index else "")
-        for index, (name, days, _) in enumerate(stages)
     ]

@@ -69,28 +69,39 @@ def list_vote_panels(tx: Transaction, visit: Visit, limit: int | None = None) ->
 def build_vote_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """Builds the panel of an open vote for one reader.
 
-    - "waiting" is true if they still have to vote, and "cast" if they have voted.
+    It adds these keys to those that all readers share:
+
+    - "waiting" is true if the reader still has to vote, and "cast" if they have voted.
     - "buttons" are their possible answers. If a ballot needs more than a button, "form" is its form, and
       "fill" is the label of a link to it.
-    - "stands" are the elements about their own ballot. "unit" is the first line of these, which says for whom
-      they vote. "stand" is the second, with the ballot so far, or the first if there is only one.
+    - "reason" is the input in which they can give a reason for their ballot, if the vote takes reasons.
+    - "stands" is the reader's status, as elements: for whom they vote, and their ballot so far. For a
+      consensus call, it has the objections.
+    - "unit" and "stand" are single lines of that status, for lists of votes. "unit" is the first line, which
+      says for whom they vote. "stand" is the second, with the ballot so far, or the first if there is only
+      one.
     """
     is_consensus = vote.rule.kind is Kind.CONSENSUS
     voting_as = tx.voters.find_unit_of(vote, visit.member.id) if visit.member and not is_consensus else None
     status = (
         _render_objections(tx, vote, visit) if is_consensus else _render_status(tx, vote, voting_as, visit)
     )
-    # A unit that has recused itself gets no ballot.
-    if voting_as and facts.is_unit_recused(tx, vote, voting_as[0]):
-        voting_as = None
+    if voting_as:
+        unit, _rank = voting_as
+        if facts.is_unit_recused(tx, vote, unit):
+            voting_as = None  # a unit with a conflict of interest gets no ballot
     has_cast = voting_as is not None and facts.find_own_ballot(tx, vote, *voting_as) is not None
     buttons = _list_buttons(tx, vote, visit, can_vote=voting_as is not None)
+    # The command `fill` opens the ballot's form.
     form_link_label = next((button.label for button in buttons if button.command == "fill"), "")
-    status_lines = [part.spans for part in status if isinstance(part, Text)] or [()]
+    status_lines = [part.spans for part in status if isinstance(part, Text)]
+    unit_line = status_lines[0] if status_lines else ()
+    ballot_line = status_lines[1] if len(status_lines) > 1 else unit_line
+    # `visit.anonymous` has nothing personal, so `build_once` can cache the result for similar readers.
     return build_once(tx, _describe_vote, vote, visit.anonymous) | {
         "stands": status,
-        "unit": status_lines[0],
-        "stand": status_lines[:2][-1],
+        "unit": unit_line,
+        "stand": ballot_line,
         "buttons": tuple(button for button in buttons if button.command != "fill"),
         "fill": form_link_label,
         "form": _build_form(tx, vote, voting_as, visit) if voting_as and form_link_label else None,
@@ -103,6 +114,7 @@ def build_vote_panel(tx: Transaction, vote: Vote, visit: Visit) -> Content:
 def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
     """Builds the part of a panel that is the same for all readers."""
     l10n = visit.l10n
+    # This works for any vote. Unless it is a consensus call, `ends_at` is simply its deadline.
     ends_at = facts.read_consensus_call(tx, vote).ends_at
     group = tx.groups.get(vote.group_id)
     turnout = tx.ballots.count_turnout(vote.id)
@@ -116,13 +128,16 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "cautions": render_version_warnings(tx, vote, l10n),
         "about": (
             *render_seat_count(tx, vote, l10n),
+            # What the vote would endorse, if anything.
             *render_subject(tx, vote, l10n, RELATIVE_BASE_URL),
             *backgrounds.render_full_background(tx, vote, l10n, RELATIVE_BASE_URL),
+            # How many people find the question unclear.
             *render_doubts(tx, vote, l10n),
             *render_withdrawn(tx, vote, l10n),
             *render_meeting_close_warning(tx, vote, l10n),
         ),
         "options": render_options(mark_withdrawn(tx, vote, l10n), l10n),
+        # Who votes, and what the result will mean.
         "means": join_sentences(describe_voters(tx, vote, l10n), describe_effect(vote.rule, group, l10n)),
         "is_secret": is_secret(vote.rule),
         "turnout": None if vote.rule.kind is Kind.CONSENSUS else turnout,
@@ -134,15 +149,16 @@ def _describe_vote(tx: Transaction, vote: Vote, visit: Visit) -> Content:
         "soon": ends_at - tx.now < URGENCY_WINDOW,
         "secrecy": describe_secrecy(vote.rule, l10n),
         "rules": (*_render_rules(vote, turnout, visit), *render_file_hashes(tx, vote, l10n)),
+        # An example of how to vote by typing a command.
         "typed": format_example_command(vote, l10n),
     }
 
 
 def _build_form(tx: Transaction, vote: Vote, voting_as: tuple[Unit, Rank], visit: Visit) -> Form:
     """Builds the ballot's form without its introduction, which is already on the page."""
-    return replace(
-        ballot_forms.build_ballot_form(tx, [(vote, *voting_as)], visit.l10n, RELATIVE_BASE_URL), intro=()
-    )
+    unit, rank = voting_as
+    form = ballot_forms.build_ballot_form(tx, [(vote, unit, rank)], visit.l10n, RELATIVE_BASE_URL)
+    return replace(form, intro=())
 
 
 def _render_objections(tx: Transaction, vote: Vote, visit: Visit) -> tuple[Element, ...]:
@@ -201,12 +217,14 @@ def select_pending_votes(panels: Sequence[Content], l10n: Localizer) -> Content:
     that is the same in all of them. "typed" are examples of commands to type.
     """
     pending = [panel for panel in panels if panel["waiting"]]
-    fitting_count, units = _count_fitting(pending), {panel["unit"] for panel in pending}
+    fitting_count = _count_fitting(pending)
+    units = {panel["unit"] for panel in pending}
+    vote_example = (panels[0]["typed"],) if panels else ()
     return {
         "unit": units.pop() if len(units) == 1 else (),
         "waiting": pending[:fitting_count],
         "folded": pending[fitting_count:],
-        "typed": (*(panel["typed"] for panel in panels[:1]), l10n.name("verb", "help")),
+        "typed": (*vote_example, l10n.name("verb", "help")),
     }
 
 
