@@ -69,7 +69,10 @@ log = logging.getLogger("plenary.mail")
 
 
 class MailMessenger:
-    """Implements `bot.ports.messenger.Messenger` for email. `address.conversation.id` is the recipient.
+    """Implements `bot.ports.messenger.Messenger` for email.
+
+    In an `Address`, `conversation.id` is the recipient's email address, and `envelope` has the email's
+    details other than its card, such as Reply-To or a calendar invitation. It is not the SMTP envelope.
 
     `url` is the base URL of Plenary's web pages. `signer` signs the links with which a reader unsubscribes.
 
@@ -125,7 +128,10 @@ class MailMessenger:
         """Does nothing, because a sent email cannot change. The web page shows the current state."""
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        """Returns None for “unknown”, because nobody can look into a mailbox."""
+        """Would find the message that was sent with this `mark`, but nobody can look into a mailbox.
+
+        None means “unknown”.
+        """
         return None
 
     async def check_connection(self) -> str:
@@ -161,12 +167,14 @@ class MailMessenger:
         """
         if repeat:
             card = mark_as_resent(card, self._localizers(card.language))
-        envelope, proof = address.envelope, ""
+        envelope = address.envelope
+        proof = ""  # a signed token with which the reader can unsubscribe without signing in
+        # `member_id` is 0 while the email address is not verified as the member's.
         if self._signer and envelope.member_id:
             proof = self._signer.build_reader_proof(envelope.member_id, address.conversation.id)
         renderer = EmailRenderer(self._localizers, self._url, address.zone, proof)
-        # If the reader will quote the email to somebody else, no link in its body may work without signing
-        # in.
+        # An email that `is_quoted` forwards a member's question. The reader's reply will quote it to that
+        # member, so no link in its body may work without signing in.
         body_renderer = replace(renderer, proof="") if envelope.is_quoted else renderer
         email = body_renderer.render_email(card, envelope)
         message = EmailMessage(policy=SMTPUTF8)
@@ -255,9 +263,8 @@ class MailMessenger:
         try:
             await client.mail(self._server.sender_address, options=options, encoding=encoding)
         except SMTPResponseException as error:
-            raise _classify_server_failure(
-                error
-            ) from error  # the server refuses the sender, not the recipient
+            # The server refuses the sender, not the recipient.
+            raise _classify_server_failure(error) from error
         await client.rcpt(recipient, encoding=encoding)
         return needs_utf8
 
@@ -293,7 +300,9 @@ def _classify_refusal(response: SMTPResponseException) -> Undelivered:
         return ConnectionBroken(reason)
     if response.code < 500:
         return Deferred(GREYLIST_DELAY_SECONDS, reason)
-    return (Gone if _RECIPIENT_UNKNOWN.match(reason) else Forbidden)(reason, UnreachableReason.BOUNCED)
+    if _RECIPIENT_UNKNOWN.match(reason):
+        return Gone(reason, UnreachableReason.BOUNCED)
+    return Forbidden(reason, UnreachableReason.BOUNCED)
 
 
 def _classify_server_failure(error: Exception) -> Undelivered:

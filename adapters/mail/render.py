@@ -1,8 +1,9 @@
 """Renders a card as an email, in plain text and in HTML.
 
 Buttons become links to a web page that asks for confirmation. A card's body consists of elements, such as
-paragraphs and tables, and their text consists of spans, such as links and times. The HTML comes from the
-macros in the template `mail.html`.
+paragraphs (`Text`), a member's formatted text (`Prose`) and rows of buttons (`Actions`). Their text consists
+of spans, such as links and times. An `Envelope` has the email's other details, such as the `reasons` why the
+reader gets it. The HTML comes from the macros in the template `mail.html`.
 """
 
 from __future__ import annotations
@@ -25,12 +26,15 @@ from adapters.text.directions import isolate_rtl_names
 from adapters.text.prose_html import HtmlAttributes, render_prose_html
 from adapters.text.times import format_moment
 from bot import views
-from bot.phrases import Localizers
+from bot.phrases import Localizer, Localizers
 from bot.ports.messenger import Envelope
 
 MAX_SUBJECT_LENGTH = 200
 _FOOTER_COMMANDS = ("why", "fewer")
-"""The commands of buttons that are left out, because the footer of every email does their job."""
+"""Buttons with these commands are left out.
+
+The footer of every email already says why it was sent, and links to the page for receiving fewer emails.
+"""
 _EMPTY_ENVELOPE = Envelope()
 _WEB_URL = re.compile(r"https?://[^\s<>\"\\]+")
 _PROSE_ATTRIBUTES = HtmlAttributes(
@@ -68,26 +72,16 @@ class EmailRenderer:
         """
         l10n = self.localizers(card.language)
         body = [part for part in map(_drop_rare_buttons, card.body) if part]
-        rare_buttons = [
-            button
-            for button in card.buttons
-            if _is_rarely_used(button) and button.command not in _FOOTER_COMMANDS
-        ]
-        links = [(button.label, self._build_button_url(button)) for button in rare_buttons]
-        if not envelope.is_private:
-            links.append((l10n.words("Receive fewer emails"), self._fewer_emails_url))
-            links.append((l10n.words("All messages"), f"{self.url}/messages"))
-        if self.proof:
-            links.append((l10n.words("Stop all emails"), self.unsubscribe_url))
+        links = self._list_footer_links(card, envelope, l10n)
         reasons = [self._format_spans(reason.spans, reason.language) for reason in envelope.reasons]
         colon = l10n.words(": ")
         footer = "\n".join(("-- ", *reasons, *(f"{label}{colon}{url}" for label, url in links)))
-        # A card that begins with a heading uses its title only as the subject.
+        # If a heading is the card's first element, or follows one paragraph, the title is only used as the
+        # subject.
         has_heading = any(_is_heading(part) for part in takewhile(_is_text, body[:2]))
+        title = "" if has_heading else isolate_rtl_names(card.title)
         blocks = (block for element in body for block in self._render_text(element))
-        text = "\n\n".join(
-            filter(None, ("" if has_heading else isolate_rtl_names(card.title), *blocks, footer))
-        )
+        text = "\n\n".join(filter(None, (title, *blocks, footer)))
         html = _load_macros().mail(
             title=card.title,
             is_headed=has_heading,
@@ -99,22 +93,45 @@ class EmailRenderer:
         )
         return RenderedEmail(self._format_subject(card, envelope), f"{text}\n", html)
 
+    def _list_footer_links(
+        self, card: views.Card, envelope: Envelope, l10n: Localizer
+    ) -> list[tuple[str, str]]:
+        """Returns the label and the URL of each link in the footer."""
+        rare_buttons = [
+            button
+            for button in card.buttons
+            if _is_rarely_used(button) and button.command not in _FOOTER_COMMANDS
+        ]
+        links = [(button.label, self._build_button_url(button)) for button in rare_buttons]
+        # A private email contains a secret, and its reader may have no account.
+        if not envelope.is_private:
+            links.append((l10n.words("Receive fewer emails"), self._fewer_emails_url))
+            links.append((l10n.words("All messages"), f"{self.url}/messages"))
+        if self.proof:
+            links.append((l10n.words("Stop all emails"), self.unsubscribe_url))
+        return links
+
     def _format_subject(self, card: views.Card, envelope: Envelope) -> str:
-        """Returns the card's title. An email with several parts also names the second, and counts the others.
+        """Returns the subject, which is usually the card's title.
+
+        If the email combines several messages, the subject also names the second and counts the others:
+        “First · Second · and 3 more”.
 
         An invitation gets the title of its event instead, because Outlook names the appointment after the
         subject, and does so again with every update.
         """
         if envelope.invitation and not envelope.invitation.event.cancelled:
             return shorten_title(envelope.invitation.event.title, MAX_SUBJECT_LENGTH)
-        # Each part after the first begins with a divider and a heading.
+        # Each message after the first begins with a divider and a heading.
         headings = [b for a, b in pairwise(card.body) if isinstance(a, views.Divider) and _is_heading(b)]
-        additions = (*headings[:1], *self.localizers(card.language).count_more(len(headings) - 1))
+        and_more = self.localizers(card.language).count_more(len(headings) - 1)  # “and 3 more”, or nothing
+        additions = (*headings[:1], *and_more)
         titles = [card.title, *(views.plain(part.spans) for part in additions)]
         return " · ".join(shorten_title(title, MAX_SUBJECT_LENGTH // len(titles)) for title in titles)
 
     @property
     def _fewer_emails_url(self) -> str:
+        # "mails" is only a filler. Without a valid proof, the page asks the reader to sign in.
         return f"{self.url}/chat?fewer={self.proof or 'mails'}"
 
     @property
@@ -136,13 +153,13 @@ class EmailRenderer:
                 )
             case views.Table(header=header, rows=rows, language=language):
                 lines = ([span for cell in row for span in (" · ", *cell)] for row in rows)
+                # Leave out the separator before the first cell.
                 row_texts = (self._format_spans(tuple(line[1:]), language) for line in lines)
                 yield "\n".join((" · ".join(header), *row_texts))
             case views.Chart(title=title, bars=bars, language=language):
                 colon = self._get_colon(language)
-                yield "\n".join(
-                    (title, *(self._format_spans((label, f"{colon}{n}"), "") for label, n in bars))
-                )
+                bar_texts = (self._format_spans((label, f"{colon}{n}"), language="") for label, n in bars)
+                yield "\n".join((title, *bar_texts))
             case views.OptionRows():
                 for part in self._expand_options(element):
                     yield from self._render_text(part)
@@ -185,9 +202,10 @@ class EmailRenderer:
                 assert_never(element)
 
     def _expand_options(self, options: views.OptionRows) -> Iterator[views.Element]:
-        """Yields a line for each option, and then the buttons.
+        """Yields a line for each option of a poll or vote, and then the buttons.
 
-        An option without figures needs no line if it has a button, because the button names it.
+        An option's `figures` are its count and its voters' names, if these are visible. An option without
+        figures needs no line if it has a button, because the button names it.
         """
         colon = self._get_colon(options.language)
         for row in options.rows:
@@ -197,7 +215,11 @@ class EmailRenderer:
             yield views.Actions(options.buttons)
 
     def _build_button_url(self, button: views.Button) -> str:
-        """Returns the URL that a button opens, or that of the page that asks to confirm its command."""
+        """Returns the URL for a button.
+
+        That is the button's own `url` or `page` of Plenary, if it has one. Otherwise it is the page that asks
+        to confirm the button's command.
+        """
         if button.url:
             return button.url
         if button.page:
@@ -221,8 +243,9 @@ class EmailRenderer:
                 return views.plain((span,))
 
     def _render_spans(self, spans: views.Spans, language: views.Language) -> list[Any]:
-        """Returns the pieces of a paragraph for the HTML template, which escapes those that are
-        plain text.
+        """Returns the pieces of a paragraph for the HTML template.
+
+        The template escapes the pieces that are plain text.
         """
         return [self._render_span(span, language) for span in prepare_paragraph(spans)]
 
