@@ -29,9 +29,13 @@ def read_ballots(file: Path) -> BallotFile:
         remedy = "list identical ballots only once, as the .blt format does"
         raise BallotErrors([Problem(str(file), 0, "the file is larger than 50 MB", remedy)])
     try:
+        # This decodes a text file, or converts a spreadsheet to CSV. `decoded.note` tells the user what was
+        # guessed or left out. `ListRefused` means that the file cannot be read as text or as a table.
         decoded = read_table_text(source)
-        is_blt = file.suffix.casefold() == ".blt" and not source.startswith(spreadsheets.ZIP_SIGNATURE)
-        reader = blt.read_blt if is_blt or blt.is_blt(decoded.text) else table.read_table
-        return reader(decoded.text, str(file), decoded.note)
+        is_spreadsheet = source.startswith(spreadsheets.ZIP_SIGNATURE)
+        has_blt_suffix = file.suffix.casefold() == ".blt"
+        if (has_blt_suffix and not is_spreadsheet) or blt.is_blt(decoded.text):
+            return blt.read_blt(decoded.text, str(file), decoded.note)
+        return table.read_table(decoded.text, str(file), decoded.note)
     except ListRefused as refusal:
         raise BallotErrors(to_file_problem(str(file), problem) for problem in refusal.problems) from None

@@ -35,13 +35,17 @@ Line = tuple[int, str]
 """A line's number, counted from 1, and its text."""
 
 _HEADER = re.compile(r"([1-9]\d{0,8})\s+(\d{1,9})")
+"""The numbers of candidates and of seats: `3 1`."""
 _OPTION = re.compile(r"\[\s*([^\s\]]+)([^\]]*)\]")
+"""An option's name and its words: `[nick a b c]`."""
 _WITHDRAWN = re.compile(r"-\d{1,9}(\s+-\d{1,9})*")
-# Group 1 is the number of people who cast the ballot, and group 2 their preferences. A ballot may start with
-# its number in parentheses, and contain `-` for a missing preference.
+"""A line of withdrawn candidates: `-2 -5`."""
+# A ballot such as `4 1 3 0` or `(17) 1 2=3 - 1 0`. Group 1 is the number of people who cast it, and group 2
+# their preferences. It may start with its number in parentheses, and contain `-` for a missing preference.
 _BALLOT = re.compile(r"(?:\([^)]*\)\s*)?(\d{1,9})(?:\.0+)?((?:\s+(?:-|\d{1,9}(?:=\d{1,9})*))*)\s+0")
 _EQUALS = re.compile(r"\s*=\s*")
 _QUOTED = re.compile(r'"((?:[^"\\]|\\.|"")*)"')
+"""A text in quotation marks, which may contain the escapes of `_ESCAPED`."""
 _ESCAPED = re.compile(r'\\(.)|"(")')
 """An escape inside quotation marks: a backslash with the next character, or a doubled quotation mark."""
 _COMMENT = re.compile(r"(?:#|//|;|%).*")
@@ -84,7 +88,7 @@ class _Parser:
     ranking_cache: dict[str, Ranking] = field(default_factory=dict)
     """Parsed rankings by their text, because many ballots in a large file are equal."""
     place_cache: dict[str, tuple[list[str], tuple[str, ...]]] = field(default_factory=lambda: {"-": ([], ())})
-    """The results of `_read_place`, by the text of the place."""
+    """The results of `_read_place`, by the text of the place. `-` is a place without candidates."""
     numbers_by_nick: dict[str, str] = field(default_factory=dict)
     """The candidates' numbers, by the short names from the option `[nick …]`."""
     notes: list[str] = field(default_factory=list)
@@ -98,41 +102,45 @@ class _Parser:
         content_lines = [(n, stripped) for n, line in lines if (stripped := _COMMENT.sub("", line).strip())]
         start, first_line = content_lines[0] if content_lines else (1, "")
         header = _HEADER.fullmatch(first_line)
-        # `end` is the number of the line that ends the ballots. The 0 may be missing if the names are in
-        # quotation marks, because no ballot looks like that. `end` is then the line before the first name.
-        end = next((n - (line != "0") for n, line in content_lines if line == "0" or line[0] == '"'), 0)
+        end = _find_end_of_ballots(content_lines)
         if not header:
             self.add_problem(
                 start,
                 "this is not the first line of a BLT file",
                 "start with the number of candidates and the number of seats",
             )
-        elif not end:
+            return None
+        if not end:
             self.add_problem(
                 len(lines),
                 "the end of the ballots is not marked",
                 "add a line with 0 between the ballots and the names",
             )
-        else:
-            title = self.read_names(int(header[1]), lines[end:])
-            ballots = self.read_options(
-                [(n, line) for n, line in content_lines[1:] if n <= end and line != "0"]
-            )
-            rankings = [] if self.problems else self.read_rankings(ballots)
-            if not self.problems:
-                candidates = [name for number, name in self.names.items() if number not in self.withdrawn]
-                notes = "; ".join(filter(None, (note, *self.notes)))
-                return BallotFile(title, int(header[2]) or None, gather_ballots(candidates, rankings), notes)
-        return None
+            return None
+        candidate_count, seat_count = map(int, header.groups())
+        # The names come last in the file, but the options and ballots refer to them.
+        title = self.read_names(candidate_count, lines[end:])
+        options_and_ballots = [(n, line) for n, line in content_lines[1:] if n <= end and line != "0"]
+        ballots = self.read_options(options_and_ballots)
+        rankings = [] if self.problems else self.read_rankings(ballots)
+        if self.problems:
+            return None
+        candidates = [name for number, name in self.names.items() if number not in self.withdrawn]
+        notes = "; ".join(filter(None, (note, *self.notes)))
+        return BallotFile(title, seat_count or None, gather_ballots(candidates, rankings), notes)
 
     def read_options(self, lines: list[Line]) -> list[Line]:
         """Processes options in brackets; returns the other lines, with numbers instead of short names."""
         ballots: list[Line] = []
         for number, line in lines:
-            if line[0] == "[" and (option := _OPTION.fullmatch(line)):
-                self._apply_option(number, option[1].casefold(), option[2].split())
+            option = _OPTION.fullmatch(line) if line.startswith("[") else None
+            if option:
+                name, words = option.groups()
+                self._apply_option(number, name.casefold(), words.split())
+            elif self.numbers_by_nick:
+                ballots.append((number, self._number_candidates(line)))
             else:
-                ballots.append((number, self._number_candidates(line) if self.numbers_by_nick else line))
+                ballots.append((number, line))
         return ballots
 
     def _apply_option(self, line: int, option: str, words: list[str]) -> None:
@@ -158,36 +166,47 @@ class _Parser:
     def _number_candidates(self, line: str) -> str:
         """Replaces short names in a ballot by the candidates' numbers."""
         weight, *places = _EQUALS.sub("=", line).split()
-        return " ".join(
-            [weight, *("=".join(self.numbers_by_nick.get(n, n) for n in p.split("=")) for p in places)]
-        )
+        words = [weight]
+        for place in places:
+            numbers = [self.numbers_by_nick.get(nick, nick) for nick in place.split("=")]
+            words.append("=".join(numbers))
+        return " ".join(words)
 
     def read_names(self, count: int, lines: list[Line]) -> str:
-        """Stores the names of the `count` candidates, and returns the title after them, or "".
-
-        If every candidate has a line, other texts on it are parties or remarks. Otherwise, lines may contain
-        several names.
-        """
+        """Stores the names of the `count` candidates, and returns the title after them, or ""."""
         name_lines = [(number, line) for number, line in lines if line and not _COMMENT.match(line)]
         rows = [(number, self._read_strings(number, line)) for number, line in name_lines]
-        single_strings = [(number, [string]) for number, strings in rows for string in strings]
-        # Each string is a name if there are fewer lines than candidates, or if the first line has all the
-        # names and at most a title follows them.
-        if len(rows) < count or (len(single_strings) <= count + 1 and len(rows[0][1]) >= count):
-            if 1 < len(rows) == count:
-                last = quote_text(single_strings[-1][1][0])
-                self.notes.append(
-                    f"{last} is read as the title; if it is a candidate, add a title at the end"
-                )
-            rows = single_strings
-        names = [(number, make_printable(strings[0])) for number, strings in rows]
+        names = [(number, make_printable(name)) for number, name in self._choose_names(count, rows)]
         if len(names) < count:
             end = lines[-1][0] if lines else 0
             remedy = "list every candidate, including those who withdrew, followed by the title"
             self.add_problem(end, f"{len(names)} names for {count} candidates", remedy)
         self.problems += check_names(self.file, names[:count])
         self.names = {str(index): name for index, (_, name) in enumerate(names[:count], 1)}
-        return names[count][1] if len(names) > count else ""
+        if len(names) <= count:
+            return ""
+        _, title = names[count]
+        return title
+
+    def _choose_names(self, count: int, rows: list[tuple[int, list[str]]]) -> list[Line]:
+        """Returns the names and then the title, each with its line number. `rows` has each line's strings.
+
+        If each of the `count` candidates has a line, only its first string is the name, and the others are
+        parties or remarks. Otherwise a line contains several names, and every string is returned.
+        """
+        all_strings = [(number, string) for number, strings in rows for string in strings]
+        if len(rows) < count:
+            return all_strings
+        _, first_strings = rows[0]
+        # The first line may have all the names. At most a title then follows them.
+        if len(first_strings) >= count and len(all_strings) <= count + 1:
+            if count > 1 and len(rows) == count:  # each line could also be one candidate
+                _, title = all_strings[-1]
+                self.notes.append(
+                    f"{quote_text(title)} is read as the title; if it is a candidate, add a title at the end"
+                )
+            return all_strings
+        return [(number, strings[0]) for number, strings in rows]
 
     def _read_strings(self, number: int, line: str) -> list[str]:
         """Returns the quoted texts in a line, or the line without its comment if there are none."""
@@ -201,7 +220,7 @@ class _Parser:
             )
             return [line]
         strings = [_ESCAPED.sub(r"\1\2", string).strip() for string in _QUOTED.findall(line)]
-        # A text that has further quotation marks inside its own is unquoted again.
+        # A name may be quoted twice, as in "\"Ana\"". The inner quotation marks are then removed too.
         return self._read_strings(number, strings[0]) if strings[0].startswith('"') else strings
 
     def read_rankings(self, lines: list[Line]) -> list[tuple[Ranking, int]]:
@@ -212,15 +231,17 @@ class _Parser:
                 break
             text = _EQUALS.sub("=", line) if "=" in line else line
             if not rankings and _WITHDRAWN.fullmatch(text):
-                self._withdraw(number, [word[1:] for word in text.split()])
-            elif (ballot := _BALLOT.fullmatch(text)) and int(ballot[1]):
-                rankings.append((self._read_ranking(number, ballot[2]), int(ballot[1])))
+                self._withdraw(number, [word.removeprefix("-") for word in text.split()])
+                continue
+            ballot = _BALLOT.fullmatch(text)
+            voter_count = int(ballot[1]) if ballot else 0
+            if ballot and voter_count:
+                rankings.append((self._read_ranking(number, preferences=ballot[2]), voter_count))
             else:
                 self.add_problem(number, *_explain_line(text))
         if not rankings and not self.problems:
-            self.add_problem(
-                lines[0][0] if lines else 0, "no ballots", "add one line per ballot, ending in 0"
-            )
+            first_line, _ = lines[0] if lines else (0, "")
+            self.add_problem(first_line, "no ballots", "add one line per ballot, ending in 0")
         return rankings
 
     def _withdraw(self, line: int, numbers: list[str]) -> None:
@@ -240,7 +261,10 @@ class _Parser:
         return f"use a number from 1 to {len(self.names)}"
 
     def _read_ranking(self, line: int, preferences: str) -> Ranking:
-        """Parses preferences and leaves out withdrawn candidates."""
+        """Parses a ballot's preferences, such as `1 2=3`, and leaves out withdrawn candidates.
+
+        A `Ranking` has a tuple of names for each place, beginning with the first preference.
+        """
         ranking = self.ranking_cache.get(preferences)
         if ranking is None:
             places = [self.place_cache.get(place) or self._read_place(place) for place in preferences.split()]
@@ -275,6 +299,17 @@ class _Parser:
                 self.add_problem(
                     line, f"candidate {number} appears twice on this ballot", "keep only the first"
                 )
+
+
+def _find_end_of_ballots(lines: list[Line]) -> int:
+    """Returns the number of the last line before the names, or 0 if there is no such line."""
+    for number, line in lines:
+        if line == "0":
+            return number
+        # The 0 may be missing if the names are in quotation marks, because no ballot looks like that.
+        if line.startswith('"'):
+            return number - 1
+    return 0
 
 
 def _explain_line(ballot: str) -> tuple[str, str]:

@@ -12,7 +12,7 @@ says “no opinion”, or into None for any other text.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import count, islice, pairwise, starmap, zip_longest
 from operator import add, eq
@@ -90,9 +90,9 @@ class RawTable:
     note: str = ""
     """What was guessed while the table was read, for the user."""
     is_listed: bool = False
-    """Whether the voters listed names, and did not give ranks.
+    """Whether the voters listed names in order, instead of giving each candidate a rank.
 
-    Candidates missing from a ballot then rank last.
+    Candidates who are missing from a ballot then rank last. Only `table.py` reads this.
     """
 
 
@@ -111,59 +111,78 @@ class CleanTable:
 def clean_table(raw_table: RawTable) -> CleanTable:
     """Removes sums, subheadings, and columns that do not belong to a candidate."""
     header, *rows = raw_table.table
-    ballots, sum_lines = _separate_sums([row for row in rows if not _is_separator(row, header)])
-    # The rows with nothing but one text, as {line number: column}. They may be subheadings.
-    lone_text_columns = {row[0]: index for row in ballots if (index := _find_single_text(row)) is not None}
-    columns = _Columns(
-        header[1],
-        [row for row in ballots if row[0] not in lone_text_columns] if lone_text_columns else ballots,
-    )
-    notes = [
-        raw_table.note,
-        f"{_begin_line_note(sum_lines)} totals and is not counted as a ballot" if sum_lines else "",
+    _, headings = header
+    notes = [raw_table.note]
+
+    ballots, sum_lines = _separate_sums([row for row in rows if not _is_separator(row, headings)])
+    if sum_lines:
+        notes.append(f"{_begin_line_note(sum_lines)} totals and is not counted as a ballot")
+
+    # A row with nothing but one text may be a subheading, so the columns are classified without such rows.
+    lone_texts = _find_lone_texts(ballots)
+    columns = _Columns(headings, _drop_lines(ballots, lone_texts))
+    if columns.ballots:
+        notes += columns.classify(raw_table.candidates)
+    notes += columns.list_candidate_warnings()
+    notes += islice(columns.list_voter_warnings(), MAX_ERRORS)
+
+    subheading_lines = [
+        line for line, (index, text) in lone_texts.items() if columns.is_subheading(index, text)
     ]
-    notes += columns.classify(raw_table.candidates) if columns.ballots else ()
-    notes += [*columns.list_candidate_warnings(), *islice(columns.list_voter_warnings(), MAX_ERRORS)]
-    # Such a row is a subheading, with two exceptions. A text in a candidate's column stays, to be refused
-    # later. A number or code in a column that numbers the ballots is a blank ballot.
-    headings = [
-        row[0]
-        for row in (ballots if lone_text_columns else ())
-        if (index := lone_text_columns.get(row[0])) is not None and index not in columns.candidate_columns
-        if index not in columns.numbering_columns or not _BALLOT_ID.fullmatch(row[1][index])
-    ]
-    if headings:
-        notes.append(f"{_begin_line_note(headings)} only one cell of text and is not counted as a ballot")
-        heading_lines = {*headings}
-        ballots = [row for row in ballots if row[0] not in heading_lines]
-    index = columns.weight_column
-    weights = (
-        ["1"] * len(ballots) if index is None else ["".join(cells[index : index + 1]) for _, cells in ballots]
-    )
-    if dropped_columns := {*range(len(header[1]))} - {*columns.candidate_columns}:
-        header, *ballots = (
-            (n, [c for index, c in enumerate(cells) if index not in dropped_columns])
-            for n, cells in (header, *ballots)
+    if subheading_lines:
+        notes.append(
+            f"{_begin_line_note(subheading_lines)} only one cell of text and is not counted as a ballot"
         )
-    return CleanTable([header, *ballots], weights, "; ".join(filter(None, notes)))
+        ballots = _drop_lines(ballots, {*subheading_lines})
+
+    if columns.weight_column is None:
+        weights = ["1"] * len(ballots)
+    else:
+        weights = [get_cell(cells, columns.weight_column) for _, cells in ballots]
+    other_columns = {*range(len(headings))} - {*columns.candidate_columns}
+    table = drop_columns([header, *ballots], other_columns)
+    return CleanTable(table, weights, "; ".join(filter(None, notes)))
 
 
-def _is_separator(row: Row, header: Row) -> bool:
+def get_cell(cells: Sequence[str], index: int) -> str:
+    """Returns a row's cell, or "" if the row is too short."""
+    return cells[index] if index < len(cells) else ""
+
+
+def drop_columns(rows: list[Row], columns: Collection[int]) -> list[Row]:
+    if not columns:
+        return rows
+    return [
+        (line, [cell for index, cell in enumerate(cells) if index not in columns]) for line, cells in rows
+    ]
+
+
+def _drop_lines(rows: list[Row], lines: Collection[int]) -> list[Row]:
+    if not lines:
+        return rows
+    return [(line, cells) for line, cells in rows if line not in lines]
+
+
+def _is_separator(row: Row, headings: list[str]) -> bool:
     """Whether a row only repeats the header, or is a line of dashes."""
-    if any(map(parse_rank, row[1])):
+    _, cells = row
+    if any(map(parse_rank, cells)):
         return False
-    cells = [*filter(None, row[1])]
-    return row[1] == header[1] or (
-        len(cells) > 1 and all(EMPTY_CELL_PLACEHOLDER.fullmatch(cell.strip(" :")) for cell in cells)
-    )
+    if cells == headings:
+        return True
+    texts = [cell for cell in cells if cell]
+    return len(texts) > 1 and all(EMPTY_CELL_PLACEHOLDER.fullmatch(text.strip(" :")) for text in texts)
 
 
-def _find_single_text(row: Row) -> int | None:
-    """Returns the index of a row's only filled cell. Returns None if there are more, or if it is a rank."""
-    if len(row[1]) - row[1].count("") != 1:
-        return None
-    index = next(index for index, cell in enumerate(row[1]) if cell)
-    return index if parse_rank(row[1][index]) is None else None
+def _find_lone_texts(rows: Sequence[Row]) -> dict[int, tuple[int, str]]:
+    """Finds the rows whose only filled cell is a text, and not a rank. Returns {line: (column, text)}."""
+    lone_texts: dict[int, tuple[int, str]] = {}
+    for line, cells in rows:
+        if len(cells) - cells.count("") == 1:
+            index, text = next((index, cell) for index, cell in enumerate(cells) if cell)
+            if parse_rank(text) is None:
+                lone_texts[line] = index, text
+    return lone_texts
 
 
 def _begin_line_note(lines: Sequence[int]) -> str:
@@ -206,99 +225,115 @@ class _Columns:
         self.ranks = [column[1:] for column in zip_longest([0] * len(self.header), *rows, fillvalue=0)]
 
     def classify(self, candidates: frozenset[int]) -> Iterator[str]:
-        """Removes all other columns from `candidate_columns`, and yields a note about each.
+        """Removes the columns of texts, weights and ballot numbers from `candidate_columns`.
+
+        It yields a note about each of them.
 
         `candidates` has the columns that are already known to be candidates, if any. `candidate_columns` ends
         up empty if the table seems to contain no ranks at all.
         """
-        for is_other, reason in (
-            (
-                lambda index: candidates and index not in candidates and not self.is_weight(index),
-                "is not a candidate",
-            ),
-            (self.is_text, "contains no ranks and is not counted as a candidate"),
-            (self.is_weight, "is read as the number of identical ballots"),
-            (self.is_ballot_number, "numbers the ballots and is not counted as a candidate"),
-        ):
-            for index in filter(is_other, [*self.candidate_columns]):
-                if len(self.candidate_columns) > 1 and index not in candidates:
-                    self.candidate_columns.remove(index)
-                    yield f"{self.quote_name(index)} {reason}"
-                    if is_other == self.is_text:
-                        self.text_columns.append(index)
-                    if is_other == self.is_ballot_number:
-                        self.numbering_columns.add(index)
-                    if is_other == self.is_weight:
-                        self.weight_column = index
-                        break
-        # The loop never removes the only remaining column, although its heading may show that it is not a
+        # If the candidates are known, the only other column that matters is the weight.
+        if candidates:
+            for index in self._remove_columns(lambda index: not self.is_weight(index), keep=candidates):
+                yield f"{self.quote_name(index)} is not a candidate"
+        for index in self._remove_columns(self.is_text, keep=candidates):
+            self.text_columns.append(index)
+            yield f"{self.quote_name(index)} contains no ranks and is not counted as a candidate"
+        for index in self._remove_columns(self.is_weight, keep=candidates):
+            self.weight_column = index
+            yield f"{self.quote_name(index)} is read as the number of identical ballots"
+            break  # a table has only one weight
+        for index in self._remove_columns(self.is_ballot_number, keep=candidates):
+            self.numbering_columns.add(index)
+            yield f"{self.quote_name(index)} numbers the ballots and is not counted as a candidate"
+        # The only remaining column is never removed above, although its heading may show that it is not a
         # candidate either.
-        if len(self.candidate_columns) == 1 < len(self.header) and _heading_matches(
-            self.header[self.candidate_columns[0]], NUMBERING_WORDS | TEXT_WORDS
-        ):
-            self.candidate_columns.clear()
+        if len(self.header) > 1 and len(self.candidate_columns) == 1:
+            remaining_heading = self.header[self.candidate_columns[0]]
+            if _heading_matches(remaining_heading, NUMBERING_WORDS | TEXT_WORDS):
+                self.candidate_columns.clear()
         if self.text_columns and self._are_texts_the_votes():
             self.candidate_columns.clear()
 
-    def _are_texts_the_votes(self) -> bool:
-        """Whether the votes seem to be names in the text columns, and the other numbers are not ranks.
+    def _remove_columns(self, matches: Callable[[int], bool], *, keep: frozenset[int]) -> Iterator[int]:
+        """Removes the matching columns from `candidate_columns` one by one, and yields each.
 
-        The evidence is numbers that are too high for ranks, and texts that repeat within or between columns.
+        The columns in `keep` stay, and so does the only remaining column.
         """
-        ballots = zip(*(self.ranks[index] for index in self.candidate_columns), strict=True)
-        too_high_count = sum(
-            max(rank or 0 for rank in ranks) > len(self.candidate_columns) for ranks in ballots
-        )
-        unexplained_columns = (
-            index
+        for index in [*self.candidate_columns]:
+            if index not in keep and matches(index) and len(self.candidate_columns) > 1:
+                self.candidate_columns.remove(index)
+                yield index
+
+    def _are_texts_the_votes(self) -> bool:
+        """Whether the voters seem to have written candidates' names into the text columns.
+
+        The numbers in the remaining columns are then not ranks. The evidence is numbers that are too high for
+        ranks, and texts that repeat within or between columns.
+        """
+        too_high_count = self._count_ballots_with_too_high_ranks()
+        # The filled cells of each text column whose heading does not explain it.
+        unexplained_columns = [
+            [cells[index] for _, cells in self.ballots if get_cell(cells, index)]
             for index in self.text_columns
             if not _heading_matches(self.header[index], TEXT_WORDS | NUMBERING_WORDS)
-        )
-        # The filled cells of each text column whose heading does not explain it.
-        columns = [
-            [cells[index] for _, cells in self.ballots if cells[index : index + 1] > [""]]
-            for index in unexplained_columns
         ]
         if len(self.candidate_columns) == 1:
-            return bool(too_high_count) or any(columns)
+            return too_high_count > 0 or any(unexplained_columns)
+        # Candidates' names recur in neighbouring columns: one voter's first choice is another's second.
         shared_texts = {
-            name
-            for column, other in pairwise(columns)
-            for name in {*column} & {*other}
-            if parse_rank(name) is None
+            text
+            for column, next_column in pairwise(unexplained_columns)
+            for text in {*column} & {*next_column}
+            if parse_rank(text) is None
         }
-        are_names_ranked = len(shared_texts) > 1 and not self._are_consecutive()
-        return are_names_ranked or (
-            2 * too_high_count > len(self.ballots) and any(len({*column}) < len(column) for column in columns)
-        )
+        if len(shared_texts) > 1 and not self._are_consecutive():
+            return True
+        are_most_too_high = 2 * too_high_count > len(self.ballots)
+        return are_most_too_high and any(len({*column}) < len(column) for column in unexplained_columns)
+
+    def _count_ballots_with_too_high_ranks(self) -> int:
+        """Counts the ballots on which a number is higher than the number of candidates."""
+        ballots = zip(*(self.ranks[index] for index in self.candidate_columns), strict=True)
+        highest_ranks = (max(rank or 0 for rank in ranks) for ranks in ballots)
+        return sum(rank > len(self.candidate_columns) for rank in highest_ranks)
 
     def quote_name(self, index: int) -> str:
         return quote_text(self.header[index]) if self.header[index] else "the first column"
 
     def is_text(self, index: int) -> bool:
         """Whether a column has no ranks, but for example comments, voters' names or row totals."""
-        name = self.header[index]
-        if _heading_matches(name, NUMBERING_WORDS) or _heading_matches(name, WEIGHT_WORDS):
+        heading = self.header[index]
+        if _heading_matches(heading, NUMBERING_WORDS) or _heading_matches(heading, WEIGHT_WORDS):
             return False
-        if name.endswith("?"):
+        if heading.endswith("?"):
             return True
+        # A column with numbers, such as “Age” or “Total”, needs more evidence than its heading.
         if any(self.ranks[index]):
-            is_text = _heading_matches(name, TEXT_WORDS) and self._spoils_rankings(index)
-            return is_text or (_heading_matches(name, _SUM_WORDS) and self._is_row_total(index))
+            if _heading_matches(heading, TEXT_WORDS) and self._spoils_rankings(index):
+                return True
+            return _heading_matches(heading, _SUM_WORDS) and self._is_row_total(index)
         cells = [cells[index] for _, cells in self.ballots if index < len(cells)]
-        earlier_headings = (self.header[other] for other in range(index) if any(self.ranks[other]))
-        # A column has the voters' names if only ballot numbers come before it, and every row has a different
-        # text.
-        is_before_ranks = all(
-            text.casefold() in {*_NUMBER_ABBREVIATIONS, "no", ""} or _heading_matches(text, NUMBERING_WORDS)
-            for text in earlier_headings
+        if _heading_matches(heading, TEXT_WORDS | NUMBERING_WORDS) or self._are_voters_names(index, cells):
+            return True
+        # A text of several words is a comment, and not a mistyped rank.
+        return any(parse_rank(cell) is None and len(split_normalised(cell)) > 1 for cell in cells)
+
+    def _are_voters_names(self, index: int, cells: Sequence[str]) -> bool:
+        """Whether a column seems to name the voters.
+
+        It does if every ballot has a different text in it, and the only numbers to its left are ballot
+        numbers.
+        """
+        earlier_number_headings = (self.header[other] for other in range(index) if any(self.ranks[other]))
+        follows_only_ballot_numbers = all(
+            name.casefold() in {*_NUMBER_ABBREVIATIONS, "no", ""} or _heading_matches(name, NUMBERING_WORDS)
+            for name in earlier_number_headings
         )
-        are_names = is_before_ranks and len({*map(fold_text, cells)} - _SIMPLE_ANSWERS) == len(self.ballots)
-        return (
-            _heading_matches(name, TEXT_WORDS | NUMBERING_WORDS)
-            or are_names
-            or any(parse_rank(cell) is None and len(split_normalised(cell)) > 1 for cell in cells)
-        )
+        if not follows_only_ballot_numbers:
+            return False
+        distinct_texts = {*map(fold_text, cells)} - _SIMPLE_ANSWERS
+        return len(distinct_texts) == len(self.ballots)
 
     def is_weight(self, index: int) -> bool:
         """Whether a column says how many ballots are equal.
@@ -308,68 +343,88 @@ class _Columns:
         """
         if not _heading_matches(self.header[index], WEIGHT_WORDS):
             return False
-        is_numbering = _heading_matches(self.header[index], NUMBERING_WORDS) and _counts_up(self.ranks[index])
-        return not is_numbering and not (self._are_consecutive() and not self._are_consecutive(index))
+        if _heading_matches(self.header[index], NUMBERING_WORDS) and _counts_up(self.ranks[index]):
+            return False
+        completes_rankings = self._are_consecutive() and not self._are_consecutive(without=index)
+        return not completes_rankings
 
     def is_ballot_number(self, index: int) -> bool:
-        """Whether a column numbers the ballots: its heading says so, or it counts 1, 2, 3 downwards."""
-        ranks, name = self.ranks[index], fold_text(self.header[index])
+        """Whether a column numbers the ballots: its heading says so, or its rows count 1, 2, 3 and so on."""
+        heading = self.header[index]
+        folded_heading = fold_text(heading)
+        ranks = self.ranks[index]
         are_distinct = len({*ranks}) == len(ranks)
-        if self.header[index].casefold() in _NUMBER_ABBREVIATIONS:
+        if heading.casefold() in _NUMBER_ABBREVIATIONS:
             return True
-        if not name:
-            return not index and (None in ranks or are_distinct)
-        if _heading_matches(self.header[index], NUMBERING_WORDS):
+        # None in `ranks` is a text, such as a code or a timestamp.
+        if not folded_heading:
+            return index == 0 and (None in ranks or are_distinct)
+        if _heading_matches(heading, NUMBERING_WORDS):
             return None in ranks or (are_distinct and not self._are_consecutive())
-        # “No” can be short for “number”, or the option that is the opposite of “Yes”.
-        if name == "no":
-            others = {fold_text(self.header[other]) for other in self.candidate_columns}
-            is_option = not others.isdisjoint(_YES_HEADINGS) or self._are_consecutive()
-            is_too_high = any(rank and rank > len(self.candidate_columns) for rank in ranks)
-            is_sure = is_too_high or (_counts_up(ranks) and len(ranks) > MAX_CHANCE_SEQUENCE)
-            has_number = any(any(self.ranks[other]) for other in self.numbering_columns)
-            return (
-                are_distinct
-                and index == self.candidate_columns[0]
-                and not has_number
-                and (is_sure or not is_option)
-            )
-        has_more_rows_than_ranks = len(ranks) > len(self.candidate_columns)
-        return (
-            _counts_up(ranks)
-            and len(ranks) > 2
-            and (has_more_rows_than_ranks or self._spoils_rankings(index))
-        )
+        if folded_heading == "no":
+            return are_distinct and self._does_no_mean_number(index)
+        if len(ranks) <= 2 or not _counts_up(ranks):
+            return False
+        has_more_ballots_than_candidates = len(ranks) > len(self.candidate_columns)
+        return has_more_ballots_than_candidates or self._spoils_rankings(index)
+
+    def _does_no_mean_number(self, index: int) -> bool:
+        """Whether the heading “No” is short for “number”, and not the opposite of “Yes”."""
+        is_first = index == self.candidate_columns[0]
+        is_already_numbered = any(any(self.ranks[other]) for other in self.numbering_columns)
+        if not is_first or is_already_numbered:
+            return False
+        ranks = self.ranks[index]
+        is_too_high = any(rank and rank > len(self.candidate_columns) for rank in ranks)
+        if is_too_high or (_counts_up(ranks) and len(ranks) > MAX_CHANCE_SEQUENCE):
+            return True
+        headings = {fold_text(self.header[other]) for other in self.candidate_columns}
+        is_option = not headings.isdisjoint(_YES_HEADINGS) or self._are_consecutive()
+        return not is_option
+
+    def is_subheading(self, index: int, text: str) -> bool:
+        """Whether a row is a subheading, given that its only filled cell is `text`, in the column `index`.
+
+        It could also be a mistyped rank, or a blank ballot that has only its timestamp or code.
+        """
+        if index in self.candidate_columns:
+            return False  # the row stays, and is later refused as an invalid rank
+        is_blank_ballot = index in self.numbering_columns and _BALLOT_ID.fullmatch(text) is not None
+        return not is_blank_ballot
 
     def list_candidate_warnings(self) -> Iterator[str]:
         """Yields a warning for each candidate column that looks like a weight or a ballot number."""
-        for index in self.candidate_columns if self.ballots and len(self.candidate_columns) > 1 else ():
-            ranks = self.ranks[index]
-            is_weight = all(rank and rank > len(self.candidate_columns) for rank in ranks)
-            is_first = not index and (len(ranks) > 2 or self.header[index].casefold() == "no")
-            if (
-                is_weight
-                or (is_first and _counts_up(ranks))
-                or (len({*ranks}) > 1 and self._spoils_rankings(index))
-            ):
-                word = "weight" if is_weight else "number"
+        if not self.ballots or len(self.candidate_columns) <= 1:
+            return
+        for index in self.candidate_columns:
+            are_all_too_high = all(rank and rank > len(self.candidate_columns) for rank in self.ranks[index])
+            if are_all_too_high or self._looks_like_ballot_number(index):
+                word = "weight" if are_all_too_high else "number"
                 yield (
                     f"{self.quote_name(index)} is counted as a candidate; if it is not one, "
                     f"rename it to `{word}`"
                 )
 
+    def _looks_like_ballot_number(self, index: int) -> bool:
+        """A weaker test than `is_ballot_number`, which is only enough for a warning."""
+        ranks = self.ranks[index]
+        is_first_and_counts_up = index == 0 and _counts_up(ranks)
+        if is_first_and_counts_up and (len(ranks) > 2 or self.header[index].casefold() == "no"):
+            return True
+        has_different_values = len({*ranks}) > 1
+        return has_different_values and self._spoils_rankings(index)
+
     def list_voter_warnings(self) -> Iterator[str]:
         """Yields warnings about voters with several ballots, and about ballots without a voter."""
-        for index, name in enumerate(self.header):
-            if index in self.candidate_columns or not _heading_matches(name, _VOTER_WORDS):
+        for index, heading in enumerate(self.header):
+            if index in self.candidate_columns or not _heading_matches(heading, _VOTER_WORDS):
                 continue
             lines_by_voter: dict[str, list[int]] = {}
             for line, cells in self.ballots:
-                lines_by_voter.setdefault(clean_cell("".join(cells[index : index + 1])), []).append(line)
-            # A column that is completely empty needs no warning.
-            for voter, voter_lines in (
-                lines_by_voter.items() if len(lines_by_voter) > 1 or "" not in lines_by_voter else ()
-            ):
+                lines_by_voter.setdefault(clean_cell(get_cell(cells, index)), []).append(line)
+            if lines_by_voter.keys() == {""}:  # a column that is completely empty needs no warning
+                continue
+            for voter, voter_lines in lines_by_voter.items():
                 if not voter:
                     yield (
                         f"line {_format_lines(voter_lines)} has no {self.quote_name(index)} "
@@ -384,11 +439,12 @@ class _Columns:
     def _is_row_total(self, index: int) -> bool:
         """Whether each cell of the column is the sum of the other ranks in its row."""
         ballots = zip(*(self.ranks[other] for other in self.candidate_columns if other != index), strict=True)
-        return all(map(eq, self.ranks[index], (sum(filter(None, ranks)) for ranks in ballots)))
+        row_totals = (sum(filter(None, ranks)) for ranks in ballots)
+        return all(map(eq, self.ranks[index], row_totals))
 
     def _spoils_rankings(self, index: int) -> bool:
         """Whether the ballots have ties or gaps with this column, but none without it."""
-        return not self._are_consecutive() and self._are_consecutive(index)
+        return not self._are_consecutive() and self._are_consecutive(without=index)
 
     def _are_consecutive(self, without: int | None = None) -> bool:
         """Whether every ballot ranks 1, 2, 3… with no ties or gaps, ignoring the column `without`."""
@@ -420,23 +476,33 @@ def _separate_sums(rows: Sequence[Row]) -> tuple[list[Row], list[int]]:
     """Returns the ballots, and the line numbers of the rows that are totals.
 
     A row is a total if it is labelled as one, or if it has the sums of the ballots above it and these are too
-    large to be ranks. A subtotal covers only the ballots since the previous total.
+    large to be ranks. A section is the ballots since the previous total, and a subtotal covers only these.
     """
-    ballots, sum_lines = list[Row](), list[int]()
-    section_start, column_sums = 0, list[int]()
+    ballots: list[Row] = []
+    sum_lines: list[int] = []
+    section_start = 0  # the index in `ballots` from which `column_sums` counts
+    column_sums: list[int] = []
+    follows_total = False
     for line, cells in rows:
         ranks = [*map(parse_rank, cells)]
         numbers = [rank or 0 for rank in ranks]
-        is_sum = all(
-            not part or part == total for part, total in zip_longest(numbers, column_sums, fillvalue=0)
+        # Whether each number in this row equals the sum of its column in the current section.
+        matches_sums = all(
+            not number or number == total for number, total in zip_longest(numbers, column_sums, fillvalue=0)
         )
-        is_large = is_sum and len(ballots) - section_start > 1 and max(numbers) > len(cells)
-        if is_large or ((is_sum or 1 not in ranks) and has_total_label(cells, ballots, section_start)):
+        section_size = len(ballots) - section_start
+        is_unlabelled_total = matches_sums and section_size > 1 and max(numbers) > len(cells)
+        # A row that contains the rank 1 is a ballot even if a cell says “Total”, unless it matches the sums.
+        may_be_total = matches_sums or 1 not in ranks
+        if is_unlabelled_total or (may_be_total and has_total_label(cells, ballots, section_start)):
             sum_lines.append(line)
+            follows_total = True
             continue
         # The first ballot after a total begins a new section, with its own sums.
-        if sum_lines and section_start < len(ballots) and sum_lines[-1] > ballots[-1][0]:
-            section_start, column_sums = len(ballots), []
+        if follows_total:
+            section_start = len(ballots)
+            column_sums = []
+            follows_total = False
         column_sums = [*starmap(add, zip_longest(numbers, column_sums, fillvalue=0))]
         ballots.append((line, cells))
     return ballots, sum_lines
@@ -449,11 +515,15 @@ def _list_words(cell: str) -> frozenset[str]:
 def has_total_label(cells: Sequence[str], ballots: Sequence[Row] = (), start: int = 0) -> bool:
     """Whether a cell says “Total”, or “North total” if one of `ballots[start:]` has a cell “North”."""
     for cell in cells:
-        words = _list_words(cell) if parse_rank(cell) is None else frozenset()
-        if words & _SUM_WORDS:
-            other_words = words - _SUM_WORDS
-            if not other_words or any(
-                _list_words(c) == other_words for _, others in ballots[start:] for c in others
-            ):
-                return True
+        if parse_rank(cell) is not None:
+            continue
+        words = _list_words(cell)
+        if words.isdisjoint(_SUM_WORDS):
+            continue
+        other_words = words - _SUM_WORDS
+        if not other_words:
+            return True
+        cells_above = (cell_above for _, ballot in ballots[start:] for cell_above in ballot)
+        if any(_list_words(cell_above) == other_words for cell_above in cells_above):
+            return True
     return False

@@ -1,8 +1,12 @@
 """Counts a file of ballots for `plenary count`, and formats the result as a line of JSON or as text.
 
-A ranked count runs in stages. Each stage after the first transfers the votes of an excluded candidate, or a
-winner's surplus, to the next preferences. The Schulze method has no such stages: it compares candidates in
-pairs.
+IRV (instant runoff) and STV (single transferable vote) count in stages. Each stage after the first transfers
+the votes of an excluded candidate, or a winner's surplus, to the next preferences. The surplus is what a
+winner has above the quota, the number of votes that elects a candidate.
+
+The Schulze method has no stages. It compares the candidates in pairs, and only its `Count` has `pairs`. A
+“lot” is a random draw that breaks a tie, and `Count.lot` is the key that seeded the draw, or "" if there was
+none.
 """
 
 from __future__ import annotations
@@ -42,7 +46,7 @@ def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -
     """
     content = read_ballots(file)
     ballots = content.ballots
-    key = lot or random_draw.build_draw_key([[int(ballots.digest(), 16)]])
+    key = lot or random_draw.build_draw_key(sources=[[int(ballots.digest(), 16)]])
     seat_count = _choose_seats(str(file), method, seats or content.seats)
     return content, count_ballots(ballots, seat_count, method, random_draw.RandomDraw(key))
 
@@ -79,25 +83,24 @@ def format_count_json(file: str, count: Count) -> str:
 
 def format_votes(votes: Fraction) -> str:
     """Formats votes with five decimal places. The Scottish method is exact; others are rounded half up."""
-    units = (abs(votes) * _SCALE * 2 + 1) // 2
-    return f"{'-' if votes < 0 and units else ''}{units // _SCALE}.{units % _SCALE:0{DECIMALS}d}"
+    scaled = (abs(votes) * _SCALE * 2 + 1) // 2  # adds a half, and rounds down
+    whole, decimals = divmod(scaled, _SCALE)
+    sign = "-" if votes < 0 and scaled else ""
+    return f"{sign}{whole}.{decimals:0{DECIMALS}d}"
 
 
 def _convert_stage(stage: Stage) -> dict[str, Any]:
-    transfer = stage.transfer
     return {
         "totals": {name: format_votes(votes) for name, votes in stage.totals.items()},
         "elected": stage.elected,
         "excluded": stage.excluded,
         "non_transferable": format_votes(stage.non_transferable),
-        "transfer": {
-            "why": transfer.reason,
-            "candidate": transfer.candidate,
-            "votes": format_votes(transfer.votes),
-        }
-        if transfer
-        else None,
+        "transfer": _convert_transfer(stage.transfer) if stage.transfer else None,
     }
+
+
+def _convert_transfer(transfer: Transfer) -> dict[str, Any]:
+    return {"why": transfer.reason, "candidate": transfer.candidate, "votes": format_votes(transfer.votes)}
 
 
 def _convert_comparisons(count: Count) -> dict[str, Any]:
@@ -148,13 +151,13 @@ def _write_seats(seats: int) -> str:
 
 
 def _write_stages(count: Count) -> Iterator[list[str]]:
-    previous_stage = count.stages[0] if count.stages else None
+    previous_stage: Stage | None = None
     for number, stage in enumerate(count.stages, 1):
-        title = (
-            f"Stage {number}: {_describe_transfer(stage.transfer)}"
-            if stage.transfer
-            else "Stage 1: votes cast"
-        )
+        if stage.transfer:
+            title = f"Stage {number}: {_describe_transfer(stage.transfer)}"
+        else:
+            title = "Stage 1: votes cast"
+        # The first stage is compared with itself, so it shows no changes.
         yield [title, *_write_rows(count, number, previous_stage or stage)]
         previous_stage = stage
 
@@ -175,7 +178,8 @@ def _write_rows(count: Count, number: int, previous_stage: Stage) -> Iterator[st
     width = max(map(len, votes))
     for name, total in votes.items():
         change = total - previous_totals[name]
-        difference = f"{'+' if change > 0 else ''}{format_votes(change)}" if change else ""
+        plus = "+" if change > 0 else ""
+        difference = f"{plus}{format_votes(change)}" if change else ""
         yield f"  {name:<{width}} {format_votes(total):>16} {difference:>16}  {states.get(name, '')}".rstrip()
 
 
@@ -196,11 +200,12 @@ def _write_matrix(count: Count, matrix: Mapping[tuple[str, str], int]) -> Iterat
     numbers = range(1, len(count.candidates) + 1)
     name_width = max(map(len, count.candidates))
     width = max(len(str(votes)) for votes in (*numbers, *matrix.values())) + 1
-    margin = name_width + len(str(numbers[-1])) + 3
+    number_width = len(str(numbers[-1]))
+    margin = number_width + name_width + 3  # a row's label also has three spaces
     yield " " * margin + "".join(f"{number:>{width}}" for number in numbers)
     for number, candidate in zip(numbers, count.candidates, strict=True):
         cells = (str(matrix.get((candidate, other), "-")) for other in count.candidates)
-        label = f"  {number:>{len(str(numbers[-1]))}} {candidate:<{name_width}}"
+        label = f"  {number:>{number_width}} {candidate:<{name_width}}"
         yield label + "".join(f"{cell:>{width}}" for cell in cells)
 
 
@@ -214,6 +219,11 @@ def _write_ties(count: Count) -> list[str]:
 
 
 def _describe_tie(tie: Tie) -> str:
+    """Says who was tied, and how the tie was broken: by the totals of an earlier stage, or by a draw.
+
+    `tie.chosen` is the candidate who was picked to be excluded, or to have their surplus transferred first.
+    If a draw only settled an order, it has all the tied candidates in that order.
+    """
     tied = f"{', '.join(tie.candidates)} were {_TIE_DESCRIPTIONS[tie.over]}"
     match tie.settled:
         case SettledBy.STAGE:
@@ -231,7 +241,8 @@ def _write_chart(count: Count) -> list[str]:
     bars = dict(count.stages[0].totals)
     if count.quota is not None:
         bars["Quota"] = Fraction(count.quota)
-    max_votes, width = max(Fraction(1), *bars.values()), max(map(len, bars))
+    max_votes = max(Fraction(1), *bars.values())
+    width = max(map(len, bars))
     return [
         "Votes cast",
         *(f"  {name:<{width}} {_write_bar(votes, max_votes)}".rstrip() for name, votes in bars.items()),
@@ -239,7 +250,8 @@ def _write_chart(count: Count) -> list[str]:
 
 
 def _write_bar(votes: Fraction, max_votes: Fraction) -> str:
-    return " ".join(filter(None, ("#" * int(votes * _MAX_BAR_LENGTH / max_votes), format_votes(votes))))
+    bar = "#" * int(votes * _MAX_BAR_LENGTH / max_votes)
+    return f"{bar} {format_votes(votes)}" if bar else format_votes(votes)
 
 
 def _write_winners(count: Count) -> list[str]:

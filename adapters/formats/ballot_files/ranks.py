@@ -64,23 +64,26 @@ def read_place(text: str) -> tuple[int, bool]:
     place gives `(0, False)`.
     """
     words = split_normalised(text)
-    numbers = [read_number(word) or _ORDINALS.get(word, 0) for word in words]
-    numbered_words = zip(numbers, words, [*words[1:], ""], strict=False)
-    ordinals = [
-        number
-        for number, word, next_word in numbered_words
-        if word in _ORDINALS or next_word in _ORDINAL_SUFFIXES
-    ]
-    after_choice_words = [
-        number for word, number in zip(words, numbers[1:], strict=False) if word in _CHOICE_WORDS
-    ]
+    numbers: list[int] = []
+    ordinals: list[int] = []  # “second”, or “2nd”, which is split into “2” and “nd”
+    after_choice_words: list[int] = []  # “rank 2”
+    other_words: set[str] = set()
+    for previous_word, word, next_word in zip(["", *words], words, [*words[1:], ""], strict=False):
+        number = read_number(word) or _ORDINALS.get(word, 0)
+        if number:
+            numbers.append(number)
+            if word in _ORDINALS or next_word in _ORDINAL_SUFFIXES:
+                ordinals.append(number)
+            if previous_word in _CHOICE_WORDS:
+                after_choice_words.append(number)
+        elif word not in _ORDINAL_SUFFIXES:
+            other_words.add(word)
     # An ordinal counts first, then a number after a word such as “rank”, then any number.
-    places = [*filter(None, ordinals)] or [*filter(None, after_choice_words)] or [*filter(None, numbers)]
-    other_words = {
-        word for word, number in zip(words, numbers, strict=True) if not number
-    } - _ORDINAL_SUFFIXES
-    is_place = len(places) == 1 and (not other_words or not _CHOICE_WORDS.isdisjoint(other_words))
-    return (places[0], any(ordinals)) if is_place else (0, False)
+    places = ordinals or after_choice_words or numbers
+    is_about_something_else = bool(other_words) and other_words.isdisjoint(_CHOICE_WORDS)  # “Region 2”
+    if len(places) != 1 or is_about_something_else:
+        return 0, False
+    return places[0], bool(ordinals)
 
 
 @lru_cache(4096)
@@ -91,9 +94,18 @@ def parse_rank(cell: str) -> int | None:
     """
     if cell.isascii() and cell.isdecimal() and len(cell) < 10:
         return int(cell) or None
-    text = fold_text(cell if cell.isascii() else "".join(str(unicodedata.decimal(c, c)) for c in cell))
+    text = fold_text(_convert_digits_to_ascii(cell))
     if rank := _RANK.fullmatch(text):
         return int(rank[1])
     if text in NO_OPINION or EMPTY_CELL_PLACEHOLDER.fullmatch(text):
         return 0
-    return (read_place(text)[0] or None) if _PLACE.fullmatch(text) else None
+    if not _PLACE.fullmatch(text):
+        return None
+    place, _ = read_place(text)
+    return place or None
+
+
+def _convert_digits_to_ascii(text: str) -> str:
+    if text.isascii():
+        return text
+    return "".join(str(unicodedata.decimal(character, character)) for character in text)

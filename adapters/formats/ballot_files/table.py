@@ -21,7 +21,13 @@ from itertools import accumulate, islice, takewhile, zip_longest
 from typing import NoReturn
 
 from adapters.file_problems import Problem
-from adapters.formats.ballot_files.columns import RawTable, clean_table, has_total_label
+from adapters.formats.ballot_files.columns import (
+    RawTable,
+    clean_table,
+    drop_columns,
+    get_cell,
+    has_total_label,
+)
 from adapters.formats.ballot_files.content import (
     MAX_CANDIDATES,
     MAX_ERRORS,
@@ -65,23 +71,20 @@ def read_table(text: str, file: str, note: str) -> BallotFile:
             Problem(file, header_line, "no ballots", "add one row of ranks per ballot below the names")
         )
     ballot_counts = Counter[tuple[int | None, ...]]()
-    for row, weight in zip(ballots, cleaned_table.weights, strict=True):
-        # A weight may contain spaces, as in “1 200”.
-        ranks, ballot_count = tuple(map(parse_rank, row[1])), parse_rank("".join(weight.split()))
+    for (line, cells), weight in zip(ballots, cleaned_table.weights, strict=True):
+        ranks = tuple(map(parse_rank, cells))
+        # The weight says how many people cast this ballot. It may contain spaces, as in “1 200”.
+        ballot_count = parse_rank("".join(weight.split()))
         if len(ranks) != len(names) or None in ranks:
-            problems += _check_row(file, row, names)
+            problems += _check_row(file, line, cells, names)
         if not ballot_count:
-            what = (
-                f"{quote_text(weight)} is not a valid number of ballots"
-                if weight
-                else "the weight is missing"
-            )
-            problems.append(Problem(file, row[0], what, "use a whole number of 1 or more"))
+            problems.append(_explain_weight(file, line, weight))
         if len(problems) >= MAX_ERRORS:
             break
         ballot_counts[ranks] += ballot_count or 0
     # If no cell is a rank, one message about the layout replaces the problems of the single cells.
-    if not names or (problems and ballots and not any(map(any, ballot_counts))):
+    has_any_rank = any(any(ranks) for ranks in ballot_counts)
+    if not names or (problems and ballots and not has_any_rank):
         remedy = (
             "put ranks below the candidates' names, or use the headings `1st choice`, `2nd choice` "
             "for columns of names"
@@ -112,34 +115,45 @@ def _check_beginning(file: str, table: Sequence[Row]) -> None:
     if cells >= {"ResponseId", "Response ID"} or any(cell.startswith('{"ImportId"') for cell in cells):
         what = "this is a Qualtrics export, which can contain previews and unfinished responses"
         remedy = "delete those, and keep only the columns with ranks below one row of candidates' names"
-        _refuse(file, table[0][0], what, remedy)
+        first_line, _ = table[0]
+        _refuse(file, first_line, what, remedy)
 
 
 def _skip_title(table: list[Row]) -> list[Row]:
-    """Drops everything before the header, which is the fullest row above the first ranks.
+    """Drops the rows above the header, such as a title. The result begins with one header row.
 
-    A header of two rows, with questions above the candidates, is merged into one row of “Question
-    [candidate]”.
+    - Usually the header is the fullest of the rows above the first row with ranks.
+    - A row of headings such as “1st choice” is the header instead, if it is fuller.
+    - A header of two rows, with questions above the candidates, is merged into “Question [candidate]”.
     """
-    leading_rows = list(
-        takewhile(lambda row: _count_filled(row) < 2 or not any(map(parse_rank, row[1])), table)
-    )
-    header_index = max(
-        range(len(leading_rows)), key=lambda index: (_count_filled(leading_rows[index]), -index), default=0
-    )
+    leading_rows = list(takewhile(lambda row: not _may_be_ballot(row), table))
+    filled_counts = [_count_filled(cells) for _, cells in leading_rows]
+    header_index = filled_counts.index(max(filled_counts)) if leading_rows else 0
+    _, header = table[header_index]
     # Headings such as “1st choice” parse as ranks, so the first row with ranks may itself be the header.
-    if _starts_with_place_headings(table[len(leading_rows) :]) and _count_filled(
-        table[header_index]
-    ) < _count_filled(table[len(leading_rows)]):
-        return table[len(leading_rows) :]
-    if header_index + 1 < len(leading_rows) and _is_second_header_row(
-        table[header_index + 1][1], table[header_index][1]
-    ):
-        questions: Iterator[str] = accumulate(table[header_index][1], lambda previous, name: name or previous)
-        names = zip_longest(questions, table[header_index + 1][1], fillvalue="")
-        grid = [f"{question} [{name}]" if name else question for question, name in names]
-        return [(table[header_index + 1][0], grid), *table[header_index + 2 :]]
+    later_rows = table[len(leading_rows) :]
+    if _starts_with_place_headings(later_rows):
+        _, place_headings = later_rows[0]
+        if _count_filled(place_headings) > _count_filled(header):
+            return later_rows
+    if header_index + 1 < len(leading_rows):
+        line, cells_below = table[header_index + 1]
+        if _is_second_header_row(cells_below, header):
+            return [(line, _merge_header_rows(header, cells_below)), *table[header_index + 2 :]]
     return table[header_index:]
+
+
+def _may_be_ballot(row: Row) -> bool:
+    """Whether a row has several filled cells, of which at least one is a rank."""
+    _, cells = row
+    return _count_filled(cells) > 1 and any(map(parse_rank, cells))
+
+
+def _merge_header_rows(questions: Sequence[str], names: Sequence[str]) -> list[str]:
+    """Returns “Question [name]” for each column. An empty cell continues the question to its left."""
+    filled_questions: Iterator[str] = accumulate(questions, lambda previous, question: question or previous)
+    pairs = zip_longest(filled_questions, names, fillvalue="")
+    return [f"{question} [{name}]" if name else question for question, name in pairs]
 
 
 def _starts_with_place_headings(table: Sequence[Row]) -> bool:
@@ -147,8 +161,14 @@ def _starts_with_place_headings(table: Sequence[Row]) -> bool:
     if len(table) < 2:
         return False
     (_, header), (_, below), *_ = table
-    ranks = [parse_rank(cell) for name, cell in zip(header, below, strict=False) if read_place(name)[0]]
-    return None in ranks and not any(ranks)
+    ranks = [parse_rank(cell) for name, cell in zip(header, below, strict=False) if _is_place(name)]
+    has_names = None in ranks
+    return has_names and not any(ranks)
+
+
+def _is_place(heading: str) -> bool:
+    place, _ = read_place(heading)
+    return place != 0
 
 
 def _is_second_header_row(cells: Sequence[str], questions: Sequence[str]) -> bool:
@@ -157,26 +177,27 @@ def _is_second_header_row(cells: Sequence[str], questions: Sequence[str]) -> boo
     There, a question is followed by empty cells if it spans several columns, and only such a question has
     names below it.
     """
-    return _count_filled((0, [*cells])) > 1 and not any(
+    if _count_filled(cells) <= 1:
+        return False
+    has_text_below_narrow_question = any(
         cell and question and next_question
         for cell, question, next_question in zip(cells, questions, [*questions[1:], ""], strict=False)
     )
+    return not has_text_below_narrow_question
 
 
-def _count_filled(row: Row) -> int:
-    return len(row[1]) - row[1].count("")
+def _count_filled(cells: Sequence[str]) -> int:
+    return len(cells) - cells.count("")
 
 
 def _drop_empty_columns(table: list[Row]) -> list[Row]:
-    empty_columns = {index for index, name in enumerate(table[0][1]) if not name}
+    _, header = table[0]
+    empty_columns = {index for index, name in enumerate(header) if not name}
     for _, cells in table:
-        empty_columns = {index for index in empty_columns if not "".join(cells[index : index + 1])}
+        empty_columns = {index for index in empty_columns if not get_cell(cells, index)}
         if not empty_columns:
             return table
-    return [
-        (line, [cell for index, cell in enumerate(cells) if index not in empty_columns])
-        for line, cells in table
-    ]
+    return drop_columns(table, empty_columns)
 
 
 def _convert_layout(file: str, table: list[Row]) -> RawTable:
@@ -185,44 +206,26 @@ def _convert_layout(file: str, table: list[Row]) -> RawTable:
     Raises `BallotErrors` if the table has answers to several questions, or a row per candidate.
     """
     (header_line, header), *rows = table
-    names = [clean_cell(name) for name in header]
-    grids = {index: grid for index, name in enumerate(names) if (grid := _GRID_HEADING.fullmatch(name))}
-    questions: dict[str, list[int]] = {}
-    for index, grid in grids.items():
-        questions.setdefault(grid[1], []).append(index)
-    ranked_questions = {
-        question: columns
-        for question, columns in questions.items()
-        if len(columns) > 1
-        if _has_ranks(rows, columns)
-    }
-    places = _find_place_columns(file, table, names)
-    found_questions = (
-        ranked_questions
-        if len(ranked_questions) > 1
-        else [names[index] for index, place in places if place == 1]
-    )
-    if len(found_questions) > 1:
-        quoted = ", ".join(map(quote_text, islice(dict.fromkeys(found_questions), MAX_ERRORS)))
-        _refuse(
-            file,
-            header_line,
-            f"the file contains answers to several questions: {quoted}",
-            "keep only the columns for one question",
-        )
-    # At most one such question is left here.
-    for columns in ranked_questions.values():
-        candidates = {index: grids[index][2] for index in columns}
-        return RawTable(
-            [(header_line, [candidates.get(index, name) for index, name in enumerate(names)]), *rows],
-            frozenset(columns),
-        )
+    headings = [clean_cell(heading) for heading in header]
+    grids = _find_ranked_grids(headings, rows)
+    places = _find_place_columns(file, table, headings)
+    first_choice_headings = [headings[index] for index, place in places if place == 1]
+    _require_one_question(file, header_line, list(grids))
+    _require_one_question(file, header_line, first_choice_headings)
+    # In a `RawTable`, the second argument has the columns that are known to be candidates. Without it,
+    # `clean_table` guesses them.
+    if grids:
+        (candidates_by_column,) = grids.values()
+        new_header = [candidates_by_column.get(index, heading) for index, heading in enumerate(headings)]
+        return RawTable([(header_line, new_header), *rows], frozenset(candidates_by_column))
+    # An order is one ballot's names, beginning with the first choice.
     if places:
-        orders = [[cells[index] if index < len(cells) else "" for index, _ in places] for _, cells in rows]
+        orders = [[get_cell(cells, index) for index, _ in places] for _, cells in rows]
         return _convert_names_to_ranks(file, table, {index for index, _ in places}, orders)
-    if lists := _find_lists(rows, len(names)):
-        return _convert_names_to_ranks(file, table, *lists)
-    if fold_text(names[0]) in _CANDIDATE_HEADINGS or sum(map(_is_ballot_heading, names)) > 1:
+    if lists := _find_lists(rows, len(headings)):
+        list_columns, orders = lists
+        return _convert_names_to_ranks(file, table, list_columns, orders)
+    if fold_text(headings[0]) in _CANDIDATE_HEADINGS or sum(map(_is_ballot_heading, headings)) > 1:
         _refuse(
             file,
             header_line,
@@ -230,6 +233,27 @@ def _convert_layout(file: str, table: list[Row]) -> RawTable:
             "swap rows and columns, so that each row is one ballot",
         )
     return RawTable(table)
+
+
+def _find_ranked_grids(headings: Sequence[str], ballots: Sequence[Row]) -> dict[str, dict[int, str]]:
+    """Finds the grids that have several columns and contain ranks, as {question: {column: candidate}}."""
+    grids: dict[str, dict[int, str]] = {}
+    for index, heading in enumerate(headings):
+        if match := _GRID_HEADING.fullmatch(heading):
+            question, candidate = match.groups()
+            grids.setdefault(question, {})[index] = candidate
+    return {
+        question: columns
+        for question, columns in grids.items()
+        if len(columns) > 1 and _has_ranks(ballots, columns)
+    }
+
+
+def _require_one_question(file: str, line: int, questions: Sequence[str]) -> None:
+    if len(questions) > 1:
+        quoted = ", ".join(map(quote_text, islice(dict.fromkeys(questions), MAX_ERRORS)))
+        what = f"the file contains answers to several questions: {quoted}"
+        _refuse(file, line, what, "keep only the columns for one question")
 
 
 def _is_ballot_heading(heading: str) -> bool:
@@ -245,45 +269,50 @@ def _find_lists(ballots: Sequence[Row], width: int) -> tuple[set[int], list[list
     column.
     """
     for index in range(width):
-        answers = ("".join(cells[index : index + 1]).strip("; ") for _, cells in ballots)
-        if ";" not in next(filter(None, answers), ""):
+        answers = (get_cell(cells, index).strip("; ") for _, cells in ballots)
+        first_answer = next(filter(None, answers), "")
+        if ";" not in first_answer:
             continue
-        lists = [[*filter(None, "".join(cells[index : index + 1]).split(";"))] for _, cells in ballots]
-        # A question with several choices looks alike, but always keeps the order of the form.
+        lists = [[name for name in get_cell(cells, index).split(";") if name] for _, cells in ballots]
         orders = {tuple(ranking) for ranking in lists if ranking}
-        if len(orders) > 1 and len({*map(frozenset, orders)}) == 1:
+        name_sets = {frozenset(order) for order in orders}
+        # A question with checkboxes also gives such lists, but their names always keep the form's order.
+        if len(orders) > 1 and len(name_sets) == 1:
             return {index}, lists
     return None
 
 
 def _has_ranks(ballots: Iterable[Row], columns: Iterable[int]) -> bool:
-    return any(
-        parse_rank(cell) for _, cells in ballots for index in columns for cell in cells[index : index + 1]
-    )
+    return any(parse_rank(get_cell(cells, index)) for _, cells in ballots for index in columns)
 
 
-def _find_place_columns(file: str, table: Sequence[Row], names: Sequence[str]) -> list[tuple[int, int]]:
+def _find_place_columns(file: str, table: Sequence[Row], headings: Sequence[str]) -> list[tuple[int, int]]:
     """Returns (index, place) for the columns “1st choice”, “2nd choice” and so on, sorted by place.
 
-    The list is empty if the table has another layout. `names` are the headings. Raises `BallotErrors` if a
-    place has no column, or if a column with an ordinal heading contains ranks instead of names.
+    The list is empty if the table has another layout. Raises `BallotErrors` if a place has no column, or if a
+    column with an ordinal heading contains ranks instead of names.
     """
-    headings = [(index, *read_place(name.partition("[")[2] or name)) for index, name in enumerate(names)]
-    places = sorted((place, index) for index, place, _ in headings if place)
-    if not places or places[0][0] != 1:
+    # `read_place` returns the place (0 for none), and whether it is an ordinal: “1st choice” is one, but
+    # “Choice 1” is not. In a grid, only the part in brackets counts: “Question [1st choice]”.
+    parsed_headings = [read_place(heading.partition("[")[2] or heading) for heading in headings]
+    places_and_columns = sorted((place, index) for index, (place, _) in enumerate(parsed_headings) if place)
+    place_numbers = {place for place, _ in places_and_columns}
+    if 1 not in place_numbers:
         return []
-    for line, cells in table[1:]:
-        ranks = [cell for _, index in places for cell in cells[index : index + 1] if parse_rank(cell)]
+    (header_line, _), *ballots = table
+    _, first_choice_column = places_and_columns[0]
+    for line, cells in ballots:
+        ranks = [cells[index] for _, index in places_and_columns if parse_rank(get_cell(cells, index))]
         if ranks and not has_total_label(cells):
-            if any(is_ordinal for _, _, is_ordinal in headings):
+            if any(is_ordinal for _, is_ordinal in parsed_headings):
                 what = f"{quote_text(ranks[0])} is not a candidate's name"
-                _refuse(file, line, what, f"enter names in the column {quote_text(names[places[0][1]])}")
-            return []  # candidates who are called “Choice 1”
-    numbers = {place for place, _ in places}
-    if missing := next((place for place in range(1, max(numbers)) if place not in numbers), 0):
+                remedy = f"enter names in the column {quote_text(headings[first_choice_column])}"
+                _refuse(file, line, what, remedy)
+            return []  # the cells are ranks, so “Choice 1” is the name of a candidate
+    if missing := next((place for place in range(1, max(place_numbers)) if place not in place_numbers), 0):
         what = f"there is no column for choice {missing}"
-        _refuse(file, table[0][0], what, f"use the heading `Choice {missing}`")
-    return [(index, place) for place, index in places]
+        _refuse(file, header_line, what, f"use the heading `Choice {missing}`")
+    return [(index, place) for place, index in places_and_columns]
 
 
 def _convert_names_to_ranks(
@@ -294,32 +323,52 @@ def _convert_names_to_ranks(
     `orders` has each ballot's names in order of preference. Names that differ only in case or accents are one
     candidate.
     """
-    (header_line, header), *ballots = table
+    (header_line, _), *ballots = table
+    # A key is a name without case and accents, or "" for a cell that names nobody.
     names_by_key: dict[str, str] = {}
     keys_by_cell: dict[str, str] = {}
     rankings: list[dict[str, int]] = []
     problems: list[Problem] = []
     for (line, cells), order in zip(ballots, orders, strict=True):
+        # A row of totals gets no ranks. `clean_table` removes it later.
+        if has_total_label(cells):
+            rankings.append({})
+            continue
         ranks: dict[str, int] = {}
-        for place, cell in enumerate(order if not has_total_label(cells) else (), 1):
+        for place, cell in enumerate(order, 1):
             if cell not in keys_by_cell:
                 keys_by_cell[cell] = "" if parse_rank(cell) == 0 else fold_text(clean_cell(cell))
                 names_by_key.setdefault(keys_by_cell[cell], clean_cell(cell))
-            if keys_by_cell[cell] in ranks:
+            key = keys_by_cell[cell]
+            if key in ranks:
                 what = f"{quote_text(cell)} appears twice on this ballot"
                 problems.append(Problem(file, line, what, "keep only the first"))
-            if keys_by_cell[cell]:
-                ranks[keys_by_cell[cell]] = place
+            if key:
+                ranks[key] = place
         rankings.append(ranks)
     names_by_key.pop("", None)
     if len(names_by_key) > MAX_CANDIDATES:
         _refuse(file, header_line, f"{len(names_by_key)} candidates", f"the maximum is {MAX_CANDIDATES}")
     if problems:
         raise BallotErrors(problems)
+    return _replace_columns(table, answer_columns, names_by_key, rankings)
+
+
+def _replace_columns(
+    table: Sequence[Row],
+    answer_columns: set[int],
+    names_by_key: dict[str, str],
+    rankings: Sequence[dict[str, int]],
+) -> RawTable:
+    """Removes the `answer_columns`, and appends a column of ranks for each candidate.
+
+    `rankings` has each ballot's ranks, by the same keys as the candidates' names.
+    """
+    (header_line, header), *ballots = table
     other_columns = [index for index in range(len(header)) if index not in answer_columns]
     rows = [(header_line, [header[index] for index in other_columns] + [*names_by_key.values()])]
     for (line, cells), ranks in zip(ballots, rankings, strict=True):
-        other_cells = ["".join(cells[index : index + 1]) for index in other_columns]
+        other_cells = [get_cell(cells, index) for index in other_columns]
         rows.append((line, other_cells + [str(ranks.get(key, "")) for key in names_by_key]))
     quoted = ", ".join(map(quote_text, islice(names_by_key.values(), MAX_ERRORS)))
     candidates = frozenset(range(len(other_columns), len(other_columns) + len(names_by_key)))
@@ -335,8 +384,12 @@ def _warn_of_missing_header(names: Sequence[str]) -> str:
     return ""
 
 
-def _check_row(file: str, row: Row, names: Sequence[str]) -> Iterator[Problem]:
-    line, cells = row
+def _explain_weight(file: str, line: int, weight: str) -> Problem:
+    what = f"{quote_text(weight)} is not a valid number of ballots" if weight else "the weight is missing"
+    return Problem(file, line, what, "use a whole number of 1 or more")
+
+
+def _check_row(file: str, line: int, cells: Sequence[str], names: Sequence[str]) -> Iterator[Problem]:
     if len(cells) < len(names) or any(cells[len(names) :]):
         what = f"found {len(cells)} cells for {len(names)} candidates"
         yield Problem(file, line, what, "use one cell per candidate, and leave it empty for no opinion")
@@ -349,9 +402,12 @@ def _check_row(file: str, row: Row, names: Sequence[str]) -> Iterator[Problem]:
 
 
 def _read_ranking(names: Sequence[str], ranks: Sequence[int | None], is_listed: bool) -> Ranking:
-    """Builds one ballot. Unranked candidates come last if `is_listed`, and otherwise get “no opinion”."""
+    """Builds one ballot. `is_listed` says that the voters listed names, instead of giving ranks.
+
+    A candidate who is missing from such a list ranks last. An empty cell in a table of ranks means “no
+    opinion”: that candidate is compared with nobody on this ballot.
+    """
     ranks_by_name = {name: rank for name, rank in zip(names, ranks, strict=False) if rank}
-    return build_ranking(
-        ranks_by_name,
-        () if is_listed or len(ranks_by_name) == len(names) else {*names} - ranks_by_name.keys(),
-    )
+    if is_listed or len(ranks_by_name) == len(names):
+        return build_ranking(ranks_by_name)
+    return build_ranking(ranks_by_name, no_opinion={*names} - ranks_by_name.keys())

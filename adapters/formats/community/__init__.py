@@ -47,14 +47,17 @@ __all__ = [
 def read_community(source: str, name: str, *, allow_unclear_voters: bool = False) -> Community:
     """Parses `source`, the text of the file `name`. Raises `CommunityErrors` with all problems.
 
-    With `allow_unclear_voters`, a file may omit `who_votes` even if its seats leave open who votes, because a
-    club of an earlier version may run on such a file.
+    If a club's plenary has seats, it can be unclear whether all members vote there or only the seats'
+    holders. The file must then say so with `who_votes`. `allow_unclear_voters` skips this check, because a
+    club may still run on a file that an earlier version accepted.
     """
-    return _read_document(parse_document(source, name), {}, allow_unclear_voters=allow_unclear_voters)
+    document = parse_document(source, name)
+    return _read_document(document, settings={}, allow_unclear_voters=allow_unclear_voters)
 
 
 def _read_document(file: Document, settings: Settings, *, allow_unclear_voters: bool) -> Community:
     document = add_settings(file, settings)
+    # `document.tree` is the YAML as written, and `tree` also has the defaults.
     tree, translation_problems = fill_in_defaults(document)
     problems = [
         *document.problems,
@@ -72,7 +75,7 @@ def _read_document(file: Document, settings: Settings, *, allow_unclear_voters: 
     community = apply_short_keys(build_community(validated), validated, document.tree)
     if conflicts := list(check_short_keys(community, document, settings)):
         raise CommunityErrors(conflicts)
-    # An empty calendar rule from chat removes the whole calendar.
+    # `Setting.RULE` is the meetings' recurrence rule. An empty one from chat removes the whole calendar.
     return replace(community, calendar=None) if settings.get(Setting.RULE) == "" else community
 
 
@@ -105,7 +108,8 @@ def list_warnings(source: str, name: str) -> list[str]:
 
 def require_supported_languages(source: str, name: str) -> None:
     """Raises `CommunityErrors` if the file lists a language into which Plenary is not translated."""
-    document, supported = parse_document(source, name), catalogues.list_shipped_languages()
+    document = parse_document(source, name)
+    supported = catalogues.list_shipped_languages()
     if unsupported := [language for language in find_languages(document.tree) if language not in supported]:
         what = f"Plenary is not available in {', '.join(unsupported)}"
         raise CommunityErrors([document.problem(("languages",), what, f"choose from {', '.join(supported)}")])

@@ -2,6 +2,11 @@
 
 The `…Shape` classes are the pydantic models of the file's sections, and docs/community-file.md explains their
 keys. This module also fills in the defaults that depend on other values, such as the term of an elected seat.
+
+`Names` is one text in several languages, as (language, text) pairs. A `Charter` is the content of a mandate,
+and a `PromptRule` says when a reminder is sent. A profile's `body` says who votes: the plenary, the
+organisations in a group (`GROUP`), their representatives individually (`PERSONS`), or the holders of `SEATS`.
+A seat's `body` is something else: the slug of the seat's group.
 """
 
 from __future__ import annotations
@@ -17,6 +22,7 @@ from adapters.formats.community.schema import (
     CommunityShape,
     GroupShape,
     MandateShape,
+    OrganisationsShape,
     PhasesShape,
     PromptShape,
     RecordShape,
@@ -67,10 +73,7 @@ def build_community(shape: CommunityShape) -> Community:
         languages=shape.languages,
         zone=shape.zone,
         operator=_build_names(shape.operator) or name,
-        kinds=tuple(
-            OrganisationKind(slug, _build_names(kind.name), kind.votes is True, kind.votes != "nowhere")
-            for slug, kind in shape.organisations.items()
-        ),
+        kinds=tuple(_build_organisation_kind(slug, kind) for slug, kind in shape.organisations.items()),
         groups=groups,
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _build_seats(slug, entry)),
         profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in profiles.items()),
@@ -91,6 +94,13 @@ def build_community(shape: CommunityShape) -> Community:
 
 def _build_names(texts: dict[str, str] | None) -> Names:
     return tuple((texts or {}).items())
+
+
+def _build_organisation_kind(slug: str, kind: OrganisationsShape) -> OrganisationKind:
+    """In the file, `votes` is True (in the plenary and in groups), False (only in groups) or "nowhere"."""
+    return OrganisationKind(
+        slug, _build_names(kind.name), votes=kind.votes is True, votes_in_groups=kind.votes != "nowhere"
+    )
 
 
 def _build_group(slug: str, group: GroupShape) -> GroupEntry:
@@ -123,13 +133,8 @@ def _build_source(shape: SourceShape | None) -> MandateSource | None:
 
 def _build_seats(slug: str, seat: SeatShape) -> Iterator[SeatEntry]:
     """Yields the `count` seats of one entry. If there are several, their slugs and names are numbered."""
-    term = (
-        seat.term
-        if seat.term is not None
-        else _DEFAULT_ELECTED_TERM
-        if seat.kind == "elected"
-        else timedelta(0)
-    )
+    default_term = _DEFAULT_ELECTED_TERM if seat.kind == "elected" else timedelta(0)
+    term = seat.term if seat.term is not None else default_term
     for number, seat_slug in enumerate(list_seat_slugs(slug, seat.count), 1):
         suffix = f" {number}" if seat.count > 1 else ""
         names = tuple((language, text + suffix) for language, text in seat.name.items())
@@ -160,43 +165,55 @@ def _build_calendar(calendar: CalendarShape, zone: str, default_names: Names) ->
 
 
 def _build_phases(shape: CommunityShape) -> PhasePlan:
-    """Returns the timing of a meeting's phases: the file's values, and the defaults for the others."""
+    """Returns the deadlines around a meeting: the file's values, and the defaults for the others.
+
+    `papers` is how long before the meeting reports are due. `freeze` is how long before it the agenda closes
+    and the briefing is sent.
+    """
     defaults = PhasesShape.model_validate(read_default_phases(shape.members))
     file_phases = shape.calendar.phases if shape.calendar else PhasesShape()
     overrides = {name: getattr(file_phases, name) for name in file_phases.model_fields_set}
-    # If the file moves only the briefing (`freeze`), reports (`papers`) stay due equally long before it.
+    # If the file sets only `freeze`, `papers` moves by the same amount. This needs a `papers` in the defaults
+    # file, which only clubs have.
     if "freeze" in overrides and "papers" in defaults.model_fields_set:
         overrides.setdefault("papers", overrides["freeze"] + defaults.papers - defaults.freeze)
-    return PhasePlan(**dict(defaults) | overrides)
+    phases = dict(defaults) | overrides
+    return PhasePlan(**phases)
 
 
 def _list_prompt_entries(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
     """Yields the file's own reminder rules, then the default rules that apply without being listed."""
-    file_prompts = shape.prompts
-    yield from file_prompts.items()
-    for slug, rule in list_implicit_rules(
-        {slug: entry.about for slug, entry in file_prompts.items()}, shape.members
-    ):
+    yield from shape.prompts.items()
+    kinds_by_slug = {slug: entry.about for slug, entry in shape.prompts.items()}
+    for slug, rule in list_implicit_rules(kinds_by_slug, shape.members):
         yield slug, PromptShape.model_validate(rule)
 
 
 def _build_prompt_rule(slug: str, entry: PromptShape) -> PromptRule:
+    # `about` is the kind of reminder, which determines who gets it. `before` has the times before its
+    # deadline.
     whom = REMINDERS_BY_NAME[entry.about].whom
     before = entry.before
     if entry.about == ReportReminder.name and all(time > LAST_REPORT_NOTICE for time in before):
-        # Reports always get a reminder shortly before they are due. This also covers older files, whose times
-        # were meant to count from the meeting.
+        # Reports always get a reminder shortly before they are due, so one is added if all listed times are
+        # earlier. This also covers older files, whose times were meant to count from the meeting.
         before = (*before, LAST_REPORT_NOTICE)
     return PromptRule(
-        slug, entry.about, before, whom, entry.at, entry.apart, entry.escalation_roles, entry.stops_after
+        slug=slug,
+        about=entry.about,
+        before=before,
+        whom=whom,
+        at=entry.at,
+        apart=entry.apart,
+        then=entry.escalation_roles,
+        stops_after=entry.stops_after,
     )
 
 
 def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
     """Builds a vote profile, which is the set of rules for one kind of vote."""
-    challenge = (
-        entry.challenge if entry.challenge is not None else _DEFAULT_CHALLENGE_PERIOD * entry.is_certified
-    )
+    group_kinds = entry.kinds or _list_default_group_kinds(entry.body, shape)
+    default_challenge = _DEFAULT_CHALLENGE_PERIOD if entry.is_certified else timedelta(0)
     min_window = MIN_CONSENSUS_WINDOW if entry.kind is Kind.CONSENSUS else _DEFAULT_MIN_WINDOW
     chair_breaks_ties = (
         entry.body is Body.SEATS and entry.is_simple_majority and any(s.chair for s in shape.seats.values())
@@ -206,7 +223,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         slug=slug,
         names=_build_names(entry.name),
         body=entry.body,
-        group_kinds=tuple(kind.value for kind in entry.kinds or _list_default_group_kinds(entry.body, shape)),
+        group_kinds=tuple(kind.value for kind in group_kinds),
         kind=entry.kind,
         quorum=_build_quorum(entry.quorum),
         threshold=Threshold(**dict(entry.threshold)),
@@ -214,7 +231,7 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         window=entry.window,
         shortest=entry.shortest if entry.shortest is not None else min(min_window, entry.window),
         from_meeting=entry.from_meeting,
-        challenge=challenge,
+        challenge=entry.challenge if entry.challenge is not None else default_challenge,
         certified=entry.is_certified,
         tie_break=chair_breaks_ties if entry.tie_break is None else entry.tie_break,
         early_close=entry.early_close,
@@ -226,9 +243,11 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         straw=entry.straw,
         recusal=entry.recusal,
         election=ElectionRules(**dict(entry.election)) if entry.election else None,
+        # Whether the voters are people, and not organisations or seats.
         people=shape.members is MemberKind.PEOPLE and entry.body is not Body.SEATS,
         roll=entry.roll,
         closes_when_all_voted=entry.closes_when_all_voted,
+        # Whether `shortest` also applies to a vote on a meeting's agenda item.
         binds_meeting=entry.shortest is not None or not is_club_plenary,
     )
 
@@ -243,8 +262,10 @@ def _list_default_group_kinds(body: Body, shape: CommunityShape) -> tuple[GroupK
 
 
 def _build_quorum(quorum: QuorumShape) -> Quorum:
-    has_no_share = quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number
-    return Quorum(quorum.of, None if has_no_share else quorum.share or values.MORE_THAN_HALF, quorum.number)
+    """Builds a quorum. The share defaults to more than half, unless there is no quorum or a fixed number."""
+    if quorum.of in {QuorumOf.NONE, QuorumOf.NUMBER} or quorum.number:
+        return Quorum(quorum.of, share=None, number=quorum.number)
+    return Quorum(quorum.of, share=quorum.share or values.MORE_THAN_HALF, number=quorum.number)
 
 
 def _build_record(shape: RecordShape) -> RecordRule:

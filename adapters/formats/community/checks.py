@@ -1,8 +1,11 @@
 """Checks the entries of a community file against each other, such as for duplicate names or missing groups.
 
-The checks read the raw YAML tree and skip values of the wrong type, so that they also work if other entries
-are wrong. Checks within one entry, such as the dates of a mandate, are in its `list_faults` in `schema.py`
-and `profile_schema.py`.
+The checks read the raw YAML (`document.tree`) and skip values of the wrong type, so that they also work if
+other entries are wrong. `list_mappings` returns a section's well-formed entries by slug. Checks within one
+entry, such as the dates of a mandate, are in its `list_faults` in `schema.py` and `profile_schema.py`.
+
+A seat's `body` is the slug of its group. A vote profile's `body` says who votes, and its `for` lists the
+kinds of group that can use it.
 """
 
 from __future__ import annotations
@@ -40,6 +43,8 @@ def check_clear_voters(document: Document) -> Iterator[Problem]:
     members.
     """
     tree = document.tree
+    # A file's own `profiles` say who votes. Otherwise `find_voters` reads `who_votes` or guesses from the
+    # seats, and returns None if they look neither like offices nor like a council.
     if "profiles" not in tree and find_voters(tree) is None:
         what = "it is not clear whether all members vote in the plenary, or only the holders of these seats"
         remedy = "add the line `who_votes: members` if they are offices, or `who_votes: seats` for a council"
@@ -69,11 +74,8 @@ def _check_names(document: Document, sections: tuple[str, ...]) -> Iterator[Prob
             continue
         owner, owner_path = owners.setdefault(fold_text(name), (slug, path))
         if owner != slug:
-            location = (
-                f"on line {document.line(owner_path)}"
-                if owner_path[:2] in document.lines
-                else "in the defaults"
-            )
+            is_in_file = owner_path[:2] in document.lines  # the path begins with the section and the slug
+            location = f"on line {document.line(owner_path)}" if is_in_file else "in the defaults"
             what = f"{quote_text(name)} is already a name of {quote_text(owner)}, {location}"
             yield document.problem(path, what, "use a different name for each")
 
@@ -83,15 +85,18 @@ def _list_names(document: Document, section: str) -> Iterator[tuple[str, KeyPath
     for slug, entry in list_mappings(document.tree.get(section)).items():
         entry_path: KeyPath = (section, slug)
         yield slug, entry_path, slug
-        name, aliases = entry.get("name"), entry.get("aliases")
+        name = entry.get("name")
         if isinstance(name, str):
             yield slug, (*entry_path, "name"), name
-        for language, text in name.items() if isinstance(name, dict) else ():
-            if isinstance(text, str):
-                yield slug, (*entry_path, "name", language), text
-        for index, alias in enumerate(aliases if isinstance(aliases, list) else ()):
-            if isinstance(alias, str):
-                yield slug, (*entry_path, "aliases", index), alias
+        elif isinstance(name, dict):
+            for language, text in name.items():
+                if isinstance(text, str):
+                    yield slug, (*entry_path, "name", language), text
+        aliases = entry.get("aliases")
+        if isinstance(aliases, list):
+            for index, alias in enumerate(aliases):
+                if isinstance(alias, str):
+                    yield slug, (*entry_path, "aliases", index), alias
 
 
 def _check_members(document: Document) -> Iterator[Problem]:
@@ -125,7 +130,8 @@ def _check_seats(document: Document) -> Iterator[Problem]:
     seats = list_mappings(document.tree.get("seats"))
     chairs: dict[str, str] = {}
     for slug, seat in seats.items():
-        entry_path, body = ("seats", slug), seat.get("body")
+        entry_path = ("seats", slug)
+        body = seat.get("body")  # the slug of the seat's group
         if not isinstance(body, str):
             continue
         if body not in groups:
@@ -134,12 +140,16 @@ def _check_seats(document: Document) -> Iterator[Problem]:
         elif groups[body].get("kind") == GroupKind.INFORMATION:
             what = f"{quote_text(body)} is an information-sharing group"
             yield document.problem((*entry_path, "body"), what, "seats must belong to a group that can vote")
-        if seat.get("chair") is True and chairs.setdefault(body, slug) != slug:
+        if seat.get("chair") is not True:
+            continue
+        first_chair = chairs.setdefault(body, slug)
+        if first_chair != slug:
             what = (
                 "there can be only one chair, and there is already one on line "
-                f"{document.line(('seats', chairs[body]))}"
+                f"{document.line(('seats', first_chair))}"
             )
             yield document.problem((*entry_path, "chair"), what, "keep only one")
+    # An entry `board` with `count: 2` creates `board-1` and `board-2`, which may be another entry's slug.
     slug_counts = Counter(
         name for slug, seat in seats.items() for name in list_seat_slugs(slug, seat.get("count"))
     )
@@ -151,7 +161,7 @@ def _check_seats(document: Document) -> Iterator[Problem]:
 
 
 def _check_profiles(document: Document, section: str) -> Iterator[Problem]:
-    """Checks that each vote profile with `body: seats` has seats that can vote, and a chair."""
+    """Checks that there are seats, including a chair, for each vote profile with `body: seats`."""
     groups = list_mappings(document.tree.get("groups"))
     seats = list_mappings(document.tree.get("seats"))
     seats_by_group = {str(seat.get("body")): seat for seat in seats.values()}
@@ -161,16 +171,18 @@ def _check_profiles(document: Document, section: str) -> Iterator[Problem]:
     has_chair = any(seat.get("chair") is True for seat in seats.values())
     for slug, profile in list_mappings(document.tree.get(section)).items():
         entry_path = (section, slug)
-        listed_kinds = profile.get("for", [])
         if profile.get("body") != Body.SEATS:
             continue
         if not seats_by_group:
             remedy = "add `seats:`, or choose another body"
             yield document.problem((*entry_path, "body"), "there are no seats", remedy)
-        for index, kind in enumerate(listed_kinds if isinstance(listed_kinds, list) else ()):
-            if seats_by_group and kind in list(GroupKind) and kind not in kinds_with_seats:
-                what = f"no {kind} group has seats"
-                yield document.problem((*entry_path, "for", index), what, "add seats, or remove it")
-        if seats_by_group and not has_chair:
+            continue
+        listed_kinds = profile.get("for", [])
+        if isinstance(listed_kinds, list):
+            for index, kind in enumerate(listed_kinds):
+                if kind in list(GroupKind) and kind not in kinds_with_seats:
+                    what = f"no {kind} group has seats"
+                    yield document.problem((*entry_path, "for", index), what, "add seats, or remove it")
+        if not has_chair:
             what = "these votes are opened by the chair, but no seat is the chair"
             yield document.problem((*entry_path, "body"), what, "add `chair: yes` to a seat")

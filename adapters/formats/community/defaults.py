@@ -1,9 +1,13 @@
 """Adds the defaults from `manifest/` to a community file, before it is validated.
 
 The defaults are in `community-defaults.yaml`. For a club, which is a community with `members: people`,
-`club-defaults.yaml` replaces some sections. `tree` is always the file's raw YAML, which may still be invalid.
+`club-defaults.yaml` replaces some sections. `tree` is always the file's raw YAML, which may still be invalid;
+`list_mappings` returns a section's well-formed entries by slug.
+
 A profile is the set of rules for one kind of vote, and its `body` says who votes: the plenary, a group, or
-the holders of seats. `prompts` are the reminder rules, whose `about` is the kind of reminder.
+the holders of seats. A seat's `body` is something else: the slug of the seat's group. A file's `profiles`
+replace all default profiles, while `more_profiles` adds or changes single ones. `prompts` are the reminder
+rules, whose `about` is the kind of reminder.
 """
 
 from __future__ import annotations
@@ -23,15 +27,20 @@ from bot.domain.spelling import LANGUAGE_TAG
 
 _VOTING_KINDS = frozenset(GroupKind) - {GroupKind.INFORMATION}
 _PHASES_KEY = "phases"
-"""In the defaults, this key is at the top level, because it also applies to a file without a `calendar`."""
+"""The key of the deadlines around a meeting, which `read_default_phases` returns separately.
+
+A file has it inside `calendar`. The defaults have it at the top level, because it also applies to a file
+without a `calendar`.
+"""
 _OFF_IF_OMITTED = frozenset({
     "vote", "update", "registration", "missing", "forecast", "action-due", "review-due", "mandate-expiring",
     "role-vacant",
 })  # fmt: skip
 """The kinds of reminder that are off if a file's `prompts` omits them. Every other default rule is added."""
 _OFF_IN_CLUBS_IF_OMITTED = frozenset({"eve"})
-"""The same for clubs only, and without a warning, so that club files written without it keep their
-meaning.
+"""In a club, the reminder on the day before a meeting (`eve`) is also off if `prompts` omits it.
+
+There is no warning about this. Club files that were written without this reminder keep their meaning.
 """
 _NOT_INHERITED = frozenset({"name", "entered_in_room"})
 """The keys that a new profile does not copy from a default profile.
@@ -43,8 +52,9 @@ In particular, a secretary can enter ballots in the room only if the new profile
 def find_languages(tree: dict[str, Any]) -> tuple[str, ...]:
     """Returns the file's language codes, skipping any that are invalid."""
     entries = tree.get("languages", ["en"])
-    words = (word for word in entries if isinstance(word, str)) if isinstance(entries, list) else ()
-    return tuple(word for word in words if LANGUAGE_TAG.fullmatch(word))
+    if not isinstance(entries, list):
+        return ()
+    return tuple(word for word in entries if isinstance(word, str) and LANGUAGE_TAG.fullmatch(word))
 
 
 def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]:
@@ -69,28 +79,42 @@ def fill_in_defaults(document: Document) -> tuple[dict[str, Any], list[Problem]]
             continue
         # A file may have copied texts from the defaults, in more languages than its own.
         tree[key] = _pick_languages(languages, tree.get(key, default), default_languages)
-    if "profiles" not in document.tree and "profiles" in tree:
+    has_default_profiles = "profiles" in tree and "profiles" not in document.tree
+    if has_default_profiles:
         tree["profiles"] = dict(_select_profiles(tree, is_club=is_club))
-    if isinstance(more_profiles := tree.get("more_profiles"), dict):
+    more_profiles = tree.get("more_profiles")
+    if isinstance(more_profiles, dict):
         more_profiles = more_profiles | dict(_complete_profiles(tree, defaults["profiles"]))
         tree["more_profiles"] = _pick_languages(languages, more_profiles, default_languages)
     return tree, problems
 
 
 def _select_profiles(tree: dict[str, Any], *, is_club: bool) -> Iterator[tuple[str, dict[str, Any]]]:
-    """Yields those default profiles whose body exists in this community."""
+    """Yields those default profiles whose voters exist in this community, as (slug, profile).
+
+    A profile for seats gets a `for`, which limits it to the kinds of group that have seats.
+    """
     groups = list_mappings(tree.get("groups"))
-    kinds = {slug: str(group.get("kind", GroupKind.WORKING)) for slug, group in groups.items()}
-    seated_groups = [str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()]
-    if find_voters(tree) is Voters.MEMBERS:
-        seated_groups = [slug for slug in seated_groups if kinds.get(slug) != GroupKind.PLENARY]
-    bodies = set(_list_bodies(kinds, seated_groups))
+    kinds_by_group = {slug: str(group.get("kind", GroupKind.WORKING)) for slug, group in groups.items()}
+    groups_with_seats = [str(seat.get("body")) for seat in list_mappings(tree.get("seats")).values()]
+    if find_voters(tree) is Voters.MEMBERS:  # the plenary's seats are then offices, such as treasurer
+        groups_with_seats = [
+            slug for slug in groups_with_seats if kinds_by_group.get(slug) != GroupKind.PLENARY
+        ]
+    bodies = set(_list_bodies(kinds_by_group, groups_with_seats))
     kinds_with_seats = list(
-        dict.fromkeys(kinds[slug] for slug in seated_groups if kinds.get(slug) in _VOTING_KINDS)
+        dict.fromkeys(
+            kinds_by_group[slug] for slug in groups_with_seats if kinds_by_group.get(slug) in _VOTING_KINDS
+        )
     )
+    has_elections = is_club or bool(tree.get("seats"))
     for slug, profile in tree["profiles"].items():
-        if profile["body"] in bodies and ("election" not in profile or is_club or tree.get("seats")):
-            yield slug, profile | {"for": kinds_with_seats} if profile["body"] == Body.SEATS else profile
+        if profile["body"] not in bodies or ("election" in profile and not has_elections):
+            continue
+        if profile["body"] == Body.SEATS:
+            yield slug, profile | {"for": kinds_with_seats}
+        else:
+            yield slug, profile
 
 
 def _complete_profiles(
@@ -131,12 +155,15 @@ def find_voters(tree: dict[str, Any]) -> Voters | None:
         return Voters(tree["who_votes"])
     if tree.get("members") != MemberKind.PEOPLE:
         return Voters.SEATS
-    # For each entry except the chair: whether it creates several seats.
-    multi_seat_flags = [str(seat.get("count", "1")) != "1" for seat in seats if seat.get("chair") is not True]
-    has_chair = len(multi_seat_flags) < len(seats)
-    if not any(multi_seat_flags) and not (has_chair and multi_seat_flags):
+    other_entries = [seat for seat in seats if seat.get("chair") is not True]
+    has_chair = len(other_entries) < len(seats)
+    single_seats = [seat for seat in other_entries if str(seat.get("count", "1")) == "1"]
+    is_chair_alone = has_chair and not other_entries
+    are_single_seats_without_chair = not has_chair and len(single_seats) == len(other_entries)
+    if is_chair_alone or are_single_seats_without_chair:
         return Voters.MEMBERS
-    return Voters.SEATS if has_chair and all(multi_seat_flags) else None
+    is_council = has_chair and not single_seats
+    return Voters.SEATS if is_council else None
 
 
 def list_implicit_rules(
@@ -147,7 +174,7 @@ def list_implicit_rules(
     `file_rules` maps the slug of each of the file's own rules to its `about`.
     """
     is_club = members is MemberKind.PEOPLE
-    off_if_omitted = _OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED if is_club else _OFF_IF_OMITTED
+    off_if_omitted = (_OFF_IF_OMITTED | _OFF_IN_CLUBS_IF_OMITTED) if is_club else _OFF_IF_OMITTED
     for slug, rule in _read_defaults(is_club=is_club)["prompts"].items():
         if rule["about"] not in {*off_if_omitted, *file_rules.values()}:
             yield find_free_slug(slug, file_rules), rule
@@ -165,9 +192,8 @@ def list_omitted_prompts(tree: dict[str, Any]) -> list[str]:
     listed_kinds = {rule["about"] for rule in tree.get("prompts", default_rules).values()}
     if "meeting" in listed_kinds:  # older files call the `update` reminder `meeting`
         listed_kinds.add("update")
-    return [
-        rule["about"] for rule in default_rules.values() if rule["about"] in _OFF_IF_OMITTED - listed_kinds
-    ]
+    omitted_kinds = _OFF_IF_OMITTED - listed_kinds
+    return [rule["about"] for rule in default_rules.values() if rule["about"] in omitted_kinds]
 
 
 def read_default_phases(members: MemberKind) -> dict[str, Any]:
@@ -176,7 +202,9 @@ def read_default_phases(members: MemberKind) -> dict[str, Any]:
 
 def _read_defaults(*, is_club: bool = False) -> dict[str, Any]:
     defaults = _read_file("community-defaults.yaml")
-    return defaults | _read_file("club-defaults.yaml") if is_club else defaults
+    if is_club:
+        return defaults | _read_file("club-defaults.yaml")
+    return defaults
 
 
 @cache
@@ -198,23 +226,23 @@ def _pick_languages(languages: Iterable[str], value: Any, default_languages: fro
         return [_pick_languages(languages, item, default_languages) for item in value]
     if not isinstance(value, dict):
         return value
-    if value.keys() == default_languages and not list_mappings(
-        value
-    ):  # three seats may be called en, fr and es
+    # Three seats may also be called en, fr and es, but their values are mappings.
+    if value.keys() == default_languages and not list_mappings(value):
         return {language: value[language] for language in languages if language in value}
     return {key: _pick_languages(languages, item, default_languages) for key, item in value.items()}
 
 
-def _list_bodies(kinds: Mapping[str, str], seated_groups: Container[str]) -> Iterator[str]:
-    """Yields the voting body of each group. `kinds` maps each group's slug to its kind."""
+def _list_bodies(kinds: Mapping[str, str], groups_with_seats: Container[str]) -> Iterator[str]:
+    """Yields who votes in each group, as a profile's `body`. `kinds` maps each group's slug to its kind."""
     for slug, kind in kinds.items():
-        if slug in seated_groups:
+        if slug in groups_with_seats:
             yield Body.SEATS
         elif kind == GroupKind.PLENARY:
             yield Body.PLENARY
         elif kind != GroupKind.INFORMATION:
             yield Body.GROUP
-    # A secretary can add a working group at any time, so its profiles are needed even if there is none yet.
-    # They are left out if all working groups have seats, because they would also apply to those.
+    # A secretary can add a working group at any time, so the profiles with `body: group` are needed even if
+    # there is none yet. If there are working groups and all have seats, nothing is added here, because these
+    # profiles would also apply to those groups.
     if GroupKind.WORKING not in kinds.values():
         yield Body.GROUP

@@ -114,8 +114,9 @@ def locate_value(source: str, key: str) -> yaml.ScalarNode | None:
         root = _compose(source) if key in source and len(source) <= MAX_FILE_BYTES else None
     except (yaml.YAMLError, ValueError, OverflowError):
         return None
-    pairs = root.value if isinstance(root, yaml.MappingNode) else ()
-    node = next((value for name, value in pairs if name.value == key), None)
+    if not isinstance(root, yaml.MappingNode):
+        return None
+    node = next((value for name, value in root.value if name.value == key), None)
     return node if isinstance(node, yaml.ScalarNode) and node.tag != _NULL_TAG else None
 
 
@@ -131,7 +132,8 @@ def _compose(source: str) -> yaml.Node | None:
 
 
 def _find_remedy(error: yaml.MarkedYAMLError, source: str, line: int) -> str:
-    if _CURLY_QUOTED.search("".join(source.splitlines()[max(line - 1, 0) : line])):
+    line_text = "".join(source.splitlines()[max(line - 1, 0) : line])  # empty if there is no such line
+    if _CURLY_QUOTED.search(line_text):
         return 'use straight quotation marks, "like these"'
     return _explain_syntax(error)
 
@@ -140,7 +142,7 @@ def _explain_syntax(error: yaml.MarkedYAMLError) -> str:
     message = f"{error.context} {error.problem}"
     if "'\\t'" in message:
         return "indent with spaces, not tabs"
-    if "more than" in message:
+    if "more than" in message:  # from `_Loader`: too many values
         return "a community file should contain only names and rules"
     if "mapping values" in message:
         return 'put quotes around text that contains ": "'
@@ -156,10 +158,12 @@ class _Loader(yaml.SafeLoader):
 
     def compose_node(self, parent: yaml.Node | None, index: yaml.Node | int | None) -> yaml.Node:
         self.depth += 1
-        self.values += 0 if index is None else 1  # a key has no index
+        if index is not None:  # a key has no index
+            self.values += 1
         if self.depth > MAX_DEPTH or self.values > MAX_VALUES:
             what = "nested too deeply" if self.depth > MAX_DEPTH else f"more than {MAX_VALUES:,} values"
-            raise yaml.composer.ComposerError(None, None, what, parent.start_mark if parent else None)
+            mark = parent.start_mark if parent else None
+            raise yaml.composer.ComposerError(problem=what, problem_mark=mark)
         node = super().compose_node(parent, index)
         self.depth -= 1
         return node

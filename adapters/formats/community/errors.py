@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from pydantic import BaseModel, ValidationError
+from pydantic.fields import FieldInfo
 from pydantic_core import ErrorDetails
 
 from adapters.file_problems import Problem, suggest_word
@@ -15,6 +16,7 @@ from adapters.formats.community.schema import CommunityShape
 from bot.domain.spelling import quote_text
 
 _QUOTED_WORD = re.compile(r"'([^']*)'")
+"""A word in pydantic's list of the allowed values: `'open', 'secret' or 'sealed'`."""
 _TRANSLATED_KEYS = frozenset({"name", "operator", "strategy", "purpose", "title"})
 _EXPLANATIONS = {
     "bool": ("expected yes or no", "write `yes` or `no`"),
@@ -24,7 +26,7 @@ _EXPLANATIONS = {
     "tuple": ("expected a list", "write it as `[one, another]`"),
     "too": ("the list is empty", "add at least one item"),
 }
-"""Explanations and remedies by the first word of pydantic's error type."""
+"""Explanations and remedies by the first word of pydantic's error type, such as `too_short`."""
 
 
 def explain_errors(error: ValidationError, document: Document) -> Iterator[Problem]:
@@ -34,6 +36,7 @@ def explain_errors(error: ValidationError, document: Document) -> Iterator[Probl
     problems.
     """
     for detail in error.errors(include_url=False):
+        # pydantic adds "[key]" to the path if a mapping's key is wrong, and not its value.
         path = tuple(part for part in detail["loc"] if part != "[key]")
         match detail["type"]:
             case "faults":
@@ -43,9 +46,9 @@ def explain_errors(error: ValidationError, document: Document) -> Iterator[Probl
                 what = f"{quote_text(str(path[-1]))} is missing"
                 yield document.problem(path[:-1], what, f"add `{path[-1]}: …`")
             case "missing":
-                pass  # the line is empty, which is already reported
+                pass  # the key is there without a value, which the YAML parser has already reported
             case "too_short" if detail["input"]:
-                pass  # its items are wrong, and each is already reported
+                pass  # the list has items, but all are invalid, and each has its own error
             case "extra_forbidden":
                 yield document.problem(
                     path, "unknown key", suggest_word(str(path[-1]), list_known_keys(path[:-1]))
@@ -79,15 +82,22 @@ def list_known_keys(path: KeyPath) -> tuple[str, ...]:
     model: type[BaseModel] = CommunityShape
     parts = iter(path)
     for part in parts:
-        field = next((f for n, f in model.model_fields.items() if part == (f.alias or n)), None)
-        inner = next(_list_models(field.annotation), None) if field else None
-        if field is None or inner is None:
+        field = _list_fields(model).get(str(part))
+        if field is None:
             break
-        model = inner
+        inner_model = next(_list_models(field.annotation), None)
+        if inner_model is None:
+            break
+        model = inner_model
         # In a section such as `groups`, the next part of the path is an entry's slug, and not a field.
         if getattr(field.annotation, "__origin__", None) is dict:
             next(parts, None)
-    return tuple(field.alias or name for name, field in model.model_fields.items())
+    return tuple(_list_fields(model))
+
+
+def _list_fields(model: type[BaseModel]) -> dict[str, FieldInfo]:
+    """Returns a model's fields by their keys in the file."""
+    return {field.alias or name: field for name, field in model.model_fields.items()}
 
 
 def _list_models(annotation: Any) -> Iterator[type[BaseModel]]:  # noqa: ANN401 - an annotation can be anything

@@ -42,11 +42,9 @@ def embed_logo(source: str, file: str) -> str:
     except _UnusableImage as error:
         what = f"logo: {quote_text(node.value)} {error.what}"
         raise CommunityErrors([Problem(file, node.start_mark.line + 1, what, error.remedy)]) from None
-    old_value = source[node.start_mark.index : node.end_mark.index]
-    line_breaks = "\n" * old_value.count("\n")  # later errors keep their line numbers
-    return (
-        f'{source[: node.start_mark.index]}"{write_logo(logo)}"{line_breaks}{source[node.end_mark.index :]}'
-    )
+    start, end = node.start_mark.index, node.end_mark.index
+    line_breaks = "\n" * source[start:end].count("\n")  # later errors keep their line numbers
+    return f'{source[:start]}"{write_logo(logo)}"{line_breaks}{source[end:]}'
 
 
 def _read_file(path: Path) -> bytes:
@@ -68,11 +66,7 @@ def parse_logo(value: object) -> Logo | None:
     """Parses and checks a data URL from `write_logo`. This is the schema's validator for `logo`."""
     if value is None:
         return None
-    text = value if isinstance(value, str) else ""
-    try:
-        image = base64.b64decode(text.partition(",")[2]) if text.startswith(_DATA_URL_PREFIX) else b""
-    except ValueError:
-        image = b""
+    image = _decode_data_url(value)
     if not image:
         raise make_single_error(
             "this is not an image", "use the name of a PNG or JPEG file, such as `logo.png`"
@@ -81,6 +75,17 @@ def parse_logo(value: object) -> Logo | None:
         return _check_image(image)
     except _UnusableImage as error:
         raise make_single_error(f"the image {error.what}", error.remedy) from None
+
+
+def _decode_data_url(value: object) -> bytes:
+    """Returns the content of a URL such as `data:image/png;base64,…`, or no bytes for any other value."""
+    if not isinstance(value, str) or not value.startswith(_DATA_URL_PREFIX):
+        return b""
+    _, _, encoded = value.partition(",")
+    try:
+        return base64.b64decode(encoded)
+    except ValueError:
+        return b""
 
 
 def _check_image(image: bytes) -> Logo:
@@ -109,24 +114,26 @@ def _measure_png(image: bytes) -> tuple[int, int]:
     """Returns width and height. Raises an error if a chunk is missing or has a wrong checksum."""
     offset = len(_PNG_SIGNATURE)
     kinds: list[bytes] = []
-    while kinds[-1:] != [b"IEND"]:
+    while not kinds or kinds[-1] != b"IEND":
         # A chunk has 4 bytes of length, 4 of type, its data, and a checksum of the type and the data.
         length, kind = struct.unpack_from(">I4s", image, offset)
         end = offset + 8 + length
-        if struct.unpack_from(">I", image, end) != (zlib.crc32(image[offset + 4 : end]),):
+        (checksum,) = struct.unpack_from(">I", image, end)
+        if checksum != zlib.crc32(image[offset + 4 : end]):
             raise ValueError
         kinds.append(kind)
         offset = end + 4
     if kinds[0] != b"IHDR" or b"IDAT" not in kinds:
         raise ValueError
-    width, height = struct.unpack_from(">II", image, 16)
+    width, height = struct.unpack_from(">II", image, 16)  # the first chunk's data begins with them
     return width, height
 
 
 def _measure_jpeg(image: bytes) -> tuple[int, int]:
     """Returns width and height. Raises an error if the image is malformed or lacks its end marker (FF D9)."""
-    offset = 2
+    offset = 2  # after the start marker
     while True:
+        # A segment begins with FF, its kind, and its length without these first two bytes.
         mark, kind, length = struct.unpack_from(">BBH", image, offset)
         if mark != 0xFF or b"\xff\xd9" not in image[offset:]:
             raise ValueError

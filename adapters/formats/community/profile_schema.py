@@ -3,7 +3,7 @@
 A profile is a named set of rules for one kind of vote: who votes (`body`), for how long (`window`), and with
 which quorum and majority. The fields are the file's keys, which docs/community-file.md explains. A field that
 is None gets its default in `build.py`. `list_faults` runs once the fields are valid, and yields the conflicts
-between them.
+between them. A `Fault` has a description, a remedy, and the keys that lead to the wrong value.
 """
 
 from __future__ import annotations
@@ -49,6 +49,10 @@ class QuorumShape(Entry):
     """How many voters must take part for a valid result."""
 
     of: QuorumOf = QuorumOf.CAST
+    """Which voters count: all who cast a ballot (`CAST`), those who vote yes or no, or those present.
+
+    `NUMBER` requires a fixed number of ballots, and `NONE` means that there is no quorum.
+    """
     share: _ShareValue | None = None
     number: int = Field(default=0, ge=0, le=100_000)
 
@@ -68,19 +72,30 @@ class ThresholdShape(Entry):
 
     share: _ShareValue = values.MORE_THAN_HALF
     base: Base = Base.DECIDED
+    """What `share` is a share of. `DECIDED` means the yes and no votes."""
     unanimous: bool = False
     at_most_against: _LimitValue | None = None
+    """The largest share of all eligible voters that can vote no."""
     minimum_for: int = Field(default=0, ge=0, le=100_000)
+    """The smallest number of yes votes."""
     veto: bool = False
+    """Whether a single no with a reason is enough to reject."""
 
 
 class ElectionShape(Entry):
     """Additional rules for elections to seats."""
 
     seconders: int = Field(default=0, ge=0, le=99)
+    """How many other organisations must support a candidate."""
     cap: int = Field(default=0, ge=0, le=99)
+    """How many elected seats one organisation and its related organisations can have. 0 means no limit."""
     unopposed: Unopposed = Unopposed.DECLARED
+    """What happens if there are no more candidates than seats.
+
+    They are either declared elected, or each is confirmed by a vote.
+    """
     voters: Electorate = Electorate.ALL
+    """Whether everybody votes, or only the seat's constituency, such as one category of organisations."""
 
 
 class ProfileShape(Entry):
@@ -88,12 +103,28 @@ class ProfileShape(Entry):
 
     name: Name
     body: Body
+    """Who votes.
+
+    This is the `PLENARY`, the organisations in a `GROUP`, their representatives individually (`PERSONS`), or
+    the holders of `SEATS` on a board or council.
+    """
     kinds: tuple[GroupKind, ...] = Field(default=(), alias="for")
+    """The kinds of group that can use this profile."""
     roll: Roll = Roll.SIGNED_UP
+    """Who votes in the plenary: those who have signed up for the meeting, everybody, or those present."""
     kind: Kind = Kind.MOTION
+    """The kind of vote.
+
+    It is a yes/no `MOTION`, a consensus call, or a method of choosing among options, such as IRV (instant
+    runoff).
+    """
     quorum: QuorumShape = QuorumShape()
     threshold: ThresholdShape = ThresholdShape()
     secrecy: Secrecy = Secrecy.OPEN
+    """Members see each choice of an `OPEN` vote after it closes.
+
+    The other levels are secret, and `SEALED` ballots are also encrypted.
+    """
     window: Duration = timedelta(days=5)
     shortest: Duration | None = None
     """The shortest `window` that a vote's proposer can choose."""
@@ -104,17 +135,24 @@ class ProfileShape(Entry):
     certified: bool | None = None
     """Whether the secretariat has to make the result final."""
     tie_break: bool | None = None
+    """Whether the chair decides a tie."""
     early_close: bool = False
+    """Whether a vote can be closed early once everybody has voted."""
     closes_when_all_voted: bool = False
     recorded: bool = False
     """Whether the secretariat can enter ballots for organisations."""
     entered_in_room: bool = False
+    """Whether a club's secretary can enter the ballots of members who are present at a meeting."""
     endorses: bool = False
+    """Whether a vote that passes endorses a group's output."""
     joined_for: Duration | None = None
     """How long a member must have been in the group to vote."""
     seats: int = Field(default=1, ge=1, le=99)
+    """How many options win."""
     straw: bool = False
+    """Whether it is a straw poll, which decides nothing."""
     recusal: bool = True
+    """Whether voters can recuse themselves because of a conflict of interest."""
     election: ElectionShape | None = None
 
     @property
@@ -130,8 +168,10 @@ class ProfileShape(Entry):
     @property
     def is_certified(self) -> bool:
         """The value of `certified`. By default, only the formal votes of the plenary are certified."""
+        if self.certified is not None:
+            return self.certified
         is_formal = self.kind is not Kind.CONSENSUS and not self.straw
-        return self.body is Body.PLENARY and is_formal if self.certified is None else self.certified
+        return self.body is Body.PLENARY and is_formal
 
     def list_faults(self) -> Iterator[Fault]:
         yield from self._check_groups()
@@ -194,16 +234,15 @@ class ProfileShape(Entry):
                 "remove it, or choose another kind",
                 ("seats",),
             )
-        if (
-            self.kind is Kind.CONSENSUS
-            and min(self.shortest or MIN_CONSENSUS_WINDOW, self.window) < MIN_CONSENSUS_WINDOW
-        ):
+        shortest_window = min(self.shortest or MIN_CONSENSUS_WINDOW, self.window)
+        if self.kind is Kind.CONSENSUS and shortest_window < MIN_CONSENSUS_WINDOW:
             remedy = "use `window: 5d` or more, and do not set `shortest` below that"
             yield Fault("a consensus call must stay open for at least 5 days", remedy, ("window",))
 
     def _check_election(self) -> Iterator[Fault]:
         if self.election is None:
             return
+        # `BallotForm.NOTHING` means a vote without ballots, that is, a consensus call.
         if self.kind is Kind.MOTION or self.kind.ballot_form is BallotForm.NOTHING or self.straw:
             remedy = "write `kind: stv-scottish`, or remove it"
             yield Fault("an election must be a choice between candidates", remedy, ("election",))

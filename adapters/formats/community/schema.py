@@ -2,7 +2,8 @@
 
 `CommunityShape` is the whole file, and every other `…Shape` is one mapping in it. The fields are the file's
 keys, which docs/community-file.md explains. `list_faults` runs once an entry's fields are valid, and yields
-the conflicts between them. `Name` and `Text` are texts with a translation for each of the file's languages.
+the conflicts between them. A `Fault` has a description, a remedy, and the keys that lead to the wrong value.
+`Name` and `Text` are texts with a translation for each of the file's languages.
 """
 
 from __future__ import annotations
@@ -61,6 +62,7 @@ class MandateShape(Entry):
 
     purpose: Text
     pillar: SourceShape | None = None
+    """`pillar` and `plan` are up to two documents on which the mandate is based."""
     plan: SourceShape | None = None
     objectives: tuple[Text, ...] = Field(min_length=1)
     deliverables: tuple[DeliverableShape, ...] = ()
@@ -101,6 +103,7 @@ class SeatShape(Entry):
     name: Name
     kind: Literal["elected", "permanent", "observer"] = "elected"
     constituency: Slug = ""
+    """Who the seat is for, such as a category of organisations. Empty means everybody."""
     term: Duration | None = None
     term_limit: int = Field(default=0, ge=0, le=99)
     chair: bool = False
@@ -135,8 +138,10 @@ _DEFAULT_PHASES = PhasePlan()
 class PhasesShape(Entry):
     """The deadlines around a meeting.
 
-    Reports are due (`papers`) and the agenda closes (`freeze`) this long before it. `voting` counts from its
-    first session, and the minutes are drafted (`record`) this long after it.
+    - `papers`: reports are due this long before the meeting.
+    - `freeze`: the agenda closes and the briefing goes out this long before the meeting.
+    - `voting`: people can vote for this long, from the first session.
+    - `record`: the minutes are drafted this long after the meeting.
     """
 
     papers: Duration = _DEFAULT_PHASES.papers
@@ -192,7 +197,11 @@ _DayToYear = Annotated[Duration, AfterValidator(_check_days)]
 
 
 class RemindersShape(Entry):
-    """How long before a meeting people are asked to come, reports are due, and the briefing goes out."""
+    """How long before a meeting each step happens.
+
+    At `notice`, people are first asked to sign up. At `reports`, the reports are due. At `briefing`, the
+    agenda closes and the briefing goes out.
+    """
 
     notice: _DayToYear | None = None
     reports: _DayToYear | None = None
@@ -231,7 +240,11 @@ def _build_enum_schema(words: Iterable[str]) -> WithJsonSchema:
 
 
 class PromptShape(Entry):
-    """A reminder rule. It is sent `at` milestones or `before` the deadline, and `about` is its kind."""
+    """A rule that says when one kind of reminder is sent.
+
+    `about` names the kind, and `REMINDERS_BY_NAME` has its class. `before` has durations before the deadline.
+    `at` has milestones: the opening, for example of a vote, and the point half-way to its deadline.
+    """
 
     about: Annotated[str, PlainValidator(_parse_reminder_kind), _build_enum_schema(REMINDERS_BY_NAME)]
     at: tuple[Milestone, ...] = ()
@@ -241,6 +254,7 @@ class PromptShape(Entry):
     whom: Annotated[str | None, _build_enum_schema(kind.whom for kind in REMINDERS_BY_NAME.values())] = None
     """Who gets the reminder. It follows from `about`, so it is only checked."""
     then: tuple[Literal["co-lead", "focal-point", "secretary"], ...] | None = None
+    """The roles that are asked too if the leads do not answer."""
     stops_after: int | None = Field(default=None, ge=1, le=99)
     """How many reminders a person may ignore before they only get the last one."""
     sent: bool = True
@@ -267,6 +281,8 @@ class PromptShape(Entry):
             )
         if self.at and not kind.has_start:
             yield Fault(f"`{self.about}` has no start time to count from", "write `before`", ("at",))
+        # `opening_kind` is the message that is sent instead of the reminder at the opening, such as the
+        # announcement of a vote. A reminder that only informs (`asks_nothing`) needs no such message.
         if Milestone.OPENING in self.at and not (kind.opening_kind or kind.asks_nothing):
             yield Fault(f"`{self.about}` has no opening to announce", "write `at: [half-way]`", ("at",))
         if self.then and whom != _LEADS:
@@ -277,21 +293,21 @@ class PromptShape(Entry):
     @property
     def escalation_roles(self) -> tuple[str, ...]:
         """The roles that are asked next if nobody answers: `then`, or its default."""
-        return (
-            self.then
-            if self.then is not None
-            else _DEFAULT_ESCALATION
-            if REMINDERS_BY_NAME[self.about].whom == _LEADS
-            else ()
-        )
+        if self.then is not None:
+            return self.then
+        return _DEFAULT_ESCALATION if REMINDERS_BY_NAME[self.about].whom == _LEADS else ()
 
 
 class StandingShape(Entry):
-    """How many updates, votes or attendances (`acts`) keep an organisation active in a group."""
+    """What keeps an organisation active in a group.
+
+    It needs `acts` updates, votes or attendances in the period `within`.
+    """
 
     acts: int = Field(default=1, ge=1, le=99)
     within: Duration = timedelta(days=365)
     warning: Duration = timedelta(weeks=8)
+    """How long before a meeting an organisation is warned that it would become inactive after it."""
 
     def list_faults(self) -> Iterator[Fault]:
         if not self.within:
@@ -337,8 +353,10 @@ class CommunityShape(Entry):
     zone: _Zone = "UTC"
     members: MemberKind = MemberKind.ORGANISATIONS
     runs_itself: bool = False
+    """Whether Plenary automatically opens accepted votes, makes results final and publishes the minutes."""
     logo: Annotated[Logo | None, PlainValidator(parse_logo), WithJsonSchema({"type": "string"})] = None
     operator: Name | None = None
+    """Who runs the server."""
     strategy: Name | None = None
     organisations: dict[Slug, OrganisationsShape] = Field(default={})
     groups: dict[Slug, GroupShape]
@@ -346,6 +364,7 @@ class CommunityShape(Entry):
     who_votes: Voters | None = None
     profiles: dict[Slug, ProfileShape] = Field(default={})
     more_profiles: dict[Slug, ProfileShape] = Field(default={})
+    """Adds or changes single vote profiles, while `profiles` replaces all the default ones."""
     calendar: CalendarShape | None = None
     reminders: RemindersShape = RemindersShape()
     votes: VotesShape = VotesShape()

@@ -36,10 +36,14 @@ from bot.domain.profiles import Quorum, QuorumOf, Share
 from bot.domain.spelling import LANGUAGE_TAG, clean_text, find_nearest, fold_text, is_printable, quote_text
 
 _SHARE = re.compile(r"(more than|at least) (\d{1,4}) ?/ ?(\d{1,4})")
+"""“more than 1/2” or “at least 2/3”."""
 _LIMIT = re.compile(r"at most (\d{1,4}) ?/ ?(\d{1,4})")
+"""“at most 1/4”."""
 _DECIMAL = re.compile(r"(more than |at least |at most )?(\d{1,3})([.,]\d{1,6})? ?(%?)")
+"""“at least 66.7 %” or “0,5”. The groups are the comparison, the whole part, the decimals and “%”."""
 _BARE_FRACTION = re.compile(r"(\d{1,4}) ?/ ?(\d{1,4})")
 _DURATION = re.compile(r"(\d{1,8}) ?([a-z]+)")
+"""“5d” or “14 days”."""
 _RULE_PARTS = {
     "INTERVAL": r"[1-9]\d?",
     "WKST": "(MO|TU|WE|TH|FR|SA|SU)",
@@ -48,8 +52,9 @@ _RULE_PARTS = {
     "BYDAY": r"([+-]?[1-5])?(MO|TU|WE|TH|FR|SA|SU)",
     "BYSETPOS": r"-?[1-9]\d?",
 }
-"""The valid values for each part of a recurrence rule. dateutil accepts wrong numbers, and fails
-years later.
+"""The valid values for each part of a recurrence rule.
+
+dateutil accepts wrong numbers, and fails years later.
 """
 _LIST_PARTS = "|".join(
     f"{name}={value}(,{value})*" for name, value in _RULE_PARTS.items() if name.startswith("BY")
@@ -58,6 +63,7 @@ _SINGLE_PARTS = "|".join(
     f"{name}={value}" for name, value in _RULE_PARTS.items() if not name.startswith("BY")
 )
 _RULE = re.compile(f"FREQ=(YEARLY|MONTHLY|WEEKLY)(;({_LIST_PARTS}|{_SINGLE_PARTS}))*")
+"""`FREQ=YEARLY;BYMONTH=4,10;BYDAY=3TU`. Only the parts that begin with `BY` can have several values."""
 _WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 _WEEKS_OF_MONTH = ("first", "second", "third", "fourth", "last")
 _RULES_IN_WORDS = {
@@ -69,6 +75,7 @@ _RULES_IN_WORDS = {
         for place, word in enumerate(_WEEKS_OF_MONTH, 1)
     },
 }
+"""The recurrence rules that can be written in words. `MeetingDays.to_rrule` gives the RFC 5545 form."""
 _EXAMPLE_FRACTIONS = {"more than": "1/2", "at least": "2/3", "at most": "1/4"}
 _MAX_DURATION = timedelta(days=20 * 365)
 _UNITS = {
@@ -78,6 +85,7 @@ _UNITS = {
     timedelta(hours=1): ("h", "hour", "hours"),
     timedelta(minutes=1): ("min", "minute", "minutes"),
 }
+"""The names of each unit. The last two are the singular and the plural."""
 
 MORE_THAN_HALF = Share(Fraction(1, 2), at_least=False)
 
@@ -118,8 +126,9 @@ def parse_share(value: object) -> Share:
         raise make_single_error(
             f"{quote_text(text)} is not a share", _suggest_share(text, "more than", "at least")
         )
-    at_least = share[1] == "at least"
-    return Share(_parse_fraction(text, share[2], share[3], may_be_one=at_least), at_least)
+    comparison, numerator, denominator = share.groups()
+    at_least = comparison == "at least"
+    return Share(_parse_fraction(text, numerator, denominator, may_be_one=at_least), at_least)
 
 
 def write_share(value: Share) -> str:
@@ -133,6 +142,7 @@ def parse_quorum(value: object) -> Quorum:
         return Quorum(QuorumOf.NONE)
     if re.fullmatch(r"[1-9][0-9]{0,4}", text):
         return Quorum(QuorumOf.NUMBER, number=int(text))
+    # `CAST` means that this share of the voters must cast a ballot, which may be an abstention.
     return Quorum(QuorumOf.CAST, parse_share(text))
 
 
@@ -142,7 +152,8 @@ def parse_limit(value: object) -> Share:
     limit = _LIMIT.fullmatch(text)
     if not limit:
         raise make_single_error(f"{quote_text(text)} is not a limit", _suggest_share(text, "at most"))
-    return Share(_parse_fraction(text, limit[1], limit[2], may_be_one=True), at_least=False)
+    numerator, denominator = limit.groups()
+    return Share(_parse_fraction(text, numerator, denominator, may_be_one=True), at_least=False)
 
 
 def write_limit(value: Share) -> str:
@@ -151,7 +162,8 @@ def write_limit(value: Share) -> str:
 
 def _parse_fraction(text: str, numerator: str, denominator: str, *, may_be_one: bool) -> Fraction:
     """Returns the fraction, which must be above 0 and below 1, or exactly 1 if `may_be_one`."""
-    if not 0 < int(numerator) < int(denominator) + may_be_one:
+    max_numerator = int(denominator) if may_be_one else int(denominator) - 1
+    if not 0 < int(numerator) <= max_numerator:
         raise make_single_error(f"{quote_text(text)} is out of range", "use a fraction between 0 and 1")
     return Fraction(int(numerator), int(denominator))
 
@@ -161,14 +173,17 @@ def _suggest_share(text: str, *comparisons: str) -> str:
 
     `comparisons` are the words that the value may begin with.
     """
-    bare, decimal = _BARE_FRACTION.fullmatch(text), _DECIMAL.fullmatch(text)
-    if bare:
-        return "write " + " or ".join(f"`{comparison} {bare[1]}/{bare[2]}`" for comparison in comparisons)
-    if decimal:
-        number = Fraction(f"{decimal[2]}{(decimal[3] or '').replace(',', '.')}")
-        nearest = (number / 100 if decimal[4] or number > 1 else number).limit_denominator(10)
+    if bare := _BARE_FRACTION.fullmatch(text):
+        fraction = "/".join(bare.groups())
+        return "write " + " or ".join(f"`{comparison} {fraction}`" for comparison in comparisons)
+    if decimal := _DECIMAL.fullmatch(text):
+        typed_comparison, whole, decimals, percent_sign = decimal.groups(default="")
+        number = Fraction(whole + decimals.replace(",", "."))
+        if percent_sign or number > 1:
+            number /= 100
+        nearest = number.limit_denominator(10)
         if 0 < nearest < 1:
-            comparison = comparisons[-1] if decimal[1] is None else decimal[1].strip()
+            comparison = typed_comparison.strip() or comparisons[-1]
             return f"use an exact fraction, such as `{comparison} {nearest.numerator}/{nearest.denominator}`"
     return "write " + " or ".join(
         f"`{comparison} {_EXAMPLE_FRACTIONS[comparison]}`" for comparison in comparisons
@@ -184,29 +199,29 @@ def parse_duration(value: object) -> timedelta:
             f"{quote_text(text)} is not a duration",
             "use a number and a unit, such as `5d`, `72h` or `14 days`",
         )
-    if duration[2].startswith("month"):
-        raise make_single_error(
-            "months differ in length", f"write `{round(int(duration[1]) * 365 / 12)} days`"
-        )
-    unit = next((unit for unit, names in _UNITS.items() if duration[2] in names), None)
+    digits, unit_name = duration.groups()
+    count = int(digits)
+    if unit_name.startswith("month"):
+        raise make_single_error("months differ in length", f"write `{round(count * 365 / 12)} days`")
+    unit = next((unit for unit, names in _UNITS.items() if unit_name in names), None)
     if unit is None:
-        known = (names[-1] for names in _UNITS.values())
+        plurals = (names[-1] for names in _UNITS.values())
         raise make_single_error(
-            f"{quote_text(duration[2])} is not a unit of time", suggest_word(duration[2], known)
+            f"{quote_text(unit_name)} is not a unit of time", suggest_word(unit_name, plurals)
         )
-    if int(duration[1]) * unit > _MAX_DURATION:
+    if count * unit > _MAX_DURATION:
         raise make_single_error(f"{quote_text(text)} is too long", "the maximum is 20 years")
-    return int(duration[1]) * unit
+    return count * unit
 
 
 def write_duration(value: timedelta) -> str:
     """Formats a duration in days, hours or minutes, whichever is the largest unit that divides it evenly."""
-    days = timedelta(days=1)
-    for unit in (days, timedelta(hours=1), timedelta(minutes=1)):
+    for unit in (timedelta(days=1), timedelta(hours=1), timedelta(minutes=1)):
         if value % unit == timedelta(0):
             break
-    count, names = value // unit, _UNITS[unit]
-    return f"{count} {names[-2] if count == 1 else names[-1]}"
+    count = value // unit
+    singular, plural = _UNITS[unit][-2:]
+    return f"{count} {singular if count == 1 else plural}"
 
 
 def parse_day(value: object) -> date:
@@ -231,7 +246,8 @@ def parse_votes(value: object) -> bool | str:
     """Parses `votes` of a category of organisations: `yes`, `no` or `nowhere`."""
     if isinstance(value, bool):
         return value
-    if (text := _require_text(value)) != "nowhere":
+    text = _require_text(value)
+    if text != "nowhere":
         raise make_single_error(f"{quote_text(text)} is neither yes nor no", "write `yes`, `no` or `nowhere`")
     return text
 
@@ -302,18 +318,17 @@ class Entry(BaseModel):
 
 
 _SLUG = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
+"""“training” or “north-group-2”."""
 _MAX_SLUG_LENGTH = 40
 
 
 def _check_slug(text: str) -> str:
     if not _SLUG.fullmatch(text) or len(text) > _MAX_SLUG_LENGTH:
-        suggestion = "-".join(re.findall("[a-z0-9]+", fold_text(text)))[:_MAX_SLUG_LENGTH].strip(
-            "-0123456789"
-        )
+        words = re.findall("[a-z0-9]+", fold_text(text))
+        suggestion = "-".join(words)[:_MAX_SLUG_LENGTH].strip("-0123456789")
         what = f"{quote_text(text)} is not a valid short name (a-z, 0-9 and hyphens)"
-        raise make_single_error(
-            what, f"write `{suggestion}`" if suggestion else "use a name such as `north-group`"
-        )
+        remedy = f"write `{suggestion}`" if suggestion else "use a name such as `north-group`"
+        raise make_single_error(what, remedy)
     return text
 
 
@@ -344,9 +359,10 @@ def _check_link(text: str) -> str:
 
 def _add_language(value: object, info: ValidationInfo) -> object:
     """Turns a plain text into `{language: text}` if the file has only one language."""
-    if isinstance(value, dict) or not info.context or len(info.context) > 1:
+    languages = info.context
+    if isinstance(value, dict) or not languages or len(languages) > 1:
         return value
-    return {info.context[0]: value}
+    return {languages[0]: value}
 
 
 def _check_translations(texts: dict[str, str], info: ValidationInfo) -> dict[str, str]:

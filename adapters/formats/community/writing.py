@@ -1,4 +1,9 @@
-"""Writes a community as YAML, with all keys in a fixed order and without relying on defaults."""
+"""Writes a community as YAML, with all keys in a fixed order and without relying on defaults.
+
+Each `_write_…` function returns one part of the file as plain values, in which None means that the key is
+left out. docs/community-file.md explains the keys. `Names` is one text in several languages, as (language,
+text) pairs, and `prompts` are the reminder rules.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +35,7 @@ from bot.domain.settings import collect_periods
 
 
 class _Dumper(yaml.SafeDumper):
-    """Writes no aliases, because they count towards the reader's limits."""
+    """Writes no YAML aliases, because they count towards the size limits when the file is read again."""
 
     def ignore_aliases(self, data: Any) -> bool:  # noqa: ANN401, ARG002 - the base class's signature
         return True
@@ -46,10 +51,6 @@ def write_community(community: Community) -> str:
 def build_community_tree(community: Community) -> dict[str, Any]:
     """Returns the complete content of the community's file, as plain values that YAML can represent."""
     record = community.record
-    # Reading the file would add these default reminders, so they have to be turned off explicitly.
-    disabled_rules = list_implicit_rules(
-        {prompt.slug: prompt.about for prompt in community.prompts}, community.members
-    )
     tree = {
         "community": community.slug,
         "name": _write_text(community.names),
@@ -66,8 +67,7 @@ def build_community_tree(community: Community) -> dict[str, Any]:
         "calendar": _write_calendar(community.calendar, community.phases) if community.calendar else None,
         "reminders": _write_reminders(community),
         "record": _write_record(record) if record else None,
-        "prompts": {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
-        | {slug: {"about": rule["about"], "sent": False} for slug, rule in disabled_rules},
+        "prompts": _write_prompts(community),
         "standing": None if community.is_club else asdict(community.standing),
         "keep": {data_kind.value: period for data_kind, period in community.keep.items()},
         "logo": write_logo(community.logo) if community.logo else None,
@@ -94,7 +94,10 @@ def _simplify_values(value: Any) -> Any:  # noqa: ANN401 - a tree of values
 
 def _write_text(names: Names) -> str | dict[str, str]:
     """Returns a text as `{language: text}`, or as a plain string if there is only one language."""
-    return names[0][1] if len(names) == 1 else dict(names)
+    if len(names) == 1:
+        _, text = names[0]
+        return text
+    return dict(names)
 
 
 def _write_organisation_kinds(community: Community) -> dict[str, Any]:
@@ -119,13 +122,13 @@ def _write_group(group: GroupEntry) -> dict[str, Any]:
 
 
 def _write_mandate(charter: Charter) -> dict[str, Any]:
+    deliverables = [{"title": _write_text(item.titles), "due": item.due} for item in charter.deliverables]
     return {
         "purpose": _write_text(charter.purpose),
         "pillar": _write_source(charter.pillar) if charter.pillar else None,
         "plan": _write_source(charter.plan) if charter.plan else None,
         "objectives": [_write_text(objective.texts) for objective in charter.objectives],
-        "deliverables": [{"title": _write_text(d.titles), "due": d.due} for d in charter.deliverables]
-        or None,
+        "deliverables": deliverables or None,
         "start": charter.start,
         "end": charter.end,
         "review": charter.review,
@@ -157,8 +160,8 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         "for": profile.group_kinds,
         "roll": profile.roll if profile.body is Body.PLENARY else None,
         "kind": profile.kind,
-        "threshold": asdict(threshold)
-        | {
+        "threshold": {
+            **asdict(threshold),
             "share": write_share(threshold.share),
             "at_most_against": write_limit(threshold.at_most_against) if threshold.at_most_against else None,
         },
@@ -169,6 +172,9 @@ def _write_profile(profile: Profile) -> dict[str, Any]:
         },
         "secrecy": profile.secrecy,
         "window": profile.window,
+        # `binds_meeting` says whether `shortest`, the shortest voting period, also applies to votes on a
+        # meeting's agenda items. It is false only for a club's plenary whose file omits `shortest`, so the
+        # key must stay omitted.
         "shortest": profile.shortest if profile.binds_meeting else None,
         "from_meeting": profile.from_meeting,
         "challenge": profile.challenge,
@@ -205,15 +211,28 @@ def _write_calendar(calendar: CalendarRule, phases: PhasePlan) -> dict[str, Any]
 def _write_reminders(community: Community) -> dict[str, timedelta] | None:
     """Returns the section `reminders`, or None if the other sections already say everything.
 
-    Only this section can set the notice of a meeting, or the deadlines for reports and briefing if there is
-    no calendar.
+    Only this section can make the first request to sign up a meeting's formal notice (`is_notice`). The
+    deadlines for reports and the briefing are normally written in `calendar.phases`. Without a calendar they
+    go here, if the file or a secretary has set them explicitly.
     """
+    # The value of each of these settings, as a duration before the meeting.
     periods = collect_periods(community)
-    phases = () if community.calendar else (Setting.REPORTS, Setting.BRIEFING)
-    stated = [setting for setting in phases if setting in community.explicit_settings]
+    stated: list[Setting] = []
     if any(rule.is_notice for rule in community.prompts):
-        stated.insert(0, Setting.NOTICE)
+        stated.append(Setting.NOTICE)
+    if not community.calendar:
+        deadlines = (Setting.REPORTS, Setting.BRIEFING)
+        stated += [setting for setting in deadlines if setting in community.explicit_settings]
     return {setting.key: periods[setting] for setting in stated} or None
+
+
+def _write_prompts(community: Community) -> dict[str, Any]:
+    entries = {prompt.slug: _write_prompt(prompt) for prompt in community.prompts}
+    kinds_by_slug = {prompt.slug: prompt.about for prompt in community.prompts}
+    # Reading the file would add these default reminders, so they have to be turned off explicitly.
+    for slug, rule in list_implicit_rules(kinds_by_slug, community.members):
+        entries[slug] = {"about": rule["about"], "sent": False}
+    return entries
 
 
 def _write_prompt(prompt: PromptRule) -> dict[str, Any]:
@@ -224,10 +243,9 @@ def _write_prompt(prompt: PromptRule) -> dict[str, Any]:
         "apart": prompt.apart,
         "whom": prompt.whom,
         "then": prompt.then,
-        **({"stops_after": prompt.stops_after} if prompt.stops_after else {}),
+        "stops_after": prompt.stops_after or None,
     }
 
 
 def _write_record(record: RecordRule) -> dict[str, object]:
-    name = {"name": _write_text(record.names)} if record.names else {}
-    return {**name, "series": record.series}
+    return {"name": _write_text(record.names) if record.names else None, "series": record.series}

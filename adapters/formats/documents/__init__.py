@@ -1,4 +1,8 @@
-"""Writes cards as files that people can keep, send and print: Markdown, DOCX and PDF."""
+"""Writes cards as files that people can keep, send and print: Markdown, DOCX and PDF.
+
+A `Card` is Plenary's platform-neutral message, with a title and a `body` of elements such as texts and
+tables. A text consists of spans: plain strings, or `Strong` (bold), `Link`, `Moment` (a time) and so on.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ from bot.views import Card, Element, Language, Link, Moment, Span, Spans, Strong
 _UNPRINTABLE = re.compile("[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 _LINE_BREAKS = re.compile("\r\n?|[\v\f\x85\u2028\u2029]")
 _WEB_URL = re.compile(r"https?://[^\s/\\@]+(?:[/?#][^\s\\]*)?", re.ASCII)
+"""A URL such as `https://example.org/plan`, without a user name, spaces or backslashes."""
 
 
 _COLONS = {"fr": "\u00a0: "}
@@ -34,7 +39,10 @@ class Document:
     author: str
     footer: str
     annex: Element | None = None
-    """The element of the card's body that begins a new page, if any."""
+    """The heading with which the annex of the minutes begins on a new page, if any.
+
+    It is in the card's body.
+    """
     number: str = ""
     """The document's reference number, such as “NFR 2026/2”."""
     logo: Logo | None = None

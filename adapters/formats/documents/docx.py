@@ -1,8 +1,14 @@
 """Writes documents as DOCX, for people who want to edit them.
 
-`document` is Plenary's content, and `word` the python-docx file that is being built. Plenary's own texts
-consist of spans (`views`), and members' formatted texts of blocks and runs (`prose`), so paragraphs and
-tables each have two writers. The code edits the XML directly where python-docx lacks a feature or is slow.
+`document` is Plenary's content, and `word` the python-docx file that is being built. The code edits the XML
+directly where python-docx lacks a feature or is slow.
+
+There are two kinds of text, so paragraphs and tables each have two writers:
+
+- Plenary's own texts consist of spans, such as a string, `views.Strong` or `views.Link`.
+- A member's formatted text (`views.Prose`) consists of blocks. A `Block` is either a paragraph (`lines`), a
+  `heading`, a table (`rows`) or a list (`items`). Its text is made of `prose.Run`s, each of which can be
+  bold, italic or a link. A plain `Run` is python-docx's class.
 """
 
 from __future__ import annotations
@@ -92,7 +98,7 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
     match element:
         case views.Text(spans=spans, style=style):
             paragraph = _add_paragraph(word, _HEADINGS.get(style))
-            paragraph.paragraph_format.keep_with_next = is_lead_in(element) or None
+            paragraph.paragraph_format.keep_with_next = is_lead_in(element) or None  # None: as the style says
             _add_spans(paragraph, spans, document, muted=style is views.Style.MUTED)
         case views.Prose(lines=lines):
             _add_blocks(word, nest_blocks(lines))
@@ -100,14 +106,16 @@ def _add_element(word: Word, element: views.Element, document: Document) -> None
             for label, value in pairs:
                 _add_spans(_add_paragraph(word), (views.Strong(f"{label}{document.colon}"), *value), document)
         case views.Table(header=header, rows=rows):
-            _add_table(word, [tuple((views.Strong(name),) for name in header), *rows], document)
+            bold_header = tuple((views.Strong(name),) for name in header)
+            _add_table(word, [bold_header, *rows], document)
         case views.Chart(title=title, bars=bars):
             _add_spans(_add_paragraph(word), (title,), document)
             for label, number in bars:
                 _add_spans(_add_paragraph(word, "List Bullet"), (f"{label}: {number}",), document)
         case views.Divider():
             _add_divider(_add_paragraph(word))
-        case views.Actions() | views.OptionRows():  # only in messages and on pages
+        # Buttons and poll options, which only chat and the web show.
+        case views.Actions() | views.OptionRows():
             pass
         case _:
             assert_never(element)
@@ -117,12 +125,13 @@ def _add_blocks(word: Word, blocks: Iterable[Block], depth: int = 0) -> None:
     for block in blocks:
         if block.lines:
             runs = [run for line in block.lines for run in (prose.Run("\n"), *line)]
-            _add_runs(_add_paragraph(word), runs[1:])
+            _add_runs(_add_paragraph(word), runs[1:])  # without the line break before the first line
         elif block.heading:
             paragraph = _add_paragraph(word)
             paragraph.paragraph_format.keep_with_next = True
             _add_runs(paragraph, _make_bold(block.heading))
         elif block.rows:
+            # A table that is too wide for the page is split into several.
             for columns in fit_table(block.rows):
                 _add_prose_table(word, columns)
         else:
@@ -139,26 +148,38 @@ def _add_prose_table(word: Word, columns: Sequence[Column]) -> None:
     for number, row in enumerate(grid):
         for paragraph, column in zip(row, columns, strict=True):
             runs = column.cells[number]
-            _add_runs(paragraph, runs if number else _make_bold(runs))
+            is_header = number == 0
+            _add_runs(paragraph, _make_bold(runs) if is_header else runs)
             if column.has_figures:
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT
 
 
 def _add_items(word: Word, items: Iterable[ListItem], depth: int) -> None:
     """Adds a list. Each gets its own numbering, because Word would continue the previous one."""
-    numbering, next_number = 0, 0
+    numbering_id = 0
+    next_number = 0
     for item in items:
-        kind = "List" if item.box else "List Number" if item.number else "List Bullet"
-        style = f"{kind} {depth + 1}" if depth else kind
+        style = _choose_list_style(item, depth)
         paragraph = _add_paragraph(word, style)
         if item.number:
-            numbering = (
-                numbering if item.number == next_number else _start_numbering(word, style, item.number)
-            )
-            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering  # noqa: SLF001
+            if item.number != next_number:  # the first item, or a jump in the numbers
+                numbering_id = _start_numbering(word, style, item.number)
+            paragraph._p.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = numbering_id  # noqa: SLF001
             next_number = item.number + 1
-        _add_runs(paragraph, (prose.Run(f"{item.box}\t"), *item.runs) if item.box else item.runs)
+        runs = (prose.Run(f"{item.box}\t"), *item.runs) if item.box else item.runs
+        _add_runs(paragraph, runs)
         _add_blocks(word, item.inner, depth + 1)
+
+
+def _choose_list_style(item: ListItem, depth: int) -> str:
+    """Returns the name of a built-in style, such as “List Bullet”, or “List Bullet 2” in a nested list."""
+    if item.box:  # a checkbox, which replaces the bullet
+        kind = "List"
+    elif item.number:
+        kind = "List Number"
+    else:
+        kind = "List Bullet"
+    return f"{kind} {depth + 1}" if depth else kind
 
 
 def _start_numbering(word: Word, style: str, first: int) -> int:
@@ -174,9 +195,8 @@ def _add_runs(paragraph: Paragraph, runs: Sequence[prose.Run]) -> None:
     is_rtl = _set_direction(paragraph, prose.join_run_texts(runs))
     for run in runs:
         text = make_printable(run.text)
-        word_run = (
-            _add_link(paragraph, text, make_printable(run.url)) if run.url else _add_text(paragraph, text)
-        )
+        url = make_printable(run.url)
+        word_run = _add_link(paragraph, text, url) if run.url else _add_text(paragraph, text)
         if run.bold:
             word_run.bold = True
         if run.italic:
@@ -225,7 +245,7 @@ def _add_grid(word: Word, rows: int, shares: Sequence[float]) -> list[list[Parag
     `shares` are the columns' widths, as fractions of the text width. The first row is a header, repeated on
     every page.
     """
-    table = word.add_table(0, 0, "Table Grid")
+    table = word.add_table(rows=0, cols=0, style="Table Grid")
     table.autofit = False
     for share in shares:
         table.add_column(Emu(round(TEXT_WIDTH * share)))
@@ -261,7 +281,8 @@ def _add_run(paragraph: Paragraph, span: views.Span, document: Document) -> Run:
             return run
         case views.Code() | views.Typed():
             run = paragraph.add_run(text)
-            run.font.name, run.font.size = "Consolas", Pt(9)
+            run.font.name = "Consolas"
+            run.font.size = Pt(9)
             return run
         case _:
             return _add_text(paragraph, text)
@@ -272,14 +293,17 @@ def _add_link(paragraph: Paragraph, text: str, url: str) -> Run:
     link = OxmlElement("w:hyperlink")
     link.set(qn("r:id"), paragraph.part.relate_to(url, RELATIONSHIP_TYPE.HYPERLINK, is_external=True))
     run = paragraph.add_run(text)
-    run.underline, run.font.color.rgb = True, GREEN
+    run.underline = True
+    run.font.color.rgb = GREEN
     link.append(run._r)  # noqa: SLF001
     paragraph._p.append(link)  # noqa: SLF001
     return run
 
 
 def _add_divider(paragraph: Paragraph) -> None:
-    borders, bottom = OxmlElement("w:pBdr"), OxmlElement("w:bottom")
+    """Draws a thin line, as the bottom border of an empty paragraph."""
+    borders = OxmlElement("w:pBdr")
+    bottom = OxmlElement("w:bottom")
     for name, value in (("val", "single"), ("sz", "4"), ("space", "1"), ("color", str(MUTED_COLOUR))):
         bottom.set(qn(f"w:{name}"), value)
     borders.append(bottom)
@@ -294,6 +318,7 @@ def _set_up_file(word: Word, document: Document) -> None:
     section.left_margin = section.right_margin = Cm(2.4)
     section.top_margin, section.bottom_margin = Cm(2.4), Cm(2.6)
     _set_styles(word)
+    # The footer gets a single tab stop below, in place of the template's.
     for stops in word.styles["Footer"].element.xpath(".//w:tabs"):
         stops.getparent().remove(stops)
     for lang in word.styles.element.iter(qn("w:lang")):
@@ -304,11 +329,12 @@ def _set_up_file(word: Word, document: Document) -> None:
     footer.paragraph_format.tab_stops.add_tab_stop(TEXT_WIDTH, WD_TAB_ALIGNMENT.RIGHT)
     _add_page_numbers(footer)
     properties = word.core_properties
-    properties.title, properties.author = (
-        make_printable(document.card.title)[:255],
-        make_printable(document.author)[:255],
-    )
-    properties.language, properties.comments, properties.last_modified_by = document.language, "", ""
+    # python-docx refuses a property of more than 255 characters.
+    properties.title = make_printable(document.card.title)[:255]
+    properties.author = make_printable(document.author)[:255]
+    properties.language = document.language
+    properties.comments = ""
+    properties.last_modified_by = ""
     properties.created = properties.modified = document.at.replace(tzinfo=None)
 
 
@@ -318,6 +344,7 @@ def _set_styles(word: Word) -> None:
     cell.space_before = cell.space_after = Pt(3)
     for name, (size, colour) in _STYLE_FONTS.items():
         style = word.styles[name]
+        # Removes the template's fonts, borders, letter spacing and size for other scripts.
         for themed in style.element.xpath(".//w:rFonts | .//w:pBdr | .//w:rPr/w:spacing | .//w:szCs"):
             themed.getparent().remove(themed)
         style.font.name = "Arial"
@@ -331,6 +358,7 @@ def _set_styles(word: Word) -> None:
     for name in _HEADINGS.values():
         word.styles[name].paragraph_format.space_before = Pt(14)
         word.styles[name].paragraph_format.space_after = Pt(4)
+    # Tables keep only the lines below their rows.
     for line in word.styles["Table Grid"].element.xpath(".//w:tblBorders/*"):
         if line.tag in (qn("w:bottom"), qn("w:insideH")):
             line.set(qn("w:color"), "C9D2CE")
@@ -341,9 +369,9 @@ def _set_styles(word: Word) -> None:
 def _copy_to_other_scripts(run_properties: CT_RPr) -> None:
     """Sets Word's separate font and size for scripts such as Arabic, because python-docx sets neither."""
     run_properties.get_or_add_rFonts().set(qn("w:cs"), "Arial")
-    run_properties.xpath("w:sz")[0].addnext(
-        OxmlElement("w:szCs", {qn("w:val"): run_properties.xpath("w:sz/@w:val")[0]})
-    )
+    size_element = run_properties.xpath("w:sz")[0]
+    size = run_properties.xpath("w:sz/@w:val")[0]
+    size_element.addnext(OxmlElement("w:szCs", {qn("w:val"): size}))
 
 
 def _add_page_numbers(footer: Paragraph) -> None:

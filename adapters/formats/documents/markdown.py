@@ -1,4 +1,9 @@
-"""Writes documents as Markdown (CommonMark with tables)."""
+"""Writes documents as Markdown (CommonMark with tables).
+
+Plenary's own texts consist of spans, such as a string, `views.Strong` or `views.Link`. A member's formatted
+text (`views.Prose`) consists of blocks, whose text is made of `Run`s: pieces that can be bold, italic or a
+link.
+"""
 
 from __future__ import annotations
 
@@ -20,14 +25,11 @@ _BOXES = {"": "", EMPTY_CHECKBOX: "[ ] ", TICKED_CHECKBOX: "[x] "}
 
 
 def write(document: Document) -> bytes:
-    title = document.card.title
-    parts = [
-        f"# {_write_line((title,), document)}",
-        *(_write_element(e, document) for e in document.card.body),
-    ]
-    return (
-        "\n\n".join([*filter(None, parts), f"*{_write_line((document.footer,), document)}*"]) + "\n"
-    ).encode()
+    title = f"# {_write_line((document.card.title,), document)}"
+    elements = [_write_element(element, document) for element in document.card.body]
+    footer = f"*{_write_line((document.footer,), document)}*"
+    text = "\n\n".join([title, *filter(None, elements), footer])
+    return f"{text}\n".encode()
 
 
 def _write_element(element: views.Element, document: Document) -> str:
@@ -42,8 +44,8 @@ def _write_element(element: views.Element, document: Document) -> str:
             return "\n\n".join(_write_block(block, document) for block in nest_blocks(lines))
         case views.Fields(pairs=pairs):
             return "\n".join(
-                f"- **{_write_line((k,), document)}**{document.colon}{_write_line(v, document)}"
-                for k, v in pairs
+                f"- **{_write_line((label,), document)}**{document.colon}{_write_line(value, document)}"
+                for label, value in pairs
             )
         case views.Table(header=header, rows=rows):
             all_rows = [tuple((name,) for name in header), *rows]
@@ -53,14 +55,20 @@ def _write_element(element: views.Element, document: Document) -> str:
             return "\n".join([f"{_write_line((title,), document)}:", "", *counts])
         case views.Divider():
             return "---"
-        case views.Actions() | views.OptionRows():  # only in messages and on pages
+        # Buttons and poll options, which only chat and the web show.
+        case views.Actions() | views.OptionRows():
             return ""
         case _:
             assert_never(element)
 
 
 def _write_block(block: Block, document: Document) -> str:
-    """Writes a heading, table, list or paragraph of a member's formatted text."""
+    """Writes a block of a member's text.
+
+    A block is a `heading`, a table (`rows`), a list (`items`) or a paragraph (`lines`).
+
+    Only one of these fields is set. `write_runs` adds the marks for bold and italics.
+    """
 
     def write_run(run: Run) -> str:
         text = _write_span(run.text, document)
@@ -75,21 +83,25 @@ def _write_block(block: Block, document: Document) -> str:
     if block.rows:
         cells = [[write_runs(cell, write_run) for cell in row] for row in block.rows]
         return _write_table(cells, detect_numeric_columns(block.rows))
+    if not block.items:
+        return "\\\n".join(map(write_line, block.lines))  # a backslash before a newline is a hard break
     items = []
     for item in block.items:
         marker = f"{item.number}. " if item.number else "- "
         items.append(marker + _BOXES[item.box] + write_line(item.runs))
         items += [indent(_write_block(inner, document), " " * len(marker)) for inner in item.inner]
-    return "\n".join(items) or "\\\n".join(map(write_line, block.lines))
+    return "\n".join(items)
 
 
 def _write_table(rows: Sequence[Sequence[str]], figures: Sequence[bool] = ()) -> str:
     """Writes a table whose first row is the header.
 
-    `figures` says which columns are numbers, to align right.
+    `figures` says for each column whether it contains numbers, which are aligned right.
     """
-    rule = ["---:" if has_figures else "---" for has_figures in figures or [False] * len(rows[0])]
-    return "\n".join(f"| {' | '.join(row)} |" for row in (rows[0], rule, *rows[1:]))
+    header = rows[0]
+    figures = figures or [False] * len(header)
+    rule = ["---:" if has_figures else "---" for has_figures in figures]
+    return "\n".join(f"| {' | '.join(row)} |" for row in (header, rule, *rows[1:]))
 
 
 def _write_paragraph(spans: views.Spans, document: Document) -> str:
@@ -105,7 +117,8 @@ def _write_paragraph(spans: views.Spans, document: Document) -> str:
 
 def _write_line(spans: views.Spans, document: Document) -> str:
     """Writes spans on one line, for places where a line break would end the element."""
-    line = " ".join("".join(_write_span(span, document) for span in spans).split())
+    text = "".join(_write_span(span, document) for span in spans)
+    line = " ".join(text.split())
     return _LINE_MARKER.sub(_escape_list, line)
 
 

@@ -1,9 +1,12 @@
 """Writes documents as PDF, typeset by Typst. The same document always has the same bytes.
 
-The helpers return pieces of Typst source code. That code calls functions from `styles.typ`, such as `written`
-(the page template), `facts` (labels with values), `sheet` (a table) and `leftwards` (right-to-left text).
+The helpers return pieces of Typst source code. That code uses definitions from `styles.typ`, such as
+`written` (the page template), `facts` (labels with values), `sheet` (a table), `lead-in` (a bold line that
+stays with the next text), `rule` (a horizontal line) and `leftwards` (right-to-left text).
 
-Members' texts only reach Typst as string literals, so they cannot contain markup or code.
+Plenary's own texts consist of spans, such as a string, `views.Strong` or `views.Link`. A member's formatted
+text (`views.Prose`) consists of blocks, whose text is made of `Run`s: pieces that can be bold, italic or a
+link. Members' texts only reach Typst as string literals, so they cannot contain markup or code.
 """
 
 from __future__ import annotations
@@ -30,7 +33,9 @@ def write(document: Document) -> bytes:
 
 def has_fonts_for(characters: str) -> bool:
     """Whether the fonts of this machine have all these characters."""
-    return meets_standard(f'#set document(title: "x")\n#{_quote(" ".join(characters))}'.encode())
+    text = _quote(" ".join(characters))
+    # PDF/UA requires a title, and a font for every character.
+    return meets_standard(f'#set document(title: "x")\n#{text}'.encode())
 
 
 def write_typst_source(document: Document) -> str:
@@ -47,11 +52,11 @@ def write_typst_source(document: Document) -> str:
         "at": f"datetime(year: {date.year}, month: {date.month}, day: {date.day})",
     }
     arguments = ", ".join(f"{name}: {value}" for name, value in settings.items())
-    body = (
-        f"{'#pagebreak(weak: true)' if element is document.annex else ''}#{_write_element(element, document)}"
-        for element in document.body
-    )
-    return "\n".join((_STYLES, f"#show: written.with({arguments})", *body))
+    lines = [_STYLES, f"#show: written.with({arguments})"]
+    for element in document.body:
+        page_break = "#pagebreak(weak: true)" if element is document.annex else ""
+        lines.append(f"{page_break}#{_write_element(element, document)}")
+    return "\n".join(lines)
 
 
 def _write_logo(document: Document) -> str:
@@ -73,22 +78,25 @@ def _write_element(element: views.Element, document: Document) -> str:
             )
             return f"facts({_quote(document.colon)}, {facts})"
         case views.Table(header=header, rows=rows):
-            cells = (
-                _set_direction(cell, _join_spans(cell, document), document) for row in rows for cell in row
-            )
-            shares = calculate_column_shares(
-                [header, *([document.format_spans(cell) for cell in row] for row in rows)]
-            )
-            widths = _write_array(f"{share:.2%}" for share in shares)
-            return f"sheet({_write_array(map(_quote, header))}, {_write_array(cells)}, columns: {widths})"
+            return _write_own_table(header, rows, document)
         case views.Chart(title=title, bars=bars):
-            return f"chart({_quote(title)}, {_write_array(f'({_quote(label)}, {n})' for label, n in bars)})"
+            values = _write_array(f"({_quote(label)}, {number})" for label, number in bars)
+            return f"chart({_quote(title)}, {values})"
         case views.Divider():
             return "rule"
-        case views.Actions() | views.OptionRows():  # only in messages and on pages
+        # Buttons and poll options, which only chat and the web show.
+        case views.Actions() | views.OptionRows():
             return "[]"
         case _:
             assert_never(element)
+
+
+def _write_own_table(header: Sequence[str], rows: Sequence[Sequence[views.Spans]], document: Document) -> str:
+    """Writes one of Plenary's own tables. `_write_table` writes those in a member's text."""
+    plain_rows = [[document.format_spans(cell) for cell in row] for row in rows]
+    widths = _write_array(f"{share:.2%}" for share in calculate_column_shares([header, *plain_rows]))
+    cells = (_set_direction(cell, _join_spans(cell, document), document) for row in rows for cell in row)
+    return f"sheet({_write_array(map(_quote, header))}, {_write_array(cells)}, columns: {widths})"
 
 
 def _write_text(text: views.Text, document: Document) -> str:
@@ -99,27 +107,33 @@ def _write_text(text: views.Text, document: Document) -> str:
 
 
 def _write_blocks(blocks: Iterable[Block]) -> str:
-    sources = (
-        f"{'leftwards' if block.is_right_to_left else 'rightwards'}({{ {_write_block(block)} }})"
-        for block in blocks
-    )
-    return "{ " + "; ".join(sources) + " }"
+    """Writes a member's formatted text. Each block is a paragraph, a heading, a table or a list."""
+    sources = []
+    for block in blocks:
+        direction = "leftwards" if block.is_right_to_left else "rightwards"
+        sources.append(f"{direction}({_join([_write_block(block)])})")
+    return _join(sources)
 
 
 def _write_block(block: Block) -> str:
+    """Writes a paragraph (`lines`), a `heading`, a table (`rows`) or a list (`items`).
+
+    Only one of these is set. `fit_table` splits a table that is too wide for the page. A list item has a
+    `number`, a checkbox (`box`) or neither, and `inner` has the lists that are nested in it.
+    """
     if block.lines:
-        return f"par({{ {'; linebreak(); '.join(map(_write_runs, block.lines))} }})"
+        lines = "; linebreak(); ".join(map(_write_runs, block.lines))
+        return f"par({{ {lines} }})"
     if block.heading:
         return f"lead-in({_write_runs(block.heading)})"
     if block.rows:
         return "; ".join(map(_write_table, fit_table(block.rows)))
     if block.items[0].number:
-        return f"enum{_write_array(f'enum.item({item.number}, {_write_item(item)})' for item in block.items)}"
+        return "enum" + _write_array(f"enum.item({item.number}, {_write_item(item)})" for item in block.items)
     if any(item.box for item in block.items):
-        return (
-            f"checklist{_write_array(f'({_quote(item.box)}, {_write_item(item)})' for item in block.items)}"
-        )
-    return f"list{_write_array(map(_write_item, block.items))}"
+        items = (f"({_quote(item.box)}, {_write_item(item)})" for item in block.items)
+        return "checklist" + _write_array(items)
+    return "list" + _write_array(map(_write_item, block.items))
 
 
 def _write_item(item: ListItem) -> str:
@@ -141,7 +155,7 @@ def _write_runs(runs: Iterable[Run]) -> str:
         text = f"emph({_quote(run.text)})" if run.italic else f"text({_quote(run.text)})"
         text = f"strong({text})" if run.bold else text
         sources.append(f"link({_quote(run.url)}, {text})" if run.url else text)
-    return "{ " + "; ".join(sources) + " }"
+    return _join(sources)
 
 
 def _set_direction(spans: views.Spans, source: str, document: Document) -> str:
@@ -149,16 +163,14 @@ def _set_direction(spans: views.Spans, source: str, document: Document) -> str:
 
 
 def _join_spans(spans: views.Spans, document: Document) -> str:
-    return "{ " + "; ".join(_write_span(span, document) for span in spans) + " }"
+    return _join(_write_span(span, document) for span in spans)
 
 
 def _write_span(span: views.Span, document: Document) -> str:
     plain_text = document.format_span(span)
-    text = (
-        f"text(dir: rtl, {_quote(plain_text)})"
-        if isinstance(span, str) and is_right_to_left(plain_text)
-        else _quote(plain_text)
-    )
+    text = _quote(plain_text)
+    if isinstance(span, str) and is_right_to_left(plain_text):
+        text = f"text(dir: rtl, {text})"
     match span:
         case views.Strong():
             return f"strong({text})"
@@ -168,6 +180,11 @@ def _write_span(span: views.Span, document: Document) -> str:
             return f"link({_quote(url)}, {text})"
         case _:
             return text
+
+
+def _join(sources: Iterable[str]) -> str:
+    """Returns a Typst code block, which shows these expressions one after the other."""
+    return "{ " + "; ".join(sources) + " }"
 
 
 def _write_array(items: Iterable[str]) -> str:

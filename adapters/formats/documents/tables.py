@@ -1,7 +1,8 @@
 """Calculates the column widths that fit a table on a page, for PDF and Word.
 
 Widths are estimated from the characters, in units of one digit's width. Each column first gets its minimum
-width, and the remaining space goes to the columns whose cells are longer than that.
+width, and the remaining space goes to the columns whose cells are longer than that. A cell is a tuple of
+`Run`s, which are pieces of formatted text, and `Cells` is one row.
 """
 
 from __future__ import annotations
@@ -39,8 +40,8 @@ def fit_table(rows: Sequence[Cells]) -> Iterator[list[Column]]:
     columns = list(zip(*rows, strict=True))
     figures = detect_numeric_columns(rows)
     min_widths = [_measure_min_width(cells) for cells in columns]
-    longest_cells = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
-    max_widths = list(map(max, min_widths, longest_cells))
+    longest_cells = [_measure_longest_cell(cells) for cells in columns]
+    max_widths = [max(width, longest) for width, longest in zip(min_widths, longest_cells, strict=True)]
     for part in _split_columns(min_widths):
         wanted_width = sum(max_widths[index] - min_widths[index] for index in part)
         spare_width = PAGE_WIDTH - sum(min_widths[index] for index in part)
@@ -59,18 +60,17 @@ def calculate_column_shares(rows: Sequence[Sequence[str]]) -> list[float]:
     """
     columns = [[(Run(cell),) for cell in cells] for cells in zip(*rows, strict=True)]
     min_widths = list(map(_measure_min_width, columns))
-    longest_cells = [max(_measure(join_run_texts(cell)) for cell in cells) + PADDING for cells in columns]
+    longest_cells = [_measure_longest_cell(cells) for cells in columns]
+    # How much wider than its minimum each column would have to be for its longest cell.
     wanted_widths = [
         max(min(longest_cell, PAGE_WIDTH) - width, 0)
         for width, longest_cell in zip(min_widths, longest_cells, strict=True)
     ]
     spare_width = max(PAGE_WIDTH - sum(min_widths), 0)
-    growth = [
-        spare_width * wanted_width / sum(wanted_widths)
-        if any(wanted_widths)
-        else spare_width / len(wanted_widths)
-        for wanted_width in wanted_widths
-    ]
+    if any(wanted_widths):
+        growth = [spare_width * wanted_width / sum(wanted_widths) for wanted_width in wanted_widths]
+    else:
+        growth = [spare_width / len(columns) for _ in columns]
     widths = [width + extra for width, extra in zip(min_widths, growth, strict=True)]
     return [width / sum(widths) for width in widths]
 
@@ -89,10 +89,14 @@ def _measure_min_width(cells: Sequence[tuple[Run, ...]]) -> float:
     """Returns the narrowest width of a column in which no word and no short cell is broken."""
     texts = [join_run_texts(cell) for cell in cells]
     words = [word for text in texts for word in text.split() if len(word) < BREAKABLE_WORD_LENGTH]
-    starts = [text[:MAX_UNWRAPPED_CELL_LENGTH] for text in texts[1:]]
-    return (
-        min(max(map(_measure, words + starts), default=MAX_UNWRAPPED_CELL_LENGTH), MAX_WORD_WIDTH) + PADDING
-    )
+    # A cell up to this length stays on one line, so the column needs room for that much of each cell.
+    cell_starts = [text[:MAX_UNWRAPPED_CELL_LENGTH] for text in texts[1:]]  # the header may wrap
+    widest = max(map(_measure, words + cell_starts), default=MAX_UNWRAPPED_CELL_LENGTH)
+    return min(widest, MAX_WORD_WIDTH) + PADDING
+
+
+def _measure_longest_cell(cells: Sequence[tuple[Run, ...]]) -> float:
+    return max(_measure(join_run_texts(cell)) for cell in cells) + PADDING
 
 
 def _measure(text: str) -> float:

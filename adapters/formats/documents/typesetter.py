@@ -20,6 +20,7 @@ def typeset(source: bytes) -> bytes:
     try:
         return typst.compile(source, format="pdf", font_paths=_load_fonts(), pdf_standards=[PDF_STANDARD])
     except typst.TypstError as error:
+        # With this input, the template `styles.typ` prints a notice about the missing font below the title.
         inputs = {"lacks-font": "yes"} if _MISSING_FONT_MESSAGE in error.message else {}
     # The standard forbids characters that no font has. A PDF with boxes and a notice is better than none.
     return typst.compile(source, format="pdf", font_paths=_load_fonts(), sys_inputs=inputs)

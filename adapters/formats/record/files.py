@@ -1,8 +1,11 @@
 """Writes and signs the files of an export of the record, as described in docs/record.md.
 
 The record is the tamper-evident log of votes. Its numbered entries are the leaves of a Merkle tree, and each
-has a subject such as `vote:12`. An export contains the entries about its `ExportScope`, and only hashes for
-the others. That is enough to calculate the tree's root again.
+has a subject such as `vote:12`, which `Key.VOTE.of(12)` builds. An export contains the entries about its
+`ExportScope`, and only hashes for the others. That is enough to calculate the tree's root again.
+
+An entry's `canonical` is its JSON text, and `leaf` is the hash of that text. A `VoteRecord` is the exported
+data of one vote, whose `line` is the vote's object in `votes.jsonl`.
 """
 
 from __future__ import annotations
@@ -47,6 +50,7 @@ def find_export_scope(tx: Transaction, kind: str, number: int = 0) -> ExportScop
     """
     match kind:
         case "community":
+            # Open or suspended votes, those with a result, and void ones.
             all_votes = tx.votes.list_in_state(
                 states=(*LIVE_STATES, *COUNTED_STATES, VoteState.VOID), limit=MAX_VOTES
             )
@@ -75,20 +79,23 @@ Files = Mapping[str, bytes]
 
 def write_record(tx: Transaction, scope: ExportScope, key: str) -> Files:
     """Returns the files by name. `key` is the public key with which they will be signed."""
-    entries = tx.record.entries((*(Key.VOTE.of(vote.id) for vote in scope.votes), *scope.subjects))
+    vote_subjects = [Key.VOTE.of(vote.id) for vote in scope.votes]
+    entries = tx.record.entries((*vote_subjects, *scope.subjects))
     by_subject: dict[str, list[Entry]] = defaultdict(list)
     for entry in entries:
         by_subject[entry.subject].append(entry)
-    records = [votes.build_vote_record(tx, vote, by_subject[Key.VOTE.of(vote.id)]) for vote in scope.votes]
+    vote_records = [
+        votes.build_vote_record(tx, vote, by_subject[Key.VOTE.of(vote.id)]) for vote in scope.votes
+    ]
+    summary_rows = (vote_record.build_summary_row() for vote_record in vote_records)
+    ballot_rows = (row for vote_record in vote_records for row in vote_record.list_ballot_rows())
     files = {
-        "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, records)).encode(),
-        "votes.jsonl": "".join(f"{canonical_json(record.line)}\n" for record in records).encode(),
-        "votes.csv": tables.write_csv(
-            [votes.VOTES_CSV_HEADER, *(record.build_summary_row() for record in records)]
+        "log.jsonl": "".join(f"{line}\n" for line in _write_log(tx, entries, vote_records)).encode(),
+        "votes.jsonl": "".join(
+            f"{canonical_json(vote_record.line)}\n" for vote_record in vote_records
         ).encode(),
-        "ballots.csv": tables.write_csv(
-            [votes.BALLOTS_CSV_HEADER, *(row for record in records for row in record.list_ballot_rows())]
-        ).encode(),
+        "votes.csv": tables.write_csv([votes.VOTES_CSV_HEADER, *summary_rows]).encode(),
+        "ballots.csv": tables.write_csv([votes.BALLOTS_CSV_HEADER, *ballot_rows]).encode(),
     }
     size, root = tx.log.read_size_and_root()
     manifest = {
@@ -108,37 +115,50 @@ def sign_files(files: Files, signer: Signer) -> Files:
     return {**files, SIGNATURE_FILE: f"{signer.sign(files[MANIFEST_FILE])}\n".encode()}
 
 
-def _write_log(tx: Transaction, entries: Iterable[Entry], records: Collection[VoteRecord]) -> Iterator[str]:
+def _write_log(
+    tx: Transaction, entries: Iterable[Entry], vote_records: Collection[VoteRecord]
+) -> Iterator[str]:
     """Returns the lines of `log.jsonl`, in the record's order.
 
     Public entries are written in full, and secret or erased ones as their hashes. The hashes of subtrees
     replace all entries outside the export.
     """
+    # Every export also has the erasures: the entries that say which other entries were erased.
     by_number = {entry.number: entry for entry in (*entries, *tx.record.erasures())}
-    public_subjects = {Key.VOTE.of(record.vote.id) for record in records if record.has_public_ballots}
+    public_subjects = {
+        Key.VOTE.of(vote_record.vote.id) for vote_record in vote_records if vote_record.has_public_ballots
+    }
     lines = {number: _write_entry(entry, public_subjects) for number, entry in by_number.items()}
-    # The sizes that the tree had when each vote opened and closed. Both values have the format "SIZE:ROOT".
-    earlier_sizes = (
-        record.line.get(event, "").partition(":")[0] for record in records for event in ("opened", "closed")
-    )
-    for first, size in list_covering_subtrees(
-        tx.record.size(), by_number.keys(), map(int, filter(None, earlier_sizes))
-    ):
-        lines[first] = canonical_json(
-            {"first": first, "node": tx.record.hash_range(first, size), "size": size}
-        )
+    subtrees = list_covering_subtrees(tx.record.size(), by_number.keys(), _list_earlier_sizes(vote_records))
+    for first, size in subtrees:
+        node = tx.record.hash_range(first, size)
+        lines[first] = canonical_json({"first": first, "node": node, "size": size})
     return (lines[number] for number in sorted(lines))
+
+
+def _list_earlier_sizes(vote_records: Iterable[VoteRecord]) -> Iterator[int]:
+    """Yields the sizes that the tree had when each vote opened and closed.
+
+    The export must let others calculate the roots at these sizes too.
+    """
+    for vote_record in vote_records:
+        for event in ("opened", "closed"):
+            size, _, _ = vote_record.line.get(event, "").partition(":")  # the value is "SIZE:ROOT"
+            if size:
+                yield int(size)
 
 
 def _write_entry(entry: Entry, public_subjects: Collection[str]) -> str:
     """Writes an entry exactly as it was hashed.
 
-    A ballot whose vote is not in `public_subjects` is reduced to its hash and receipt. An erased entry, which
-    has no `canonical` text, is reduced to its hash and time.
+    A ballot whose vote is not in `public_subjects` is reduced to its hash and the voter's receipt code, which
+    is derived from the entry's nonce. An erased entry, which has no `canonical` text, is reduced to its hash
+    and time.
     """
-    if entry.canonical and (entry.kind not in votes.BALLOT_ENTRY_KINDS or entry.subject in public_subjects):
+    is_secret_ballot = entry.kind in votes.BALLOT_ENTRY_KINDS and entry.subject not in public_subjects
+    if entry.canonical and not is_secret_ballot:
         return f'{{"entry":{entry.canonical},"leaf":"{entry.leaf}"}}'
     summary = {"kind": entry.kind, "leaf": entry.leaf, "number": entry.number, "subject": entry.subject}
-    return canonical_json(
-        summary | ({"receipt": format_receipt(entry.nonce)} if entry.canonical else {"at": entry.at})
-    )
+    if entry.canonical:
+        return canonical_json({**summary, "receipt": format_receipt(entry.nonce)})
+    return canonical_json({**summary, "at": entry.at})

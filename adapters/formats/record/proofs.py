@@ -24,12 +24,14 @@ def list_covering_subtrees(
     No subtree crosses one of the tree's `earlier_sizes`, so that the roots at those sizes can be calculated
     too.
     """
+    # A subtree can begin or end at a boundary, but not contain one. Each of `leaves` has one on both sides.
     boundaries = sorted({*earlier_sizes, *leaves, *(number + 1 for number in leaves)})
     excluded_leaves = frozenset(leaves)
 
     def split_subtree(first: int, width: int) -> Iterator[tuple[int, int]]:
-        next_boundary = bisect_right(boundaries, first)
-        if next_boundary < len(boundaries) and boundaries[next_boundary] < first + width:
+        next_index = bisect_right(boundaries, first)
+        contains_boundary = next_index < len(boundaries) and boundaries[next_index] < first + width
+        if contains_boundary:
             yield from split_subtree(first, width // 2)
             yield from split_subtree(first + width // 2, width // 2)
         elif first not in excluded_leaves:
@@ -38,23 +40,27 @@ def list_covering_subtrees(
     first = 0
     # The tree consists of one complete subtree for each bit that is set in its size, the largest first.
     for bit in reversed(range(size.bit_length())):
-        if size >> bit & 1:
-            yield from split_subtree(first, 1 << bit)
-            first += 1 << bit
+        width = 1 << bit
+        if size & width:
+            yield from split_subtree(first, width)
+            first += width
 
 
 def prove_inclusion(number: int, size: int, hash_range: RangeHasher) -> list[str]:
     """Returns the sibling hashes from leaf `number` up to the root of the tree (RFC 6962, 2.1.1)."""
-    first, siblings = 0, []
+    # `first` and `size` describe the subtree that contains the leaf. Each round descends one level.
+    first = 0
+    siblings = []
     while size > 1:
         # The left subtree has the largest power of two that is smaller than `size`.
-        left_size = 1 << (size - 1).bit_length() - 1
+        left_size = 1 << ((size - 1).bit_length() - 1)
         if number - first < left_size:
             siblings.append(hash_range(first + left_size, size - left_size))
             size = left_size
         else:
             siblings.append(hash_range(first, left_size))
-            first, size = first + left_size, size - left_size
+            first += left_size
+            size -= left_size
     return siblings[::-1]
 
 
@@ -64,7 +70,8 @@ def prove_receipt(tx: Transaction, entry: Entry) -> dict[str, object]:
     The proof leads to the root that was published with the vote's result (its witness), or to the latest root
     if there is none yet.
     """
-    witness = tx.record.find_witness(int(split_key(entry.subject)[1]))
+    _, vote_id = split_key(entry.subject)  # such as "vote:12"
+    witness = tx.record.find_witness(int(vote_id))
     size, root = (witness.size, witness.root) if witness else tx.log.read_size_and_root()
     return {
         "entry": entry.canonical,

@@ -73,9 +73,12 @@ def read_spreadsheet(source: bytes) -> tuple[str, str]:
 
 
 def find_sheets_like(source: bytes, first_csv: str) -> list[tuple[str, str]]:
-    """Returns (name, CSV) for each sheet with the same headings as the sheet `first_csv`, including that one.
+    """Returns (name, CSV) for each sheet that has the same headings as `first_csv`.
 
-    The list is empty if no other sheet has any content.
+    The sheet of `first_csv` itself is included.
+
+    `first_csv` is what `read_spreadsheet` returned for `source`. The list is empty if no other sheet has any
+    content.
     """
     matching_sheets: list[tuple[str, str]] = []
     size = 0
@@ -90,8 +93,11 @@ def find_sheets_like(source: bytes, first_csv: str) -> list[tuple[str, str]]:
                 if size > MAX_UNPACKED_SIZE:
                     break
     except (*READ_ERRORS, csv.Error, TooLarge, NeverCalculated):
-        return matching_sheets  # a later sheet must not stop the list; the preview names those that were read
-    return matching_sheets if size > len(first_csv) else []
+        # An unreadable later sheet must not stop the import. The import's preview names the sheets that were
+        # read.
+        return matching_sheets
+    has_other_content = size > len(first_csv)
+    return matching_sheets if has_other_content else []
 
 
 def _find_headings(text: str) -> dict[int, str]:
@@ -115,7 +121,7 @@ def _describe_unsupported_format(file: ZipFile) -> tuple[Phrase, Phrase] | None:
     for prefix, what, remedy in _OTHER_FORMATS:
         if any(name.lower().startswith(prefix) for name in names):
             return what, remedy
-    if not {"[Content_Types].xml", "content.xml"} & set(names):
+    if "[Content_Types].xml" not in names and "content.xml" not in names:  # neither .xlsx nor .ods
         return phrase("this is a ZIP archive"), phrase("unzip the file first")
     return None
 
@@ -130,12 +136,14 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
     for sheet in sheets:
         text, width = _write_csv(sheet.rows)
         if width > 1 and not _NUMBERS_SUMMARY.match(text):
-            # Option keys run from a to z and then aa, just like the letters of columns.
+            # `build_option_key` labels a vote's options a to z and then aa, just like a spreadsheet's
+            # columns.
             columns = [
                 build_option_key(column - 1).upper()
                 for column in sorted(sheet.hidden_columns)
                 if column <= width
             ]
+            # `any` asks the iterator for one more sheet.
             is_only_sheet = not skipped_texts and not any(sheets)
             notes = (
                 "" if is_only_sheet else f"only the sheet {quote_text(sheet.name)} is read",
@@ -145,35 +153,40 @@ def _choose_sheet(sheets: Iterator[Sheet]) -> tuple[str, str]:
             return text, "; ".join(filter(None, notes))
         if text:
             skipped_texts.append(text)
-    return skipped_texts[0] if skipped_texts else "", ""
+    first_text = skipped_texts[0] if skipped_texts else ""
+    return first_text, ""
 
 
 def _describe_hidden(what: str, names: Sequence[int | str]) -> str:
-    listed = ", ".join(map(str, names[:_MAX_LISTED_HIDDEN])) + (
-        " …" if len(names) > _MAX_LISTED_HIDDEN else ""
-    )
+    listed = ", ".join(map(str, names[:_MAX_LISTED_HIDDEN]))
+    if len(names) > _MAX_LISTED_HIDDEN:
+        listed += " …"
     return f"hidden {what} are read too: {listed}" if names else ""
 
 
 def _write_csv(rows: Iterator[Row]) -> tuple[str, int]:
     """Returns the rows as CSV, and the number of columns. That number is 0 if no row has more than one cell.
 
-    Each row is at least as wide as those above it. Empty rows become empty lines, so that line numbers match
-    row numbers.
+    A `Row` is its number and its filled cells by column, both counted from 1. Each row is written at least as
+    wide as those above it. Empty rows become empty lines, so that line numbers match row numbers.
     """
     lines: list[str] = []
-    size, width, has_several_cells = 0, 0, False
+    size = 0
+    width = 0
+    has_several_cells = False
     for number, cells in rows:
         if not cells:
             continue
-        width = max(width, *cells)
-        size += width + sum(map(len, cells.values())) + number - len(lines)
+        width = max(width, *cells.keys())  # the keys are the columns' numbers
+        empty_line_count = number - 1 - len(lines)
+        # The texts, a comma for each column, and the line breaks.
+        size += sum(map(len, cells.values())) + width + empty_line_count + 1
         if size > MAX_UNPACKED_SIZE:
             raise TooLarge
-        lines += [""] * (number - 1 - len(lines))
+        lines += [""] * empty_line_count
         lines.append(",".join(_quote(cells.get(column, "")) for column in range(1, width + 1)))
         has_several_cells = has_several_cells or len(cells) > 1
-    return "\n".join(lines), width if has_several_cells else 0
+    return "\n".join(lines), (width if has_several_cells else 0)
 
 
 def _quote(cell: str) -> str:

@@ -26,20 +26,19 @@ _WHITESPACE = {f"{_TEXT}s": " ", f"{_TEXT}tab": "\t", f"{_TEXT}line-break": "\n"
 
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
-    """Yields the visible sheets."""
-    events = read_events(
-        file, "content.xml", {"style", "table", "table-column", "table-row"}, ("start", "end")
-    )
-    hidden_styles = set[str | None]()
+    """Yields the visible sheets.
+
+    A sheet's rows come from the same stream of XML events, so they must be read before the next sheet.
+    """
+    names = {"style", "table", "table-column", "table-row"}
+    events = read_events(file, "content.xml", names, events=("start", "end"))
+    hidden_styles = set[str | None]()  # a sheet is hidden by its style, which comes earlier in the file
     for event, element in events:
-        if event == "end" and element.tag == f"{_STYLE}style":
-            if any(part.get(f"{_TABLE}display") == "false" for part in element):
-                hidden_styles.add(element.get(f"{_STYLE}name"))
-        elif (
-            event == "start"
-            and element.tag == f"{_TABLE}table"
-            and not hidden_styles & {element.get(_STYLE_NAME)}
-        ):
+        is_end_of_style = event == "end" and element.tag == f"{_STYLE}style"
+        is_start_of_sheet = event == "start" and element.tag == f"{_TABLE}table"
+        if is_end_of_style and any(part.get(f"{_TABLE}display") == "false" for part in element):
+            hidden_styles.add(element.get(f"{_STYLE}name"))
+        elif is_start_of_sheet and element.get(_STYLE_NAME) not in hidden_styles:
             sheet = Sheet(element.get(f"{_TABLE}name", ""))
             sheet.rows = _read_rows(events, sheet)
             yield sheet
@@ -50,7 +49,8 @@ def _read_rows(events: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[
 
     The format stores equal neighbouring rows, columns or cells once, with a number of repetitions.
     """
-    number, next_column = 1, 1
+    row_number = 1
+    column_number = 1
     for event, element in events:
         if event == "start":
             continue
@@ -58,31 +58,44 @@ def _read_rows(events: Iterator[tuple[str, Element]], sheet: Sheet) -> Iterator[
             return
         is_hidden = element.get(f"{_TABLE}visibility", "visible") != "visible"
         if element.tag == f"{_TABLE}table-column":
-            repeat_count = min(int(element.get(f"{_TABLE}number-columns-repeated", 1)), MAX_COLUMNS)
-            sheet.hidden_columns.update(range(next_column, next_column + repeat_count) if is_hidden else ())
-            next_column += repeat_count
+            column_count = min(int(element.get(f"{_TABLE}number-columns-repeated", 1)), MAX_COLUMNS)
+            if is_hidden:
+                sheet.hidden_columns.update(range(column_number, column_number + column_count))
+            column_number += column_count
             continue
-        column, cells = 1, dict[int, str]()
-        for cell in element:
-            repeat_count = int(cell.get(f"{_TABLE}number-columns-repeated", 1))
-            if value := _read_cell(cell):
-                if column + repeat_count > MAX_COLUMNS:
-                    raise TooLarge
-                cells |= dict.fromkeys(range(column, column + repeat_count), value)
-                row_span = int(cell.get(f"{_TABLE}number-rows-spanned", 1))
-                if row_span > 1 and cell.get(f"{_TABLE}number-columns-spanned", "1") == "1":
-                    sheet.merged[column] = number + row_span - 1, value
-            column += repeat_count
-        cells = sheet.repeat_merged(number, cells)
-        repeat_count = int(element.get(f"{_TABLE}number-rows-repeated", 1))
-        if cells and number + repeat_count > MAX_ROWS:
+        cells = _read_cells(element, row_number, sheet)
+        row_count = int(element.get(f"{_TABLE}number-rows-repeated", 1))
+        if not cells:  # an empty row is yielded only once, however often it repeats
+            yield row_number, cells
+            row_number += row_count
+            continue
+        if row_number + row_count > MAX_ROWS:
             raise TooLarge
-        # An empty row is yielded only once, however often it repeats.
-        for _ in range(repeat_count if cells else 1):
-            sheet.hidden_rows.update((number,) if is_hidden and cells else ())
-            yield number, cells
-            number += 1
-        number += 0 if cells else repeat_count - 1
+        for _ in range(row_count):
+            if is_hidden:
+                sheet.hidden_rows.add(row_number)
+            yield row_number, cells
+            row_number += 1
+
+
+def _read_cells(row: Element, row_number: int, sheet: Sheet) -> dict[int, str]:
+    """Returns a row's filled cells by column, including merged cells that reach down from the rows above."""
+    cells: dict[int, str] = {}
+    column = 1
+    for cell in row:
+        cell_count = int(cell.get(f"{_TABLE}number-columns-repeated", 1))
+        if value := _read_cell(cell):
+            if column + cell_count > MAX_COLUMNS:
+                raise TooLarge
+            cells |= dict.fromkeys(range(column, column + cell_count), value)
+            # A merged area within one column is noted in `sheet.merged`, so that `repeat_merged` adds its
+            # text to the rows below. Wider areas are not repeated.
+            row_span = int(cell.get(f"{_TABLE}number-rows-spanned", 1))
+            if row_span > 1 and cell.get(f"{_TABLE}number-columns-spanned", "1") == "1":
+                last_row = row_number + row_span - 1
+                sheet.merged[column] = last_row, value
+        column += cell_count
+    return sheet.repeat_merged(row_number, cells)
 
 
 def _read_cell(cell: Element) -> str:

@@ -41,8 +41,9 @@ class Sheet:
     """For each column, the latest cell that spans several rows, as (its last row, its text)."""
 
     def repeat_merged(self, number: int, cells: dict[int, str]) -> dict[int, str]:
-        """Returns the cells of row `number`, plus merged cells from above that span it, because people see
-        them there.
+        """Returns the cells of row `number`, plus merged cells from above that span it.
+
+        The merged cells are included because people see them in this row.
         """
         above = {column: text for column, (last, text) in self.merged.items() if number <= last}
         return above | cells
@@ -64,42 +65,55 @@ def read_elements(file: ZipFile, part: str, *names: str) -> Iterator[Element]:
 def read_events(
     file: ZipFile, part: str, names: Collection[str], events: Sequence[Literal["start", "end"]]
 ) -> Iterator[tuple[str, Element]]:
-    """Yields (event, element) at the start or end of each element with one of these local names.
+    """Yields (event, element) at the start or end of each wanted element.
 
-    To save memory, an element is dropped once it has ended, unless a wanted element still needs it as its
-    content. Raises `TooLarge` if the part exceeds a limit.
+    An element is wanted if its tag is in `names`.
+
+    Namespaces are ignored. To save memory, an element is removed from the tree once it has ended, unless it
+    is content: an unwanted element inside a wanted one, such as a cell in a row. Raises `TooLarge` if the
+    part exceeds a limit.
     """
-    member = _find_part(file, part)
-    if (
-        member.file_size > MAX_UNPACKED_SIZE
-    ):  # zipfile never unpacks more than this, even if the size is wrong
-        raise TooLarge
-    source = file.read(member)
-    if source.count(b"<") - source.count(b"</") > MAX_ELEMENTS:
-        raise TooLarge
+    source = _unpack_part(file, part)
     # A part that contains none of the names need not be parsed. Zero bytes mean UTF-16, in which this search
     # would not find them.
     if b"\0" not in source[:4] and not any(name.encode() in source for name in names):
         return
     open_elements: list[Element] = []
-    wanted_depth = nested_count = 0
+    wanted_depth = 0  # how many of the open elements are wanted
+    nested_count = 0  # how many elements have started inside a wanted one, since the last wanted one started
     for event, element in iterparse(BytesIO(source), ("start", "end")):  # noqa: S314 - expat loads no external entities and limits their expansion
-        is_wanted = element.tag.rpartition("}")[2] in names
+        _, _, local_name = element.tag.rpartition("}")  # a tag is "{namespace}name"
+        is_wanted = local_name in names
         if is_wanted and event in events:
             yield event, element
+        is_content = wanted_depth > 0 and not is_wanted
         if event == "start":
             open_elements.append(element)
-            wanted_depth, nested_count = (
-                wanted_depth + is_wanted,
-                nested_count + 1 if wanted_depth and not is_wanted else 0,
-            )
+            nested_count = nested_count + 1 if is_content else 0
             if nested_count > MAX_NESTED_ELEMENTS:
                 raise TooLarge
-            continue
-        open_elements.pop()
-        wanted_depth -= is_wanted
-        if open_elements and (is_wanted or not wanted_depth):
-            open_elements[-1].remove(element)
+            if is_wanted:
+                wanted_depth += 1
+        else:
+            open_elements.pop()
+            if is_wanted:
+                wanted_depth -= 1
+            if open_elements and not is_content:
+                parent = open_elements[-1]
+                parent.remove(element)
+
+
+def _unpack_part(file: ZipFile, part: str) -> bytes:
+    """Returns a part's XML. Raises `TooLarge` if it has too many bytes or elements."""
+    member = _find_part(file, part)
+    # zipfile never unpacks more than `file_size`, even if that is wrong.
+    if member.file_size > MAX_UNPACKED_SIZE:
+        raise TooLarge
+    source = file.read(member)
+    start_tag_count = source.count(b"<") - source.count(b"</")
+    if start_tag_count > MAX_ELEMENTS:
+        raise TooLarge
+    return source
 
 
 def _find_part(file: ZipFile, part: str) -> ZipInfo:

@@ -22,7 +22,9 @@ def write_xlsx(header: Sequence[str], rows: Sequence[Sequence[str]]) -> bytes:
         plain = workbook.add_format({"num_format": _TEXT_FORMAT})
         bold = workbook.add_format({"num_format": _TEXT_FORMAT, "bold": True})
         for column, cells in enumerate(zip(header, *rows, strict=True)):
-            sheet.set_column(column, column, min(max(map(len, cells)), MAX_COLUMN_WIDTH) + 2)
+            longest_cell = max(map(len, cells))
+            sheet.set_column(column, column, width=min(longest_cell, MAX_COLUMN_WIDTH) + 2)
             for row, cell in enumerate(map(make_printable, cells)):
-                sheet.write_string(row, column, cell, plain if row else bold)
+                cell_format = bold if row == 0 else plain
+                sheet.write_string(row, column, cell, cell_format)
     return file.getvalue()

@@ -28,30 +28,38 @@ _DATE_FORMAT_IDS = (*range(14, 23), *range(27, 37), *range(45, 48), *range(50, 5
 _BUILT_IN_FORMATS = {"9": "%", "10": "%"} | {str(number): "d" for number in _DATE_FORMAT_IDS}
 """The number formats that files need not describe, by id, reduced to "%" or to "d" for dates and times."""
 _LITERAL = re.compile(r'"[^"]*"|\[[^]]*]|[\\_*].')
-"""Parts of a number format that are shown literally."""
+"""Parts of a number format that say nothing about the kind of number, such as `"days"` or `[Red]`."""
 
 
 def read_sheets(file: ZipFile) -> Iterator[Sheet]:
     """Yields the visible sheets."""
     # The archive's own links name the workbook part.
-    workbook = dict(_read_links(file, "").values())["officeDocument"]
+    top_parts_by_kind = dict(_read_links(file, part="").values())
+    workbook = top_parts_by_kind["officeDocument"]
     links = _read_links(file, workbook)
-    parts = dict(links.values())
-    strings = [_read_text(string) for string in _read_optional(file, parts.get("sharedStrings"), "si")]
-    formats = _read_formats(_read_optional(file, parts.get("styles"), "numFmt", "cellXfs"))
+    parts_by_kind = dict(links.values())
+    shared_strings = _read_optional(file, parts_by_kind.get("sharedStrings"), "si")
+    strings = [_read_text(string) for string in shared_strings]
+    formats = _read_formats(_read_optional(file, parts_by_kind.get("styles"), "numFmt", "cellXfs"))
     epoch = _EPOCH
     for element in read_elements(file, workbook, "workbookPr", "sheet"):
         if element.tag.endswith("workbookPr"):
             epoch = _MAC_EPOCH if element.get("date1904") in ("1", "true") else _EPOCH
             continue
+        # A sheet's attribute `r:id` has the id of the link to its part.
         kind, part = next(links[value] for name, value in element.items() if name.endswith("}id"))
         if kind == "worksheet" and element.get("state", "visible") == "visible":
             sheet = Sheet(element.get("name", ""))
-            areas = (area.get("ref", "").partition(":") for area in read_elements(file, part, "mergeCell"))
-            merged = {first: last for first, _, last in areas}
+            merged = _read_merged_areas(file, part)
             elements = read_elements(file, part, "row", "col")
             sheet.rows = _read_rows(elements, _Workbook(strings, formats, epoch), sheet, merged)
             yield sheet
+
+
+def _read_merged_areas(file: ZipFile, part: str) -> dict[str, str]:
+    """Returns the last cell of each merged area by its first: `A2:A5` gives {"A2": "A5"}."""
+    areas = (area.get("ref", "").partition(":") for area in read_elements(file, part, "mergeCell"))
+    return {first: last for first, _, last in areas}
 
 
 def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
@@ -61,6 +69,7 @@ def _read_links(file: ZipFile, part: str) -> Mapping[str, tuple[str, str]]:
     return {
         link.attrib["Id"]: (
             posixpath.basename(link.attrib["Type"]),
+            # A target is relative to `folder`, unless it begins with a slash. A part's name has none.
             posixpath.join("/", folder, link.attrib["Target"])[1:],
         )
         for link in links
@@ -72,9 +81,15 @@ def _read_optional(file: ZipFile, part: str | None, *names: str) -> Iterator[Ele
 
 
 def _read_formats(styles: Iterator[Element]) -> Sequence[str]:
-    """Returns the number format of each cell style, without its literal parts."""
-    formats, by_style = dict(_BUILT_IN_FORMATS), list[str]()
+    """Returns the number format of each cell style, without its literal parts.
+
+    `styles` has a `numFmt` for each of the file's own formats, and then `cellXfs`, whose children are the
+    cell styles.
+    """
+    formats = dict(_BUILT_IN_FORMATS)
+    by_style: list[str] = []
     for element in styles:
+        # Only a `numFmt` has this attribute, and only `cellXfs` has children.
         if number := element.get("numFmtId"):
             formats[number] = _LITERAL.sub("", element.get("formatCode", "")).lower()
         by_style += (formats.get(style.get("numFmtId", ""), "") for style in element)
@@ -103,20 +118,27 @@ def _read_rows(
         is_hidden = element.get("hidden") in ("1", "true")
         if element.tag.endswith("col"):
             columns = range(int(element.get("min", 1)), int(element.get("max", 1)) + 1)
-            sheet.hidden_columns.update(columns[:MAX_COLUMNS] if is_hidden else ())
+            if is_hidden:
+                sheet.hidden_columns.update(columns[:MAX_COLUMNS])
             continue
+        # `r` is a row's number or a cell's reference. Without it, the row or cell follows the previous one.
         number = int(element.get("r", number + 1))
-        column, cells = 0, dict[int, str]()
+        column = 0
+        cells: dict[int, str] = {}
         for cell in element:
             reference = cell.get("r", "")
             column = _read_column(reference) or column + 1
             if value := _read_value(cell, book):
                 cells[column] = value
-                # Only a merged area within one column is repeated in the rows below.
-                if _read_column(last := merged.get(reference, "")) == column:
-                    sheet.merged[column] = int(last.lstrip(ascii_uppercase)), value
+                # A merged area within one column is noted in `sheet.merged`, so that `repeat_merged` adds its
+                # text to the rows below. Wider areas are not repeated.
+                last_cell = merged.get(reference, "")
+                if _read_column(last_cell) == column:
+                    last_row = int(last_cell.lstrip(ascii_uppercase))
+                    sheet.merged[column] = last_row, value
         cells = sheet.repeat_merged(number, cells)
-        sheet.hidden_rows.update((number,) if is_hidden and cells else ())
+        if is_hidden and cells:
+            sheet.hidden_rows.add(number)
         yield number, cells
 
 
@@ -134,7 +156,8 @@ def _read_value(cell: Element, book: _Workbook) -> str:
     The child `is` has an inline string, `v` the value and `f` a formula. The type `t` is `s` for a shared
     string, `b` for a boolean, `n` for a number, and `str` for the text result of a formula.
     """
-    kind, children = cell.get("t", "n"), {child.tag.rpartition("}")[2]: child for child in cell}
+    kind = cell.get("t", "n")
+    children = {child.tag.rpartition("}")[2]: child for child in cell}  # by tag, without the namespace
     if "is" in children:
         return _read_text(children["is"])
     value = (children["v"].text or "") if "v" in children else ""
@@ -148,9 +171,9 @@ def _read_value(cell: Element, book: _Workbook) -> str:
         case "b":
             return {"1": "TRUE", "0": "FALSE"}[value]
         case "n":
-            return _read_number(
-                value, book.formats[int(cell.get("s") or 0)] if book.formats else "", book.epoch
-            )
+            # The attribute `s` is the index of the cell's style.
+            number_format = book.formats[int(cell.get("s") or 0)] if book.formats else ""
+            return _read_number(value, number_format, book.epoch)
         case _:
             return _unescape(value)
 
@@ -159,15 +182,14 @@ def _read_number(value: str, number_format: str, epoch: datetime) -> str:
     """Returns a number as text. A percentage or date is written as such, so that it is not misread."""
     if "%" in number_format:
         return f"{100 * float(value):g}%"
-    if re.search("[dmyhs]", number_format):
-        return str(epoch + timedelta(seconds=round(_SECONDS_PER_DAY * float(value)))).removesuffix(
-            " 00:00:00"
-        )
+    if re.search("[dmyhs]", number_format):  # such as "dd/mm/yyyy" or "hh:mm:ss"
+        moment = epoch + timedelta(seconds=round(_SECONDS_PER_DAY * float(value)))
+        return str(moment).removesuffix(" 00:00:00")
     return value.removesuffix(".0")
 
 
 def _read_text(string: Element) -> str:
-    """Reads a text without its pronunciation guide."""
+    """Reads a plain text (`t`) or the runs of a formatted text (`r/t`), without its pronunciation guide."""
     runs = (run.text or "" for path in ("{*}t", "{*}r/{*}t") for run in string.iterfind(path))
     return _unescape("".join(runs))
 
