@@ -21,8 +21,13 @@ SIGNATURE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 MAX_ENTRIES = 20_000
 
 _HEADER = struct.Struct("<30xH12xII8xI4xI4x109I")
-"""The sector size as a power of two, the number of FAT sectors, the first sectors of the directory, of the
-mini FAT and of the further list of FAT sectors (DIFAT), and the first 109 FAT sectors.
+"""The fields that are read from the header.
+
+These are:
+- the sector size as a power of two
+- the number of FAT sectors
+- the first sectors of the directory, of the mini FAT and of the further list of FAT sectors (DIFAT)
+- the first 109 FAT sectors.
 """
 _ENTRY = struct.Struct("<64sHBxIII36xII4x")
 """A directory entry: name, name length, type, left sibling, right sibling, child, first sector and size."""

@@ -63,7 +63,9 @@ def recognise(file: IO[bytes]) -> FileType | None:
 
     kinds = (kind for kind in TYPES if media_types & {kind.media_type, f"{kind.media_type}.main+xml"})
     kind = next(kinds, None)
-    if any(map(_MACRO_TYPE.search, media_types)) or (kind and any(map(_MACRO_PART.search, parts))):
+    if any(map(_MACRO_TYPE.search, media_types)):
+        raise FileNotKept(FileProblem.MACROS)
+    if kind and any(map(_MACRO_PART.search, parts)):
         raise FileNotKept(FileProblem.MACROS)
     return kind
 

@@ -88,6 +88,7 @@ def _read_picture(file: IO[bytes], kind: FileType) -> Image.Image:
     # This lets the JPEG decoder work at a smaller scale.
     original.draft(None, _fit_size(*original.size))
     picture = _reduce(original)
+    # The copy gets the original's orientation, by which `exif_transpose` turns it below. 1 means upright.
     with suppress(SyntaxError, ValueError, OSError):  # broken metadata does not spoil a picture
         picture.getexif()[ExifTags.Base.Orientation] = original.getexif().get(ExifTags.Base.Orientation, 1)
     del original  # frees its memory before the next copy is made
@@ -109,10 +110,14 @@ def _open_jpeg(file: IO[bytes]) -> JpegImageFile:
     has_one_scan = file.read(2) == _START_OF_SCAN and not original.info.get("progressive")
     if has_one_scan:
         return original
+    # Each colour component has a sampling factor. The one with the highest has a sample for every pixel, so
+    # the picture has width * height * sum / max samples.
     samplings = [across * down for _, across, down, _ in original.layer]
     if original.width * original.height * sum(samplings) > MAX_JPEG_SAMPLES * max(samplings):
         raise FileNotKept(FileProblem.TOO_MANY_PIXELS)
-    if sum(piece.count(_START_OF_SCAN) for piece in iter(partial(file.read, MEGABYTE), b"")) > MAX_JPEG_SCANS:
+    pieces = iter(partial(file.read, MEGABYTE), b"")
+    scan_count = sum(piece.count(_START_OF_SCAN) for piece in pieces)
+    if scan_count > MAX_JPEG_SCANS:
         raise FileNotKept(FileProblem.DAMAGED)
     return original
 
@@ -131,10 +136,11 @@ def _reduce(original: Image.Image) -> Image.Image:
     factor = max(max(original.size) // MAX_SIDE_PIXELS, 1)
     width, height = original.size
     reduced = Image.new("RGBA", (ceil(width / factor), ceil(height / factor)))
-    for top in range(0, height, 16 * factor):
-        strip = original.crop((0, top, width, min(top + 16 * factor, height)))
+    strip_height = 16 * factor
+    for top in range(0, height, strip_height):
+        strip = original.crop((0, top, width, min(top + strip_height, height)))
         if strip.mode.startswith("I"):  # a conversion would clip 16-bit values instead of scaling them
-            strip = strip.convert("I").point(lambda value: value / 257)
+            strip = strip.convert("I").point(lambda value: value / 257)  # 65535 becomes 255
         reduced.paste(strip.convert("RGBA").reduce(factor), (0, top // factor))
     return reduced
 

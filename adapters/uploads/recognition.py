@@ -77,7 +77,11 @@ def _recognise_head(name: str, head: bytes) -> FileType | None:
 
 
 def _check_container_name(name: str) -> None:
-    """Refuses a container whose extension is for macros, or is known and belongs to no office type."""
+    """Refuses a container by its name.
+
+    It is refused if the extension is for macros, such as .docm, or for a type that is not an office document,
+    such as .zip. An unknown extension is accepted.
+    """
     if split_extension(name)[1] in file_types.MACRO_EXTENSIONS:
         raise FileNotKept(FileProblem.MACROS)
     if all(file_types.is_mislabelled(name, kind) for kind in (*office.TYPES, *old_office.TYPES)):
@@ -122,8 +126,10 @@ def _check_name(name: str, kind: FileType) -> None:
 
 
 def _build_unknown_type_error(name: str) -> FileNotKept:
-    """Returns the error for unrecognised content: mislabelled if the extension is an accepted one, otherwise
-    another type.
+    """Returns the error for content that Plenary does not recognise.
+
+    If the name promises a type that Plenary accepts, the file counts as mislabelled. Otherwise it is simply
+    of another type.
     """
     is_mislabelled = file_types.has_accepted_extension(name)
     return FileNotKept(FileProblem.MISLABELLED if is_mislabelled else FileProblem.OTHER_TYPE)

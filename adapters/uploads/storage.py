@@ -1,9 +1,12 @@
 """Stores the content of members' files in the database, and reads it from there.
 
-A file is received into a temporary file (the *spool*), inspected, and written in chunks, each in its own
-transaction, so that it does not hold up ballots. Each *attempt* at writing has a random id, and first
+A file is received into a temporary file (the *spool*) and inspected. It is then written in chunks, each in
+its own transaction, so that it does not hold up ballots. Each *attempt* at writing has a random id, and first
 *reserves* the file's size in the quota. Every chunk renews that reservation, so it expires if the process
-dies. The file is pending until the last transaction marks it as stored.
+dies.
+
+A `StoredFile` is the file's row, without its content, and exists before `save` is called. The file is pending
+(`is_waiting`) until the last transaction marks it as stored (`mark_kept`).
 """
 
 from __future__ import annotations
@@ -102,8 +105,10 @@ class DatabaseFiles:
             yield chunk[max(part.start - offset, 0) : part.stop - offset]
 
     async def discard_abandoned(self) -> None:
-        """Deletes the chunks that a killed process has left, and the remaining chunks of deleted
-        large files.
+        """Deletes the chunks that no file needs.
+
+        These are the chunks of attempts whose reservation has expired, for example because the process was
+        killed, and the *leftovers* of files that were deleted, removed or refused.
         """
         for file_id, attempt in await self._store.read(lambda tx: tx.file_contents.list_expired()):
             await self._store.run(partial(_discard_attempt, file_id=file_id, attempt=attempt))
