@@ -70,7 +70,8 @@ class KeyFolder:
     def seal(self, vote_id: int, place: str, choice: str, longest: int) -> str:
         """Encrypts a choice, padded so that the result has the same length for every choice of the vote.
 
-        Raises KeyLost, or ValueError if the choice has more bytes than the padded length.
+        `place` identifies the ballot, and `longest` is the padded length in bytes. Raises KeyLost, or
+        ValueError if the choice is longer than that.
         """
         plaintext = choice.encode()
         if len(plaintext) > longest:

@@ -31,8 +31,9 @@ class Signer:
         return self._key.sign(message).hex()
 
     def build_reader_proof(self, member_id: int, address: str) -> str:
-        """Returns a token for a link, which proves that it is from an email to this member at this
-        address.
+        """Returns the token for an email's unsubscribe links, which work without signing in.
+
+        It proves that the link is from an email to this member at this email address.
         """
         proof = hmac.digest(self._link_key, f"{member_id}:{address}".encode(), "sha256")
         return f"{member_id}.{proof[:16].hex()}"
