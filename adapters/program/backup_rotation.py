@@ -31,17 +31,16 @@ def delete_old_backups(folder: Path, now: datetime) -> int:
     """
     current_name = format_backup_name(now)
     backups = sorted(file for file in folder.glob(_BACKUP_GLOB) if file.name <= current_name)
-    last_by_day = {
-        file.name[:8]: file for file in backups[:-HOURLY_BACKUPS_KEPT] if file.name[:8] != current_name[:8]
-    }
+    earlier_backups = backups[:-HOURLY_BACKUPS_KEPT]
+    today = current_name[:8]
+    last_by_day = {file.name[:8]: file for file in earlier_backups if file.name[:8] != today}
     daily_backups = list(last_by_day.values())[-DAILY_BACKUPS_KEPT:]
-    old_backups = [file for file in backups[:-HOURLY_BACKUPS_KEPT] if file not in daily_backups]
+    old_backups = [file for file in earlier_backups if file not in daily_backups]
+
     # A temporary file has the name of its backup, with a dot before it and a suffix after it.
-    abandoned_files = [
-        file
-        for file in folder.glob(f".{_BACKUP_GLOB}.*")
-        if file.name[1:] < format_backup_name(now - ABANDONED_AFTER)
-    ]
+    temporary_files = folder.glob(f".{_BACKUP_GLOB}.*")
+    cutoff_name = format_backup_name(now - ABANDONED_AFTER)
+    abandoned_files = [file for file in temporary_files if file.name.removeprefix(".") < cutoff_name]
     for file in (*old_backups, *abandoned_files):
         file.unlink(missing_ok=True)
     return len(old_backups)

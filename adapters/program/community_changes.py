@@ -2,6 +2,9 @@
 
 Groups, seats, kinds of vote (profiles) and meetings get sentences of their own. All other differences are
 found by exporting both communities as nested dictionaries and comparing these key by key.
+
+The file's calendar is a rule for the dates of the global meeting. An `Occurrence` is one of these dates, and
+a `Sitting` is the start, end and time zone of one session.
 """
 
 from __future__ import annotations
@@ -32,20 +35,27 @@ _VOTER_DESCRIPTIONS = {
     Body.PERSONS: "the representatives, as individuals",
     Body.SEATS: "the seat holders",
 }
-"""Who votes, by a profile's body or, in the plenary, by its rule for who is entitled to vote (`Roll`)."""
+"""The words for those who vote. `{members}` becomes "people" or "organisations".
+
+A profile's `Body` says who votes. If that is the plenary, the profile's `Roll` says which of its members do.
+"""
 
 
 def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]:
     """Returns what loading the file would change, and what would happen to each value set in chat.
 
-    `file` is the parsed community file, and `source` is its text.
+    `file` is the parsed community file, and `source` is its text. A value that was set in chat overrides the
+    file's. It survives unless the new file changes the same key, or would be invalid with that value.
     """
-    loading = tx.plan_file(file, source)
-    lines = describe_changes(tx, loading.after)
+    plan = tx.plan_file(file, source)
+    # The new community is the file together with those values from chat that would still apply.
+    new_community = plan.after
+    surviving_settings = plan.settings
+    lines = describe_changes(tx, new_community)
     for setting, value in tx.read_settings().items():
         outcome = (
             "will apply until that key is changed in the file"
-            if setting in loading.settings
+            if setting in surviving_settings
             else "will be replaced by the value in this file"
         )
         lines.append(f"{setting}: {value or 'none'} was set in chat, and {outcome}.")
@@ -54,27 +64,25 @@ def describe_loading(tx: Transaction, file: Community, source: str) -> list[str]
 
 def describe_changes(tx: Transaction, file: Community) -> list[str]:
     """Returns one line per change. Raises `CommunityFileRefused` if the file cannot be loaded."""
-    groups, seats = tx.preview_community_changes(file)
+    group_changes, seat_changes = tx.preview_community_changes(file)
     before = build_community_tree(tx.community)
     after = build_community_tree(file)
     # Give renamed entries their new slugs, so that each is compared with its successor.
-    for section, succession in (("groups", groups), ("seats", seats)):
-        before[section] = {
-            succession.renamed.get(slug, slug): entry for slug, entry in before[section].items()
-        }
+    for section, changes in (("groups", group_changes), ("seats", seat_changes)):
+        before[section] = {changes.renamed.get(slug, slug): entry for slug, entry in before[section].items()}
     lines = [
-        *_describe_succession("Groups", groups),
-        *_describe_succession("Seats", seats),
+        *_describe_entry_changes("Groups", group_changes),
+        *_describe_entry_changes("Seats", seat_changes),
         *_describe_offices(tx, file),
         *_describe_voters(tx.community, file),
         *_describe_profiles(tx.community, file),
-        *_compare_values((), before, after),
+        *_compare_values(path=(), before=before, after=after),
         *_describe_meetings(tx, file),
     ]
     return lines or ["Loading this file would change nothing."]
 
 
-def _describe_succession(label: str, changes: EntryChanges) -> Iterator[str]:
+def _describe_entry_changes(label: str, changes: EntryChanges) -> Iterator[str]:
     """Yields which groups or seats are added, renamed, removed or ended. `label` begins each line."""
     renamed = [f"{old} becomes {new}" for old, new in changes.renamed.items()]
     for change, slugs in (
@@ -88,7 +96,11 @@ def _describe_succession(label: str, changes: EntryChanges) -> Iterator[str]:
 
 
 def _describe_offices(tx: Transaction, file: Community) -> Iterator[str]:
-    """Yields a line for each office that the file turns into a seat."""
+    """Yields a line for each office that the file turns into a seat.
+
+    An office, such as Treasurer, is created by an election. It is stored as a seat, but is not in the
+    community file.
+    """
     for entry in tx.seats.list_entries():
         if entry.office and file.find_seat(entry.slug):
             yield f"The office {entry.office} becomes the seat {entry.slug}, and its holder stays."
@@ -107,27 +119,34 @@ def _describe_voters(before: Community, after: Community) -> Iterator[str]:
 def _format_voters(community: Community, kind: GroupKind) -> str:
     """Returns who votes in this kind of group, such as “the seat holders”."""
     profiles = (profile for profile in community.profiles if kind in profile.group_kinds)
-    voters = {profile.roll if profile.body is Body.PLENARY else profile.body for profile in profiles}
-    names = (
-        name.format(members=community.members) for key, name in _VOTER_DESCRIPTIONS.items() if key in voters
-    )
-    return " or ".join(names) or "nobody"
+    voter_keys = {profile.roll if profile.body is Body.PLENARY else profile.body for profile in profiles}
+    templates = [template for key, template in _VOTER_DESCRIPTIONS.items() if key in voter_keys]
+    return " or ".join(template.format(members=community.members) for template in templates) or "nobody"
 
 
 def _describe_profiles(before: Community, after: Community) -> Iterator[str]:
     """Yields which kinds of vote are added or removed, and whether their order changes."""
-    for change, having, lacking in (("added", after, before), ("removed", before, after)):
-        # `names` has pairs of a language and a text, so `[0][1]` is the name in the first language.
-        if names := [
-            f"{p.slug} ({p.names[0][1]})" for p in having.profiles if not lacking.find_profile(p.slug)
-        ]:
-            yield f"Kinds of vote {change}: {', '.join(names)}."
-    common_slugs = [profile.slug for profile in after.profiles if before.find_profile(profile.slug)]
-    if common_slugs != [profile.slug for profile in before.profiles if after.find_profile(profile.slug)]:
+    if added := _list_profile_labels(after, missing_from=before):
+        yield f"Kinds of vote added: {', '.join(added)}."
+    if removed := _list_profile_labels(before, missing_from=after):
+        yield f"Kinds of vote removed: {', '.join(removed)}."
+    new_order = [profile.slug for profile in after.profiles if before.find_profile(profile.slug)]
+    old_order = [profile.slug for profile in before.profiles if after.find_profile(profile.slug)]
+    if new_order != old_order:
         yield (
             "The kinds of vote are in a different order, and the first match is used: "
-            f"{', '.join(common_slugs)}."
+            f"{', '.join(new_order)}."
         )
+
+
+def _list_profile_labels(community: Community, *, missing_from: Community) -> list[str]:
+    """Returns “slug (name)” for each of the community's kinds of vote that the other community lacks."""
+    labels = []
+    for profile in community.profiles:
+        if not missing_from.find_profile(profile.slug):
+            _language, name = profile.names[0]
+            labels.append(f"{profile.slug} ({name})")
+    return labels
 
 
 def _compare_values(path: tuple[str, ...], before: object, after: object) -> Iterator[str]:
@@ -138,12 +157,13 @@ def _compare_values(path: tuple[str, ...], before: object, after: object) -> Ite
     dotted_path = ".".join(path)
     if before == after:
         return
-    # The path is `groups.SLUG.mandate`, and the group already has a mandate.
-    if path[:1] == ("groups",) and path[2:] == ("mandate",) and before:
+    is_mandate = path[:1] == ("groups",) and path[2:] == ("mandate",)  # groups.SLUG.mandate
+    if is_mandate and before:  # the file can only give a group its first mandate
         yield f"{dotted_path} differs, but a mandate can be changed only by a decision in Plenary."
     elif isinstance(before, Mapping) and isinstance(after, Mapping):
         for key in {**before, **after}:
-            if dotted_path not in _SEPARATE_SECTIONS or (key in before and key in after):
+            is_in_both = key in before and key in after
+            if is_in_both or dotted_path not in _SEPARATE_SECTIONS:
                 yield from _compare_values((*path, key), before.get(key), after.get(key))
     else:
         yield f"{dotted_path}: {_format_value(after)}, instead of {_format_value(before)}."
@@ -166,6 +186,8 @@ def _format_value(value: Any) -> str:  # noqa: ANN401 - a tree of values
 def _describe_meetings(tx: Transaction, file: Community) -> Iterator[str]:
     """Yields which meetings the file's calendar would reschedule, cancel, add or leave unchanged."""
     plan = compare_calendar(tx, file, list_occurrences)
+    # `following` has the meetings that the calendar may still move, each with its new date. `left_over` has
+    # the meetings that get no date, and `missing` the dates that have no meeting yet.
     for meeting, occurrence in plan.following:
         yield from _describe_rescheduling(tx, meeting, occurrence)
     for meeting in plan.left_over:
@@ -186,12 +208,16 @@ def _describe_meetings(tx: Transaction, file: Community) -> Iterator[str]:
 
 def _describe_rescheduling(tx: Transaction, meeting: Meeting, occurrence: Occurrence) -> Iterator[str]:
     """Yields how the meeting would change to match its date in the new calendar, if at all."""
-    sittings = find_new_sittings(tx, meeting, occurrence)
+    # There are no new sittings if the times are the same, or if somebody has changed the sessions by hand.
+    new_sittings = find_new_sittings(tx, meeting, occurrence)
     if meeting.starts_at != occurrence.starts_at:
-        new_start = f"{_format_start(occurrence.sittings[0])}, keeping its current sessions"
-        yield f"{_format_meeting(meeting)} will be rescheduled to {_format_sittings(sittings) or new_start}."
-    elif sittings:
-        yield f"{_format_meeting(meeting)} will change to {_format_sittings(sittings)}."
+        if new_sittings:
+            new_time = _format_sittings(new_sittings)
+        else:
+            new_time = f"{_format_start(occurrence.sittings[0])}, keeping its current sessions"
+        yield f"{_format_meeting(meeting)} will be rescheduled to {new_time}."
+    elif new_sittings:
+        yield f"{_format_meeting(meeting)} will change to {_format_sittings(new_sittings)}."
 
 
 def _format_meeting(meeting: Meeting) -> str:

@@ -24,18 +24,23 @@ log = logging.getLogger("plenary")
 def load_configured_community(tx: Transaction, settings: Settings) -> None:
     """Loads the community that `PLENARY_COMMUNITY` names.
 
-    Does nothing if the operator has loaded another file in its place with `plenary community load`.
+    Does nothing if the operator has loaded another file in its place with `plenary community load`. That
+    command stores the value of the setting that it has replaced, so the other file stays until the setting
+    changes.
     """
     if tx.find_replaced_setting() == settings.community:
         log.info(
             "PLENARY_COMMUNITY is set to %s; keeping the community that was loaded later", settings.community
         )
         return
+    # `source` is the file's text, and `label` is its name for error messages.
     source, label = community.load_community_text(settings.community)
-    # A file that is already loaded need not say who votes, which earlier versions did not require.
+    # A new file must say who votes if its seats leave that open. Earlier versions did not require this, so a
+    # file that is already loaded is exempt.
     file = community.read_community(source, label, allow_unclear_voters=tx.has_loaded(source))
     # If the setting is only the default, it must not replace another community by accident.
-    if "community" in settings.model_fields_set or founding.is_same_community(tx, file):
+    is_set_by_operator = "community" in settings.model_fields_set
+    if is_set_by_operator or founding.is_same_community(tx, file):
         founding.load_community(tx, file, source)
 
 
@@ -49,11 +54,16 @@ def set_up_community(
     tx.record.set_public_key(public_key)
     load_configured_community(tx, settings)
     plan_calendar(tx, list_occurrences)
+    # These three only set timers: to plan the reminders, to add missing minutes to the search index, and to
+    # warn before a client secret for Microsoft expires.
     replan_prompts(tx)
     schedule_minutes_indexing(tx)
     plan_secret_warnings(tx, client_secrets.list_secrets(settings))
+    # Gives a placeholder name to people whose name is only the id of their account.
     identities.replace_id_names(tx, localizers)
-    for group in tx.groups.all():  # earlier versions appointed leads without their organisations
+    # Earlier versions could appoint a lead whose organisation had no representative in the group. Such a lead
+    # now becomes its representative.
+    for group in tx.groups.all():
         make_leads_representatives(tx, group)
     for member in founding.appoint_first_secretaries(tx, settings.list_secretary_identities(), localizers):
         if member.mail and settings.mail_server:

@@ -1,13 +1,16 @@
 """Connects to the configured platforms, for both incoming requests and outgoing messages.
 
-A gate is the ASGI application that receives the requests to one path, such as Slack's events. A messenger
-sends messages through one connection, which is a pair of a platform and a tenant (a Slack workspace or a
-Teams tenant). The connections stay open until the caller closes its exit stack.
+- A `ChatApp` is the running adapter of one chat platform.
+- A gate is the ASGI application that receives the requests to one path, such as Slack's events.
+- A messenger sends messages through one connection, which is a pair of a platform and a tenant (a Slack
+  workspace or a Teams tenant).
+
+The connections stay open until the caller closes its exit stack.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 from datetime import datetime
@@ -52,8 +55,8 @@ class Platforms:
     async def warm(self) -> None:
         """Does the slow part of each platform's start, which requests need not wait for.
 
-        The order is reversed so that Teams loads its keys first, because loading an SDK can block for longer
-        than a request may take.
+        `apps` has Slack before Teams. The order is reversed so that Teams loads its keys first, because
+        loading an SDK can block for longer than a request may take.
         """
         for app in reversed(self.apps):
             await app.warm_up()
@@ -73,41 +76,66 @@ async def open_platforms(
     stack: AsyncExitStack,
     clock: Callable[[], datetime] = real_now,
 ) -> Platforms:
+    """Sets up the web and email, and starts the adapter of each chat platform in the settings."""
     signer = KeyFolder(settings.keys_folder).signer
     refused_requests = await stack.enter_async_context(open_refusal_counter(settings.keys_folder))
+    # This gate has nothing to do with installing the app. It answers with a fingerprint of our key, so that
+    # `plenary doctor --try` can check that the public URL leads here.
     gates = {public_url.INSTALLATION_ROUTE: public_url.build_installation_app(signer)}
     messengers = MessengerRegistry({(Platform.WEB, "web"): WebMessenger()})
     logins: dict[Connection, MicrosoftLogin] = {}
+
     if server := settings.mail_server:
-        founded_at = await store.read(lambda tx: tx.groups.all()[0].founded_at)
-        origin = f"{settings.url} {founded_at.isoformat()}"
-        messengers[EMAIL_CONNECTION] = mail_messenger = MailMessenger(
-            server, localizers, settings.url, origin, real_now, signer
-        )
+        origin = await _identify_database(store, settings.url)
+        mail_messenger = MailMessenger(server, localizers, settings.url, origin, real_now, signer)
+        messengers[EMAIL_CONNECTION] = mail_messenger
         if mail_messenger.login:
             logins[EMAIL_CONNECTION] = mail_messenger.login
-    apps, installers, limits = [], {}, RateLimits()
+
+    apps: dict[Platform, ChatApp] = {}
+    limits = RateLimits()
     for chat in CHAT_PLATFORMS:
-        if connections := settings.connections(chat):
+        if credentials := settings.connections(chat):
+            # With `changes` the adapter stores what the platform reports, such as a channel's new id.
             changes = PlatformChanges(store, chat.platform)
             app = await stack.enter_async_context(
-                chat.serve(connections, dispatch, localizers, limits, clock, changes)
+                chat.serve(credentials, dispatch, localizers, limits, clock, changes)
             )
+            apps[chat.platform] = app
             gates[chat.route] = refused_requests.wrap_gate(chat, app.asgi)
-            messengers.update({(chat.platform, tenant): app.messengers[tenant] for tenant in app.messengers})
+            _register_messengers(messengers, chat.platform, app)
             logins |= {(chat.platform, tenant): login for tenant, login in app.logins.items()}
-            apps.append(app)
-            if app.installer:
-                installers[chat.platform] = app.installer
-            if app.shared_messenger:
-                messengers.shared[chat.platform] = app.shared_messenger
-        elif chat.without_credentials:
+        elif chat.without_credentials:  # the gate to use until the platform is configured
             gates[chat.route] = chat.without_credentials
-    installing = None
-    if installers and settings.secret_keys:
-        installing = InstallationManager(
-            store, Vault(settings.secret_keys), localizers, installers, messengers
-        )
-    platforms = Platforms(store, apps, gates, messengers, installing, logins)
+
+    installing = _build_installation_manager(settings, store, localizers, apps, messengers)
+    platforms = Platforms(store, list(apps.values()), gates, messengers, installing, logins)
     await platforms.refresh()
     return platforms
+
+
+async def _identify_database(store: Store, url: str) -> str:
+    """Returns a text that is unique to this database, so that its emails get unique Message-IDs."""
+    founded_at = await store.read(lambda tx: tx.groups.all()[0].founded_at)
+    return f"{url} {founded_at.isoformat()}"
+
+
+def _register_messengers(messengers: MessengerRegistry, platform: Platform, app: ChatApp) -> None:
+    """Adds the app's messenger for each tenant, and the one that all its tenants share, if any."""
+    messengers.update({(platform, tenant): app.messengers[tenant] for tenant in app.messengers})
+    if app.shared_messenger:
+        messengers.shared[platform] = app.shared_messenger
+
+
+def _build_installation_manager(
+    settings: Settings,
+    store: Store,
+    localizers: Localizers,
+    apps: Mapping[Platform, ChatApp],
+    messengers: MessengerRegistry,
+) -> InstallationManager | None:
+    """Returns None unless other workspaces can install an app, and there is a key to encrypt their tokens."""
+    installers = {platform: app.installer for platform, app in apps.items() if app.installer}
+    if not installers or not settings.secret_keys:
+        return None
+    return InstallationManager(store, Vault(settings.secret_keys), localizers, installers, messengers)

@@ -41,25 +41,28 @@ async def open_checked_store(
     """Opens and migrates the store, and closes it at the end of the block.
 
     Raises `BackupNotRestored` for a backup, unless `is_restoring`. An older copy of the database is treated
-    like a restored backup. While the store is open, its highest ids are saved regularly.
+    like a restored backup. While the store is open, its highest ids are saved regularly in the keys folder.
 
     The demo neither checks nor saves these ids, because its messages go nowhere and its story needs fixed
-    ids.
+    ids. Its store is `inline`: it runs all work at once, without threads.
     """
     settings.data.mkdir(mode=0o700, parents=True, exist_ok=True)
     store = open_store(
         settings.database, parse=community.read_stored_community, clock=clock.apply_offset, inline=is_demo
     )
     try:
-        if await store.read(lambda tx: tx.epochs.find_pending_backup_time()) and not is_restoring:
+        # A backup contains the time at which it was made. That time is “pending” until the restore.
+        is_backup = bool(await store.read(lambda tx: tx.epochs.find_pending_backup_time()))
+        if is_backup and not is_restoring:
             raise BackupNotRestored
         if is_restoring or is_demo:
             yield store
             return
+        # This skips the ids that are already used, and returns a summary only if the database is an older
+        # copy.
         if restored := await highwater.continue_numbering(store, settings.keys_folder):
-            log.warning(
-                "%s", describe_restored(restored, "The database was replaced with an older copy from")
-            )
+            warning = describe_restored(restored, "The database was replaced with an older copy from")
+            log.warning("%s", warning)
         async with highwater.save_marks_regularly(store, settings.keys_folder):
             yield store
     finally:

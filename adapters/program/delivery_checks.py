@@ -1,8 +1,11 @@
 """Runs `plenary doctor --try`: sends a secretary test messages, and waits for their button presses.
 
-There is a test message, called a probe, for each configured platform. `Platform.WEB` means email here. This
-process sends the messages itself and only reads the database. The running bot receives the presses and stores
-them, so a press proves that both directions work.
+There is a test message, called a probe or a trial, for each configured platform. `Platform.WEB` means email
+here. This process sends the messages itself and only reads the database. The running bot receives the presses
+and stores them, so a press proves that both directions work.
+
+A finding is a `Success` or a `Problem(code, about, what, remedy)`. A note is a `Problem` that is worth
+knowing, but does not make the installation unhealthy.
 """
 
 from __future__ import annotations
@@ -72,7 +75,8 @@ async def diagnose_with_delivery(
     """
     diagnosis = await diagnose(settings)
     # The remaining checks need a readable database and keys folder.
-    if diagnosis.epoch is None or any(problem.code == "keys" for problem in diagnosis.problems):
+    is_database_unreadable = diagnosis.epoch is None
+    if is_database_unreadable or _has_problem(diagnosis, "keys"):
         return diagnosis
     report = _Report()
     if settings.url:
@@ -84,17 +88,10 @@ async def diagnose_with_delivery(
         if secretary := await store.read(lambda tx: _choose_secretary(tx, to)):
             sent_probes = await _send_probes(settings, store, secretary, diagnosis, report)
             if sent_probes:
-                platform_names = " and ".join(
-                    dict.fromkeys(_describe_platform(probe.platform) for probe in sent_probes)
-                )
-                announce(
-                    f"Sent {secretary.name} a test message {platform_names}. "
-                    f"Waiting up to {wait_seconds} s for them to press its button …"
-                )
-            _report_presses(
-                sent_probes, await _wait_for_presses(store, sent_probes, wait_seconds), secretary, report
-            )
-        elif not any(problem.code == "secretary" for problem in diagnosis.problems):
+                announce(_describe_wait(secretary, sent_probes, wait_seconds))
+            pressed_probes = await _wait_for_presses(store, sent_probes, wait_seconds)
+            _report_presses(sent_probes, pressed_probes, secretary, report)
+        elif not _has_problem(diagnosis, "secretary"):  # otherwise it is already reported
             what = "There is no secretary yet to send a test message to."
             report.findings.append(Problem("trial", "community", what, "Start Plenary: plenary serve"))
     finally:
@@ -103,14 +100,28 @@ async def diagnose_with_delivery(
     return report.add_to(diagnosis)
 
 
+def _has_problem(diagnosis: Diagnosis, code: str) -> bool:
+    return any(problem.code == code for problem in diagnosis.problems)
+
+
+def _describe_wait(secretary: Member, sent_probes: Sequence[ProbeMessage], wait_seconds: int) -> str:
+    unique_platforms = dict.fromkeys(_describe_platform(probe.platform) for probe in sent_probes)
+    return (
+        f"Sent {secretary.name} a test message {' and '.join(unique_platforms)}. "
+        f"Waiting up to {wait_seconds} s for them to press its button …"
+    )
+
+
 def _choose_secretary(tx: Transaction, name: str) -> Member | None:
     """Returns the secretary with this name or email address, or the first one if `name` is "".
 
     Returns None if there is no secretary at all.
     """
     secretaries = tx.people.list_with_role("secretary")
-    if not name or not secretaries:
-        return secretaries[0] if secretaries else None
+    if not secretaries:
+        return None
+    if not name:
+        return secretaries[0]
     for secretary in secretaries:
         if fold_text(name) in (fold_text(secretary.name), fold_text(secretary.mail)):
             return secretary
@@ -142,6 +153,7 @@ async def _send_probes(
     A failure is added to `report`, unless `diagnosis` already says that the platform's connection is broken.
     """
     probes = await store.read(lambda tx: prepare_probes(tx, secretary, load_localizers(), settings.url))
+    # `about` begins with the platform, as in "teams:APP_ID" or "mail".
     broken_platforms = {
         problem.about.partition(":")[0] for problem in diagnosis.problems if problem.code == "connection"
     }
@@ -156,16 +168,16 @@ async def _send_probes(
                 sent_probes.append(probe)
             except Undelivered as error:
                 if _get_platform_key(platform) not in broken_platforms:
-                    what = (
-                        f"Could not send {secretary.name} a message "
-                        f'{_describe_platform(platform)}: "{error}".'
-                    )
-                    remedy = (
-                        "Check that their account or email address still exists, and that Plenary can "
-                        "send messages to it."
-                    )
-                    report.findings.append(Problem("trial", _get_platform_key(platform), what, remedy))
+                    report.findings.append(_explain_undelivered(platform, secretary, error))
     return sent_probes
+
+
+def _explain_undelivered(platform: Platform, secretary: Member, error: Undelivered) -> Problem:
+    what = f'Could not send {secretary.name} a message {_describe_platform(platform)}: "{error}".'
+    remedy = (
+        "Check that their account or email address still exists, and that Plenary can send messages to it."
+    )
+    return Problem("trial", _get_platform_key(platform), what, remedy)
 
 
 def _explain_unreachable(platform: Platform, secretary: Member) -> Problem:
@@ -181,6 +193,7 @@ def _explain_unreachable(platform: Platform, secretary: Member) -> Problem:
 
 async def _send_probe(settings: Settings, store: Store, probe: ProbeMessage) -> None:
     """Sends one message. It connects only to that platform, so another's wrong token cannot stop it."""
+    # The settings have one field for each chat platform, with its connections. Empty those of the others.
     disabled_platforms = {
         chat.platform.value: () for chat in CHAT_PLATFORMS if chat.platform is not probe.platform
     }
@@ -201,7 +214,8 @@ async def _send_probe(settings: Settings, store: Store, probe: ProbeMessage) -> 
 class _ReadOnlyStore:
     """A store that silently drops writes.
 
-    Connecting to a platform may try to encrypt a token again. The running bot does that too.
+    `open_platforms` may encrypt a stored token again, and try to save it. That write is not needed here,
+    because the running bot does the same.
     """
 
     def __init__(self, store: Store) -> None:
@@ -226,7 +240,7 @@ async def _wait_for_presses(
             while len(pressed_probes) < len(probes):
                 await asyncio.sleep(POLL_SECONDS)
                 pressed_probes = await store.read(
-                    lambda tx: [t for t in probes if is_trial_answered(tx, t.code)]
+                    lambda tx: [probe for probe in probes if is_trial_answered(tx, probe.code)]
                 )
     return pressed_probes
 
@@ -257,10 +271,10 @@ def _report_presses(
 
 
 def _report_refused_requests(settings: Settings, report: _Report) -> None:
-    """Reports the platforms' requests that the bot has refused today.
+    """Reports the platforms' requests that the bot has refused today because it could not authenticate them.
 
-    If a press has arrived from that platform, either the setting was corrected or the requests were forged,
-    so they are only a note.
+    If a press has arrived from that platform, either a wrong setting was corrected or the requests were
+    forged. In that case the refusals are only a note.
     """
     for chat in CHAT_PLATFORMS:
         for cause, count in count_refused(settings.keys_folder, chat, real_now().date()).items():

@@ -17,7 +17,8 @@ FILES_WITHOUT_URL_CODE = "files-url"
 def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
     """Yields how much of the quota is used, and whether members lack a URL to download files from.
 
-    `plenary doctor` shows only the code "quota" as a problem, and the others as notes.
+    The first argument of a `Problem` is its code. `plenary doctor` shows only the code "quota" as a problem,
+    and the others as notes.
     """
     quota = settings.file_quota
     used_megabytes = ceil(stored_bytes / MEGABYTE)
@@ -28,8 +29,8 @@ def check_files(settings: Settings, stored_bytes: int) -> Iterator[Problem]:
         )
         yield Problem("quota", "files", usage, remedy)
     elif quota and used_megabytes:
-        yield Problem("files", "files", usage, "")
-    elif used_megabytes:
+        yield Problem("files", "files", usage, remedy="")
+    elif used_megabytes:  # the quota is 0, which turns uploads off
         what = f"Members' files use {used_megabytes} MB. New files are kept only as links."
         yield Problem("files", "files", what, "To store them, set PLENARY_FILE_QUOTA.")
 

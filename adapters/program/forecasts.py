@@ -1,4 +1,9 @@
-"""Formats the output of `plenary report`: upcoming reminders and erasures, as text or as JSON."""
+"""Formats the output of `plenary report`: upcoming reminders and erasures, as text or as JSON.
+
+A `ForecastPrompt` is a reminder that one member would get. `about` is its kind, such as "registration", and
+`subject_id` is the id of the meeting, vote or other thing that it concerns. `data` has its other fields as
+text. `rule` names the rule in the community file that causes it.
+"""
 
 from __future__ import annotations
 
@@ -19,10 +24,10 @@ def describe_prompts(prompts: list[ForecastPrompt]) -> str:
 
 def _describe_prompt(prompt: ForecastPrompt) -> str:
     local = prompt.at.astimezone(ZoneInfo(prompt.member.zone))
-    unit = f" for {prompt.data}" if prompt.data else ""
+    details = f" for {prompt.data}" if prompt.data else ""
     return (
         f"{local:%a %Y-%m-%d %H:%M} {prompt.member.zone} ({prompt.at:%Y-%m-%d %H:%M} UTC)  "
-        f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{unit}: {prompt.rule}, sent "
+        f"{prompt.member.name}  {prompt.about} {prompt.subject_id}{details}: {prompt.rule}, sent "
         f"{_describe_send_time(prompt)}; due {prompt.deadline:%Y-%m-%d %H:%M} UTC and not done yet"
     )
 
@@ -31,9 +36,11 @@ def _describe_send_time(prompt: ForecastPrompt) -> str:
     """Returns which of the rule's times this is, such as “at the opening”."""
     # A time before the deadline is named by its minutes, such as "10080m" for one week.
     minutes = prompt.time_name.removesuffix("m")
-    if not minutes.isdecimal():
-        return f"at the {prompt.time_name}" if prompt.time_name == "opening" else prompt.time_name
-    return f"{write_duration(timedelta(minutes=int(minutes)))} before the end"
+    if minutes.isdecimal():
+        return f"{write_duration(timedelta(minutes=int(minutes)))} before the end"
+    if prompt.time_name == "opening":
+        return "at the opening"
+    return prompt.time_name
 
 
 def describe_erasures(forecast: ErasureForecast) -> str:

@@ -17,8 +17,8 @@ log = logging.getLogger("plenary")
 
 async def greet_operator(store: Store, settings: Settings, listen_url: str) -> None:
     """Logs the greeting. `listen_url` is the host and port on which the server accepts requests."""
-    # `names[0][1]` is the community's name in its first language.
-    name, meeting = await store.read(lambda tx: (tx.community.names[0][1], tx.meetings.current_or_next()))
+    names, meeting = await store.read(lambda tx: (tx.community.names, tx.meetings.current_or_next()))
+    _language, name = names[0]
     log.info("Plenary is running for %s, at %s", name, listen_url)
     if meeting:
         local_start = to_local(meeting.starts_at, meeting.zone)
@@ -28,20 +28,28 @@ async def greet_operator(store: Store, settings: Settings, listen_url: str) -> N
             log.info("✓ %s", finding.what)
         else:
             log.info("✗ %s %s", finding.what, finding.remedy)
-    is_set_by_chat = {
-        chat.platform.value.capitalize(): bool(settings.connections(chat)) for chat in CHAT_PLATFORMS
-    }
-    if unused_platforms := [
-        platform
-        for platform, is_set in {**is_set_by_chat, "email": bool(settings.mail_server)}.items()
-        if not is_set
-    ]:
+
+    used_chats, unused_platforms = _split_platforms(settings)
+    if unused_platforms:
         log.info("Not set up: %s.", ", ".join(unused_platforms))
-    used_chats = [chat for chat, is_set in is_set_by_chat.items() if is_set]
-    log.info(
-        "%s", await store.read(lambda tx: _describe_next_step(tx, used_chats, settings.url or listen_url))
-    )
+    next_step = await store.read(lambda tx: _describe_next_step(tx, used_chats, settings.url or listen_url))
+    log.info("%s", next_step)
     log.info("Keep this window open. Stop Plenary with Ctrl+C.")
+
+
+def _split_platforms(settings: Settings) -> tuple[list[str], list[str]]:
+    """Returns the names of the chats that are set up, and of the platforms that are not, including email."""
+    used_chats = []
+    unused_platforms = []
+    for chat in CHAT_PLATFORMS:
+        name = chat.platform.value.capitalize()
+        if settings.connections(chat):
+            used_chats.append(name)
+        else:
+            unused_platforms.append(name)
+    if not settings.mail_server:
+        unused_platforms.append("email")
+    return used_chats, unused_platforms
 
 
 def _describe_next_step(tx: Transaction, chats: list[str], url: str) -> str:

@@ -65,7 +65,8 @@ def _write_document(extension: str) -> None:
 def _write_calendar() -> None:
     from adapters.calendar_files import write_calendar
 
-    write_calendar("Meetings", [Event("1", 0, _SAMPLE_TIME, "Meeting", _SAMPLE_TIME)])
+    event = Event(uid="1", revision=0, changed_at=_SAMPLE_TIME, title="Meeting", starts_at=_SAMPLE_TIME)
+    write_calendar("Meetings", [event])
 
 
 def _shrink_picture() -> None:

@@ -12,9 +12,12 @@ from typing import TextIO
 EXTRA_FIELDS = ("reference", "command", "duty", "timer", "reason", "setting", "address", "version")
 """The keys of a log call's `extra` that are written. All others are dropped."""
 _SECRET = re.compile(
-    r"xox[a-z]-[\w-]+|xapp-[\w-]+|Bearer\s+\S+|eyJ[\w-]+\.[\w-]+\.[\w-]*"
-    r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+"
-    r"|(?<=/pictures/)[0-9a-f]{16,}",
+    r"xox[a-z]-[\w-]+|xapp-[\w-]+"  # Slack's tokens, such as xoxb-123
+    r"|Bearer\s+\S+"  # an Authorization header
+    r"|eyJ[\w-]+\.[\w-]+\.[\w-]*"  # a JSON Web Token
+    r"|(?<=://)[^\s/@]*:[^\s/@]+(?=@)"  # USER:PASSWORD in smtps://USER:PASSWORD@HOST
+    r"|(?<=secret=)[^\s&\"]+|(?<=password=)[^\s&\"]+"  # VALUE in client_secret=VALUE
+    r"|(?<=/pictures/)[0-9a-f]{16,}",  # the secret in a picture's URL
     re.IGNORECASE,
 )
 """Matches the platforms' tokens, passwords in URLs, forms and connection strings, and pictures' secrets."""
@@ -46,11 +49,14 @@ class PlainFormatter(logging.Formatter):
         line = record.getMessage()
         if record.levelno >= logging.WARNING:
             line = f"{self.formatTime(record, '%H:%M:%S')} {record.levelname.capitalize()}: {line}"
-        line += "".join(
-            f" ({name}: {getattr(record, name)})" for name in EXTRA_FIELDS if hasattr(record, name)
-        )
-        lines = [line, *(self.formatException(record.exc_info).splitlines() if record.exc_info else ())]
-        return _SECRET.sub("[redacted]", "\n".join(_CONTROL_CHARACTER.sub(" ", line) for line in lines))
+        for name in EXTRA_FIELDS:
+            if hasattr(record, name):
+                line += f" ({name}: {getattr(record, name)})"
+        lines = [line]
+        if record.exc_info:
+            lines += self.formatException(record.exc_info).splitlines()
+        text = "\n".join(_CONTROL_CHARACTER.sub(" ", raw_line) for raw_line in lines)
+        return _SECRET.sub("[redacted]", text)
 
 
 class DiskErrorFilter(logging.Filter):
@@ -64,19 +70,32 @@ class DiskErrorFilter(logging.Filter):
         self._quiet_until = 0.0
 
     def filter(self, record: logging.LogRecord) -> bool:
+        """Returns whether to log the record. If it is about a disk error, it is also shortened."""
         is_quiet = record.created < self._quiet_until
-        # The error may be the logged exception, or an argument of the message.
-        values = (*(record.exc_info or ()), *(record.args or ()))
-        cause = next(filter(None, map(_find_disk_error, values)), None)
-        if cause is None:  # SQLite reconnects after each failure and logs that, so drop those lines too
-            return not (is_quiet and (record.name, record.levelno) == ("store.engine.sqlite", logging.INFO))
-        if not hasattr(record, "reference"):
+        cause = _find_logged_disk_error(record)
+        if cause is None:
+            # SQLite reconnects after each failure and logs that, so drop those lines too.
+            is_reconnect = record.name == "store.engine.sqlite" and record.levelno == logging.INFO
+            return not (is_quiet and is_reconnect)
+        is_failed_request = hasattr(record, "reference")
+        if not is_failed_request:
             if is_quiet:
                 return False
             self._quiet_until = record.created + 60
         record.msg = "nothing can be saved, because the database's disk is full or fails (%s)"
-        record.args, record.exc_info = (cause,), None
+        record.args = (cause,)
+        record.exc_info = None
         return True
+
+
+def _find_logged_disk_error(record: logging.LogRecord) -> BaseException | None:
+    """Looks for a disk error in the logged exception, and in the arguments of the message."""
+    exception_parts = record.exc_info or ()
+    arguments = record.args or ()
+    for value in (*exception_parts, *arguments):
+        if error := _find_disk_error(value):
+            return error
+    return None
 
 
 def _find_disk_error(error: object) -> BaseException | None:

@@ -77,11 +77,14 @@ class Maintenance:
             return run_async(read_from_store(read_settings(), lambda tx: describe_loading(tx, file, source)))
         except DatabaseIsOlder as older:
             return [f"The file was not compared with the stored community. {older}"]
-        except (DatabaseUnusable, LookupError, SettingsErrors):
+        except (DatabaseUnusable, LookupError, SettingsErrors):  # LookupError: no community is stored
             return []
 
     def load_organisations(self, file: Path, options: ListOptions) -> tuple[str, list[str]]:
-        """Imports a list of organisations or people, and returns a summary and a list of warnings."""
+        """Imports a list of organisations or people, and returns a summary and a list of warnings.
+
+        `file` is a spreadsheet or a text file, such as CSV.
+        """
         settings = read_settings()
         with file.open("rb") as source:
             content = source.read(MAX_LIST_LENGTH + 1)
@@ -90,6 +93,7 @@ class Maintenance:
         table = read_all_sheets(content) if options.joins_sheets else read_table_text(content)
         parsed_list, plan = run_async(_import_list(settings, table.text, options))
         lines = list(describe_plan(file.name, parsed_list, plan, is_done=not options.is_dry_run))
+        # The note says how the file was read, if it could have been read in another way.
         if table.note:
             lines.append(f"Check the list ({table.note}).")
         return "\n".join(lines), list_warnings(plan)
@@ -118,12 +122,11 @@ class Maintenance:
     def forecast_prompts(self, weeks: int) -> list[ForecastPrompt]:
         period = timedelta(weeks=weeks)
         settings = read_settings()
-        return run_async(
-            read_from_store(
-                settings,
-                lambda tx: forecast_prompts(tx, tx.now + period, can_send_email=settings.sends_email),
-            )
-        )
+
+        def forecast(tx: Transaction) -> list[ForecastPrompt]:
+            return forecast_prompts(tx, tx.now + period, can_send_email=settings.sends_email)
+
+        return run_async(read_from_store(settings, forecast))
 
     def forecast_erasures(self, weeks: int) -> ErasureForecast:
         period = timedelta(weeks=weeks)
@@ -154,12 +157,14 @@ class Maintenance:
 
     def restore(self, file: Path, replace: bool, progress: ProgressCallback) -> str:
         """Restores a backup, and returns its consequences. `replace` allows overwriting a database."""
-        # It imports both engines; a start needs one.
+        # Imported here, because it loads both SQLite and PostgreSQL, and a normal start needs only one.
         from store.engine.restoring import restore_into  # noqa: PLC0415
 
         settings = read_settings()
+        # On SQLite, `url` names a temporary file, which becomes the database only after this block.
         with restore_into(settings.database, file, replace=replace, progress=progress) as url:
-            restored = run_async(_begin_epoch(settings.model_copy(update={"database_url": url})))
+            restored_settings = settings.model_copy(update={"database_url": url})
+            restored = run_async(_begin_epoch(restored_settings))
             return describe_restored(restored, "Restored the backup from")
 
     def export(self, what: str, number: int, folder: Path) -> str:
@@ -218,7 +223,7 @@ async def _import_list(settings: Settings, text: str, options: ListOptions) -> t
 
     def load(tx: Transaction) -> tuple[ParsedList, ImportPlan]:
         parsed_list, plan = plan_list_import(tx, text, options)
-        organisation_import.apply_import_plan(tx, plan, None)
+        organisation_import.apply_import_plan(tx, plan, actor_id=None)
         return parsed_list, plan
 
     async with open_checked_store(settings, Clock()) as store:
@@ -228,7 +233,11 @@ async def _import_list(settings: Settings, text: str, options: ListOptions) -> t
 
 
 async def _begin_epoch(settings: Settings) -> RestoreSummary:
-    """Makes a restored backup usable: begins its new epoch, and repeats the erasures since the backup."""
+    """Makes a restored backup usable: begins its new epoch, and repeats the erasures since the backup.
+
+    An epoch is the numbered period between two restores. The erasures are listed in the keys folder, which no
+    backup contains.
+    """
     async with open_checked_store(settings, Clock(), is_restoring=True) as store:
         restored = await store.run(begin_epoch)
         await highwater.repeat_erasures(store, settings.keys_folder)

@@ -2,7 +2,11 @@
 
 The importer guesses what the columns, lines and words of a spreadsheet mean. Options of the form WORD=MEANING
 override its guesses: `--role Chair=lead` says that “Chair” means the role of lead. This module checks these
-options, and passes them to the importer as choices, which are (name, value) pairs.
+options, and passes them to the importer as choices, which are (name, value) pairs. A choice's name is built
+from the option and the WORD, and its value is the MEANING.
+
+A `ParsedList` is the content of the list, and an `ImportPlan` is what importing it would change. The plan's
+`open_questions` are the names in the list that resemble an existing name, and that no option explains.
 """
 
 from __future__ import annotations
@@ -49,7 +53,11 @@ class OptionsRefused(Exception):
 
 @dataclass(frozen=True, slots=True)
 class ListOptions:
-    """The options of the command. Each text in them has the form WORD=MEANING."""
+    """The options of the command. Each text in them has the form WORD=MEANING.
+
+    `columns`, `classes` and `roles` are the values of `--column`, `--class` and `--role`. A class is a kind
+    of organisation.
+    """
 
     columns: Sequence[str] = ()
     classes: Sequence[str] = ()
@@ -74,7 +82,8 @@ class ListOptions:
         That is so in a terminal, and with any option other than `--dry-run`. A script that passes no options
         relies on every new name being imported.
         """
-        return replace(self, is_dry_run=False) != ListOptions()
+        default_options = ListOptions()  # `has_terminal` is False by default, so a terminal also differs
+        return replace(self, is_dry_run=False) != default_options
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,35 +110,45 @@ def plan_list_import(tx: Transaction, text: str, options: ListOptions) -> tuple[
     Raises `ListRefused` or `OptionsRefused`.
     """
     overrides = [_normalise_meaning(tx, override) for override in _parse_overrides(options)]
-    flags = ((ALL_NEW_CHOICE, options.are_all_new), (SKIP_PROBLEMS_CHOICE, options.skips_problems))
-    choices: Choices = (
-        *((a.choice_name, a.meaning) for a in overrides),
-        *((name, "yes") for name, is_set in flags if is_set),
-    )
+    choices = _build_choices(overrides, options)
     try:
         parsed_list = parse_import_list(tx, text, load_localizers(), choices, infers_names=True)
     except ListUnclear as error:
-        _check_columns(overrides, error.columns)
+        _check_columns(overrides, error.columns)  # a wrong option is reported instead of the list's problems
         raise
     _check_columns(overrides, parsed_list.columns)
     _check_lines(overrides, parsed_list)
     plan = plan_import(tx, parsed_list, choices)
-    # If the name in a `--same` option would still be added as new, the other name was not found.
-    merged_choices = {
-        build_choice_name(SAME_NAME_CHOICE, similar.name)
-        for similar in plan.similar
-        if similar.answer == similar.other
-    }
-    new_name_choices = {build_choice_name(SAME_NAME_CHOICE, row.name) for row in plan.new_organisations} | {
-        build_choice_name(SAME_NAME_CHOICE, name)
-        for name in (*plan.new_groups, *(entry.name for entry in plan.new_people))
-    }
-    for override in overrides:
-        if override.choice_name in new_name_choices - merged_choices:
-            raise override.build_error(f"{quote_text(override.meaning)} was not found")
+    _check_same_names(overrides, plan)
     if plan.open_questions and options.stops_at_similar_names:
         raise OptionsRefused([*_describe_similar_names(plan), _SIMILAR_NAMES_REMEDY])
     return parsed_list, plan
+
+
+def _build_choices(overrides: Sequence[_Override], options: ListOptions) -> Choices:
+    choices = [(override.choice_name, override.meaning) for override in overrides]
+    if options.are_all_new:
+        choices.append((ALL_NEW_CHOICE, "yes"))
+    if options.skips_problems:
+        choices.append((SKIP_PROBLEMS_CHOICE, "yes"))
+    return tuple(choices)
+
+
+def _check_same_names(overrides: Sequence[_Override], plan: ImportPlan) -> None:
+    """Refuses `--same NAME=OTHER` if NAME would still be added as new, because OTHER was not found."""
+    new_names = [
+        *(row.name for row in plan.new_organisations),
+        *plan.new_groups,
+        *(person.name for person in plan.new_people),
+    ]
+    # If a choice has merged two similar names, `answer` is the other name.
+    merged_names = [similar.name for similar in plan.similar if similar.answer == similar.other]
+    choices_for_new_names = {build_choice_name(SAME_NAME_CHOICE, name) for name in new_names}
+    choices_for_merged_names = {build_choice_name(SAME_NAME_CHOICE, name) for name in merged_names}
+    unmerged_choices = choices_for_new_names - choices_for_merged_names
+    for override in overrides:
+        if override.choice_name in unmerged_choices:
+            raise override.build_error(f"{quote_text(override.meaning)} was not found")
 
 
 def _describe_similar_names(plan: ImportPlan) -> list[str]:
@@ -156,40 +175,45 @@ def _parse_overrides(options: ListOptions) -> Iterator[_Override]:
         for text in texts:
             word, equals, meaning = (part.strip() for part in text.rpartition("="))
             if not (equals and meaning):
-                raise _Override(option, text, "").build_error("use the format WORD=MEANING")
+                raise _Override(option, word=text, meaning="").build_error("use the format WORD=MEANING")
             yield _Override(option, word, meaning)
 
 
 def _normalise_meaning(tx: Transaction, override: _Override) -> _Override:
     """Returns the override with its meaning spelled as the importer expects. Refuses an unknown meaning."""
     community = tx.community
-    meaning = fold_text(override.meaning)
+    is_of_people = community.is_club  # its members are people instead of organisations
+    typed = fold_text(override.meaning)
+    # `spellings` maps each meaning that the operator may type to the importer's word for it.
     if override.option == COLUMN_CHOICE:
-        meanings = list_meanings(is_of_people=community.is_club)
-        stored_meanings = {
-            _format_column_meaning(column_meaning): column_meaning for column_meaning in (*meanings, LEFT_OUT)
-        }
-    elif override.option == "class":
-        stored_meanings = {kind.slug: kind.slug for kind in community.kinds}
-        meaning = kind.slug if (kind := find_kind(community.kinds, meaning)) else meaning
+        meanings = (*list_meanings(is_of_people=is_of_people), LEFT_OUT)
+        spellings = {_format_column_meaning(meaning): meaning for meaning in meanings}
+    elif override.option == "class":  # a kind of organisation
+        spellings = {kind.slug: kind.slug for kind in community.kinds}
+        if named_kind := find_kind(community.kinds, typed):
+            typed = named_kind.slug
     elif override.option == "role":
-        roles = list_role_names([load_localizers()("en")], is_of_people=community.is_club)
-        stored_meanings = {role: role for _, role in roles} | {"member": "representative"}
+        english = load_localizers()("en")
+        roles = list_role_names([english], is_of_people=is_of_people)
+        # An ordinary member of a group has the role "representative".
+        spellings = {role: role for _word, role in roles} | {"member": "representative"}
     elif override.option == LINE_CHOICE:
-        stored_meanings = {reading: reading for reading in (READ_AS_ENTRY, READ_AS_HEADINGS, LEFT_OUT)}
-    else:
+        spellings = {reading: reading for reading in (READ_AS_ENTRY, READ_AS_HEADINGS, LEFT_OUT)}
+    else:  # `--same` accepts any name
         return override
-    if meaning not in stored_meanings:
-        raise override.build_error(
-            f"{quote_text(override.meaning)} is unknown; {suggest_word(meaning, stored_meanings)}"
-        )
-    return _Override(override.option, override.word, stored_meanings[meaning])
+    if typed not in spellings:
+        suggestion = suggest_word(typed, spellings)
+        raise override.build_error(f"{quote_text(override.meaning)} is unknown; {suggestion}")
+    return _Override(override.option, override.word, spellings[typed])
 
 
 def _check_lines(overrides: Sequence[_Override], parsed_list: ParsedList) -> None:
-    """Refuses a `--line` option unless the importer is in doubt about that line."""
-    # A row is a pair of its line number and its cells.
-    doubtful_lines = {str(doubt.row[0]) for doubt in parsed_list.doubts}
+    """Refuses a `--line` option unless the importer has listed that line among its `doubts`.
+
+    These are the lines that the operator may want to have read in another way.
+    """
+    doubtful_rows = (doubt.row for doubt in parsed_list.doubts)
+    doubtful_lines = {str(line_number) for line_number, _cells in doubtful_rows}
     for override in overrides:
         if override.option == LINE_CHOICE and override.word not in doubtful_lines:
             raise override.build_error("use a line number from the table")
@@ -210,13 +234,19 @@ def _check_columns(overrides: Sequence[_Override], columns: Sequence[Column]) ->
 
 
 def suggest_options(error: ListUnclear) -> str:
-    """Returns a hint that names the options which may solve the list's problems."""
+    """Returns a hint that names the options which may solve the list's problems.
+
+    `error.lacks_names` means that the importer cannot tell which column holds the names. `error.can_skip`
+    means that it would help to leave out the lines with problems.
+    """
     faulty_columns = {problem.column for problem in error.problems}
     options = [
-        f'--{subject} "WORD={subject.upper()}"' for subject in ("class", "role") if subject in faulty_columns
+        f'--{option} "WORD={option.upper()}"' for option in ("class", "role") if option in faulty_columns
     ]
     meaning = "person" if error.lacks_names else "MEANING"
-    options += [f'--column "HEADING={meaning}"', *(["--skip-problems"] if error.can_skip else ())]
+    options.append(f'--column "HEADING={meaning}"')
+    if error.can_skip:
+        options.append("--skip-problems")
     headings = ", ".join(quote_text(column.label) for column in error.columns)
     return f"Nothing was changed. These options may help: {', '.join(options)}. The headings are {headings}."
 
@@ -239,6 +269,16 @@ def describe_plan(
 ) -> Iterator[str]:
     """Yields the lines that summarise an import. `is_done` is False for a dry run."""
     verb = "Added" if is_done else "Would add"
+    yield from _describe_counts(verb, parsed_list, plan)
+    yield from _describe_names(plan)
+    yield from _describe_columns(parsed_list)
+    # The notes say what is left out, and why.
+    yield from (str(to_file_problem(file_name, note)) for note in plan.notes.collect())
+
+
+def _describe_counts(verb: str, parsed_list: ParsedList, plan: ImportPlan) -> Iterator[str]:
+    """Yields how many organisations, people, groups and roles are new. `verb` begins each line."""
+    # `rows` are the list's organisations. A list of people need not name any.
     if parsed_list.rows or not parsed_list.has_people:
         added = format_count(len(plan.new_organisations), "organisation", "organisations")
         known = format_count(
@@ -253,23 +293,33 @@ def describe_plan(
         yield f"{verb} {format_count(new_count, 'person', 'people')}; {known} already known."
         groups = format_count(len(plan.new_groups), "group", "groups")
         yield f"{verb} {groups} and {format_count(plan.count_memberships(), 'role', 'roles')} in groups."
+
+
+def _describe_names(plan: ImportPlan) -> Iterator[str]:
+    """Yields the names of the groups, people and organisations that the operator should know about."""
     for label, names in (
         ("New groups", list(plan.new_groups)),
+        # These people are known, but have no confirmed organisation yet.
         ("Confirmed by the list", [entry.label for entry in plan.people if entry.is_unconfirmed]),
         ("Skipped, because their membership has ended", plan.ended),
         ("No delegate is listed for", plan.without_delegate),
     ):
-        more = f" and {len(names) - _MAX_NAMES_SHOWN} more" if len(names) > _MAX_NAMES_SHOWN else ""
         if names:
-            yield f"{label}: {', '.join(map(quote_text, names[:_MAX_NAMES_SHOWN]))}{more}."
+            shown = ", ".join(map(quote_text, names[:_MAX_NAMES_SHOWN]))
+            hidden_count = len(names) - _MAX_NAMES_SHOWN
+            more = f" and {hidden_count} more" if hidden_count > 0 else ""
+            yield f"{label}: {shown}{more}."
+
+
+def _describe_columns(parsed_list: ParsedList) -> Iterator[str]:
+    """Yields what the importer has guessed about the columns, and which it has ignored."""
     if not any(column.heading for column in parsed_list.columns):
         readings = (
-            f"{list_column.number}={_format_column_meaning(list_column.meaning)}"
-            for list_column in parsed_list.columns
-            if list_column.meaning
+            f"{column.number}={_format_column_meaning(column.meaning)}"
+            for column in parsed_list.columns
+            if column.meaning
         )
         yield f"The list has no headings. Its columns are read as {', '.join(readings)}."
     yield from _describe_inferred_columns(parsed_list.columns)
     if parsed_list.ignored_columns:
         yield f"Ignored columns: {', '.join(map(quote_text, parsed_list.ignored_columns))}."
-    yield from (str(to_file_problem(file_name, note)) for note in plan.notes.collect())

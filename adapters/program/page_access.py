@@ -11,10 +11,12 @@ from bot.domain.people.people import Platform
 def list_platforms_without_pages(settings: Settings, url: str) -> frozenset[Platform]:
     """Returns Slack if it uses Socket Mode and `url` works only on this machine, and otherwise nothing.
 
-    In Socket Mode, Plenary opens the connection itself. Without it, Slack can reach this machine, so the
-    pages may be reachable too.
+    In Socket Mode, which needs an app token, Plenary opens the connection to Slack itself. Without Socket
+    Mode, Slack must be able to reach this machine, so the pages may be reachable too.
     """
     uses_socket_mode = any(
         workspace.app_token.get_secret_value() for workspace in settings.connections(SLACK)
     )
-    return frozenset({Platform.SLACK} if uses_socket_mode and is_local_url(url) else ())
+    if uses_socket_mode and is_local_url(url):
+        return frozenset({Platform.SLACK})
+    return frozenset()

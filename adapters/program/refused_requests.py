@@ -62,6 +62,8 @@ class RefusedRequests:
         if self._day != self._now().date():
             self._day = self._now().date()
             self._counts.clear()
+        # `chat.causes` has only the reasons that point to a wrong setting. A reason is a text in the
+        # response, and its cause is the explanation for the operator.
         for reason in chat.causes:
             if reason.encode() in response_body:
                 self._counts[join_key(chat.platform.value, reason)] += 1

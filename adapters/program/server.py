@@ -105,17 +105,18 @@ def count_inherited_sockets() -> int:
 
     systemd keeps them open during a restart, so that clients wait in the queue instead of being refused.
     """
-    return int(os.getenv("LISTEN_FDS", "0")) if os.getenv("LISTEN_PID") == str(os.getpid()) else 0
+    if os.getenv("LISTEN_PID") != str(os.getpid()):
+        return 0
+    return int(os.getenv("LISTEN_FDS", "0"))
 
 
 def notify_systemd_ready() -> None:
     """Tells systemd that the server is running (sd_notify), so that it can restart the next replica."""
     if socket_path := os.getenv("NOTIFY_SOCKET"):
+        if socket_path.startswith("@"):  # an abstract socket, whose real name begins with a null byte
+            socket_path = "\0" + socket_path.removeprefix("@")
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notify_socket:
-            # A leading "@" means an abstract socket, whose real name begins with a null byte.
-            notify_socket.sendto(
-                b"READY=1", socket_path.replace("@", "\0", 1) if socket_path[0] == "@" else socket_path
-            )
+            notify_socket.sendto(b"READY=1", socket_path)
 
 
 def require_free_port(setting: str, host: str, port: int) -> None:
@@ -127,21 +128,21 @@ def require_free_port(setting: str, host: str, port: int) -> None:
     try:
         socket.create_server((host.strip("[]"), port), family=family).close()
     except OSError as error:
+        # An unknown host name has a negative number, for which `strerror` has no text.
         reason = os.strerror(error.errno) if error.errno and error.errno > 0 else str(error)
-        raise SettingsErrors(
-            [
-                (
-                    f"{setting}: cannot listen on {host}:{port} ({reason}); "
-                    "stop the other program or change the port"
-                )
-            ]
-        ) from None
+        problem = (
+            f"{setting}: cannot listen on {host}:{port} ({reason}); stop the other program or change the port"
+        )
+        raise SettingsErrors([problem]) from None
 
 
 def describe_address(listener: socket.socket) -> str:
     """Returns the URL of a listening socket, or its path if it is a Unix socket."""
     name = listener.getsockname()
-    return name if isinstance(name, str) else f"http://{name[0]}:{name[1]}"
+    if isinstance(name, str):
+        return name
+    host, port = name[:2]
+    return f"http://{host}:{port}"
 
 
 async def serve(

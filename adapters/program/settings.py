@@ -26,7 +26,7 @@ MAX_PORT = 65535
 _HOST = re.compile(r"([A-Za-z0-9.-]+|\[[0-9A-Fa-f:.]+\])(:[1-9][0-9]{0,4})?")
 """A host name, or an IPv6 address in brackets, with an optional port."""
 _SECRETARY_ACCOUNT = re.compile(rf"(?:({'|'.join(CHATS_BY_SECTION)}):([^/\s]+)/([^/\s]+)|web:(\S+@\S+))")
-"""Matches `PLATFORM:TENANT/USER` (groups 1 to 3) or `web:EMAIL` (group 4)."""
+"""Matches an account such as `slack:T01/U02` (groups 1 to 3) or `web:ada@example.org` (group 4)."""
 
 
 class SettingsErrors(Exception):
@@ -51,23 +51,30 @@ class Settings(BaseModel):
     community: str = "logistics"
     """The path of a community file, or the name of a built-in community."""
     secretaries: tuple[str, ...] = ()
+    """The email addresses or chat accounts of the first secretaries."""
     url: str = ""
     """The public URL that members open, or "" if there is none."""
     board: Literal["off", "members", "public"] = "members"
+    """Who sees the board, the web page with recent decisions, the groups and the next meeting."""
     metrics: str = "127.0.0.1:9464"
     """HOST:PORT at which metrics are served, or "" to turn them off."""
     keys: Path | None = None
+    """The keys folder, or None for the default. See `keys_folder`."""
     file_quota: int = 0
     """The megabytes available for members' files. With 0, new files are kept only as links."""
     secret_key: SecretStr = SecretStr("")
+    """One or more keys, separated by commas. See `secret_keys`."""
     webhook_hosts: tuple[str, ...] = ()
+    """The hosts to which webhooks may send events."""
     smtp_url: SecretStr = SecretStr("")
     smtp_secret_expires: ExpiryDate | None = None
+    """The day on which the client secret for Microsoft 365 email expires."""
     mail_from: Annotated[str, Field(validate_default=True)] = ""
 
     @field_validator("secretaries")
     @classmethod
     def _check_secretaries(cls, values: tuple[str, ...]) -> tuple[str, ...]:
+        # A bare email address is short for `web:ADDRESS`.
         keys = tuple(f"web:{value}" if "@" in value and ":" not in value else value for value in values)
         for key in keys:
             if not _SECRETARY_ACCOUNT.fullmatch(key):
@@ -85,8 +92,9 @@ class Settings(BaseModel):
     @field_validator("metrics")
     @classmethod
     def _check_metrics(cls, value: str) -> str:
-        port = re.fullmatch(r"[^\s/]+:(\d{1,5})", value)
-        if value and not (port and int(port[1]) <= MAX_PORT):
+        address = re.fullmatch(r"[^\s/]+:(?P<port>\d{1,5})", value)
+        is_valid = address is not None and int(address["port"]) <= MAX_PORT
+        if value and not is_valid:
             raise ValueError(
                 "use ADDRESS:PORT, such as 127.0.0.1:9464, or leave it empty to turn metrics off"
             )
@@ -118,6 +126,7 @@ class Settings(BaseModel):
         if value.get_secret_value():
             # The sender is a placeholder. `_check_sender` checks the real one.
             parse_server(value.get_secret_value(), "Plenary <plenary@example.org>")
+            # As in `_check_hosts`, "unknown" avoids a second error if the URL is itself invalid.
             if not info.data.get("url", "unknown"):
                 raise ValueError("also needs PLENARY_URL, for the links in emails")
         return value
@@ -169,13 +178,17 @@ class Settings(BaseModel):
 
     @property
     def keys_folder(self) -> Path:
-        """The folder for the keys of encrypted votes. The default is inside the data folder."""
+        """The folder for the keys of encrypted votes, and for other files that must stay out of backups.
+
+        The default is inside the data folder.
+        """
         return self.keys or self.data / "keys"
 
     @property
     def secret_keys(self) -> tuple[str, ...]:
         """Secrets that protect stored tokens: the first one encrypts, all of them decrypt."""
-        return tuple(key for part in self.secret_key.get_secret_value().split(",") if (key := part.strip()))
+        keys = (part.strip() for part in self.secret_key.get_secret_value().split(","))
+        return tuple(key for key in keys if key)
 
     @property
     def stores_files(self) -> bool:
@@ -193,10 +206,12 @@ class Settings(BaseModel):
     def list_secretary_identities(self) -> tuple[IdentityKey, ...]:
         """Returns the accounts that become secretaries if there is no secretary yet."""
         matches = (_SECRETARY_ACCOUNT.fullmatch(value) for value in self.secretaries)
-        return tuple(
-            IdentityKey(Platform(match[1]), match[2], match[3])
-            if match[1]
-            else IdentityKey(Platform.WEB, "web", match[4])
-            for match in matches
-            if match
-        )
+        return tuple(_build_identity(match) for match in matches if match)
+
+
+def _build_identity(account: re.Match[str]) -> IdentityKey:
+    """Converts a match of `_SECRETARY_ACCOUNT`."""
+    platform, tenant, user, email = account.groups()
+    if platform:
+        return IdentityKey(Platform(platform), tenant, user)
+    return IdentityKey(Platform.WEB, "web", email)

@@ -5,7 +5,9 @@
 connection with a section of its own, such as `[[slack]]`. Variables such as `SLACK_BOT_TOKEN` can describe
 one more connection per platform.
 
-A `tree` is the settings as nested dictionaries and lists, in the structure of the file.
+A `tree` is the settings as nested dictionaries and lists, in the structure of the file. A `chat` describes
+one platform: `chat.variables` maps its variables to the fields of a connection, and `chat.connections` is the
+type of its tuple of connections.
 """
 
 from __future__ import annotations
@@ -59,6 +61,7 @@ _SECTION_FIELDS: dict[str, Any] = {name: (chat.connections, ()) for name, chat i
 """The type and the default of each chat platform's field, as `create_model` takes them."""
 _AT_TOP_OF_FILE = "at the top of the file, above the first section"
 _SETTINGS_MODEL = create_model("Settings", __base__=Settings, **_SECTION_FIELDS)
+"""`Settings` with one more field for each chat platform, which holds its connections."""
 
 
 def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
@@ -67,30 +70,22 @@ def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
     `environ` defaults to the program's environment. Only in that case, and only if the environment names no
     settings file, community or secretaries, does it read `plenary.toml` in the current folder.
     """
-    skips_default_file = environ is not None or any(map(os.environ.get, _COMMUNITY_VARIABLES))
-    default_file = (
-        DEFAULT_SETTINGS_FILE if not skips_default_file and os.access(DEFAULT_SETTINGS_FILE, os.F_OK) else ""
-    )
+    default_file = ""
+    if environ is None:
+        environ = os.environ
+        default_file = _find_default_file()
     # A byte order mark at the start of an environment file ends up in the first variable's name.
-    raw_environ = os.environ if environ is None else environ
-    environ = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in raw_environ.items()}
-    path = environ.get("PLENARY_SETTINGS") or default_file
-    tree, file_variables = _read_settings_file(path) if path else ({}, {})
-    tree = _clean_values(tree)
-    environ = {**{name: strip_quotes(value) for name, value in file_variables.items()}, **environ}
+    given_variables = {name.lstrip("\ufeff"): strip_quotes(value) for name, value in environ.items()}
+    path = given_variables.get("PLENARY_SETTINGS") or default_file
+    file_tree, file_variables = _read_settings_file(path) if path else ({}, {})
+    variables = {name: strip_quotes(value) for name, value in file_variables.items()} | given_variables
+    tree = _apply_variables(_clean_values(file_tree), variables)
+
     problems = [
         f"{name}: there is no such setting"
-        for name in environ
+        for name in variables
         if name.startswith("PLENARY_") and name not in ENVIRONMENT_VARIABLES
     ]
-    # A variable replaces the file's value, but a connection is added to those in the file.
-    for name, value in nest_variables(environ).items():
-        file_connections = tree.get(name, []) if name in CHATS_BY_SECTION else []
-        tree[name] = (
-            [*file_connections, *(connection for connection in value if connection not in file_connections)]
-            if name in CHATS_BY_SECTION
-            else value
-        )
     try:
         settings = _SETTINGS_MODEL.model_validate(tree)
     except ValidationError as error:
@@ -102,13 +97,33 @@ def read_settings(environ: Mapping[str, str] | None = None) -> Settings:
     return settings
 
 
+def _find_default_file() -> str:
+    """Returns the default settings file, or "" if it is missing or the environment describes a community."""
+    if any(os.environ.get(name) for name in _COMMUNITY_VARIABLES):
+        return ""
+    return DEFAULT_SETTINGS_FILE if os.access(DEFAULT_SETTINGS_FILE, os.F_OK) else ""
+
+
+def _apply_variables(file_tree: Mapping[str, Any], variables: Mapping[str, str]) -> dict[str, Any]:
+    """Returns the combined tree. A variable replaces the file's value, but a connection is added."""
+    tree = dict(file_tree)
+    for name, value in nest_variables(variables).items():
+        if name in CHATS_BY_SECTION:
+            file_connections = tree.get(name, [])
+            new_connections = [connection for connection in value if connection not in file_connections]
+            tree[name] = [*file_connections, *new_connections]
+        else:
+            tree[name] = value
+    return tree
+
+
 def nest_variables(environ: Mapping[str, str]) -> dict[str, Any]:
     """Converts variables to the structure of the settings file."""
-    singles = {
-        section: _read_variables(environ, chat.variables) for section, chat in CHATS_BY_SECTION.items()
-    }
-    connections = {section: [single] for section, single in singles.items() if single}
-    return {**_read_variables(environ, _FIELDS_BY_VARIABLE), **connections}
+    tree = _read_variables(environ, _FIELDS_BY_VARIABLE)
+    for section, chat in CHATS_BY_SECTION.items():
+        if connection := _read_variables(environ, chat.variables):
+            tree[section] = [connection]
+    return tree
 
 
 def _read_variables(environ: Mapping[str, str], names: Mapping[str, str]) -> dict[str, Any]:
@@ -124,7 +139,7 @@ def _clean_values(tree: Mapping[str, Any]) -> dict[str, Any]:
     values = {name: value.strip() if isinstance(value, str) else value for name, value in tree.items()}
     for name in _LIST_FIELDS & values.keys():
         if isinstance(values[name], str):
-            values[name] = [*filter(None, re.split(r"[,;\s]+", values[name]))]
+            values[name] = [item for item in re.split(r"[,;\s]+", values[name]) if item]
     return {name: value for name, value in values.items() if value not in ("", []) or name == "metrics"}
 
 
@@ -133,29 +148,40 @@ def _read_settings_file(path: str) -> tuple[dict[str, Any], Mapping[str, str]]:
 
     If the first line with content has the form NAME=value, the file is read as variables.
     """
+    lines = _read_lines(path)
+    content_lines = (line for line in map(str.strip, lines) if _has_content(line))
+    if _VARIABLE_LINE.fullmatch(next(content_lines, "")):
+        return {}, _parse_variables(path, lines)
+    return _parse_toml(path, lines), {}
+
+
+def _read_lines(path: str) -> list[str]:
     try:
-        lines = decode_text(Path(path).read_bytes()).replace("\r\n", "\n").replace("\r", "\n").split("\n")
+        text = decode_text(Path(path).read_bytes())
     except OSError as error:
         raise _build_file_error(f"{path} cannot be read ({error.strerror})") from None
     except UnicodeDecodeError as error:
         location = f"{path}, line {get_error_line(error)}"
         raise _build_file_error(f"{location}: not UTF-8; save the file as UTF-8") from None
-    first_line = next(
-        (line_number for line_number in map(str.strip, lines) if line_number and line_number[0] != "#"), ""
-    )
-    if _VARIABLE_LINE.fullmatch(first_line):
-        return {}, _parse_variables(path, lines)
+    return text.replace("\r\n", "\n").replace("\r", "\n").split("\n")
+
+
+def _has_content(stripped_line: str) -> bool:
+    return bool(stripped_line) and not stripped_line.startswith("#")
+
+
+def _parse_toml(path: str, lines: list[str]) -> dict[str, Any]:
+    text = "\n".join(lines)
     try:
-        return tomllib.loads("\n".join(lines)), {}
+        return tomllib.loads(text)
     except tomllib.TOMLDecodeError as error:
         match = _TOML_ERROR_LINE.search(str(error))
         # An error without a line number is at the end of the file.
-        line_number = int(match[1]) if match else len("\n".join(lines).rstrip().split("\n"))
+        last_line_number = text.rstrip().count("\n") + 1
+        line_number = int(match[1]) if match else last_line_number
         if _TYPOGRAPHIC_CHARACTER.search(lines[line_number - 1]):
-            what = (
-                f"{path}, line {line_number}: found curly quotation marks or no-break spaces; use plain ones"
-            )
-            raise _build_file_error(what) from None
+            what = "found curly quotation marks or no-break spaces; use plain ones"
+            raise _build_file_error(f"{path}, line {line_number}: {what}") from None
         raise _build_file_error(f"{path} is not valid TOML: {error}") from None
 
 
@@ -166,11 +192,12 @@ def _build_file_error(what: str) -> SettingsErrors:
 def _parse_variables(path: str, lines: list[str]) -> dict[str, str]:
     variables = {}
     for number, line in enumerate(map(str.strip, lines), 1):
-        if line and line[0] != "#":
+        if _has_content(line):
             variable = _VARIABLE_LINE.fullmatch(line)
             if not variable:
                 raise _build_file_error(f"{path}, line {number}: use NAME=value, as on the previous lines")
-            variables[variable[1]] = variable[2]
+            name, value = variable.groups()
+            variables[name] = value
     return variables
 
 
@@ -179,49 +206,59 @@ def _describe_misplaced(error: Any) -> list[str]:  # noqa: ANN401 - pydantic's o
 
     `error` is one entry of a pydantic `ValidationError`. For other errors the list is empty.
     """
-    if error["type"] not in ("extra_forbidden", "unexpected_keyword_argument"):
+    is_unknown_key = error["type"] in ("extra_forbidden", "unexpected_keyword_argument")
+    if not is_unknown_key:
         return []
-    *parents, name = error["loc"]
+    *parents, name = error["loc"]  # the path of the key, such as ("slack", 0, "url")
     value = error["input"]
     tables = [value] if isinstance(value, dict) else _list_tables(value)
-    if tables:
-        section = f"in [{name}]"
-        names = [key for table in tables for key in table]
+    if tables:  # an invented section, so all keys in it are misplaced
+        actual_location = f"in [{name}]"
+        keys = [key for table in tables for key in table]
     else:
-        section = f"in [[{parents[0]}]]" if parents else _AT_TOP_OF_FILE
-        names = [name]
-    locations_by_key = {key: _list_valid_locations(key) for key in names}
+        actual_location = f"in [[{parents[0]}]]" if parents else _AT_TOP_OF_FILE
+        keys = [name]
+    valid_locations_by_key = {key: _list_valid_locations(key) for key in keys}
     return [
-        f"{key}: belongs {' or '.join(locations)}, not {section}"
-        for key, locations in locations_by_key.items()
-        if locations and section not in locations
+        f"{key}: belongs {' or '.join(valid_locations)}, not {actual_location}"
+        for key, valid_locations in valid_locations_by_key.items()
+        if valid_locations and actual_location not in valid_locations
     ]
 
 
 def _list_valid_locations(name: str) -> list[str]:
     """Returns where in the file a setting with this name is allowed, such as “in [[slack]]”."""
-    sections = [
-        f"in [[{section}]]"
-        for section, chat in CHATS_BY_SECTION.items()
-        # `chat.connections` is the type `tuple[C, ...]`, so this looks among the fields of `C`.
-        if name in get_annotations(get_args(chat.connections)[0])
-    ]
-    return [_AT_TOP_OF_FILE] if name in Settings.model_fields else sections
+    if name in Settings.model_fields:
+        return [_AT_TOP_OF_FILE]
+    locations = []
+    for section, chat in CHATS_BY_SECTION.items():
+        connection_class = get_args(chat.connections)[0]  # the `C` in the type `tuple[C, ...]`
+        if name in get_annotations(connection_class):
+            locations.append(f"in [[{section}]]")
+    return locations
 
 
 def _describe_error(error: Any) -> str:  # noqa: ANN401 - pydantic's own shape
-    """Describes an error under the name that the operator used. Leaves out the value, which may be secret."""
-    path = [str(part) for part in error["loc"]]
-    fields = CHATS_BY_SECTION[path[0]].variables if path[0] in CHATS_BY_SECTION else _FIELDS_BY_VARIABLE
-    names = [name for name, field in fields.items() if field in (path[0], path[-1])]
+    """Describes an error under the name of its variable, or under its path in the file if it has none.
+
+    Leaves out the value, which may be secret.
+    """
+    path = [str(part) for part in error["loc"]]  # such as ["url"] or ["slack", "0", "bot_token"]
+    top_key = path[0]
+    last_key = path[-1]
+    chat = CHATS_BY_SECTION.get(top_key)
+    fields_by_variable = chat.variables if chat else _FIELDS_BY_VARIABLE
+    variables = [variable for variable, field in fields_by_variable.items() if field in (top_key, last_key)]
+    name = variables[0] if variables else ".".join(path)
     message = "is missing" if error["type"] == "missing" else error["msg"].removeprefix("Value error, ")
-    return f"{names[0] if names else '.'.join(path)}: {message}"
+    return f"{name}: {message}"
 
 
 def strip_quotes(value: str) -> str:
     """Removes quotation marks around a value, because some programs pass them on."""
     value = value.strip()
-    return value[1:-1].strip() if len(value) > 1 and value[0] + value[-1] in _QUOTE_PAIRS else value
+    is_quoted = len(value) > 1 and value[0] + value[-1] in _QUOTE_PAIRS
+    return value[1:-1].strip() if is_quoted else value
 
 
 def hide_secrets(text: str) -> str:
@@ -234,9 +271,9 @@ def write_settings_file(path: Path, tree: Mapping[str, Any]) -> None:
     top_level_values = [(name, value) for name, value in tree.items() if not _list_tables(value)]
     parts = ["".join(_format_toml_lines(top_level_values))]
     for name, value in tree.items():
-        parts += [
-            f"[[{name}]]\n{''.join(_format_toml_lines(table.items()))}" for table in _list_tables(value)
-        ]
+        for table in _list_tables(value):
+            body = "".join(_format_toml_lines(table.items()))
+            parts.append(f"[[{name}]]\n{body}")
     replace_private_file(path, "\n".join(parts).encode())
 
 

@@ -80,23 +80,25 @@ class NewCommunity:
 
     @property
     def start_time(self) -> str:
-        return self.hour or MEETING_DEFAULTS[self.members][1]
+        _meeting_name, default_hour = MEETING_DEFAULTS[self.members]
+        return self.hour or default_hour
 
     @property
     def day_name(self) -> str:
         """The day in words, such as “second Thursday”."""
-        return f"{_ORDINALS[self.day[:-2]]} {_WEEKDAYS[self.day[-2:]]}"
+        ordinal = self.day[:-2]
+        weekday_code = self.day[-2:]
+        return f"{_ORDINALS[ordinal]} {_WEEKDAYS[weekday_code]}"
 
     def _format_rule(self) -> str:
-        return f"{MEETING_RHYTHMS[self.rhythm][0]};BYDAY={self.day}"
+        rule, _months = MEETING_RHYTHMS[self.rhythm]
+        return f"{rule};BYDAY={self.day}"
 
     def find_first_meeting(self, today: date) -> date | None:
         """Returns the date of the first meeting, or None if the community does not meet regularly."""
-        return (
-            find_first_day(self._format_rule(), today + FIRST_MEETING_NOTICE)
-            if self.rhythm in MEETING_RHYTHMS
-            else None
-        )
+        if self.rhythm not in MEETING_RHYTHMS:
+            return None
+        return find_first_day(self._format_rule(), today + FIRST_MEETING_NOTICE)
 
     def format_file(self, today: date) -> str:
         """Returns the text of the community file."""
@@ -110,10 +112,11 @@ class NewCommunity:
             plenary=f"the {meeting_name}",
         )
         if first_date := self.find_first_meeting(today):
+            _rule, months = MEETING_RHYTHMS[self.rhythm]
             text += _CALENDAR_TEMPLATE.format(
                 day_name=self.day_name,
                 day=self.day,
-                months=MEETING_RHYTHMS[self.rhythm][1],
+                months=months,
                 title=meeting_name.capitalize(),
                 rule=self._format_rule(),
                 first=first_date,
@@ -124,10 +127,13 @@ class NewCommunity:
 
 def format_rule_day(ordinal: int, weekday: int) -> str:
     """Returns a BYDAY value: 1TU for `ordinal` 1 (the first in the month) and `weekday` 1 (Monday is 0)."""
-    return f"{-1 if ordinal == LAST_IN_MONTH else ordinal}{[*_WEEKDAYS][weekday]}"
+    position = -1 if ordinal == LAST_IN_MONTH else ordinal
+    weekday_code = list(_WEEKDAYS)[weekday]
+    return f"{position}{weekday_code}"
 
 
 def _make_slug(name: str) -> str:
+    """Returns a slug that begins with a letter: “3 Rivers Choir” becomes "rivers-choir"."""
     slug = "-".join(re.findall("[a-z0-9]+", fold_text(name)))
     return slug.lstrip("-0123456789")[:MAX_SLUG_LENGTH].rstrip("-") or "community"
 
@@ -135,10 +141,9 @@ def _make_slug(name: str) -> str:
 def find_local_zone() -> str:
     """Returns the name of this machine's time zone, or "UTC" if it has none."""
     name_or_path = os.environ.get("TZ", "").removeprefix(":") or "/etc/localtime"
-    # A path is usually a link to a file such as /usr/share/zoneinfo/Europe/Rome.
-    zone = (
-        os.path.realpath(name_or_path).rpartition("/zoneinfo/")[2]
-        if name_or_path.startswith("/")
-        else name_or_path
-    )
+    if name_or_path.startswith("/"):
+        # A path is usually a link to a file such as /usr/share/zoneinfo/Europe/Rome.
+        _, _, zone = os.path.realpath(name_or_path).rpartition("/zoneinfo/")
+    else:
+        zone = name_or_path
     return zone if zones.is_iana_zone(zone) and not zone.startswith("Etc/") else "UTC"

@@ -38,6 +38,8 @@ def parse_name(typed: str) -> str:
 
 def parse_day(typed: str) -> str:
     """Converts a day such as “first Tuesday” to its form in a recurrence rule: 1TU."""
+    # Reuse the parser for repeating meetings. It finds no `rhythms` if the text has any unrelated word.
+    # `ordinal` says which of the month's Tuesdays, for example, is meant.
     repetition = parse_repetition(f"monthly {typed}", load_localizers()("en").vocabulary)
     if not repetition.rhythms or repetition.ordinal is None or repetition.weekday is None:
         raise WrongAnswer("Enter only the day of the month, such as “first Tuesday” or “last Friday”.")
@@ -47,8 +49,10 @@ def parse_day(typed: str) -> str:
 def parse_hour(typed: str) -> str:
     """Converts a time such as “7pm” to 19:00."""
     now = Clock().now()
-    day = f"{now.year + 1}-06-15"  # after a date, “19h” is a time of day and not a duration
+    # Put any future date before the text, so that “19h” is read as a time of day and not as a duration.
+    day = f"{now.year + 1}-06-15"
     dates = find_dates(f"{day} {typed}", now, "UTC", load_localizers()("en").vocabulary)
+    # The result must be only that date with a time, such as "2028-06-15 19:00".
     match = re.fullmatch(rf"{day} (\d\d:\d\d)", " ".join(dates))
     if match is None:
         raise WrongAnswer("Enter a time without a time zone, such as 7pm, 9am or 19:30.")
@@ -91,17 +95,17 @@ def parse_community_options(
         except WrongAnswer as error:
             problems.append(f"--{option}: {error}")
     if given_options and has_file:
+        first_option = next(iter(given_options))
         problems.append(
-            f"--{next(iter(given_options))}: describes a new community, "
-            "so it cannot be used with --community."
+            f"--{first_option}: describes a new community, so it cannot be used with --community."
         )
     elif given_options and not is_interactive and "name" not in given_options:
         problems.append("--name: is missing. A new community needs a name.")
     # A day or an hour needs regular meetings. In a terminal, a missing rhythm can still be asked for.
-    if (
-        given_options.keys() & {"day", "hour"}
-        and fields.get("rhythm", "" if is_interactive else IRREGULAR_RHYTHM) == IRREGULAR_RHYTHM
-    ):
+    has_day_or_hour = "day" in given_options or "hour" in given_options
+    is_irregular = fields.get("rhythm") == IRREGULAR_RHYTHM
+    lacks_rhythm = "rhythm" not in fields and not is_interactive
+    if has_day_or_hour and (is_irregular or lacks_rhythm):
         problems.append(
             f"--rhythm: is required with --day or --hour. Use one of: {', '.join(MEETING_RHYTHMS)}."
         )

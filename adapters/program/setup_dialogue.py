@@ -1,7 +1,8 @@
 """Asks the questions of `plenary setup` in a terminal: community, chat platforms, URL and email.
 
 `ask` repeats a question until its parser accepts the answer. The parser returns the value to keep, or raises
-`WrongAnswer` with a hint.
+`WrongAnswer` with a hint. `FIELD_PARSERS` has the parser for each field of `NewCommunity`, which describes a
+community that has no file yet. `list_communities` returns the names of the built-in communities.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ from manifest import list_communities
 
 TEAMS_PACKAGE_NAME = "plenary-teams.zip"
 _FILE_PATH = re.compile(r"[./~].*/.*|/.*|.*\.ya?ml", re.IGNORECASE)
-"""An answer that looks like a path, or like the name of a YAML file."""
+"""An answer that looks like a path (./club, ~/club, /etc/club), or like the name of a YAML file."""
 _URL = re.compile(r"https?://[A-Za-z0-9._:/\[\]-]+")
 _CHATS_BY_ANSWER = {"slack": ("slack",), "teams": ("teams",), "both": ("slack", "teams"), "only email": ()}
 
@@ -73,8 +74,8 @@ class SetupDialogue:
         if "teams" in chats:
             self._connect_teams()
         if not (chats or self.answers.get("PLENARY_SECRETARIES")):
-            self._ask_setting("PLENARY_SECRETARIES", "Email address of the secretary", None)
-        # If options have set up the chat without any question, do not ask about email either.
+            self._ask_setting("PLENARY_SECRETARIES", "Email address of the secretary", default=None)
+        # If options have set up the chat and nothing was asked about it, do not ask about email either.
         is_scripted = bool(chats) and self.answers == initial_answers
         if is_scripted and not self.answers.get("PLENARY_SMTP_URL"):
             return
@@ -87,19 +88,21 @@ class SetupDialogue:
     def _ask_community(self) -> None:
         """Asks for an existing community file, or for the name and details of a new community."""
         file = self.folder / setup_community.COMMUNITY_FILE_NAME
-        default = str(file if self.folder != Path.cwd() else file.name) if file.exists() else None
+        default = None
+        if file.exists():
+            default = file.name if self.folder == Path.cwd() else str(file)
         while "name" not in self.community_fields:
             name = ask("Name of your community (or a community file)", self._parse_community, default)
             if _names_community_file(name):
                 self.answers["PLENARY_COMMUNITY"] = name
                 return
-            if confirm_writing(file):
+            if confirm_writing(file):  # if the operator wants to keep an existing file, ask again
                 self.community_fields["name"] = name
         self._ask_community_details()
 
     def _parse_community(self, typed: str) -> str:
         if _names_community_file(typed):
-            path = str(Path.home() / typed[2:]) if typed.startswith("~/") else typed
+            path = str(Path.home() / typed.removeprefix("~/")) if typed.startswith("~/") else typed
             return self._check_setting("PLENARY_COMMUNITY", path)
         if typed.islower() and (similar_name := find_nearest(typed, list_communities())):
             raise WrongAnswer(
@@ -109,10 +112,11 @@ class SetupDialogue:
         return FIELD_PARSERS["name"](typed)
 
     def _ask_community_details(self) -> None:
-        self._ask_field("members", "Who votes, [people] or organisations?", "")
-        self._ask_field(
-            "rhythm", "How often do you all meet: monthly, [quarterly], twice a year, or not regularly?", ""
-        )
+        # The parsers of these two fields read an empty answer as the choice in brackets.
+        self._ask_field("members", "Who votes, [people] or organisations?", default="")
+        rhythm_question = "How often do you all meet: monthly, [quarterly], twice a year, or not regularly?"
+        self._ask_field("rhythm", rhythm_question, default="")
+        # That is every answer except “not regularly”.
         if self.community_fields["rhythm"] in MEETING_RHYTHMS:
             defaults = NewCommunity(**self.community_fields)
             self._ask_field("day", "Day of the month", defaults.day_name)
@@ -140,16 +144,15 @@ class SetupDialogue:
 
     def _ask_chats(self) -> tuple[str, ...]:
         """Returns the chat platforms to connect. It asks only if the answers do not mention any."""
-        variables = {"slack": (*SLACK_VARIABLES, "SLACK_BOT_TOKEN"), "teams": TEAMS_VARIABLES}
-        if configured_chats := tuple(
-            chat for chat in variables if has_any_answer(self.answers, variables[chat])
-        ):
+        variables_by_chat = {"slack": (*SLACK_VARIABLES, "SLACK_BOT_TOKEN"), "teams": TEAMS_VARIABLES}
+        configured_chats = tuple(
+            chat for chat, variables in variables_by_chat.items() if has_any_answer(self.answers, variables)
+        )
+        if configured_chats:
             return configured_chats
-        return _CHATS_BY_ANSWER[
-            ask_choice(
-                "Which do you use: [slack], teams, both, or only email?", (*_CHATS_BY_ANSWER,), "slack"
-            )
-        ]
+        question = "Which do you use: [slack], teams, both, or only email?"
+        answer = ask_choice(question, tuple(_CHATS_BY_ANSWER), default="slack")
+        return _CHATS_BY_ANSWER[answer]
 
     def _ask_url(self, chats: tuple[str, ...]) -> None:
         def read(typed: str) -> str:
@@ -162,9 +165,10 @@ class SetupDialogue:
             return self._check_setting("PLENARY_URL", typed).rstrip("/")
 
         if "PLENARY_URL" not in self.answers:
-            self.answers["PLENARY_URL"] = ask("Public https URL, if you have one", read, "")
+            self.answers["PLENARY_URL"] = ask("Public https URL, if you have one", read, default="")
         elif "teams" in chats and not self.answers["PLENARY_URL"].startswith("https://"):
             self.answers["PLENARY_URL"] = ask("Public https URL (required for Teams)", read)
+        # Without a chat, people use the web pages. Emails and a secretary's sign-in link lead there too.
         needs_pages = not chats or has_any_answer(self.answers, ("PLENARY_SMTP_URL", "PLENARY_SECRETARIES"))
         if needs_pages:
             self._ensure_url()
@@ -177,6 +181,7 @@ class SetupDialogue:
 
     def _connect_slack(self) -> None:
         url = self.answers["PLENARY_URL"] or LOCAL_URL
+        # In Socket Mode, Plenary opens the connection to Slack, so it needs no public https URL.
         uses_socket_mode = bool(self.answers.get("SLACK_APP_TOKEN")) or not url.startswith("https://")
         if not self.answers.get("SLACK_BOT_TOKEN"):
             try:
@@ -200,7 +205,9 @@ class SetupDialogue:
 
     def _ask_token(self, name: str, question: str, try_token: Callable[[str, str], str]) -> None:
         def read(token: str) -> str:
-            print_line(f"   ✓ {try_token(self.answers.get('SLACK_API_URL', API_URL), token)}")
+            api_url = self.answers.get("SLACK_API_URL", API_URL)
+            confirmation = try_token(api_url, token)
+            print_line(f"   ✓ {confirmation}")
             return token
 
         self.answers[name] = ask(question, read, hidden=True)
@@ -222,18 +229,19 @@ class SetupDialogue:
         )
         while True:
             for name, question in id_questions.items():
-                self.answers[name] = ask(question, _parse_uuid, self.answers.get(name) or None)
+                self.answers[name] = ask(question, _parse_uuid, default=self.answers.get(name) or None)
             if needs_secret:
                 secret = ask("   Client secret (its Value)", _parse_client_secret, hidden=True)
                 self.answers["MICROSOFT_APP_PASSWORD"] = secret
-            if self._try_connection(("MICROSOFT_",), "   ", "Microsoft accepts the secret"):
+            if self._try_connection(("MICROSOFT_",), indent="   ", success="Microsoft accepts the secret"):
                 break
             needs_secret = True
         self._pack_teams_app()
 
     def _pack_teams_app(self) -> None:
         name = self.answers.get("MICROSOFT_APP_NAME", DEFAULT_APP_NAME)
-        url, app_id = self.answers["PLENARY_URL"], self.answers["MICROSOFT_APP_ID"]
+        url = self.answers["PLENARY_URL"]
+        app_id = self.answers["MICROSOFT_APP_ID"]
         try:
             package = build_package(url, app_id, name, at=real_now())
         except ValueError as error:
@@ -248,18 +256,21 @@ class SetupDialogue:
         """Asks for the mail server and the sender until they work, or the operator skips email."""
         needs_server = "PLENARY_SMTP_URL" not in self.answers
         needs_sender = not self.answers.get("PLENARY_MAIL_FROM")
-        while needs_server or (needs_sender and self.answers["PLENARY_SMTP_URL"]):
+        if not needs_server and not needs_sender:
+            return
+        while True:
             if needs_server:
-                self._ask_setting("PLENARY_SMTP_URL", "Mail server (smtps://USER:PASSWORD@HOST), if any", "")
-            if not self.answers["PLENARY_SMTP_URL"]:
+                question = "Mail server (smtps://USER:PASSWORD@HOST), if any"
+                self._ask_setting("PLENARY_SMTP_URL", question, default="")
+            if not self.answers["PLENARY_SMTP_URL"]:  # an empty answer skips email
                 return
             self._ensure_url()
             if needs_sender:
                 default_sender = checks.find_default(QUESTIONS["mail-from"], self.answers)
-                self._ask_setting(
-                    "PLENARY_MAIL_FROM", "Sender", self.answers.get("PLENARY_MAIL_FROM") or default_sender
-                )
-            if self._try_connection(("PLENARY_SMTP_URL", "PLENARY_MAIL_FROM"), "", "connected"):
+                previous_sender = self.answers.get("PLENARY_MAIL_FROM")
+                self._ask_setting("PLENARY_MAIL_FROM", "Sender", default=previous_sender or default_sender)
+            mail_variables = ("PLENARY_SMTP_URL", "PLENARY_MAIL_FROM")
+            if self._try_connection(mail_variables, indent="", success="connected"):
                 return
             needs_server = True
 
@@ -315,7 +326,7 @@ def _parse_uuid(typed: str) -> str:
 
 
 def _parse_client_secret(typed: str) -> str:
-    # A UUID is the secret's id, and not its value.
+    # Azure shows both a Secret ID and a Value. A UUID is the id, and not the secret itself.
     if not typed or re.fullmatch(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", typed):
         raise WrongAnswer("Copy the secret’s Value, not its Secret ID.")
     return typed

@@ -69,9 +69,8 @@ async def create_community(settings: Settings) -> str:
         source, label = community.load_community_text(settings.community)
         founding.load_community(tx, community.read_community(source, label), source)
         link = ""
-        for member in founding.appoint_first_secretaries(
-            tx, settings.list_secretary_identities(), load_localizers()
-        ):
+        identities = settings.list_secretary_identities()
+        for member in founding.appoint_first_secretaries(tx, identities, load_localizers()):
             if member.mail:
                 code = make_code()
                 # Once they have signed in, they get email at this address.

@@ -61,15 +61,22 @@ def add_commands(app: typer.Typer) -> None:
 
         Setup skips any question that you have answered with an option or an environment variable.
         """
-        # These must be in the same order as `QUESTIONS`.
-        given = (
-            community, url, secretary, smtp_url, mail_from, slack_signing_secret, slack_app_token,
-            slack_bot_token, teams_app_id, teams_password, teams_tenant,
-        )  # fmt: skip
         from adapters.program import setup_command  # noqa: PLC0415 - it loads the bot
 
-        variables = (question.variable for question in QUESTIONS.values())
-        options = dict(zip(variables, given, strict=True))
+        answers_by_option = {
+            "community": community,
+            "url": url,
+            "secretary": secretary,
+            "smtp-url": smtp_url,
+            "mail-from": mail_from,
+            "slack-signing-secret": slack_signing_secret,
+            "slack-app-token": slack_app_token,
+            "slack-bot-token": slack_bot_token,
+            "teams-app-id": teams_app_id,
+            "teams-password": teams_password,
+            "teams-tenant": teams_tenant,
+        }
+        options = {question.variable: answers_by_option[option] for option, question in QUESTIONS.items()}
         description = {
             "name": name,
             "members": members,

@@ -26,7 +26,7 @@ def ask(
 
     If `default` is None, an answer is required. With `hidden`, the typed text is not shown.
     """
-    indent = question.removesuffix(question.lstrip())
+    indent = question.removesuffix(question.lstrip())  # its leading spaces
     suffix = " " if question.endswith("?") else ": "
     while True:
         typed = typer.prompt(question, default, hidden, prompt_suffix=suffix, show_default=bool(default))
@@ -37,7 +37,7 @@ def ask(
 
 
 def ask_choice(question: str, choices: Sequence[str], default: str) -> str:
-    return ask(question, lambda typed: parse_choice(typed, choices, default), "")
+    return ask(question, lambda typed: parse_choice(typed, choices, default), default="")
 
 
 def parse_choice(typed: str, choices: Sequence[str], default: str) -> str:
@@ -46,6 +46,7 @@ def parse_choice(typed: str, choices: Sequence[str], default: str) -> str:
     The answer may be the beginning of a choice (“org” for “organisations”), or one of its words (“email” for
     “only email”). An empty answer means `default`.
     """
+    # Also accept American spelling, the brackets that the question has around its default, and “e-mail”.
     answer = typed.casefold().replace("organiz", "organis").strip("[]. ") or default
     answer = re.sub(r"\b(e-)?mail", "email", answer)
     matches = [choice for choice in choices if choice.startswith(answer)]

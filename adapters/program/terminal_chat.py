@@ -1,7 +1,8 @@
 """Runs `plenary chat`: connects the terminal to the demo's fictional community, in a temporary folder.
 
-The `Stage` first plays the community's story, moving the clock from its founding to the present. The `Shell`
-then reads the user's lines and shows the replies.
+The `Stage` first plays the community's story, moving the clock from its founding to the present, which is
+`VISITOR_ARRIVAL`. The `Shell` then reads the user's lines and shows the replies on a `Screen`. The
+`CardMessenger` takes the place of Slack and Teams for all other messages.
 """
 
 from __future__ import annotations
@@ -64,13 +65,13 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
     key_folder = KeyFolder(settings.keys_folder)
     localizers = load_localizers()
     registry = all_commands(map(localizers, list_shipped_languages()))
-    without_pages = frozenset(Platform)
+    all_platforms = frozenset(Platform)  # no server runs, so no platform has web pages
     messenger = CardMessenger(clock.now)
     progress = ProgressBar(sys.stderr, clock.now)
     async with open_checked_store(settings, clock, is_demo=True) as store:
         dispatcher = Dispatcher(
             store, key_folder, registry, localizers, PLACEHOLDER_URL, wake=lambda: None,
-            without_pages=without_pages, occurrences=list_occurrences,
+            without_pages=all_platforms, occurrences=list_occurrences,
         )  # fmt: skip
         stage = Stage(store, dispatcher, clock, messenger)
         sender = Sender(RetryingStore(store), stage.messengers, stage.read_rate_limit_clock)
@@ -82,7 +83,7 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
             list_occurrences,
             PLACEHOLDER_URL,
             on_change=lambda: None,
-            without_pages=without_pages,
+            without_pages=all_platforms,
             find_refused=ButtonCheck(registry, key_folder, localizers).find_refused,
         )
 
@@ -96,5 +97,6 @@ async def chat(folder: Path, screen: Screen, *, should_greet: bool) -> bool:
                     tx, settings, localizers, PLACEHOLDER_URL, key_folder.signer.public_key
                 )
             )
+            # This plays the story, and calls `tick` to do the work that is due as the clock moves.
             await stage.open(tick)
         return await Shell(dispatcher, stage, messenger, screen, progress).run(greets=should_greet)

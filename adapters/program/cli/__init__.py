@@ -25,7 +25,7 @@ VersionOption = Annotated[
     bool,
     typer.Option(
         "--version",
-        callback=lambda asked: _print_version(asked),  # noqa: PLW0108
+        callback=lambda asked: _print_version(asked),  # noqa: PLW0108 - it is defined below
         is_eager=True,
         help="Show the version and exit.",
     ),
@@ -54,7 +54,7 @@ def build_cli(program: Program) -> typer.Typer:
 def _add_version_option(app: typer.Typer) -> None:
     @app.callback()
     def main(version: VersionOption = False) -> None:
-        pass
+        pass  # the option's own callback prints the version
 
 
 def _print_version(is_requested: bool) -> None:

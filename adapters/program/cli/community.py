@@ -1,6 +1,6 @@
 """Declares `plenary community`, which checks, loads and exports a community file.
 
-`find` returns the text (`source`) and the name (`label`) of a file or of a built-in community.
+`load_community_text` returns the text (`source`) and the name (`label`) of a file or of a built-in community.
 """
 
 from __future__ import annotations
@@ -52,6 +52,7 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         """Print a community file with all defaults filled in."""
         from adapters.formats.community import load_community_text, read_community, write_community
 
-        typer.echo(
-            write_community(read_community(*load_community_text(file), allow_unclear_voters=True)), nl=False
-        )
+        source, label = load_community_text(file)
+        # Also accept a file for an earlier version, which did not have to say who votes.
+        parsed = read_community(source, label, allow_unclear_voters=True)
+        typer.echo(write_community(parsed), nl=False)

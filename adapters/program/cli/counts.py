@@ -39,23 +39,24 @@ def add_commands(app: typer.Typer) -> None:
         from adapters.formats.ballot_files import BallotErrors
         from adapters.formats.ballot_files.counts import count_file, format_count_json, format_count_text
 
+        # `--lot` is the key from which random draws are calculated.
         if lot and not random_draw.is_draw_key(lot):
             raise typer.BadParameter(
                 "end each number with a full stop and each source with a slash, as in 9319./2.5.8./"
             )
-        refused = False
+        has_errors = False
         for file in files:
             try:
                 ballots, result = count_file(file, method, seats, lot)
             except BallotErrors as error:
                 typer.echo(str(error), err=True)
-                refused = True
+                has_errors = True
                 continue
+            # The note says what was guessed or left out while the file was read.
             if ballots.note:
                 typer.echo(f"{file}: {ballots.note}", err=True)
-            typer.echo(
-                format_count_json(str(file), result)
-                if json
-                else format_count_text(str(file), ballots.title, result)
-            )
-        raise typer.Exit(2 if refused else 0)
+            if json:
+                typer.echo(format_count_json(str(file), result))
+            else:
+                typer.echo(format_count_text(str(file), ballots.title, result))
+        raise typer.Exit(2 if has_errors else 0)

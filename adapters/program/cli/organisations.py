@@ -73,42 +73,47 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         from bot.domain.tables import ListRefused
 
         options = ListOptions(
-            column or (),
-            class_ or (),
-            role or (),
-            same or (),
-            all_new,
-            skip_problems,
-            dry_run,
+            columns=column or (),
+            classes=class_ or (),
+            roles=role or (),
+            same=same or (),
+            are_all_new=all_new,
+            skips_problems=skip_problems,
+            is_dry_run=dry_run,
             lines=line or (),
             has_terminal=sys.stdin.isatty() and sys.stdout.isatty(),
             joins_sheets=all_sheets,
         )
         try:
-            loaded, warnings = program.load_organisations(file, options)
+            summary, warnings = program.load_organisations(file, options)
         except OptionsRefused as refused:
             typer.echo(str(refused), err=True)
             raise typer.Exit(2) from None
         except ListRefused as refused:
             for problem in refused.problems:
                 typer.echo(str(to_file_problem(file.name, problem)), err=True)
+            # Options can give the columns or words other meanings, which may solve these problems.
             if isinstance(refused, ListUnclear):
                 typer.echo(suggest_options(refused), err=True)
             raise typer.Exit(2) from None
-        typer.echo(loaded)
+        typer.echo(summary)
         for warning in warnings:
             typer.echo(warning, err=True)
 
     @organisations.command("sample")
     def sample(people: PeopleOption = False) -> None:
         """Print a sample list to fill in, with a line for each category in your community."""
-        from adapters.formats.community import load_community_text, read_community
-        from adapters.program.settings_sources import read_settings
-        from bot.domain.people.list_samples import build_organisations_sample, build_people_sample
+        typer.echo(_build_sample(wants_people=people), nl=False)
 
-        community = read_community(*load_community_text(read_settings().community), allow_unclear_voters=True)
-        is_of_people = people or community.is_club
-        typer.echo(
-            build_people_sample(community) if is_of_people else build_organisations_sample(community.kinds),
-            nl=False,
-        )
+
+def _build_sample(*, wants_people: bool) -> str:
+    from adapters.formats.community import load_community_text, read_community
+    from adapters.program.settings_sources import read_settings
+    from bot.domain.people.list_samples import build_organisations_sample, build_people_sample
+
+    source, label = load_community_text(read_settings().community)
+    # Also accept a file for an earlier version, which did not have to say who votes.
+    community = read_community(source, label, allow_unclear_voters=True)
+    if wants_people or community.is_club:  # a club's members are people instead of organisations
+        return build_people_sample(community)
+    return build_organisations_sample(community.kinds)

@@ -67,8 +67,10 @@ def _add_inspection_commands(app: typer.Typer, program: Program) -> None:
         from adapters.program import forecasts
 
         prompts = program.forecast_prompts(weeks)
-        typer.echo(forecasts.format_prompts_as_json(prompts) if json else forecasts.describe_prompts(prompts))
-        if not json:
+        if json:
+            typer.echo(forecasts.format_prompts_as_json(prompts))
+        else:
+            typer.echo(forecasts.describe_prompts(prompts))
             typer.echo(forecasts.describe_erasures(program.forecast_erasures(weeks)))
 
     @app.command()
