@@ -20,7 +20,10 @@ from bot.views import Button, Form
 
 @dataclass(frozen=True, slots=True)
 class Client:
-    """Sends the requests of one of the demo's fictional members in one conversation."""
+    """Sends the requests of one of the demo's fictional members in one conversation.
+
+    `messenger` holds the list of all messages, from which the terminal prints the unread ones.
+    """
 
     dispatch: Dispatch
     messenger: CardMessenger
@@ -37,12 +40,14 @@ class Client:
     async def press(self, button: Button, message: Message | None) -> Reply:
         """Presses a button of `message`, or of a form if that is None."""
         request = self._build_request(button.command, Args.from_button(*button.args))
-        # A step is a private preview, question or form, which its result replaces.
+        # A step is a private preview, question or form, such as “Post this?”. `from_step` lets the reply
+        # replace it.
         from_step = message is None or message.card.is_step
         return await self._send(replace(request, clicked_at=self.now(), from_step=from_step), message)
 
     async def submit(self, form: Form, answers: Mapping[str, str]) -> Reply:
         request = self._build_request(form.command, Args.from_form({**dict(form.args), **answers}))
+        # `form` identifies this submission for the idempotency key.
         return await self._send(replace(request, form=request.id, from_step=True))
 
     def _build_request(self, command: str, args: Args) -> Request:
@@ -57,15 +62,19 @@ class Client:
         )
 
     async def _send(self, request: Request, pressed: Message | None = None) -> Reply:
-        """Dispatches the request, and stores a card in the reply as a message. The caller has to show a form.
+        """Dispatches the request.
 
-        `pressed` is the message whose button was pressed, which the reply may replace.
+        If the reply is a card, it is stored as a message; a form is left to the caller. `pressed` is the
+        message whose button was pressed, which the reply may replace.
         """
         reply = await self.dispatch(request)
+        # A reply may also bring a new version of the pressed message, such as a poll with its new counts.
         if pressed and reply.pressed_card:
             pressed.card = reply.pressed_card
-        if isinstance(reply.view, Form) or reply.posted:  # a `posted` result comes through the outbox
+        # `posted` means that the outbox sends the result as a message of its own.
+        if isinstance(reply.view, Form) or reply.posted:
             return reply
+        # `replaces` changes the pressed message for everybody, and `settles` replaces a step with its result.
         if pressed and (reply.replaces or reply.settles):
             message = pressed
             message.card = reply.view

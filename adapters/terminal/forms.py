@@ -1,5 +1,8 @@
 """Fills in a `Form` in the terminal, by asking for its inputs one by one.
 
+The inputs are `Line` and `Paragraph` for text, `Choice` for one option, `Several` for any number of options,
+and `Ranking` for their order. Options are (value, label) pairs.
+
 Options are numbered, and the user answers with their numbers. An empty line keeps an input's current value.
 After the last question, the user chooses whether to submit, edit or cancel the form.
 """
@@ -55,36 +58,46 @@ class FormFiller:
         }
 
     async def fill_in(self, refused_input: str = "") -> Answers | Button | None:
-        """Returns the answers to submit, or another button of the form that was pressed, or None after
-        *Cancel*.
+        """Returns the answers to submit, or another button of the form that was pressed.
+
+        After *Cancel*, it returns None.
 
         If the form has come back because one input was refused, `refused_input` is its name, and only that
         one is asked again.
         """
-        # Folded inputs are only asked for after *More options*.
+        # Folded inputs are those that few people need. They are only asked for after *More options*.
         folded_inputs = [form_input for form_input in self.form.inputs if is_folded(self.form, form_input)]
         visible_inputs = [form_input for form_input in self.form.inputs if form_input not in folded_inputs]
-        questions = [
-            form_input for form_input in self.form.inputs if form_input.name == refused_input
-        ] or visible_inputs
+        refused_inputs = [form_input for form_input in self.form.inputs if form_input.name == refused_input]
+        questions = refused_inputs or visible_inputs
         while True:
             for question in questions:
                 await self._ask(question)
-            inputs_by_label = {
-                self.l10n.words("More options"): folded_inputs,
-                self.l10n.words("Edit answers"): visible_inputs,
-            }
-            # Each label leads to the value to return, or to a list of inputs to ask for next.
-            choices: dict[str, Answers | Button | list[Input] | None] = {
-                self.form.submit: self.answers,
-                **{button.label: button for button in self.form.others},
-                **{label: inputs for label, inputs in inputs_by_label.items() if inputs},
-                self.l10n.words("Cancel"): None,
-            }
-            choice = choices[await self._choose(list(choices))]
-            if not isinstance(choice, list):
-                return choice
-            questions = choice
+            next_step = await self._choose_next_step(folded_inputs, visible_inputs)
+            if not isinstance(next_step, list):
+                return next_step
+            questions = next_step
+
+    async def _choose_next_step(
+        self, folded_inputs: list[Input], visible_inputs: list[Input]
+    ) -> Answers | Button | list[Input] | None:
+        """Offers the form's buttons, and returns the outcome of the chosen one.
+
+        - the button that submits the form: the answers
+        - one of the form's other buttons: that `Button`
+        - *More options* or *Edit answers*: the list of inputs to ask for next
+        - *Cancel*: None
+        """
+        outcomes_by_label: dict[str, Answers | Button | list[Input] | None] = {self.form.submit: self.answers}
+        for button in self.form.others:
+            outcomes_by_label[button.label] = button
+        if folded_inputs:
+            outcomes_by_label[self.l10n.words("More options")] = folded_inputs
+        if visible_inputs:
+            outcomes_by_label[self.l10n.words("Edit answers")] = visible_inputs
+        outcomes_by_label[self.l10n.words("Cancel")] = None
+        chosen_label = await self._choose(list(outcomes_by_label))
+        return outcomes_by_label[chosen_label]
 
     async def _choose(self, labels: Sequence[str]) -> str:
         """Asks until the user has chosen one of the labels, and returns it."""
@@ -235,7 +248,10 @@ def _parse_ranks(typed: str, labels: Sequence[str]) -> dict[int, str]:
 
 
 def _split_numbers(typed: str) -> list[str]:
-    """Splits at spaces, commas and “>”. A text with nothing else stays whole, so that it is refused later."""
+    """Splits at spaces, commas and “>”.
+
+    A text that has only such separators is returned whole, so that the caller refuses it.
+    """
     return re.findall(r"[^\s,>]+", typed) or [typed]
 
 

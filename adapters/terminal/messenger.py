@@ -50,8 +50,9 @@ class CardMessenger(CastMessenger):
         self.messages[int(reference)].card = card
 
     def list_visible(self, reader: Persona, conversation: ConversationKey) -> list[Message]:
-        """Returns the messages that the reader sees in a conversation, together with those of their private
-        chat.
+        """Returns the messages that the reader sees in a conversation.
+
+        The messages of their private chat are included.
         """
         conversations = (conversation, reader.session.conversation)
         return [

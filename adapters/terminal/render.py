@@ -2,6 +2,9 @@
 
 The user presses a button by typing its number. A `Row` is a sequence of `Fragment`s, which are pieces of text
 in one style.
+
+A card's body consists of elements, such as paragraphs (`Text`) and a member's formatted text (`Prose`).
+`Actions` is a group of buttons, or a menu of them if it has a name in `menu`.
 """
 
 from __future__ import annotations
@@ -73,6 +76,11 @@ class Renderer:
         return format_local_time(at, self.zone, self.l10n.language, self.now)
 
     def render_card(self, card: views.Card) -> list[Row]:
+        """Renders the title, unless the card hides it (`is_headed`), and the body.
+
+        A shared card may have a personal view (`own`), such as the reader's ballot. If that has a label, a
+        last button opens it.
+        """
         title = [(Fragment(TextStyle.STRONG, card.title),)] if card.is_headed and card.title else []
         personal_view = card.own
         personal_view_button = (
@@ -138,7 +146,11 @@ class Renderer:
         return wrap_choices(self._render_button(button, button.label) for button in menu.buttons)
 
     def _render_options(self, options: views.OptionRows) -> Iterator[Row]:
-        """Yields a row for each option of a poll or vote, with its bar if the count is visible."""
+        """Yields a row for each option of a poll or vote.
+
+        If its count is visible, the row has a bar and the `figures`, which are the count and the voters'
+        names.
+        """
         for row in options.rows:
             label = row.label if isinstance(row.label, str) else self.format_time(row.label.at)
             name = (

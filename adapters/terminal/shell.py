@@ -2,7 +2,12 @@
 
 A line is a *directive* for the shell itself (such as `:as Aïssa`), the number or label of a button, a
 comment, or a message for Plenary. The visitor acts as one of the demo's fictional members (personas) at a
-time. `Stage` moves the demo's clock and runs the scheduled jobs, and `Transcript` prints the output.
+time.
+
+- `Client` sends a request to Plenary.
+- `CardMessenger` collects the replies and the outbox's messages.
+- `Transcript` prints them. It also holds the current user and conversation, and the numbered buttons.
+- `Stage` moves the demo's clock. Its `settle` runs the scheduled jobs, so that due messages are sent.
 """
 
 from __future__ import annotations
@@ -65,6 +70,7 @@ class Shell:
         self._messenger = messenger
         self._screen = screen
         self._progress = progress
+        # `speeches` returns the localizer for a language.
         l10n = dispatcher.speeches(NEWCOMER.language)
         self._transcript = Transcript(screen, lambda: stage.now, NEWCOMER, CHANNELS[0], l10n, NEWCOMER.zone)
         self._pending_line = ""
@@ -144,7 +150,9 @@ class Shell:
         self._transcript.has_refusals |= reply.refused
         while isinstance(form := reply.view, Form):
             self._transcript.show_form(form, is_refusal=reply.refused)
-            answer = await FormFiller(form, self, self._l10n).fill_in(reply.about)
+            # `reply.about` names the input that was refused, if any. The answer is the form's values, another
+            # of its buttons, or None after *Cancel*.
+            answer = await FormFiller(form, self, self._l10n).fill_in(refused_input=reply.about)
             if answer is None:
                 return
             if isinstance(answer, Button):
@@ -191,7 +199,8 @@ class Shell:
             self.show_refusal(not_submitted)
             raise
         directive, _ = split_directive(line)
-        if directive is None and line.casefold().split()[:1] != [SLASH_COMMAND]:
+        is_command = line.casefold().split()[:1] == [SLASH_COMMAND]
+        if directive is None and not is_command:
             return line
         if directive is not Directive.CANCEL:
             self.show_refusal(not_submitted)
@@ -245,6 +254,7 @@ class Shell:
         label = self._l10n.words("Moving the clock forward")
         with self._screen.watch_interrupt() as interrupt, self._progress.track(label, end):
             await self._stage.move_clock(end, should_stop)
+        # Print each message as it was when it arrived, before any later edit.
         self._transcript.show_messages(self._list_unread(), show_arrival=True, show_original=True)
         time = self._l10n.words("It is now {time}.", time=self._transcript.format_now())
         self._transcript.show_note((Fragment(TextStyle.MUTED, time),))

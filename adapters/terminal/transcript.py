@@ -48,15 +48,19 @@ class Transcript:
     ) -> None:
         """Prints the messages, marks them as read, and numbers their buttons from 1.
 
-        If they have no buttons, the earlier numbers stay valid, unless their own message is among those
-        printed. `show_arrival` puts the time and the conversation before each message. `show_original` prints
-        each one as it was before any edit.
+        If none of them has a button, the buttons that were printed earlier keep their numbers, unless a
+        message of those earlier buttons has just been printed again.
+
+        `show_arrival` puts the time and the conversation before each message. A private message that is not a
+        reply, such as a reminder, always gets them. `show_original` prints each message as it was before any
+        edit.
         """
         renderer = self._make_renderer()
         buttons: list[tuple[Pressable, Message]] = []
         for message in messages:
             message.read_by.add(self.person)
             rows = renderer.render_card(message.original_card if show_original else message.card)
+            # The renderer appends each button that it numbers to `renderer.buttons`.
             new_buttons = renderer.buttons[len(buttons) :]
             is_unexpected = message.conversation.personal and not message.is_reply
             arrival = self._describe_arrival(message, renderer) if show_arrival or is_unexpected else ""
@@ -108,6 +112,7 @@ class Transcript:
         self._show(EntryKind.QUESTION, rows, labels=labels)
 
     def show_note(self, *rows: Row) -> None:
+        """Prints output of the terminal chat itself, such as its help."""
         self._show(EntryKind.NOTE, rows)
 
     def show_refusal(self, refusal: Refusal) -> None:
