@@ -33,9 +33,10 @@ class Persona:
 
     @property
     def session(self) -> Session:
-        """Their account and their private conversation with the bot.
+        """Their account (`identity`) and their private conversation with the bot.
 
-        The ids come from their first name, such as "U-ANA" and "D-ANA".
+        The demo uses the web adapter's `Session` for this pair on every platform. The ids come from their
+        first name, such as "U-ANA" and "D-ANA".
         """
         user = self.name.split()[0].upper()
         identity = IdentityKey(self.platform, self.tenant, f"U-{user}")
@@ -47,8 +48,9 @@ class Persona:
 
     @property
     def tenant(self) -> str:
-        """The id of their organisation's Slack workspace or Teams tenant, made of its initials, such as
-        "T-CR".
+        """The id of their organisation's Slack workspace or Teams tenant.
+
+        It is made of the organisation's initials, such as "T-CR".
 
         All web users share one tenant.
         """
@@ -87,7 +89,7 @@ CAST = (
 )
 """URLs and forms identify a persona by their position in this list, counted from 1.
 
-`LEAD` and `NEWCOMER` are the two whom the tour follows.
+The guided tour follows two of them: `LEAD`, who leads the Training group, and `NEWCOMER`, who joins it.
 """
 
 CHANNELS = (
@@ -100,7 +102,10 @@ CHANNELS = (
 
 @dataclass(frozen=True, slots=True)
 class ChatPerson:
-    """A persona in one Slack or Teams conversation. Its subclasses simulate those two platforms."""
+    """A persona in one Slack or Teams conversation.
+
+    It is the base class of `SlackPerson` and `TeamsPerson`, which simulate pressing buttons and typing there.
+    """
 
     persona: Persona
     localizers: Localizers

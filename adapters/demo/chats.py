@@ -1,9 +1,12 @@
 """Stores the demo's conversations in memory, as Slack and Teams would store them.
 
 `Chats` is the outbox's messenger in the web demo. It also takes what a visitor presses or types, and passes
-it through the simulated platform to the real adapter. A visitor can view any conversation as Slack or as
-Teams, so each message from the outbox is stored in both formats. A *payload* is a message or form in the JSON
-format of one platform.
+it to a `SlackPerson` or `TeamsPerson`. These simulate their platform and call the real adapter. They return
+the bot's private *answer*, if there is one, and the forms that are open afterwards.
+
+A *persona* is a fictional member, as whom the visitor acts. A visitor can view any conversation as Slack or
+as Teams, so each message from the outbox is stored in both formats. A *payload* is a message or form in the
+JSON format of one platform.
 """
 
 from __future__ import annotations
@@ -77,7 +80,7 @@ class Chats(CastMessenger):
         self._last_pressed: dict[Chat, int] = {}
         """For each chat, the number of the message whose button was pressed last.
 
-        It may have opened the form.
+        If that button has opened a form, the answer to the form may replace the message.
         """
         self.message_count = 0
         """The number of messages so far, which is also the `number` of the latest."""
@@ -96,17 +99,14 @@ class Chats(CastMessenger):
 
     async def list_messages(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
         """Returns the messages that are visible in a chat, each with the payload that its persona sees."""
-        messages, person = [], self._make_person(chat)
+        messages, simulator = [], self._make_person(chat)
         for message in tuple(self._messages[chat.conversation.id]):
             if chat.reader_key in message.own:
                 messages.append((message, message.own[chat.reader_key]))
             elif shared_payload := message.payloads.get(chat.program):
-                messages.append(
-                    (
-                        message,
-                        await person.refresh(self._make_dispatch(chat), shared_payload) or shared_payload,
-                    )
-                )
+                # Teams can show each reader their own version of a shared message, such as their ballot.
+                personal_view = await simulator.refresh(self._make_dispatch(chat), shared_payload)
+                messages.append((message, personal_view or shared_payload))
         return messages
 
     async def press(self, chat: Chat, number: int, action: Payload, fields: Mapping[str, str]) -> None:
@@ -114,28 +114,34 @@ class Chats(CastMessenger):
 
         `action` is the button's data in the platform's format, and `fields` has the values of the inputs.
         """
-        conversation_id, open_forms = (
-            chat.conversation.id,
-            self.forms.get(chat, []) if number == FORM_NUMBER else [],
-        )
-        if number != FORM_NUMBER:
+        if number == FORM_NUMBER:
+            open_forms = self.forms.get(chat, [])
+        else:
+            open_forms = []
             self._last_pressed[chat] = number
-        message = self._find_message(conversation_id, self._last_pressed.get(chat, FORM_NUMBER))
-        is_ephemeral = message is not None and not message.payloads
-        person = self._make_person(chat, is_ephemeral=is_ephemeral)
-        answer, self.forms[chat] = await person.press(
-            self._make_dispatch(chat, number), action, fields, open_forms
-        )
+        # For a button in a form, `pressed` is the message that has opened the form. It is None if no message
+        # was ever pressed, because no message has the number `FORM_NUMBER`.
+        pressed = self._find_message(chat.conversation.id, self._last_pressed.get(chat, FORM_NUMBER))
+        is_ephemeral = pressed is not None and not pressed.payloads
+        simulator = self._make_person(chat, is_ephemeral=is_ephemeral)
+        dispatch = self._make_dispatch(chat, number)
+        answer, self.forms[chat] = await simulator.press(dispatch, action, fields, open_forms)
         self.version += 1
-        # None means that there is no private answer. An empty answer deletes the pressed message.
-        if answer is None:
-            return
-        if message and not answer:
-            self._messages[conversation_id].remove(message)
-        elif message and answer.get("replace_original"):
-            message.own[chat.reader_key] = answer
+        if answer is not None:
+            self._show_private_answer(chat, answer, pressed)
+
+    def _show_private_answer(self, chat: Chat, answer: Payload, pressed: Message | None) -> None:
+        """Shows an answer that only the chat's persona sees.
+
+        An empty answer deletes the pressed message, one with "replace_original" replaces it, and any other is
+        a new message.
+        """
+        if pressed and not answer:
+            self._messages[chat.conversation.id].remove(pressed)
+        elif pressed and answer.get("replace_original"):
+            pressed.own[chat.reader_key] = answer
         elif answer:
-            self._add_message(conversation_id, own={chat.reader_key: answer})
+            self._add_message(chat.conversation.id, own={chat.reader_key: answer})
 
     async def send_text(self, chat: Chat, text: str) -> None:
         """Sends a typed line to the bot, with or without `/wg` or `@Plenary` before it."""
@@ -168,8 +174,9 @@ class Chats(CastMessenger):
             self.message_count = max([self.message_count, *(message["number"] for message in messages)])
 
     def _add_message(self, conversation_id: str, **content: Any) -> int:  # noqa: ANN401 - fields of a message
-        """Appends a message with these fields, drops the oldest beyond the limit, and returns the new one's
-        number.
+        """Appends a message with these fields, and returns its number.
+
+        The oldest messages beyond the limit are dropped.
         """
         self.message_count += 1
         self.version += 1
@@ -200,26 +207,30 @@ class Chats(CastMessenger):
         )
 
     def _make_dispatch(self, chat: Chat, number: int = 0) -> Dispatch:
-        """Returns a function that dispatches requests as the chat's persona, and shows public replies to
-        everybody.
+        """Returns a function that dispatches requests as the chat's persona.
+
+        The function shows public replies to everybody.
 
         A visitor may view any conversation in either chat app, so the function replaces the request's account
-        and conversation with those of `chat`. `number` is the pressed message, which a reply may replace.
+        and conversation with those of `chat`. `number` is that of the pressed message, which a reply may
+        replace.
         """
         address = Address(chat.conversation, "", chat.persona.zone)
 
         async def dispatch(request: Request) -> Reply:
             identity, conversation = chat.persona.session.identity, chat.conversation
+            # `hints` and `homes` are the sender's profile and workspaces according to the platform. The
+            # simulated ones must not change the persona or their account, so both are cleared.
             persona_request = replace(
                 request, identity=identity, conversation=conversation, hints=Hints(), homes=None, in_chat=True
             )
             reply = await self._dispatch(persona_request)
+            # If a reply is `posted`, the outbox sends the result to the channel, so it is not posted here.
+            needs_public_post = reply.public and not (reply.posted or conversation.personal)
             if reply.replaces and isinstance(reply.view, Card):
                 await self.edit(address, str(number), reply.view)
-            elif (
-                reply.public and not (reply.posted or conversation.personal) and isinstance(reply.view, Card)
-            ):
-                await self.post(address, reply.view, "", repeat=False)
+            elif needs_public_post and isinstance(reply.view, Card):
+                await self.post(address, reply.view, mark="", repeat=False)
             return reply
 
         return dispatch

@@ -13,14 +13,23 @@ from bot.requests import ConversationKey
 
 
 class CastMessenger:
-    """Implements `RosterReader`. A subclass adds `post` and `edit` to implement `Messenger`."""
+    """Implements `RosterReader`, which looks up channels and their members.
+
+    A subclass adds `post` and `edit` to implement `Messenger`.
+    """
 
     async def find(self, address: Address, mark: str) -> str | None:  # noqa: ARG002
-        """Always reports that no message has this mark, because no delivery is ever interrupted."""
+        """Returns "", which means that no message was posted with the tag `mark`.
+
+        The outbox asks this after an interrupted delivery, and the demo has none.
+        """
         return ""
 
     async def find_entrance(self, address: Address) -> ChannelAccess:  # noqa: ARG002
-        """Returns no link or other details, because a fictional channel cannot be opened."""
+        """Returns the channel's link, name and access rules.
+
+        They are all empty, because a fictional channel cannot be opened.
+        """
         return ChannelAccess()
 
     async def list_members(self, address: Address, cursor: str) -> RosterPage:  # noqa: ARG002
@@ -30,8 +39,10 @@ class CastMessenger:
 
 
 def find_conversation(address: Address) -> ConversationKey:
-    """Returns the private conversation of the persona who is addressed, or otherwise the address's
-    conversation.
+    """Returns the conversation in which a message to this address belongs.
+
+    If `address.person` is the account of a persona, that is their private chat. Otherwise it is
+    `address.conversation`.
     """
     sessions = (persona.session for persona in CAST)
     private_conversations = (

@@ -1,8 +1,11 @@
 """The pages that only the demo has: the tour, the personas' chats, and the controls for the clock.
 
-A persona is one of the fictional members in `CAST`, and a visitor can sign in as any of them. The *stage*
-holds the demo's chats and its clock. Moving the clock can take a while, so it runs in the background, and the
-page reloads itself until the clock has stopped.
+A persona is one of the fictional members in `CAST`, and a visitor can sign in as any of them. A *pane* is a
+simulated chat window, and its *program* is the app that it imitates, Slack or Teams. The *stage* holds the
+demo's chats and its clock. Moving the clock can take a while, so it runs in the background, and the page
+reloads itself until the clock has stopped.
+
+`Site` has the helpers that all web pages share. A `Visit` describes the reader of one HTTP request.
 """
 
 from __future__ import annotations
@@ -22,7 +25,7 @@ from starlette.routing import Route
 from adapters.chat.asgi import RequestRejected
 from adapters.demo import slack, teams
 from adapters.demo.cast import CAST, CHANNELS, Persona
-from adapters.demo.chats import Chat
+from adapters.demo.chats import Chat, Payload
 from adapters.demo.panes import build_chat_fields, build_pane, find_page
 from adapters.demo.stage import YEAR, find_next_deadline
 from adapters.demo.tour import BRIEFING_PATH, MEETING_ID, STEPS, TOUR_CHATS, VOTE_ID, Tour
@@ -96,7 +99,11 @@ class Demo:
         return response
 
     def _read_tour(self, tx: Transaction, visit: Visit) -> dict[str, Any]:
-        """Returns the template's values for the current step. "place" is the step's index in `STEPS`."""
+        """Returns the template's values for the current step.
+
+        "place" is the step's index in `STEPS`, "task" is what the visitor should do next, and "result" is the
+        path of the tour's vote.
+        """
         step_index = self._tour.find_step_index(tx)
         return {
             "place": step_index,
@@ -135,40 +142,61 @@ class Demo:
         )  # fmt: skip
 
     async def _handle_chat_form(self, site: Site, request: HttpRequest) -> Response:
-        """Handles a submission from a chat window: a pressed button, a typed line, or the closing of a form.
+        """Handles a submission from a chat window.
+
+        It has one of three fields: "press" with a button's data, "text" with a typed line, or "close" to
+        close the topmost form. A button that leads to a web page opens that page.
 
         On the tour's page, the field "as" says which persona acts. Otherwise it is the one who is signed in.
         """
         visit = await site.start_visit(request)
-        fields, chats = await site.read_form(request, visit), self.stage.chats
-        if (persona := _get_persona(fields["as"]) if "as" in fields else _find_persona(visit)) is None:
+        fields = await site.read_form(request, visit)
+        is_from_tour = "as" in fields
+        persona = _get_persona(fields["as"]) if is_from_tour else _find_persona(visit)
+        if persona is None:
             raise RequestRejected(403, "nobody was chosen")
         chat = _parse_chat(persona, fields)
         try:
-            number, action = int(fields["message"]), dict(orjson.loads(fields.get("press", "{}")))
+            message_number = int(fields["message"])
+            action = dict(orjson.loads(fields.get("press", "{}")))
             page = find_page(action)
         except (KeyError, TypeError, ValueError):
             raise RequestRejected(400, "not a form of the chat") from None
         if page:
-            self._tour.has_read_briefing |= page == f"/{BRIEFING_PATH}"
+            if page == f"/{BRIEFING_PATH}":
+                self._tour.has_read_briefing = True
             return await self._sign_in(site, visit, persona, page)
-        if "press" not in fields:
-            await self.stage.wait_until_stopped()  # a move may clear the chat, or push the line out
-        async with self.stage.tick_lock:  # the answer comes first, then what the bot sends by itself
-            if "close" in fields:
-                del chats.forms.get(chat, [])[-1:]  # a second press finds nothing left
-            elif "press" in fields:
-                await chats.press(chat, number, action, fields)
-            elif text := fields.get("text", "").strip():
-                await chats.send_text(chat, text)
-        await self.stage.settle()
-        if "as" in fields:
+        await self._act_in_chat(chat, message_number, action, fields)
+        if is_from_tour:
             return site.redirect(f"/#{chat.program}")
         return site.redirect(f"/demo?chat={build_chat_fields(chat)['chat']}&program={chat.program}")
 
+    async def _act_in_chat(
+        self, chat: Chat, message_number: int, action: Payload, fields: Mapping[str, str]
+    ) -> None:
+        """Closes the topmost form, presses the button or sends the line, and then runs the scheduled jobs."""
+        chats = self.stage.chats
+        if "press" not in fields:
+            # Wait for the clock first, because its move may clear the chat, or add so many messages that the
+            # typed line is dropped.
+            await self.stage.wait_until_stopped()
+        # Hold back the scheduled jobs, so that the answer appears before any message that the bot sends by
+        # itself.
+        async with self.stage.tick_lock:
+            if "close" in fields:
+                if open_forms := chats.forms.get(chat):  # a second press finds nothing left
+                    open_forms.pop()
+            elif "press" in fields:
+                await chats.press(chat, message_number, action, fields)
+            elif text := fields.get("text", "").strip():
+                await chats.send_text(chat, text)
+        # This runs the scheduled jobs a few times, so that the messages that are due get sent.
+        await self.stage.settle()
+
     async def _switch_persona(self, site: Site, request: HttpRequest) -> Response:
-        """Signs the visitor in as the persona in the URL, and redirects to the form's path "to" or to their
-        chat.
+        """Signs the visitor in as the persona in the URL.
+
+        It then redirects to the form's path "to", or to their chat.
         """
         visit = await site.start_visit(request)
         fields = await site.read_form(request, visit)
@@ -184,6 +212,7 @@ class Demo:
 
         def store_session(tx: Transaction) -> None:
             if tx.accounts.get(persona.session.identity) is None:
+                # A visitor has erased this persona.
                 raise RequestRejected(410, "forgotten")
             session.store_under_token(tx, visit.token, persona.session)
 
@@ -203,26 +232,27 @@ class Demo:
         if target not in finders:
             raise RequestRejected(404, "the clock does not step there")
         posted_before = stage.chats.message_count
+
+        def should_stop() -> bool:
+            return target == "prompt" and stage.chats.message_count > posted_before
+
         if end := await site.store.read(finders[target]):
-            stage.start_moving(
-                lambda: stage.move_clock(
-                    end, lambda: target == "prompt" and stage.chats.message_count > posted_before
-                )
-            )
+            stage.start_moving(lambda: stage.move_clock(end, should_stop))
         return site.redirect(f"/demo/stepping?{urlencode({'to': form.get('from', '')})}")
 
     async def _wait_for_clock(self, site: Site, request: HttpRequest) -> Response:
-        """Shows the chat as a page that reloads itself while the clock moves, and redirects once it has
-        stopped.
+        """Shows the chat as a page that reloads itself while the clock moves.
+
+        It redirects once the clock has stopped.
+
+        The query parameter "to" is the path of the page on which the visitor moved the clock.
         """
         if await self.stage.has_stopped():
-            visit, return_path = (
-                await site.start_visit(request),
-                sanitise_path(request.query_params.get("to", "")),
-            )
-            return site.redirect(
-                return_path if return_path.startswith("/demo") else "/chat" if visit.session else "/"
-            )
+            visit = await site.start_visit(request)
+            return_path = sanitise_path(request.query_params.get("to", ""))
+            if return_path.startswith("/demo"):
+                return site.redirect(return_path)
+            return site.redirect("/chat" if visit.session else "/")
         response = await self._show_chat(site, request)
         response.headers["refresh"] = "0"
         return response
@@ -246,7 +276,11 @@ def _get_persona(number: str) -> Persona:
 
 
 def _parse_chat(persona: Persona, values: Mapping[str, str]) -> Chat:
-    """Returns the chat that a query or form names in "chat" and "program", or refuses with 404."""
+    """Returns the chat that a query or form names in "chat" and "program", or refuses with 404.
+
+    "chat" is 0 for the persona's private conversation, and otherwise a position in `CHANNELS`, counted from
+    1.
+    """
     conversations = (persona.session.conversation, *CHANNELS)
     programs = {program.value: program for program in (Platform.SLACK, Platform.TEAMS)}
     default_program = persona.platform if persona.platform in programs else Platform.SLACK
@@ -265,8 +299,9 @@ def _find_next_meeting_start(tx: Transaction) -> datetime | None:
 
 
 def _describe_date(tx: Transaction, l10n: Localizer) -> str:
-    """Returns today's date, followed by the number of weeks until the tour's meeting if there are
-    any left.
+    """Returns today's date.
+
+    If any weeks are left until the tour's meeting, their number follows the date.
     """
     meeting = read_meeting(tx, MEETING_ID)
     today = l10n.weekday(tx.now.date())

@@ -1,8 +1,12 @@
 """Builds the chat windows (panes) of the demo's pages.
 
-A pane shows the messages of one fictional member in order, or the form that they have open. During the tour,
-it also *marks* (highlights) the button that the visitor should press for their current `Task`. A payload is a
-message or form in the JSON format of Slack or Teams.
+A pane shows the messages of one fictional member (persona) in order, or the form that they have open. A
+`Chat` is one conversation as a persona sees it, and `Chats` stores the messages of all of them. A payload is
+a message or form in the JSON format of Slack or Teams.
+
+During the tour, a pane also *marks* (highlights) the button that the visitor should press for their current
+`Task`. `Task.button` is that button's command, perhaps followed by its last argument. It is None if the
+visitor should send a prepared line instead.
 """
 
 from __future__ import annotations
@@ -43,8 +47,10 @@ class Pane:
 
     @property
     def is_marked(self) -> bool:
-        """Whether the button to press is in this window: in a message, in the form, or next to the
-        text box.
+        """Whether the button to press is in this window.
+
+        It may be in a message or in the open form. For a task without a button, it is the one that sends the
+        typed line.
         """
         return self.task is not None and bool(self.marked or self.form or not self.task.button)
 
@@ -60,13 +66,21 @@ async def build_pane(chats: Chats, visible: Sequence[Chat], task: Task | None = 
         for message_and_payload in await chats.list_messages(chat)
     ]
     entries = sorted(entries, key=lambda entry: entry.message.number)[-MAX_MESSAGES:]
+    # A form is not a message, so it gets an empty one with the special number `FORM_NUMBER`.
     forms = [
         Entry(chat, Message(FORM_NUMBER, ""), view) for chat in visible for view in chats.forms.get(chat, ())
     ]
     task = task if task and task.persona == visible[0].persona else None
-    buttons = _list_buttons([entry.payload for entry in entries]) if task and not forms else ()
-    matches = [button for button in buttons if task and _is_task_button(button, task)]
-    return Pane(visible[0], entries, forms[-1] if forms else None, task, matches[-1] if matches else None)
+    top_form = forms[-1] if forms else None
+    marked = _find_task_button(entries, task) if task and not forms else None
+    return Pane(visible[0], entries, top_form, task, marked)
+
+
+def _find_task_button(entries: Sequence[Entry], task: Task) -> Payload | None:
+    """Returns the last button in these messages that does the task, if there is one."""
+    buttons = _list_buttons([entry.payload for entry in entries])
+    matches = [button for button in buttons if _is_task_button(button, task)]
+    return matches[-1] if matches else None
 
 
 def _list_buttons(part: object) -> Iterator[Payload]:
@@ -90,8 +104,9 @@ def _parse_button_payload(button: Payload) -> Button | None:
 
 
 def _is_task_button(part: Payload, task: Task) -> bool:
-    """Whether the part is a button with the task's command, and with its last argument if the task
-    names one.
+    """Whether the part is a button with the task's command.
+
+    If the task names a last argument, the button must have that too.
     """
     button = _parse_button_payload(part)
     return button is not None and task.button in ((button.command,), (button.command, *button.args[-1:]))

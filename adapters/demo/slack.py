@@ -2,7 +2,10 @@
 
 `SlackPerson` builds the payload that Slack would send for a button press or a slash command, and passes it to
 the real Slack adapter. The parts of that adapter that would call Slack's API are replaced by the subclasses
-here, which record the answer. A *view* is a modal in Slack's JSON format.
+here, which record the answer.
+
+A *persona* is one of the demo's fictional members. `Chats` calls this module, and stores the messages. The
+`views` are modals in Slack's JSON format, while the type `View` is one of Plenary's cards or forms.
 """
 
 from __future__ import annotations
@@ -71,8 +74,9 @@ class _KnownPeople(People):
 
 
 class _KnownChannels(Channels):
-    """Looks nothing up, because there is no Slack to ask, and the only direct message is the chat with the
-    bot.
+    """Looks nothing up, because there is no Slack to ask.
+
+    The only direct message is the chat with the bot.
     """
 
     async def classify_direct_message(self, request: Request) -> None:
@@ -107,18 +111,24 @@ class _Replies(Replies):
         self.views[-1:] = [self.render_modal(reply.view, request, step_url)]
 
     def render_modal(self, view: View, request: Request, step_url: str = "") -> Payload:
+        """Adds the hash that Slack gives each modal.
+
+        The adapter uses it to recognise a repeated submission.
+        """
         return {**super().render_modal(view, request, step_url), "hash": secrets.token_hex(8)}
 
     async def post(self, reply: Reply, request: Request, thread: str | None = None) -> None:
         """Does nothing, because `Chats` shows public answers to everybody."""
 
     async def try_post_permanently(self, reply: Reply, request: Request) -> bool:  # noqa: ARG002
-        """Posts nothing and returns False, so that the adapter sends an ephemeral message, which `Chats`
-        keeps.
+        """Declines to post a reply as a normal message in the private conversation.
+
+        The adapter then sends an ephemeral message instead, which `Chats` stores like any other.
         """
         return False
 
     async def add_invite_hint(self, reply: Reply, request: Request) -> Reply:  # noqa: ARG002
+        """Never adds the hint on how to invite the bot to a channel."""
         return reply
 
     def record_private_answer(self, message: Payload) -> None:
@@ -137,6 +147,9 @@ class SlackPerson(ChatPerson):
 
     `press` and `send_text` return the private answer and the modals that are open afterwards. The answer is
     None if there is none, and empty if the pressed message was deleted.
+
+    Two inherited fields describe the situation: `personal` says that the conversation is the private one with
+    the bot, and `is_ephemeral` that only the persona can see the pressed message.
     """
 
     async def press(

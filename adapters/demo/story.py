@@ -81,11 +81,14 @@ def _parse_row(row: str) -> Iterator[StoryLine]:
 def register_cast(tx: Transaction, organisations: Mapping[str, str], cast: Iterable[Persona]) -> None:
     """Stores the organisations, and the personas with their accounts, ranks and offices.
 
-    `organisations` maps each name to the organisation's kind.
+    `organisations` maps each name to the organisation's kind, such as "ngo". A rank is delegate or alternate,
+    and an office is secretary or chair.
     """
-    votes_by_kind = {kind.slug: kind.votes for kind in tx.community.kinds}
+    # `kind.votes` says whether organisations of that kind vote at the global meeting.
+    can_vote_by_kind = {kind.slug: kind.votes for kind in tx.community.kinds}
     organisation_ids = {
-        name: tx.organisations.add(name, kind, votes_by_kind[kind]).id for name, kind in organisations.items()
+        name: tx.organisations.add(name, kind, can_vote_by_kind[kind]).id
+        for name, kind in organisations.items()
     }
     for persona in cast:
         member, organisation_id = (
@@ -95,8 +98,10 @@ def register_cast(tx: Transaction, organisations: Mapping[str, str], cast: Itera
         account = persona.session
         tx.people.set(member.id, organisation_id=organisation_id)
         tx.accounts.add(account.identity, member.id, Hints(persona.name, persona.language, persona.zone))
+        # This stores their private conversation with the bot.
         tx.accounts.record_use(account.identity, account.conversation, Hints())
         if persona.platform is not Platform.WEB:
+            # Admit their Slack workspace or Teams tenant to the community, as that of their organisation.
             tx.tenants.admit(persona.platform, persona.tenant, organisation_id, persona.organisation)
         if persona.rank:
             tx.delegations.appoint(organisation_id, member.id, persona.rank, None)

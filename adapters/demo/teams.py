@@ -3,6 +3,9 @@
 `TeamsPerson` builds the activity that Teams would send for a button press or a message, and passes it to the
 real Teams adapter. `_Connector` replaces that adapter's API client, and records the answer. An *invoke* is an
 activity whose answer Teams expects in the HTTP response.
+
+A *persona* is one of the demo's fictional members. A *personal view* is what one reader sees instead of a
+shared card, such as their own ballot. Teams fetches it by *refreshing* the card for that reader.
 """
 
 from __future__ import annotations
@@ -39,7 +42,7 @@ CONNECTION = TeamsConnection("demo", "demo", "demo")
 _REPLACE_ORIGINAL = {"replace_original": True}
 """Added to an answer that replaces the pressed message.
 
-It is Slack's key, which `Chats` reads for both platforms.
+It is Slack's key, but `Chats`, which stores the demo's messages, reads it for both platforms.
 """
 ANSWER_TIMEOUT_SECONDS = 10.0
 """How long to wait for an answer that the bot sends after it has acknowledged the activity."""
@@ -58,15 +61,15 @@ def render_payload(card: Card, address: Address, localizers: Localizers, now: da
     It lists the users who have a personal view of it.
     """
     is_private = address.person is not None or address.conversation.personal
-    voters = tuple(user for *_, user in card.own.readers) if card.own and not is_private else None
-    reader = Audience(
-        address.zone,
-        address.conversation.tenant,
-        "" if is_private else DEFAULT_APP_NAME,
-        voters,
-        year=now.year,
-    )
-    return render_view(card, reader, localizers)
+    personal_view = card.own
+    refreshed_users = None
+    if personal_view and not is_private:
+        # Each reader is a (platform, tenant, user) triple.
+        refreshed_users = tuple(user for *_, user in personal_view.readers)
+    # Outside a private chat, the commands that a card suggests must begin with a mention of the bot.
+    bot_name = "" if is_private else DEFAULT_APP_NAME
+    audience = Audience(address.zone, address.conversation.tenant, bot_name, refreshed_users, year=now.year)
+    return render_view(card, audience, localizers)
 
 
 class _Connector(Connector):
@@ -79,16 +82,17 @@ class _Connector(Connector):
         """The card, if any. It has the key "replace_original" if it replaces the pressed message."""
 
     async def call(self, method: str, target: Reference, path: str, body: Payload | None = None) -> Payload:
-        if body and "attachments" in body and (target.kind == PERSONAL or "isTargetedActivity" in path):
-            self.private_answer = {
-                **body["attachments"][0]["content"],
-                **(_REPLACE_ORIGINAL if method == "PUT" else {}),
-            }
+        # A targeted activity is a message in a channel that only one person sees.
+        is_private = target.kind == PERSONAL or "isTargetedActivity" in path
+        if body and "attachments" in body and is_private:
+            self.private_answer = {**body["attachments"][0]["content"]}
+            if method == "PUT":  # an edit
+                self.private_answer |= _REPLACE_ORIGINAL
         return {"id": "1"}
 
 
 class TeamsPerson(ChatPerson):
-    """A persona who uses the bot in one Teams conversation.
+    """A persona who uses the bot in one Teams conversation. `personal` says that it is their private one.
 
     `press` and `send_text` return the private answer, or None if there is none, and the dialogs that are open
     afterwards.
@@ -103,9 +107,11 @@ class TeamsPerson(ChatPerson):
         data = {**action["data"], **fields}
         if action.get("type") == "Action.Execute":
             return await self._execute(dispatch, {**action, "data": data}), list(views)
+        # Any other button submits the open dialog, or opens one. Teams calls a dialog a "task".
         name = "task/submit" if views else "task/fetch"
         response, private_answer = await self._invoke(dispatch, name, {"data": data})
-        return private_answer, [response["task"]["value"]["card"]["content"]] if response else []
+        open_dialogs = [response["task"]["value"]["card"]["content"]] if response else []
+        return private_answer, open_dialogs
 
     async def refresh(self, dispatch: Dispatch, card: Payload) -> Payload | None:
         """Returns the persona's personal view of a shared card; None if they have none.
@@ -121,10 +127,10 @@ class TeamsPerson(ChatPerson):
         """Sends a message to the bot. In a channel, it begins with a mention of the bot."""
         mention = {"type": "mention", "text": f"<at>{DEFAULT_APP_NAME}</at>", "mentioned": {"id": "28:demo"}}
         line = text if self.personal else f"<at>{DEFAULT_APP_NAME}</at> {text}"
-        arrival = self._build_arrival({"type": "message", "text": line}, () if self.personal else (mention,))
+        activity = self._build_arrival({"type": "message", "text": line}, () if self.personal else (mention,))
         handlers, connector = self._make_handlers(dispatch)
-        if reply := await handlers.answer_typed(arrival):
-            await handlers.replies.send_reply(arrival, reply)
+        if reply := await handlers.answer_typed(activity):
+            await handlers.replies.send_reply(activity, reply)
         return connector.private_answer, []
 
     async def _execute(self, dispatch: Dispatch, action: Payload, trigger: str = "manual") -> Payload | None:
@@ -146,8 +152,8 @@ class TeamsPerson(ChatPerson):
         Returns its response, and the private message that the bot has sent or edited, if any.
         """
         handlers, connector = self._make_handlers(dispatch)
-        arrival = self._build_arrival({"type": "invoke", "name": name, "value": value, "replyToId": "1"})
-        response: Payload = orjson.loads((await answer_invoke(arrival, handlers)).body)
+        activity = self._build_arrival({"type": "invoke", "name": name, "value": value, "replyToId": "1"})
+        response: Payload = orjson.loads((await answer_invoke(activity, handlers)).body)
         await handlers.replies.close(ANSWER_TIMEOUT_SECONDS)
         return response, connector.private_answer
 

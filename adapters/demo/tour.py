@@ -3,6 +3,9 @@
 The visitor acts as two fictional members (personas): `LEAD` in Slack and `NEWCOMER` in Teams. Each step has a
 time and some tasks, for which the page highlights the button to press. When the visitor moves on, the tour
 types the commands of the skipped tasks itself, and moves the clock to the next step.
+
+The tour begins at `VISITOR_ARRIVAL` on the demo's clock. The *stage* owns that clock and the simulated chats.
+Its `play` sends a persona's command, and `settle` runs the scheduled jobs so that due messages are sent.
 """
 
 from __future__ import annotations
@@ -72,6 +75,10 @@ def _has_voted(tx: Transaction, member: Member) -> bool:
 
 
 def _has_replied(tx: Transaction, member: Member) -> bool:
+    """Whether the member has replied to one of the latest updates of any group.
+
+    `tx.remarks` stores the replies.
+    """
     updates = tx.updates.list_latest(None, 100)
     return any(
         reply.member_id == member.id for update in updates for reply in tx.remarks.of_update(update.id)
@@ -113,6 +120,7 @@ SIGN_UP_TASK = Task(
 READ_BRIEFING_TASK = Task(NEWCOMER, ("web", BRIEFING_PATH), None, lambda *_: False)
 """The store cannot tell whether this is done, so `Tour.has_read_briefing` does."""
 
+# The button's last argument is the number of its option, and 1 is *Yes*.
 VOTE_TASKS = tuple(
     Task(who, ("vote", "1"), lambda _: f"vote {VOTE_ID} yes", _has_voted) for who in (LEAD, NEWCOMER)
 )
@@ -125,7 +133,7 @@ STEPS = (
     Step(datetime(2026, 10, 21, 8, tzinfo=UTC), VOTE_TASKS),
     Step(datetime(2026, 10, 30, 14, tzinfo=UTC)),
 )
-"""Their texts are in `templates/demo/tour.html`."""
+"""The steps in order. The last one shows the result. Their texts are in `templates/demo/tour.html`."""
 
 TOUR_CHATS = {
     persona: (
@@ -179,8 +187,8 @@ class Tour:
     async def go_to_step(self, step_index: int, l10n: Localizer) -> None:
         """Goes to a step: does the tasks that the visitor has skipped, and moves the clock.
 
-        For the first step or an earlier one than the current, it first rewinds the demo to the visitor's
-        arrival.
+        If the step is the first one, or comes before the current one, the demo is first rewound to the
+        visitor's arrival.
         """
         stage = self._stage
         if step_index == 0 or step_index < await stage.store.read(self.find_step_index):
@@ -200,4 +208,5 @@ def _set_language(tx: Transaction, language: str) -> None:
         if member := find_member(tx, persona):
             tx.people.set(member.id, language=language)
         if conversation := tx.conversations.get(channel.conversation):
+            # The channel keeps following the same group, and only its language changes.
             tx.conversations.follow(conversation.id, conversation.follows, (language,))

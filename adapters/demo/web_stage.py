@@ -24,7 +24,12 @@ from bot.service.dispatch import Dispatch
 MOVE_WAIT_SECONDS = 0.5
 """How long a page waits for the clock to stop before it says that the clock is still moving."""
 _STATE_KEY = "demonstration"
-"""The kind and the key under which the stage's state is saved in `tx.codes`."""
+"""The key under which the stage's time and messages are saved.
+
+They are in `tx.codes`, which is otherwise for sign-in codes and sessions. It stores a JSON value under a code
+and a kind until an expiry time, and this key serves as both code and kind. `issue` writes the value, and
+`peek` reads it.
+"""
 
 
 class RewindingStore(Store, Protocol):
@@ -56,6 +61,7 @@ class WebStage(Stage):
         if await self._resume():
             self._jobs = jobs
         else:
+            # `open` plays the story. It ends with `move_clock`, so the state is saved in the store too.
             await self.open(jobs)
             self.store.save_beginning()
         try:
@@ -79,16 +85,20 @@ class WebStage(Stage):
         return bool(state)
 
     async def rewind(self) -> None:
-        """Undoes everything that has happened since the visitor arrived."""
+        """Undoes everything that has happened since the visitor arrived.
+
+        The rewound store contains the time and the messages of that moment, which `_resume` then loads. No
+        scheduled job runs while `tick_lock` is held.
+        """
         async with self.tick_lock:
             self.store.rewind()
             self._clock.offset += VISITOR_ARRIVAL - self.now
             await self._resume()
 
     async def move_clock(self, end: datetime, should_stop: Callable[[], bool] = lambda: False) -> None:
-        """Moves the clock, and saves the state.
+        """Moves the clock to `end` or until `should_stop` returns True, and saves the state.
 
-        It first extends the sessions, so that visitors stay signed in.
+        It first postpones the expiry of the browsers' sessions, so that visitors stay signed in.
         """
         await self.store.run(
             lambda tx: tx.codes.extend_all(session.BROWSER_CODE_KINDS, max(end - tx.now, ONE_SECOND))
