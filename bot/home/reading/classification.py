@@ -1,4 +1,4 @@
-"""Finds the likely intentions of a line, and says how sure they are.
+"""Finds the likely intentions of a line, and says how probable they are.
 
 A classifier gives each *intention*, such as "join" or "result", a probability. The intentions and their
 examples are in `bot/locales/examples/`; "news" means that the line itself is an update, and "tell" that it
@@ -27,13 +27,13 @@ from bot.home.reading.sentence import Sentence
 from bot.reading.commands import begins_with_command
 from bot.reading.line import Line
 
-POSSIBLE_THRESHOLD = 0.02
+VERY_LOW_THRESHOLD = 0.02
 """The minimum probability of a guess that gets a button."""
-PLAUSIBLE_THRESHOLD = 0.1
+LOW_THRESHOLD = 0.1
 """The minimum probability of a guess that gets a button next to an answer or a proposal."""
-LIKELY_THRESHOLD = 0.3
+MEDIUM_THRESHOLD = 0.3
 """The minimum probability of a guess that answers an ordinary question."""
-SURE_THRESHOLD = 0.45
+PROBABLE_THRESHOLD = 0.45
 """The minimum probability of a guess that is answered at once, or that offers to end something."""
 CERTAIN_THRESHOLD = 0.7
 """The minimum probability of a guess that is proposed."""
@@ -74,7 +74,7 @@ class Classification:
         whole = Sentence(line)
         if beginning := self._classify_before_reason() or self._classify_opening(whole):
             return beginning
-        if whole.events.is_ambiguous and line.is_question and whole.best_probability < LIKELY_THRESHOLD:
+        if whole.events.is_ambiguous and line.is_question and whole.best_probability < MEDIUM_THRESHOLD:
             # “meeting” can mean both a group's call and the meeting. `whole` takes the earlier of the two,
             # but the later one (`is_farther`) may fit the question better.
             farther = Sentence(line, is_farther=True)
@@ -82,16 +82,16 @@ class Classification:
         return whole
 
     def _classify_before_reason(self) -> Sentence | None:
-        """Returns the part before “because” in a line about voting, if that part is surely a request."""
+        """Returns the part before “because” in a line about voting, if it is probably a request."""
         line = self._line
         if not (line.before_reason and line.mentions_voting):
             return None
         sentence = Sentence(line.before_reason)
         is_request = sentence.best_intention not in TEXT_INTENTIONS
-        return sentence if is_request and sentence.best_probability >= SURE_THRESHOLD else None
+        return sentence if is_request and sentence.best_probability >= PROBABLE_THRESHOLD else None
 
     def _classify_opening(self, whole: Sentence) -> Sentence | None:
-        """Returns the words before a text for other people, if they surely say what to do with that text.
+        """Returns the words before a text for other people, if they probably say what to do with that text.
 
         They must score at least as well as the `whole` line, unless that is taken for an update.
         """
@@ -103,7 +103,7 @@ class Classification:
         if not has_opening or text_start > _MAX_OPENING_WORDS or len(text.split()) <= 2:
             return None
         opening = Sentence(line, text_start)
-        threshold = SURE_THRESHOLD
+        threshold = PROBABLE_THRESHOLD
         if whole.best_intention not in ("news", "tell"):
             threshold = max(threshold, whole.best_probability)
         takes_text = opening.best_intention in INTENTIONS_WITH_TEXT
@@ -135,6 +135,11 @@ class Classification:
         return texts
 
     @property
+    def _fits_in_button(self) -> bool:
+        """Whether the line is short enough for a button to carry it."""
+        return bool(self._texts)
+
+    @property
     def numbers_are_dates(self) -> bool:
         """Whether the line's numbers all say when, and so name no vote: “between 3 and 4pm”."""
         # A number that is part of a date gets no "number" value.
@@ -151,7 +156,7 @@ class Classification:
         return {
             name: probability
             for name, probability in self._sentence.ranked
-            if probability >= POSSIBLE_THRESHOLD
+            if probability >= VERY_LOW_THRESHOLD
         }
 
     def _find_best_intention(self, threshold: float) -> str:
@@ -161,9 +166,9 @@ class Classification:
         )
 
     @property
-    def sure_intention(self) -> str:
-        """The most likely intention if it reaches `SURE_THRESHOLD`, otherwise ""."""
-        return self._find_best_intention(SURE_THRESHOLD)
+    def probable_intention(self) -> str:
+        """The most likely intention if it reaches `PROBABLE_THRESHOLD`, otherwise ""."""
+        return self._find_best_intention(PROBABLE_THRESHOLD)
 
     @property
     def certain_intention(self) -> str:
@@ -196,13 +201,13 @@ class Classification:
         )
 
     @property
-    def _is_long(self) -> bool:
+    def _is_long_enough_to_post(self) -> bool:
         return len(self._typed.split()) >= MIN_UPDATE_WORDS
 
     @cached_property
     def can_post(self) -> bool:
         """Whether the line is long enough for an update, and the sender can post in some group."""
-        return self._is_long and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
+        return self._is_long_enough_to_post and bool(list_postable_groups(self._ctx.tx, self._ctx.member))
 
     @cached_property
     def may_be_update(self) -> bool:
@@ -210,7 +215,7 @@ class Classification:
         # The class "personal" has “you”, “me”, “my” and “I”.
         speaks_to_bot = line.has_word_class("personal") or line.is_question_or_remark
         is_long_statement = len(line.words) >= _MIN_STATEMENT_WORDS and not speaks_to_bot
-        is_update = "news" in self._probabilities or (is_long_statement and not self.sure_intention)
+        is_update = "news" in self._probabilities or (is_long_statement and not self.probable_intention)
         return is_update and self.can_post and not line.text.endswith("?")
 
     def _find_question_intention(self) -> str:
@@ -220,10 +225,10 @@ class Classification:
         a topic of its own, which seldom is.
         """
         if self._line.mentions_voting:
-            return self._find_best_intention(PLAUSIBLE_THRESHOLD)
+            return self._find_best_intention(LOW_THRESHOLD)
         if self.has_topic:
             return self._find_best_intention(CERTAIN_THRESHOLD)
-        return self._find_best_intention(LIKELY_THRESHOLD)
+        return self._find_best_intention(MEDIUM_THRESHOLD)
 
     @property
     def has_topic(self) -> bool:

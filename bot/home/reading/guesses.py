@@ -1,24 +1,14 @@
-"""Guesses from example sentences what a line means. It shows or proposes one guess, and offers others.
+"""Guesses what a line means, and turns the guess into a command to show or propose, or into buttons.
 
-The base class `Classification` gives each *intention*, such as "join" or "result", a probability; "news"
-means that the line itself is an update, and "other" that it matches nothing. The thresholds rise from
-possible, plausible and likely to sure and certain. `sure_intention` and `certain_intention` are "" if the
-best intention misses their threshold. The base class also provides:
+The base class `Classification` gives each *intention*, such as "join", a probability. "news" means that the
+line itself is an update, and "other" that it matches nothing. `probable_intention` is the best intention, or
+"" if that is not probable enough. `certain_intention` needs a still higher probability.
 
-- `_typed`, the text, and `_sentence.pattern`, the text with placeholders: “add me to {group}”.
-- `_values`, what the line names or implies for each placeholder, and `_texts`, the part of these that is free
-  text.
-- `_is_long`: the line is long enough for an update. `can_post`: the sender also has a group to post it in.
-- `is_too_weak_to_show`: the line looks like a command, and the guess misses the higher standard for such
-  lines.
+Each intention has *offers*. An `Offer` is the template of a button, such as “Join {group}”. Its placeholders
+are filled from `_values`, the things that the line names or implies.
 
-Each intention has *offers*. An offer is the template of a button, such as “Join {group}”, whose placeholders
-are filled from `_values`. One that `is_proposable` is a complete command, and one that `is_companion` is
-shown next to an earlier offer. The `offer_…` methods return tuples of buttons, which may be empty.
-
-`TEXT_INTENTIONS` are those of lines that are themselves a text for others, and `INTENTIONS_WITH_TEXT` those
-of requests that a text may follow. The word class "personal" (“you”, “me”, “my”, “I”) suggests that a line
-speaks to Plenary. No `Intent` from here is certain, so it changes nothing before the sender confirms it.
+The best offer becomes an `Intent`: a command with its arguments, which the sender must confirm if it changes
+something. Other offers become the buttons next to it, its `alternatives`.
 """
 
 from __future__ import annotations
@@ -52,9 +42,9 @@ from bot.home.cards.offers import (
     list_offers,
 )
 from bot.home.reading.classification import (
-    LIKELY_THRESHOLD,
-    PLAUSIBLE_THRESHOLD,
-    POSSIBLE_THRESHOLD,
+    LOW_THRESHOLD,
+    MEDIUM_THRESHOLD,
+    VERY_LOW_THRESHOLD,
     Classification,
 )
 from bot.home.reading.sentence import Sentence
@@ -80,29 +70,36 @@ class Guess(Classification):
     @property
     def has_offer(self) -> bool:
         """Whether there is a certain intention, and the sender can use one of its offers."""
-        return bool(self._choose_offers(self.certain_intention))
+        return bool(self._choose_usable_offers(self.certain_intention))
 
     def outweighs(self, command: str, *, fits: bool = False) -> bool:
         """Whether the guess should win over the `command` with which the line begins.
 
         It does if the line is an ordinary sentence with few unknown words, and asks for something that the
-        command as typed would not do. `fits` says that the words do fit that command. The guess must then be
-        certain, and not only sure.
+        command as typed would not do. `fits` says that the words do fit that command, so that only a certain
+        guess can win.
         """
-        words = self._sentence.pattern.split()
+        words = self._sentence.pattern.split()  # the line with placeholders: “add me to {group}”
         if "{number}" in words or self._line.has_quotes or self._begins_argument_with_capital():
             return False  # it is written like a command
-        intention = self.certain_intention if fits else self.sure_intention
+        intention = self.certain_intention if fits else self.probable_intention
         max_unknown_words = max(1, len(words) // 3)
         if intention in ("", "other") or len(self._unknown_words) > max_unknown_words:
             return False
-        if intention == "tell all" and command == "announce":  # they mean the same
+        if intention == "tell all" and command == "announce":  # two names for the same request
             return False
-        # “contact the secretariat” is not the command `contact` with the message “the secretariat”.
-        if intention != command or command in WRITING_REQUEST_INTENTIONS:
+        if intention != command:
             return True
-        # The guess is the same command. It only helps if it finds values in words that do not fit.
-        return not fits and any(offer.args for offer in self._choose_offers(command))
+
+        # The guess is the same command, but may understand the remaining words better.
+        if command in WRITING_REQUEST_INTENTIONS:
+            # The sender asks to write a text, and has not given it yet: in “contact the secretariat”, “the
+            # secretariat” is not the message.
+            return True
+        if fits:
+            return False
+        # The typed words do not fit the command, so the guess helps if it has found arguments in them.
+        return any(offer.args for offer in self._choose_usable_offers(command))
 
     def _begins_argument_with_capital(self) -> bool:
         """Whether the second word has a capital letter that marks it as the beginning of a name or a text."""
@@ -110,8 +107,10 @@ class Guess(Classification):
         typed_words = line.text.split()
         if len(typed_words) < 2 or not typed_words[1].istitle():
             return False
-        begins_question = line.text[:1].islower() and line.is_question_or_remark  # “contact Who can help me?”
-        return begins_question or not line.has_word_class("personal")
+        if line.text[:1].islower() and line.is_question_or_remark:
+            return True  # the argument is a question: “contact Who can help me?”
+        # With “you”, “me”, “my” or “I”, the line is more likely a sentence that speaks to Plenary.
+        return not line.has_word_class("personal")
 
     def contradicts(self, command: str) -> bool:
         """Whether the line certainly asks for another command."""
@@ -124,7 +123,7 @@ class Guess(Classification):
         This means a group or a language that does not exist. The command's refusal then says so.
         """
         line = self._line
-        intention = self._find_best_intention(LIKELY_THRESHOLD)
+        intention = self._find_best_intention(MEDIUM_THRESHOLD)
         param = {"join": "group", "language": "language"}.get(intention)
         name_indexes = self._list_possible_name_indexes()
         if not param or param in self._values or len(name_indexes) != 1 or line.is_question_or_remark:
@@ -157,32 +156,41 @@ class Guess(Classification):
         Otherwise it falls back on an update or a search, or returns None if the sender must be asked.
         """
         is_question = self._line.is_question
-        intention = self._find_question_intention() if is_question else self.sure_intention
+        intention = self._find_question_intention() if is_question else self.probable_intention
+        # If the line has no intention (""), it has no offers either, and this flag makes no difference.
         is_certain = intention == self.certain_intention
-        # An intention without offers of its own, which is just a command's name, must be certain.
-        offers = self._choose_offers(intention) if intention in OFFERS or is_certain else []
+        # An intention that is not in `OFFERS` is just a command's name, and only counts if it is certain.
+        offers = self._choose_usable_offers(intention) if intention in OFFERS or is_certain else []
         best_offer = offers[0] if offers else None
         alternatives = self._list_alternatives(besides=offers[:1])
-        is_statement = self.may_be_update and not (is_question or self._line.has_word_class("personal"))
+        sounds_like_update = self.may_be_update and not self._speaks_to_plenary()
+        is_too_long_to_parse = len(self._typed) > MAX_PARSED_LENGTH
 
-        if len(self._typed) > MAX_PARSED_LENGTH or best_offer == POST_UPDATE_OFFER:
-            shorten_buttons = self._offer_text_alone()
+        if is_too_long_to_parse or best_offer == POST_UPDATE_OFFER:
+            shorten_buttons = self._build_text_only_buttons()
             return replace(self.read_as_update(), alternatives=(*shorten_buttons, *alternatives))
         if best_offer is None:
             return self._read_question() if is_question else self._read_statement()
-        if self._only_shows(best_offer) and (is_certain or not is_statement):
+
+        # There is an offer. Show its result, or else propose its command.
+        is_clearly_request = is_certain or not sounds_like_update
+        if self._can_show_at_once(best_offer) and is_clearly_request:
             return replace(self._read_as_shown(best_offer), alternatives=alternatives)
-        if is_question:
+        if is_question:  # the offer's command is never proposed in reply to a question
             return self._read_question() if intention == "find" else None
         if self._can_propose(best_offer):
             return replace(self._read_as_command(best_offer), alternatives=alternatives)
         return None
 
-    def _offer_text_alone(self) -> tuple[Button, ...]:
+    def _speaks_to_plenary(self) -> bool:
+        """Whether the line is a question, or has “you”, “me”, “my” or “I”."""
+        return self._line.is_question or self._line.has_word_class("personal")
+
+    def _build_text_only_buttons(self) -> tuple[Button, ...]:
         """Returns the button that posts only the text of “tell Training that …” in one's own group."""
-        # "{told}" stands for the text to pass on. "own" is the named group, if it is one of the sender's.
-        has_text = "{told}" in self._sentence.pattern
-        own_group = self._values.get("own") if has_text else None
+        has_text_to_pass_on = "{told}" in self._sentence.pattern  # the pattern has "{told}" in place of it
+        # The value "own" is the slug of the named group, if that is one of the sender's.
+        own_group = self._values.get("own") if has_text_to_pass_on else None
         if not own_group:
             return ()
         _, text = self._line.split_off_text()
@@ -191,15 +199,15 @@ class Guess(Classification):
     def _read_question(self) -> Intent | None:
         """Proposes a question that is not about Plenary as an update, or else searches for it."""
         secretariat = contact_secretariat_button(self._typed, self._ctx.l10n)
-        if self.can_post and self._find_best_intention(LIKELY_THRESHOLD) not in SEARCH_INTENTIONS:
+        if self.can_post and self._find_best_intention(MEDIUM_THRESHOLD) not in SEARCH_INTENTIONS:
             alternatives: tuple[Button, ...]
-            if self.sure_intention == "contact":
+            if self.probable_intention == "contact":
                 alternatives = (secretariat,)
             else:
                 alternatives = self._list_alternatives(besides=OFFERS["find"])
             return replace(self.read_as_update(), alternatives=(self._search_button, *alternatives))
         if self._ctx.is_allowed(Action.SEE):
-            guesses = self._build_buttons(self._list_offers(POSSIBLE_THRESHOLD))[:_MAX_ALTERNATIVES]
+            guesses = self._build_buttons(self._collect_offers_above(VERY_LOW_THRESHOLD))[:_MAX_ALTERNATIVES]
             return Intent("find", Args.from_button(self._typed), alternatives=(*guesses, secretariat))
         return None
 
@@ -208,33 +216,39 @@ class Guess(Classification):
 
         Returns None if it is likely to be for Plenary.
         """
-        likely = self._find_best_intention(LIKELY_THRESHOLD)
-        is_for_plenary = likely == "contact" or (
-            likely not in TEXT_INTENTIONS and self._choose_offers(likely)
-        )
+        intention = self._find_best_intention(MEDIUM_THRESHOLD)
+        is_for_plenary = intention == "contact" or self._is_usable_request(intention)
         if self.can_post and not is_for_plenary:
             return replace(self.read_as_update(), alternatives=self._list_alternatives())
         return None
 
+    def _is_usable_request(self, intention: str) -> bool:
+        """Whether the intention asks Plenary for something, and the sender can use one of its offers."""
+        is_text_for_others = intention in TEXT_INTENTIONS  # such as an update or a report
+        return not is_text_for_others and bool(self._choose_usable_offers(intention))
+
     def _list_alternatives(self, besides: Collection[Offer] = ()) -> tuple[Button, ...]:
-        """Returns buttons for the other plausible intentions. Each gets one before any gets a second."""
+        """Returns buttons for the line's other intentions. Each gets one before any gets a second."""
         offers = [
             offer
-            for offer in self._list_offers(PLAUSIBLE_THRESHOLD)
+            for offer in self._collect_offers_above(LOW_THRESHOLD)
             if offer not in (*besides, POST_UPDATE_OFFER)
         ]
-        # Companions go last, except those of the sure intention.
-        offers.sort(key=lambda offer: offer.is_companion and offer not in OFFERS.get(self.sure_intention, ()))
-        return (*self._offer_farther_event(), *self._build_buttons(offers))[:_MAX_ALTERNATIVES]
+        # A companion is an intention's second or later offer. Those go last, except the probable intention's.
+        offers.sort(
+            key=lambda offer: offer.is_companion and offer not in OFFERS.get(self.probable_intention, ())
+        )
+        return (*self._build_other_event_buttons(), *self._build_buttons(offers))[:_MAX_ALTERNATIVES]
 
-    def _offer_farther_event(self) -> tuple[Button, ...]:
-        """If “meeting” can mean a call and the meeting, returns the button for the other of the two."""
-        if not self._sentence.events.is_ambiguous or self.sure_intention in TEXT_INTENTIONS:
+    def _build_other_event_buttons(self) -> tuple[Button, ...]:
+        """If “meeting” can mean both a call and the meeting, returns the button for the one not chosen."""
+        if not self._sentence.events.is_ambiguous or self.probable_intention in TEXT_INTENTIONS:
             return ()
-        # Classify the line again, with the other meaning of “meeting”.
-        farther = Guess(self._line, self._typed)
-        farther._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
-        return farther.offer_commands()[:1]
+        # `is_farther` says that “meeting” was taken for the later of the two events. A second guess gets the
+        # opposite choice in place of the sentence that it would calculate itself.
+        other_guess = Guess(self._line, self._typed)
+        other_guess._sentence = Sentence(self._line, is_farther=not self._sentence.is_farther)
+        return other_guess.build_command_buttons()[:1]
 
     def _read_as_command(self, offer: Offer) -> Intent:
         labels = self._sentence.labels
@@ -250,14 +264,17 @@ class Guess(Classification):
         names = find_names(self._line, command) if has_name and not offer.args else {}
         return Intent(command.name, Args.from_names(names)) if names else self._read_as_command(offer)
 
-    def _only_shows(self, offer: Offer) -> bool:
+    def _can_show_at_once(self, offer: Offer) -> bool:
+        """Whether the offer only shows something, so that its command can run without a question."""
         command = self._ctx.commands[offer.command]
         is_complete = len(offer.args.split()) >= len(command.required_params)
         is_harmless = command.answers_questions or command.only_shows  # it stores no more than a preview
-        # An offer only has an `action` if its command does several things, and this one needs that
-        # permission.
+        # An offer only has an `action` if it needs another permission than the rest of its command.
         needs_own_permission = offer.action is not None
-        return is_harmless and is_complete and not (offer.is_proposable or needs_own_permission)
+        is_meant_to_be_confirmed = offer.is_proposable
+        if is_meant_to_be_confirmed or needs_own_permission:
+            return False
+        return is_harmless and is_complete
 
     def _can_propose(self, offer: Offer) -> bool:
         """Whether the offer is a whole command that keeps every date, link, person and group of the line."""
@@ -267,51 +284,60 @@ class Guess(Classification):
     def ask_for_meaning(self) -> Reply:
         """Returns the reply that asks what the sender means, with a button for each guess.
 
-        If no guess is likely, only the plausible ones get a button.
+        If no request stands out, a guess needs a higher probability to get a button.
         """
-        best = self._find_best_intention(LIKELY_THRESHOLD)
-        threshold = PLAUSIBLE_THRESHOLD if best in ("", "other", "contact") else POSSIBLE_THRESHOLD
-        offers = self._list_offers(threshold)
+        best = self._find_best_intention(MEDIUM_THRESHOLD)
+        threshold = LOW_THRESHOLD if best in ("", "other", "contact") else VERY_LOW_THRESHOLD
+        offers = self._collect_offers_above(threshold)
         if not offers and best != "contact":
             offers = [*OFFERS["help"]]
         guesses = self._build_buttons(offers)
-        buttons = (*guesses[:1], *self._offer_farther_event(), *guesses[1:])[:_MAX_GUESS_BUTTONS]
-        may_join_and_post = self._is_long and self._ctx.is_allowed(Action.TAKE_PART)
-        post_buttons = self._offer_posting() if may_join_and_post else self.offer_as_update()
+        buttons = (*guesses[:1], *self._build_other_event_buttons(), *guesses[1:])[:_MAX_GUESS_BUTTONS]
+        may_join_and_post = self._is_long_enough_to_post and self._ctx.is_allowed(Action.TAKE_PART)
+        post_buttons = (
+            self._build_unchecked_update_buttons() if may_join_and_post else self.build_update_buttons()
+        )
         unique_buttons = dict.fromkeys((*buttons, *post_buttons))
         return ask_what_is_meant([*unique_buttons], self._typed, self._ctx.l10n)
 
     @property
     def asks_for_command(self) -> bool:
-        """Whether the line surely asks Plenary for something, and is no text for others."""
-        return self.sure_intention not in TEXT_INTENTIONS and bool(self._choose_offers(self.sure_intention))
+        """Whether the line probably asks Plenary for something, and is no text for others."""
+        return self._is_usable_request(self.probable_intention)
 
-    def offer_commands(self) -> tuple[Button, ...]:
-        """Returns buttons for the command that the line surely asks for, to show next to another meaning."""
+    def build_command_buttons(self) -> tuple[Button, ...]:
+        """Returns buttons for the command that the line asks for, to show next to another meaning."""
+        # A guess `is_too_weak_to_show` if the line looks like a command, and it misses the higher threshold
+        # for such lines.
         is_shown = self.asks_for_command and not self.is_too_weak_to_show
-        offers = self._choose_offers(self.sure_intention) if is_shown else ()
+        offers = self._choose_usable_offers(self.probable_intention) if is_shown else ()
         return self._build_buttons(offers)[:_MAX_ALTERNATIVES]
 
-    def offer_instead_of(self, command: Command) -> tuple[Button, ...]:
-        """Returns the first button of `offer_commands`, or none if the guess agrees with `command`."""
-        buttons = self.offer_commands()
+    def build_buttons_instead_of(self, command: Command) -> tuple[Button, ...]:
+        """Returns the first button of `build_command_buttons`, or none if the guess agrees with `command`."""
+        buttons = self.build_command_buttons()
         return () if any(button.command == command.name for button in buttons) else buttons[:1]
 
-    def offer_as_update(self) -> tuple[Button, ...]:
+    def build_update_buttons(self) -> tuple[Button, ...]:
         """Returns the button that proposes the whole line as an update, if the sender can post it."""
-        return self._offer_posting() if self.can_post else ()
+        return self._build_unchecked_update_buttons() if self.can_post else ()
 
-    def offer_search(self) -> tuple[Button, ...]:
+    def build_search_buttons(self) -> tuple[Button, ...]:
         """Returns the search button, if the line has unknown words and cannot be posted."""
-        return (self._search_button,) if self._texts and self._unknown_words and not self.can_post else ()
+        if self._fits_in_button and self._unknown_words and not self.can_post:
+            return (self._search_button,)
+        return ()
 
     @property
     def _search_button(self) -> Button:
         return self._ctx.button("Search instead", "find", self._typed)
 
-    def _offer_posting(self) -> tuple[Button, ...]:
-        """Returns the button that posts the line. Somebody in no group is then asked to join one."""
-        if not self._texts:  # the line is too long for a button
+    def _build_unchecked_update_buttons(self) -> tuple[Button, ...]:
+        """Returns the button that posts the line, without checking `can_post`.
+
+        Somebody in no group is asked to join one when they press it.
+        """
+        if not self._fits_in_button:
             return ()
         args = self._build_update_args(convert_to_markdown(self._ctx, self._typed))
         return (self._ctx.button(POST_UPDATE_OFFER.label, POST_UPDATE_OFFER.command, *args.to_button()),)
@@ -326,18 +352,19 @@ class Guess(Classification):
         """
         named_slugs = {group.value for group in self._line.groups}
         own_slugs = {group.slug for group in list_postable_groups(self._ctx.tx, self._ctx.member)}
-        if len(named_slugs) == 1 and (named_slugs <= own_slugs or self.sure_intention == "tell"):
+        # "tell" is the intention of “tell Training that …”.
+        if len(named_slugs) == 1 and (named_slugs <= own_slugs or self.probable_intention == "tell"):
             return Args.from_names({"group": named_slugs.pop(), "text": text})
         return Args.from_names({"text": text})
 
-    def _list_offers(self, threshold: float) -> list[Offer]:
+    def _collect_offers_above(self, threshold: float) -> list[Offer]:
         """Returns the usable offers of all intentions that reach the threshold.
 
-        If the sender cannot use the offers of a likely intention, the other intentions become more likely.
+        If an intention has offers but the sender can use none, the other intentions share its probability.
         """
         if self._line.looks_like_command:
-            return [] if self.is_too_weak_to_show else self._choose_offers(self.certain_intention)
-        offers_by_intention = {name: self._choose_offers(name) for name in self._probabilities}
+            return [] if self.is_too_weak_to_show else self._choose_usable_offers(self.certain_intention)
+        offers_by_intention = {name: self._choose_usable_offers(name) for name in self._probabilities}
         unusable_intentions = (
             name
             for name in offers_by_intention
@@ -356,7 +383,7 @@ class Guess(Classification):
         unique_buttons: list[Button] = []
         for offer in offers:
             if offer is POST_UPDATE_OFFER:
-                buttons = self.offer_as_update()
+                buttons = self.build_update_buttons()
             else:
                 buttons = (build_offer_button(offer, self._values, self._sentence.labels, self._ctx),)
             for button in buttons:
@@ -364,10 +391,10 @@ class Guess(Classification):
                     unique_buttons.append(button)
         return tuple(unique_buttons)
 
-    def _choose_offers(self, intention: str) -> list[Offer]:
-        """Returns the intention's first offer that the sender may use and that the sentence can fill.
+    def _choose_usable_offers(self, intention: str) -> list[Offer]:
+        """Returns the intention's first offer that the sender may use and that the line can fill.
 
-        Its companions follow it.
+        Its companions follow it: the offers that are meant to be shown next to an earlier one.
         """
         values = self._values
         required_placeholders = self._list_required_placeholders()
@@ -377,20 +404,24 @@ class Guess(Classification):
         if intention == "news" and not self.can_post:
             return []
         may_propose = is_meant and intention == self.certain_intention and not self._is_ambiguous(intention)
-        usable_offers = [
-            offer
-            for offer in list_offers(intention, self._ctx.commands)
-            if values.keys() >= offer.placeholders and self._is_allowed(offer)
-            if not offer.is_proposable or (may_propose and required_placeholders <= offer.placeholders)
-        ]
+
+        def is_usable(offer: Offer) -> bool:
+            has_all_values = values.keys() >= offer.placeholders
+            if not has_all_values or not self._is_allowed(offer):
+                return False
+            if offer.is_proposable:  # it is a complete command, which one press confirms
+                return may_propose and required_placeholders <= offer.placeholders
+            return True
+
+        usable_offers = [offer for offer in list_offers(intention, self._ctx.commands) if is_usable(offer)]
         return usable_offers[:1] + [offer for offer in usable_offers[1:] if offer.is_companion]
 
     def _list_required_placeholders(self) -> set[str]:
         """Returns what a proposed offer must contain, because the line is about somebody else."""
         line = self._line
         placeholders = set()
-        # An unknown name begins the line: “Ana is away”.
-        if "somebody" in self._values and not line.has_word_class("personal"):
+        begins_with_unknown_name = "somebody" in self._values  # “Ana is away”
+        if begins_with_unknown_name and not line.has_word_class("personal"):  # no “you”, “me”, “my” or “I”
             placeholders.add("person")
         names_other_organisation = len(line.organisations) > len(line.own_organisation_spans)
         if names_other_organisation:
@@ -398,10 +429,11 @@ class Guess(Classification):
         return placeholders
 
     def _is_really_meant(self, intention: str) -> bool:
-        """Whether the intention is sure, and the line neither supposes (“what if I leave”) nor quotes."""
+        """Whether the intention is probable, and the line neither supposes (“what if I leave”) nor quotes."""
         is_hedged = self._line.has_phrase("hedging")
+        # Quotation marks are expected in a request that a text follows, such as “tell Training …”.
         is_quoting = self._line.has_quotes and intention not in INTENTIONS_WITH_TEXT
-        return intention == self.sure_intention and not (is_hedged or is_quoting)
+        return intention == self.probable_intention and not (is_hedged or is_quoting)
 
     def _is_ambiguous(self, intention: str) -> bool:
         """Whether a value that this intention needs may be the wrong one."""
@@ -411,7 +443,7 @@ class Guess(Classification):
 
     def _is_allowed(self, offer: Offer) -> bool:
         if offer is POST_UPDATE_OFFER:
-            return self._is_long
+            return self._is_long_enough_to_post
         return can_use_offer(offer, self._ctx, self._find_group_id(offer))
 
     def _find_group_id(self, offer: Offer) -> int | None:
@@ -420,4 +452,5 @@ class Guess(Classification):
             return expect(self._ctx.tx.groups.find_by_slug(self._values["group"])).id
         call = self._sentence.events.call
         # "series" and "dated" are the placeholders for a series of calls, and for the call on a named day.
-        return call.group_id if call and offer.placeholders & {"series", "dated"} else None
+        is_about_call = bool(offer.placeholders & {"series", "dated"})
+        return call.group_id if call and is_about_call else None

@@ -59,19 +59,19 @@ def offer_to_post_or_search(meaning: ParseResult, message: Message) -> ParseResu
     if is_overheard or ctx.request.is_edit or may_be_secret_ballot(meaning, ctx):
         return meaning
     if isinstance(meaning, Reply):
-        return add_alternatives(meaning, guess.offer_as_update(), ctx.localizers)
+        return add_alternatives(meaning, guess.build_update_buttons(), ctx.localizers)
     command = ctx.commands.get(meaning.command)
     if command is None:
-        return replace(meaning, alternatives=(*meaning.alternatives, *guess.offer_as_update()))
+        return replace(meaning, alternatives=(*meaning.alternatives, *guess.build_update_buttons()))
 
     answers_question = message.line.is_question and command.answers_questions and not command.searches
     # A question that Plenary answers needs no buttons, unless it has several long words outside Plenary's
     # vocabulary (`has_topic`). Such a question is seldom meant for Plenary.
     if command.name in POSTING_COMMANDS or (answers_question and not guess.has_topic):
         return meaning
-    alternatives = meaning.alternatives or guess.offer_instead_of(command)
-    search_buttons = guess.offer_search() if command.reads and not command.searches else ()
-    return replace(meaning, alternatives=(*alternatives, *guess.offer_as_update(), *search_buttons))
+    alternatives = meaning.alternatives or guess.build_buttons_instead_of(command)
+    search_buttons = guess.build_search_buttons() if command.reads and not command.searches else ()
+    return replace(meaning, alternatives=(*alternatives, *guess.build_update_buttons(), *search_buttons))
 
 
 def may_be_secret_ballot(meaning: ParseResult, ctx: Context) -> bool:

@@ -7,8 +7,8 @@ because the line `is_addressed`: it follows `/wg` or a mention of Plenary.
 - `match` is the line's words assigned to the command's parameters. It `is_only_text` if they all make one
   unquoted text.
 - `literal` is the intent that runs that command as typed. An intent must be confirmed unless it `is_certain`.
-- `message.guess` is a second opinion, from a classifier of sentences. Its `sure_intention` is what the sender
-  probably wants, and its `certain_intention` needs a still higher probability.
+- `message.guess` is a second opinion, from a classifier of sentences. Its `probable_intention` is what the
+  sender probably wants, and its `certain_intention` needs a still higher probability.
 - A command that `reads` changes nothing. One that `takes_question` has a question as its text, as a poll
   does.
 - A command `is_offered` if the community has a use for it, and `is_in_use` if the community also uses the
@@ -133,7 +133,9 @@ def _takes_precedence(message: Message, match: ParseAttempt) -> bool:
 
 def _propose_command(message: Message, match: ParseAttempt) -> Intent:
     """Returns the command as an intent that needs confirmation, with a button for the classifier's guess."""
-    return Intent(match.command.name, match.args, alternatives=message.guess.offer_instead_of(match.command))
+    return Intent(
+        match.command.name, match.args, alternatives=message.guess.build_buttons_instead_of(match.command)
+    )
 
 
 def _read_introduced_text(message: Message, match: ParseAttempt) -> Intent | None:
@@ -187,7 +189,9 @@ def _sounds_like_other_request(message: Message, match: ParseAttempt) -> bool:
     could_be_request = min_words <= len(line.words) <= _MAX_REQUEST_WORDS and "\n" not in line.text
     # `outweighs` says that the classifier is certain of a request that the command as typed would not fulfil.
     # The intention "news" means that the line itself is an update.
-    return could_be_request and guess.outweighs(command.name, fits=True) and guess.sure_intention != "news"
+    return (
+        could_be_request and guess.outweighs(command.name, fits=True) and guess.probable_intention != "news"
+    )
 
 
 def _read_as_other_request(message: Message, match: ParseAttempt, literal: Intent) -> ParseResult:

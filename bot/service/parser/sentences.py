@@ -1,8 +1,8 @@
 """Parses a line that fits no command: first with keyword rules, and last with the classifier's guess.
 
 The keyword rules (the module `wishes`) only match if they explain every word, as in “please add me to
-Training”. The classifier (`message.guess`) compares the line with example sentences. Its `sure_intention` is
-what the sender probably wants, and its `certain_intention` needs a still higher probability. A guess
+Training”. The classifier (`message.guess`) compares the line with example sentences. Its `probable_intention`
+is what the sender probably wants, and its `certain_intention` needs a still higher probability. A guess
 `is_too_weak_to_show` if the line looks like a command and the guess misses the even higher standard for such
 lines.
 
@@ -104,7 +104,7 @@ def _put_conversation_first(
         return ballot
     is_typed_as_command = message.text[:1].islower() and not ctx.last_question.awaits_text
     faulty_command = _read_faulty_command(message) if is_typed_as_command and not ballot else None
-    return faulty_command or replace(conversation_intent, alternatives=message.guess.offer_commands())
+    return faulty_command or replace(conversation_intent, alternatives=message.guess.build_command_buttons())
 
 
 def _weigh_request(message: Message, conversation_intent: Intent, request: Intent) -> Intent:
@@ -192,7 +192,7 @@ def _is_overruled(intent: Intent, message: Message) -> bool:
     if not is_in_use(message.ctx.tx, command):
         return True
     guess = message.guess
-    if command.searches and len(message.line.content_words) > 3 and guess.sure_intention != command.name:
+    if command.searches and len(message.line.content_words) > 3 and guess.probable_intention != command.name:
         return True  # “I am looking for the report of Training” asks for the report, not for a search
     is_about_meeting = any(param.takes is Takes.MEETING for param in command.params)
     # People also say “meeting” for a group's call.
@@ -212,7 +212,7 @@ def _read_awaited_text(message: Message, keyword_meaning: ParseResult | None) ->
         is_update_awaited = answer.command == "preview-update"
         if not is_update_awaited and message.guess.asks_for_command:
             return None
-        return replace(answer, alternatives=message.guess.offer_commands())
+        return replace(answer, alternatives=message.guess.build_command_buttons())
     does_the_same = keyword_meaning.command in ("update", answer.command)
     if does_the_same or message.ctx.commands[keyword_meaning.command].answers_questions:
         return None
@@ -235,8 +235,8 @@ def _read_faulty_command(message: Message) -> ParseResult | None:
     if faulty_attempt is None:
         return None
     name = faulty_attempt.command.name
-    # `contradicts` needs a certain guess of another command. `outweighs` accepts a sure guess, if the line is
-    # an ordinary sentence that the command would not fulfil.
+    # `contradicts` needs a certain guess of another command. `outweighs` accepts a probable guess, if the
+    # line is an ordinary sentence that the command would not fulfil.
     means_something_else = guess.contradicts(name) if len(line.words) < 3 else guess.outweighs(name)
     return None if means_something_else else _convert_attempt(line, faulty_attempt)
 
@@ -304,7 +304,7 @@ def _read_by_classifier(message: Message) -> ParseResult:
     speaks_to_bot = line.is_question_or_remark or line.has_word_class("personal")
     # A line speaks to the bot if it asks, or has “you”, “me”, “my” or “I”. Any other line needs the higher
     # probability.
-    intention = guess.sure_intention if speaks_to_bot else guess.certain_intention
+    intention = guess.probable_intention if speaks_to_bot else guess.certain_intention
     return (
         read_label_in_sentence(line)
         or explain_impossible(intention, message.text, message.ctx)
@@ -321,6 +321,11 @@ def _read_unknown_command(message: Message) -> Intent | None:
     has_known_word = (
         line.attempt or line.people or any(map(line.vocabulary.is_ordinary_word, line.folded_words))
     )
-    if len(line.words) > 2 or has_known_word or message.guess.sure_intention or line.is_question_or_remark:
+    if (
+        len(line.words) > 2
+        or has_known_word
+        or message.guess.probable_intention
+        or line.is_question_or_remark
+    ):
         return None
     return Intent(*split_command(message.text))

@@ -111,7 +111,7 @@ def refuse_unknown_command(message: Message, *offers: Button) -> Reply:
     command = line.attempt.command if line.attempt else None
     is_usable = command is not None and command.is_open_to(ctx.actor) and is_listed(ctx.tx, command)
     topic = noun or (command if is_usable else None)
-    offers = offers or message.guess.offer_as_update()
+    offers = offers or message.guess.build_update_buttons()
     return refuse_command(ctx, _quote_command(words, line), message.text, topic, offers)
 
 
