@@ -7,6 +7,9 @@ keys. This module also fills in the defaults that depend on other values, such a
 and a `PromptRule` says when a reminder is sent. A profile's `body` says who votes: the plenary, the
 organisations in a group (`GROUP`), their representatives individually (`PERSONS`), or the holders of `SEATS`.
 A seat's `body` is something else: the slug of the seat's group.
+
+Each `kind` belongs to its own section: a category of organisations, a group's type (such as working group),
+how a seat is filled (such as "elected"), or a profile's voting method (such as consensus).
 """
 
 from __future__ import annotations
@@ -73,7 +76,7 @@ def build_community(shape: CommunityShape) -> Community:
         languages=shape.languages,
         zone=shape.zone,
         operator=_build_names(shape.operator) or name,
-        kinds=tuple(_build_organisation_kind(slug, kind) for slug, kind in shape.organisations.items()),
+        kinds=tuple(_build_organisation_kind(slug, entry) for slug, entry in shape.organisations.items()),
         groups=groups,
         seats=tuple(seat for slug, entry in shape.seats.items() for seat in _build_seats(slug, entry)),
         profiles=tuple(_build_profile(slug, entry, shape) for slug, entry in profiles.items()),
@@ -81,7 +84,7 @@ def build_community(shape: CommunityShape) -> Community:
         prompts=tuple(
             _build_prompt_rule(slug, entry) for slug, entry in _list_prompt_entries(shape) if entry.sent
         ),
-        pillar=_build_names(shape.strategy),
+        pillar=_build_names(shape.strategy),  # the name of the strategy that the mandates belong to
         standing=StandingRule(**dict(shape.standing)),
         record=_build_record(shape.record) if shape.record else None,
         keep={data_kind: getattr(shape.keep, data_kind.value) for data_kind in DEFAULT_RETENTION},
@@ -173,8 +176,8 @@ def _build_phases(shape: CommunityShape) -> PhasePlan:
     defaults = PhasesShape.model_validate(read_default_phases(shape.members))
     file_phases = shape.calendar.phases if shape.calendar else PhasesShape()
     overrides = {name: getattr(file_phases, name) for name in file_phases.model_fields_set}
-    # If the file sets only `freeze`, `papers` moves by the same amount. This needs a `papers` in the defaults
-    # file, which only clubs have.
+    # A club's defaults put `papers` a day before `freeze`. If its file sets only `freeze`, `papers` moves too
+    # and keeps that gap. The defaults of other communities do not set `papers`, so there it stays fixed.
     if "freeze" in overrides and "papers" in defaults.model_fields_set:
         overrides.setdefault("papers", overrides["freeze"] + defaults.papers - defaults.freeze)
     phases = dict(defaults) | overrides
@@ -184,19 +187,20 @@ def _build_phases(shape: CommunityShape) -> PhasePlan:
 def _list_prompt_entries(shape: CommunityShape) -> Iterator[tuple[str, PromptShape]]:
     """Yields the file's own reminder rules, then the default rules that apply without being listed."""
     yield from shape.prompts.items()
-    kinds_by_slug = {slug: entry.about for slug, entry in shape.prompts.items()}
-    for slug, rule in list_implicit_rules(kinds_by_slug, shape.members):
+    reminder_names = {slug: entry.about for slug, entry in shape.prompts.items()}
+    for slug, rule in list_implicit_rules(reminder_names, shape.members):
         yield slug, PromptShape.model_validate(rule)
 
 
 def _build_prompt_rule(slug: str, entry: PromptShape) -> PromptRule:
-    # `about` is the kind of reminder, which determines who gets it. `before` has the times before its
+    # `about` is the reminder's name, which determines who gets it. `before` has the times before its
     # deadline.
     whom = REMINDERS_BY_NAME[entry.about].whom
     before = entry.before
     if entry.about == ReportReminder.name and all(time > LAST_REPORT_NOTICE for time in before):
-        # Reports always get a reminder shortly before they are due, so one is added if all listed times are
-        # earlier. This also covers older files, whose times were meant to count from the meeting.
+        # The times count back from when reports are due. If all are earlier than `LAST_REPORT_NOTICE` (two
+        # days), a last reminder is added. Some older files need it, because their authors counted back from
+        # the meeting, so that their reminders go out earlier than they meant.
         before = (*before, LAST_REPORT_NOTICE)
     return PromptRule(
         slug=slug,
@@ -205,13 +209,14 @@ def _build_prompt_rule(slug: str, entry: PromptShape) -> PromptRule:
         whom=whom,
         at=entry.at,
         apart=entry.apart,
-        then=entry.escalation_roles,
+        then=entry.escalation_roles,  # who is reminded too if the readers do not answer
         stops_after=entry.stops_after,
     )
 
 
 def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Profile:
     """Builds a vote profile, which is the set of rules for one kind of vote."""
+    # `entry.kinds` is `for:` in the file: the kinds of group that can use the profile.
     group_kinds = entry.kinds or _list_default_group_kinds(entry.body, shape)
     default_challenge = _DEFAULT_CHALLENGE_PERIOD if entry.is_certified else timedelta(0)
     min_window = MIN_CONSENSUS_WINDOW if entry.kind is Kind.CONSENSUS else _DEFAULT_MIN_WINDOW
@@ -247,7 +252,9 @@ def _build_profile(slug: str, entry: ProfileShape, shape: CommunityShape) -> Pro
         people=shape.members is MemberKind.PEOPLE and entry.body is not Body.SEATS,
         roll=entry.roll,
         closes_when_all_voted=entry.closes_when_all_voted,
-        # Whether `shortest` also applies to a vote on a meeting's agenda item.
+        # Whether `shortest` also applies to a vote on a meeting's agenda item. A club's meeting can end such
+        # a vote while it runs, which the default `shortest` would prevent. So in a club's plenary, it applies
+        # only if the file sets it.
         binds_meeting=entry.shortest is not None or not is_club_plenary,
     )
 

@@ -2,10 +2,14 @@
 
 `UpdateReminder` is sent automatically before a meeting, and `UpdateRequested` when a lead asks. Members are
 called silent if there has been no update from them, or from their organisation, in the period concerned.
+Stored names and commands call an update “news”.
 
-`ctx.due_at` is when a request was due to be sent, and `ctx.deadline` is the last time to answer it. For the
-reminder, that is the start of the meeting. A reader who is away gets the request on their return
-(`IfAway.HOLD`). A sent request expires once `render` returns None, and then shows `render_expired`.
+A request that is rendered has three times. `ctx.due_at` is when it was planned to go out, and `ctx.sent_at`
+when it did. `ctx.deadline` is the last time at which an answer is accepted: for the reminder, the start of
+the meeting.
+
+A reader who is away gets the request on their return (`IfAway.HOLD`). A sent request expires once `render`
+returns None, and then shows `render_expired`.
 """
 
 from __future__ import annotations
@@ -41,7 +45,11 @@ from bot.views import Asks, Button, Card, Prose, Spans, Text, TextAnswer, join_s
 
 
 class UpdateReminder(Reminder):
-    """Asks a member for an update before a meeting, in one message for all their groups."""
+    """Asks a member for an update before a meeting, in one message for all their groups.
+
+    The planner calls `deadlines`, and then `recipients` for each deadline. It queues one reminder per
+    recipient and send time, and `render` is called when that is sent.
+    """
 
     name = "any-news"
     topic = gettext_noop("Update request")
@@ -50,12 +58,13 @@ class UpdateReminder(Reminder):
         "since the last meeting."
     )
     audience = Audience(if_away=IfAway.HOLD)
-    # `whom` is the value that this reminder's rule must have in the community file. `label` names the
-    # reminder on a meeting's page.
+    # `whom` only describes the readers, for the key of that name in the community file; `recipients` selects
+    # them. `label` names the reminder on a meeting's page.
     whom = "members"
     label = gettext_noop("Update request")
 
     meeting_id: int
+    """The planner sets it to the `subject_id` of the deadline."""
 
     @classmethod
     def deadlines(cls, tx: Transaction) -> list[Deadline]:
@@ -66,11 +75,13 @@ class UpdateReminder(Reminder):
     def recipients(cls, ctx: PlanningContext) -> Iterable[Recipient]:
         """Returns the representatives whose organisation has not posted in one of their groups.
 
-        `ctx.rule` is the rule in the community file that has the send times. Once the last of them is more
-        than `MAX_ADVANCE` (some days) ago, this returns nobody.
+        While planning, `ctx.deadline` is a `Deadline`, which has both the time and the meeting's id.
+        `ctx.rule` is the rule in the community file that has the send times.
         """
         tx = ctx.tx
         last_send_time = list_send_times(ctx.rule, ctx.deadline)[-1].at
+        # A reminder can be moved up to `MAX_ADVANCE` (six days) before its send time. The same span is used
+        # here as the limit for how late it can be.
         if tx.now > last_send_time + MAX_ADVANCE:
             return ()
         meeting = read_meeting(tx, ctx.deadline.subject_id)
@@ -83,18 +94,23 @@ class UpdateReminder(Reminder):
 
     def render(self, ctx: RenderContext) -> Card | None:
         tx = ctx.tx
+        # Look up the meeting by its start, so that the request expires if the meeting is moved.
         meeting = find_meeting_at(tx, ctx.deadline)
         groups = reports.list_groups_awaiting_update(tx, ctx.reader, meeting) if meeting else []
         return _render_update_request(tx, groups, ctx.reader, ctx.l10n) if groups else None
 
     def render_expired(self, ctx: RenderContext) -> Card:
+        # The meeting may have been moved or be over, so only its id still finds it.
         meeting = read_meeting(ctx.tx, self.meeting_id)
         groups = reports.list_groups_awaiting_update_at(ctx.tx, ctx.reader, meeting, ctx.sent_at)
         request = _render_update_request(ctx.tx, groups, ctx.reader, ctx.l10n) if groups else None
         return render_expired_request(ctx, request)
 
     def find_due_time(self, tx: Transaction, deadline: datetime) -> datetime:
-        """Returns when the update is due: together with the groups' reports, before the meeting."""
+        """Returns when the update is due on the reader's to-do list: together with the groups' reports.
+
+        That can be before `deadline`, the start of the meeting, because a late update is still accepted.
+        """
         return find_report_due_time(tx, deadline)
 
 
@@ -109,7 +125,8 @@ class UpdateRequested(GroupNotice):
     sentence_digest: str
     """The hash of the sentence that the lead added to the request, or "" if they added none.
 
-    `tx.record.quotes` finds the sentence by this hash. It is stored separately, so that it can be erased.
+    The sentence itself is stored among the *quotes*, the members' texts that the log refers to by hash, so
+    that it can be erased. `tx.record` reads that log, and its `quotes` finds the sentence.
     """
 
     def render(self, ctx: RenderContext) -> Card | None:

@@ -1,9 +1,11 @@
 """Commands to draft a new version of a group's mandate, and to adopt that draft.
 
-A mandate says what a working group is to do, and until when. Its content is a `Charter`, and its *fields* are
-that content as a form's texts, by parameter name (`write_charter_fields`). A group has at most one draft,
-which `amend` saves. A secretary makes the draft the next version with `adopt`, and must name the *decision*
-for that: a vote (“vote 12”) or a decision in the minutes.
+A mandate says what a working group is to do, and until when. A `Charter` is the content of one version or
+draft. `write_charter_fields` stores nothing: it returns a charter's *fields*, the strings that a form shows,
+such as `{"purpose": "…", "end": "2028-12-31"}`.
+
+A group has at most one draft, which `amend` saves. A secretary makes the draft the next version with `adopt`,
+and must name the *decision* for that: a vote (“vote 12”) or a decision in the minutes.
 
 The original text is in the community's first language. In any other language, `amend` edits a translation.
 """
@@ -56,6 +58,8 @@ DELIVERABLES_PARAM = Param(
     hint="One per line, with the due date at the end. For example: Customs training module 2027-06-30",
 )
 END_DATE_PARAM = Param("end", Takes.MOMENT, "End date (inclusive)", keyword="until", is_time_optional=True)
+# People type a `keyword` before the value: “until 2028-12-31”. If a parameter `is_rare`, a form
+# collapses its input.
 _CHARTER_PARAMS = (
     OBJECTIVES_PARAM,
     PURPOSE_PARAM,
@@ -76,6 +80,8 @@ _CHARTER_PARAMS = (
 )
 CHARTER_FIELDS = tuple(param.name for param in _CHARTER_PARAMS)
 TRANSLATABLE_FIELDS = ("objectives", "purpose", "deliverables", "pillar", "plan")
+# `key=True` has nothing to do with `keyword`. It marks the parameters that say what is edited, here the
+# language and the group. Once their values are known, the form carries them as hidden fields.
 LANGUAGE_PARAM = Param(
     "language", Takes.WORD, "Language", keyword="in", options=list_language_options, key=True
 )
@@ -89,11 +95,11 @@ def _read_saved_mandate(ctx: Context) -> StoredValues:
     _check_can_be_amended(group)
     language = _read_language(ctx)
     fields = write_charter_fields(_get_base_charter(ctx, group), language)
-    values = {param.name: fields[param.name] for param in _list_form_params(ctx, language)}
+    shown_fields = {param.name: fields[param.name] for param in _list_form_params(ctx, language)}
     draft = ctx.tx.mandates.get_draft(group.id)
     if draft is None:
-        return StoredValues(values)
-    return StoredValues(values, by=ctx.tx.people.member(draft.member_id).name, at=draft.at)
+        return StoredValues(shown_fields)
+    return StoredValues(shown_fields, by=ctx.tx.people.member(draft.member_id).name, at=draft.at)
 
 
 def _list_form_params(ctx: Context, language: str) -> list[Param]:
@@ -133,6 +139,7 @@ def _build_draft_form(ctx: Context, values: Mapping[str, str]) -> Form:
 
 
 def _require_amendable(ctx: Context) -> None:
+    """The precondition of `amend`, which checks the group that the request names."""
     _check_can_be_amended(ctx.group())
 
 
@@ -147,6 +154,8 @@ def _require_amendable(ctx: Context) -> None:
     ),
     title="Amend a mandate",
     submit="Save draft",
+    # The form begins with these values. When it is submitted, the command handler compares them with what is
+    # stored then, so that it does not overwrite a newer edit.
     stored=_read_saved_mandate,
     form=_build_draft_form,
     requires=_require_amendable,
@@ -161,6 +170,7 @@ def amend_mandate(ctx: Context) -> Reply:
     language = _read_language(ctx)
     fields = _read_fields(ctx)
     if not fields:
+        # `raw_values` are the arguments as they were typed, so the form keeps the group and the language.
         return Reply(open_form(ctx, ctx.raw_values))
     original_language = ctx.tx.community.languages[0]
     adopted_charters = [version.charter for version in ctx.tx.mandates.list_versions(group.id)]
@@ -180,6 +190,7 @@ def amend_mandate(ctx: Context) -> Reply:
 
 
 def _check_can_be_amended(group: Group) -> None:
+    """Refuses with the reason unless the group is a working group that has not ended."""
     if group.kind is not GroupKind.WORKING:
         raise Refusal("{group} has no mandate.", group=group, remedy="Only working groups have a mandate.")
     if not can_be_amended(group):
@@ -212,24 +223,28 @@ def _read_language(ctx: Context) -> str:
 
 def _read_fields(ctx: Context) -> dict[str, str]:
     """Returns the mandate's fields that the request sets. An input that was left empty in a form is ""."""
-    given_values = {name: ctx.text(name) for name in CHARTER_FIELDS if name in ctx.values}
-    form_fields = ctx.request.args.fields
-    empty_inputs = {name: "" for name in CHARTER_FIELDS if name in form_fields and name not in given_values}
-    return given_values | empty_inputs
+    # `ctx.values` has the parsed arguments, typed or from a form, but leaves out a form's empty inputs.
+    filled_fields = {name: ctx.text(name) for name in CHARTER_FIELDS if name in ctx.values}
+    submitted_form = ctx.request.args.fields  # all inputs, even empty ones; nothing for a typed command
+    empty_fields = {
+        name: "" for name in CHARTER_FIELDS if name in submitted_form and name not in filled_fields
+    }
+    return filled_fields | empty_fields
 
 
 def _confirm_overwriting(ctx: Context, group: Group, charter: Charter, language: str) -> None:
     """Asks for confirmation if saving `charter` would lose a text that exists only in the draft.
 
-    It does not ask if the request comes from a form that showed the draft, which has the hidden field
-    `SEEN_DIGESTS_FIELD`. Nor does it ask if the sender replaces their own draft through any form.
+    It does not ask if the request comes from a form that showed the draft. Nor does it ask if the sender
+    replaces their own draft through any form.
     """
     draft = ctx.tx.mandates.get_draft(group.id)
     if draft is None:
         return
-    form_fields = ctx.request.args.fields
-    has_seen_draft = SEEN_DIGESTS_FIELD in form_fields
-    if has_seen_draft or (form_fields and draft.member_id == ctx.member.id):
+    submitted_form = ctx.request.args.fields  # empty for a typed command
+    # A form that showed the draft has this hidden field, with a hash of each value that it showed.
+    has_seen_draft = SEEN_DIGESTS_FIELD in submitted_form
+    if has_seen_draft or (submitted_form and draft.member_id == ctx.member.id):
         return
     if _would_lose_text(ctx, draft, charter, language):
         author_name = ctx.tx.people.member(draft.member_id).name
@@ -245,11 +260,12 @@ def _would_lose_text(ctx: Context, draft: MandateDraft, new_charter: Charter, la
     """Whether the draft has a text that neither the current mandate nor `new_charter` contains."""
     current_mandate = ctx.tx.mandates.get_current(draft.group_id)
     current_charter = current_mandate.charter if current_mandate else EMPTY_CHARTER
-    current_texts = write_charter_fields(current_charter, language)
-    new_texts = write_charter_fields(new_charter, language)
-    draft_texts = write_charter_fields(draft.charter, language)
+    current_fields = write_charter_fields(current_charter, language)
+    new_fields = write_charter_fields(new_charter, language)
+    draft_fields = write_charter_fields(draft.charter, language)
+    # Each field is a string, so `not in` looks for a substring: a text that is only extended is not lost.
     return any(
-        draft_texts[name] not in current_texts[name] and draft_texts[name] not in new_texts[name]
+        draft_fields[name] not in current_fields[name] and draft_fields[name] not in new_fields[name]
         for name in TRANSLATABLE_FIELDS
     )
 
@@ -290,6 +306,7 @@ def _render_changes(ctx: Context, draft: MandateDraft) -> list[Element]:
 
 
 def _require_adoptable_draft(ctx: Context) -> None:
+    """The precondition of `adopt`, which checks the group that the request names."""
     _require_draft_to_adopt(ctx, ctx.group())
 
 
