@@ -47,9 +47,6 @@ from bot.votes.cards.endorsements import (
     list_generated_questions,
 )
 
-ALL = 10_000
-"""More than the number of updates of any group."""
-
 
 def check_endorsement_vote(tx: Transaction, rule: Rule, ignored_vote_id: int = 0) -> None:
     """Refuses an endorsement vote if it would change nothing or duplicates another.
