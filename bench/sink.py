@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any, Self
 from urllib.parse import unquote_plus
 
-RECORDED = "You can change it until"
+RECORDED = "You can change your vote until"
 LONGEST_WAIT = 300.0  # seconds
 
 
