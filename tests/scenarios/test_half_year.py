@@ -57,7 +57,7 @@ class Diary:
 def found_community(diary: Diary, slack: SlackPerson, teams: Person, mail: MailPerson, mekong: str) -> None:
     """A colleague of the secretary types what needs words."""
     stage, clerk = diary.stage, diary.stage.clerks[0]
-    assert "The invitation is being sent to bo@exmaple.org" in clerk.says(
+    assert f"The invitation is being sent to {mail.mail}" in clerk.says(
         f"invite “{mekong}” {mail.name} {mail.mail}"
     )
     mail.follows("Accept invitation", "has invited you to")
