@@ -113,7 +113,8 @@ def decode_text(source: bytes) -> str:
     """Decodes UTF-8 or UTF-16, with or without a byte order mark; raises UnicodeDecodeError."""
     if source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         return source.decode("utf-16")
-    even_zeros, odd_zeros = source[::2].count(0), source[1::2].count(0)
+    even_zeros = source[::2].count(0)
+    odd_zeros = source[1::2].count(0)
     fewer_zeros, more_zeros = sorted((even_zeros, odd_zeros))
     # In UTF-16 every space, digit, comma and line end contains a zero byte. Assume UTF-16 if more than 5% of
     # the bytes are zeros, and nearly all of those are at even offsets, or nearly all at odd ones.

@@ -96,7 +96,8 @@ class HttpWebhookCaller:
             secret = self._vault.open(webhook.secret, "webhook", webhook.address)
         except VaultLocked:
             raise WebhookCallFailed(WebhookFailure.LOCKED) from None
-        body, timestamp = orjson.dumps(content), int(time.time())
+        body = orjson.dumps(content)
+        timestamp = int(time.time())
         headers = {
             "content-type": "application/json",
             "user-agent": "Plenary",

@@ -18,7 +18,8 @@ from store.statements.subject import Subject
 class Absences(Subject):
     def set_current(self, member_id: int, until: datetime) -> None:
         """Changes the end of the member's current absence, or starts one now if there is none."""
-        now, is_own = self._sql.now, absences.c.member_id == member_id
+        now = self._sql.now
+        is_own = absences.c.member_id == member_id
         current_absence = update(absences).where(is_own, absences.c.since <= now, absences.c.until > now)
         if not self._sql.execute_write(current_absence.values(until=until)) and until > now:
             self.add(member_id, now, until)

@@ -242,7 +242,8 @@ class Accounts(Subject):
         Only people in the community are included. An account's first check is due once it has been unused for
         `interval`.
         """
-        columns, now = identities.c, self._sql.now
+        columns = identities.c
+        now = self._sql.now
         is_first_check = columns.check_at.is_(None) & (columns.last_used_at <= now - interval)
         # A check that is more than two intervals ahead shows that the clock was set back.
         is_due = or_(is_first_check, columns.check_at <= now, columns.check_at > now + 2 * interval)

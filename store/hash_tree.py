@@ -25,7 +25,8 @@ def extend_edge(edge: Sequence[bytes], size: int, leaf: bytes) -> list[bytes]:
     The edge has one subtree for each binary digit 1 of the size. Adding a leaf is like adding 1: each carry
     joins it with a subtree.
     """
-    node, subtrees = leaf, list(edge)
+    node = leaf
+    subtrees = list(edge)
     while size & 1:
         node = node_hash(subtrees.pop(), node)
         size >>= 1

@@ -141,7 +141,8 @@ def _select_officers() -> Select[Any]:
 
 
 def _select_ids_without_vote() -> Select[Any]:
-    membership, other = memberships.c, memberships.alias().c
+    membership = memberships.c
+    other = memberships.alias().c
     in_same_group = exists().where(
         other.member_id == membership.member_id, other.group_id == membership.group_id
     )

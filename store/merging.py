@@ -35,7 +35,8 @@ def merge_members(sql: Sql, duplicate_id: int, survivor_id: int) -> None:
 
     If both have a row that a member can have only once, the survivor's row wins.
     """
-    duplicate, survivor = People(sql).member(duplicate_id), People(sql).member(survivor_id)
+    duplicate = People(sql).member(duplicate_id)
+    survivor = People(sql).member(survivor_id)
     # Here, “listed” means that the survivor has no account, and so has their profile from an imported list.
     survivor_accounts = select(identities.c.id).where(identities.c.member_id == survivor_id)
     survivor_is_listed = sql.execute(survivor_accounts).first() is None

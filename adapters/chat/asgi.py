@@ -98,12 +98,15 @@ async def read_body(scope: Scope, receive: Receive, max_bytes: int) -> bytes:
 
 
 async def _read_chunks(receive: Receive, max_bytes: int) -> bytes:
-    chunks, size, has_more = [], 0, True
+    chunks = []
+    size = 0
+    has_more = True
     while has_more:
         message = await receive()
         if message["type"] == "http.disconnect":
             raise Disconnected
-        chunk, has_more = message.get("body", b""), message.get("more_body", False)
+        chunk = message.get("body", b"")
+        has_more = message.get("more_body", False)
         size += len(chunk)
         if size > max_bytes:
             raise RequestRejected(413, "too large")

@@ -94,12 +94,14 @@ class Chats(CastMessenger):
 
     async def edit(self, address: Address, reference: str, card: Card) -> None:
         if message := self._find_message(find_conversation(address).id, int(reference)):
-            message.payloads, message.own = self._render_payloads(card, address), {}
+            message.payloads = self._render_payloads(card, address)
+            message.own = {}
             self.version += 1
 
     async def list_messages(self, chat: Chat) -> Sequence[tuple[Message, Payload]]:
         """Returns the messages that are visible in a chat, each with the payload that its persona sees."""
-        messages, simulator = [], self._make_person(chat)
+        messages = []
+        simulator = self._make_person(chat)
         for message in tuple(self._messages[chat.conversation.id]):
             if chat.reader_key in message.own:
                 messages.append((message, message.own[chat.reader_key]))
@@ -218,7 +220,8 @@ class Chats(CastMessenger):
         address = Address(chat.conversation, "", chat.persona.zone)
 
         async def dispatch(request: Request) -> Reply:
-            identity, conversation = chat.persona.session.identity, chat.conversation
+            identity = chat.persona.session.identity
+            conversation = chat.conversation
             # `hints` and `homes` are the sender's profile and workspaces according to the platform. The
             # simulated ones must not change the persona or their account, so both are cleared.
             persona_request = replace(

@@ -76,7 +76,8 @@ class Demo:
         The script of an open page sends the version that it shows in the query parameter `seen`. If nothing
         has changed since then, the answer is 204.
         """
-        visit, seen_version = await site.start_visit(request), request.query_params.get("seen")
+        visit = await site.start_visit(request)
+        seen_version = request.query_params.get("seen")
         if (language := request.query_params.get("language")) in visit.languages:
             response = site.redirect("/")
             site.set_cookie(response, LANGUAGE_COOKIE, language, COOKIE_LIFETIME_SECONDS)
@@ -114,7 +115,8 @@ class Demo:
 
     async def _go_to_step(self, site: Site, request: HttpRequest) -> Response:
         """Starts moving the tour to the step in the URL, which counts from 1."""
-        visit, step_index = await site.start_visit(request), request.path_params["number"] - 1
+        visit = await site.start_visit(request)
+        step_index = request.path_params["number"] - 1
         await site.read_form(request, visit)
         if not 0 <= step_index < len(STEPS):
             raise RequestRejected(404, "the tour has no such step")
@@ -221,7 +223,8 @@ class Demo:
 
     async def _skip_ahead(self, site: Site, request: HttpRequest) -> Response:
         """Starts moving the clock to the next message, the next deadline of a vote, or the next meeting."""
-        stage, target = self.stage, request.path_params["to"]
+        stage = self.stage
+        target = request.path_params["to"]
         form = await site.read_form(request, await site.start_visit(request))
         # For the next message ("prompt"), the clock heads for next year and stops as soon as one is posted.
         finders = {

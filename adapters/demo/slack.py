@@ -182,7 +182,8 @@ class SlackPerson(ChatPerson):
         self, dispatch: Dispatch, payload: Payload, views: Sequence[Payload]
     ) -> tuple[Payload | None, list[Payload]]:
         """Passes a payload to the Slack adapter, and waits for its answers."""
-        team, channel = self.persona.tenant, "D1" if self.personal else "C1"
+        team = self.persona.tenant
+        channel = "D1" if self.personal else "C1"
         common_fields = {
             "user": {"id": USER_ID}, "user_id": USER_ID, "team": {"id": team}, "team_id": team,
             "channel": {"id": channel}, "channel_id": channel,
@@ -229,7 +230,8 @@ def _build_view_state(view: Payload, fields: Mapping[str, str], persona: Persona
 
 def _build_input_state(element: Payload, fields: Mapping[str, str], persona: Persona) -> Payload:
     """Returns one input's value in Slack's format."""
-    kind, name = element["type"], element["action_id"]
+    kind = element["type"]
+    name = element["action_id"]
     value = fields.get(name) or None
     match kind:
         case "plain_text_input" | "number_input":

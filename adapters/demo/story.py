@@ -91,10 +91,8 @@ def register_cast(tx: Transaction, organisations: Mapping[str, str], cast: Itera
         for name, kind in organisations.items()
     }
     for persona in cast:
-        member, organisation_id = (
-            tx.people.add(persona.name, persona.language, persona.zone),
-            organisation_ids[persona.organisation],
-        )
+        member = tx.people.add(persona.name, persona.language, persona.zone)
+        organisation_id = organisation_ids[persona.organisation]
         account = persona.session
         tx.people.set(member.id, organisation_id=organisation_id)
         tx.accounts.add(account.identity, member.id, Hints(persona.name, persona.language, persona.zone))

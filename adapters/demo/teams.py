@@ -164,7 +164,8 @@ class TeamsPerson(ChatPerson):
 
     def _build_arrival(self, activity: Payload, mentions: Sequence[Payload] = ()) -> IncomingActivity:
         """Adds the fields that every activity has, and parses the result as the Teams adapter does."""
-        user, tenant = self.persona.session.identity.user, {"id": self.persona.tenant}
+        user = self.persona.session.identity.user
+        tenant = {"id": self.persona.tenant}
         client = {"type": "clientInfo", "timezone": self.persona.zone, "locale": self.persona.language}
         common_fields = {
             "id": secrets.token_hex(8),

@@ -193,7 +193,8 @@ class Tour:
         stage = self._stage
         if step_index == 0 or step_index < await stage.store.read(self.find_step_index):
             await stage.rewind()
-            self._language, self.has_read_briefing = "", False
+            self._language = ""
+            self.has_read_briefing = False
             await self.adopt_language(l10n)
         stage.chats.forms.clear()
         for passed_index in range(await stage.store.read(self.find_step_index), step_index):

@@ -62,7 +62,8 @@ class Vault:
         key_id, _, body = rest.partition(".")
         if key_id not in self._keys:
             raise VaultLocked(f"the key {key_id} is missing")
-        raw, associated_data = urlsafe_b64decode(body), _associated_data(context)
+        raw = urlsafe_b64decode(body)
+        associated_data = _associated_data(context)
         try:
             return self._keys[key_id].decrypt(raw[:NONCE_BYTES], raw[NONCE_BYTES:], associated_data).decode()
         except InvalidTag:

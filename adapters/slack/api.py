@@ -36,7 +36,9 @@ def _redact_record(record: logging.LogRecord) -> bool:
     """A logging filter that replaces the message with the name of the function that logged it."""
     if record.funcName == "__init__":  # Bolt only reports that it ignores a token in the environment
         return False
-    record.msg, record.args, record.exc_info = f"trouble in {record.funcName}", None, None
+    record.msg = f"trouble in {record.funcName}"
+    record.args = None
+    record.exc_info = None
     return True
 
 

@@ -60,7 +60,8 @@ class Channels:
 
         Slack's payloads do not say, so it compares the conversation with the sender's DM with the bot.
         """
-        channel, user = request.conversation.id, request.identity.user
+        channel = request.conversation.id
+        user = request.identity.user
         if channel.startswith(DIRECT_MESSAGE_PREFIX):
             bot_chat = await self._bot_chats.get(user, partial(self._fetch_bot_chat, user))
             if bot_chat and bot_chat != channel:

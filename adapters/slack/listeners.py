@@ -163,7 +163,8 @@ class Listeners:
 
     async def _on_channel_moved(self, event: Payload, call: Call) -> None:
         call.check_rate_limit()
-        old_id, new_id = identifier_at(event, "old_channel_id"), identifier_at(event, "new_channel_id")
+        old_id = identifier_at(event, "old_channel_id")
+        new_id = identifier_at(event, "new_channel_id")
         await self._handlers.move_channel(call.workspace, old_id, new_id)
 
     async def _on_migration(self, call: Call) -> None:

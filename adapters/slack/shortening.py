@@ -113,7 +113,8 @@ def _order_by_priority(body: Sequence[Element]) -> list[int]:
 
 def _measure_remaining(body: Sequence[Element], capacity: Capacity) -> Capacity | None:
     """Returns the space that is left if everything fits, as on nearly every card; otherwise None."""
-    blocks, characters = capacity.blocks, capacity.characters
+    blocks = capacity.blocks
+    characters = capacity.characters
     for element in body:
         weight = _weigh_element(element)
         blocks -= _count_blocks(element)

@@ -60,7 +60,8 @@ _DEFAULT_TIME = timedelta(hours=END_OF_WORKING_DAY.hour)
 """The time of day that a date without a time stands for: 17:00."""
 _FULL_DAY = timedelta(days=1)
 _COMPACT_TIME_DIGITS = len("1700")
-_MAX_DAY_OF_MONTH, _DECEMBER = 31, 12
+_MAX_DAY_OF_MONTH = 31
+_DECEMBER = 12
 FROM_NOW_WORDS = frozenset({"in", "dans", "en", "dentro"})
 """Words before a duration that counts from now. After them, “1h30” is not a time of day."""
 _RECENT_PAST = timedelta(weeks=2)
@@ -152,7 +153,8 @@ class DateParser:
     def _read_all_words(self) -> bool:
         """Reads the line into the fields. Returns False if a word is not understood or names a second day."""
         while self.index < len(self.texts):
-            previous_days, previous_weekdays = self.days, self.weekdays
+            previous_days = self.days
+            previous_weekdays = self.weekdays
             consumed = self._read_next()
             if not consumed:
                 return False

@@ -121,7 +121,8 @@ def find_dates_and_remark(
     separator = _REMARK_SEPARATOR.search(line)
     if separator is None:
         return (), ""
-    before_remark, remark = line[: separator.start()], line[separator.end() :]
+    before_remark = line[: separator.start()]
+    remark = line[separator.end() :]
     if not _is_unrelated_remark(remark, vocabulary):
         return (), ""
     return _parse_with_remark(before_remark, remark, now, zone, vocabulary, zones_of, planned)

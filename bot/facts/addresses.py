@@ -81,7 +81,8 @@ def _build_new_chat_address(tx: Transaction, identity: Identity, member: Member)
     In Teams the messenger needs the account's `contact`, the details for opening a chat with it. If those are
     unknown, it gets the tenant's shared conversations, and searches them for the account.
     """
-    platform, tenant = identity.key.platform, identity.key.tenant
+    platform = identity.key.platform
+    tenant = identity.key.tenant
     needs_search = platform is Platform.TEAMS and not identity.contact
     shared_references = tx.conversations.list_shared_references(platform, tenant) if needs_search else ()
     key = ConversationKey(platform, tenant, "", personal=True)

@@ -239,7 +239,8 @@ class Sql:
             part_name = f"{table.name}:{part}"
             outer_sources.update(part_name if source == table.name else source for source in self.sources)
             outer_written.update(part_name if name == table.name else name for name in self.written_tables)
-            self.sources, self.written_tables = outer_sources, outer_written
+            self.sources = outer_sources
+            self.written_tables = outer_written
 
     def claim(self, *key: Hashable) -> None:
         """Reserves `key` among the jobs of a batch. Call this before locking the row that the key stands for.

@@ -53,7 +53,8 @@ def count_file(file: Path, method: Method, seats: int | None, lot: str | None) -
 
 def _choose_seats(file: str, method: Method, seats: int | None) -> int:
     if method is Method.IRV and seats not in {None, 1}:
-        what, remedy = f"irv fills one seat, not {seats}", "add `--seats 1`, or count with stv"
+        what = f"irv fills one seat, not {seats}"
+        remedy = "add `--seats 1`, or count with stv"
         raise BallotErrors([Problem(file, 0, what, remedy)])
     if seats is None and method is not Method.IRV:
         raise BallotErrors(

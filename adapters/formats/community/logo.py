@@ -42,7 +42,8 @@ def embed_logo(source: str, file: str) -> str:
     except _UnusableImage as error:
         what = f"logo: {quote_text(node.value)} {error.what}"
         raise CommunityErrors([Problem(file, node.start_mark.line + 1, what, error.remedy)]) from None
-    start, end = node.start_mark.index, node.end_mark.index
+    start = node.start_mark.index
+    end = node.end_mark.index
     line_breaks = "\n" * source[start:end].count("\n")  # later errors keep their line numbers
     return f'{source[:start]}"{write_logo(logo)}"{line_breaks}{source[end:]}'
 

@@ -153,7 +153,8 @@ def _write_seat(seat: SeatEntry) -> dict[str, Any]:
 
 
 def _write_profile(profile: Profile) -> dict[str, Any]:
-    threshold, quorum = profile.threshold, profile.quorum
+    threshold = profile.threshold
+    quorum = profile.quorum
     return {
         "name": _write_text(profile.names),
         "body": profile.body,

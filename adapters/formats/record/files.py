@@ -71,7 +71,8 @@ def _build_scope(name: str, votes: Iterable[Vote], meetings: Iterable[int]) -> E
 
 
 FORMAT_VERSION = 1
-MANIFEST_FILE, SIGNATURE_FILE = "record.json", "record.sig"
+MANIFEST_FILE = "record.json"
+SIGNATURE_FILE = "record.sig"
 
 Files = Mapping[str, bytes]
 """The content of each file, by its name."""

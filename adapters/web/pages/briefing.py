@@ -51,7 +51,8 @@ def routes(site: Site) -> list[Route]:
         return await site.render_response(visit, "briefing.html", is_long=True, page=page)
 
     async def download(request: HttpRequest, visit: Visit) -> Response:
-        number, extension = request.path_params["number"], request.path_params["ending"]
+        number = request.path_params["number"]
+        extension = request.path_params["ending"]
         if extension not in MEDIA_TYPES:
             raise NoSuchPage
         job = await site.slow_lane.for_files.read(

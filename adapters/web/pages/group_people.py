@@ -36,7 +36,8 @@ from bot.groups.role_rights import list_role_choices
 from bot.ports import Transaction
 from bot.votes.voter_rolls import list_group_units
 
-PEOPLE_PER_PAGE, MAX_NAMED_VOTERS = 25, 12
+PEOPLE_PER_PAGE = 25
+MAX_NAMED_VOTERS = 12
 
 
 def routes(site: Site) -> list[Route]:

@@ -27,7 +27,9 @@ from bot.people.delegates import find_delegate
 from bot.ports import Transaction
 from bot.views import plain
 
-ENTRIES_PER_PAGE, MAX_LISTED_CLAIMS, MAX_NAMED_MATCHES = 60, 5, 5
+ENTRIES_PER_PAGE = 60
+MAX_LISTED_CLAIMS = 5
+MAX_NAMED_MATCHES = 5
 MAX_SEARCH_LENGTH = 100
 
 

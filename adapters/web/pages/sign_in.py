@@ -39,8 +39,10 @@ _list_zones = cache(available_timezones)
 """Cached, because each call would open several hundred files."""
 
 
-MAX_CODE_LENGTH, MAX_PATH_LENGTH = 100, 1000
-RESULT_COOKIE, RESULT_COOKIE_SECONDS = "plenary-answered", 600
+MAX_CODE_LENGTH = 100
+MAX_PATH_LENGTH = 1000
+RESULT_COOKIE = "plenary-answered"
+RESULT_COOKIE_SECONDS = 600
 FILE_PATH_PATTERN = re.compile(r"/files/[0-9]{1,9}")
 EMAILED_LINK_RATE = Rate(burst=3, per_second=1 / 600)
 """The limit for sign-in links to the same email address."""

@@ -16,7 +16,9 @@ from bot.domain.votes.quorum import is_quorum_met
 from bot.domain.votes.rule import Rule
 from bot.domain.votes.votes import Result
 
-YES, NO, ABSTAIN = "yes", "no", "abstain"
+YES = "yes"
+NO = "no"
+ABSTAIN = "abstain"
 MOTION_CHOICES = (YES, NO, ABSTAIN)
 
 

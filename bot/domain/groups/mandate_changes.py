@@ -113,14 +113,17 @@ def _compare_texts(
 
     It is in `language` if that translation has changed, and otherwise in the original.
     """
-    old, new = dict(before), dict(after)
+    old = dict(before)
+    new = dict(after)
     if not old or not new:  # the text was added or removed
         old_text = choose_name(before, language) if before else ""
         new_text = choose_name(after, language) if after else ""
     elif language in old and language in new and old[language] != new[language]:
-        old_text, new_text = old[language], new[language]
+        old_text = old[language]
+        new_text = new[language]
     else:
-        old_text, new_text = _read_original(before), _read_original(after)
+        old_text = _read_original(before)
+        new_text = _read_original(after)
     if old_text != new_text:
         yield CharterChange(part, old_text, new_text, number)
 
@@ -132,7 +135,8 @@ def _read_original(texts: Names) -> str:
 
 def mark_words(change: CharterChange) -> tuple[tuple[WordMark, str], ...]:
     """Returns a word diff of the change: runs of words, each marked as kept, deleted or inserted."""
-    old, new = _WHITESPACE.split(change.before), _WHITESPACE.split(change.after)
+    old = _WHITESPACE.split(change.before)
+    new = _WHITESPACE.split(change.after)
     marked: list[tuple[WordMark, str]] = []
     opcodes = SequenceMatcher(a=old, b=new, autojunk=False).get_opcodes()
     for tag, old_start, old_end, new_start, new_end in opcodes:

@@ -23,7 +23,8 @@ DAYTIME_START, DAYTIME_END = time(7), time(22)
 CHECK_IN_WINDOW = timedelta(minutes=30)
 """How long before a session people can check in."""
 DEFAULT_SESSION_LENGTH = timedelta(hours=4)
-MAX_SESSIONS, MAX_SITES = 40, 20
+MAX_SESSIONS = 40
+MAX_SITES = 20
 MAX_MEETING_DAYS = 14
 MAX_MEETING_TITLE_LENGTH = 120
 """In code points. It also applies to sessions, sites and the meeting's location."""

@@ -17,7 +17,8 @@ from bot.domain.refusal import Refusal, phrase
 from bot.domain.votes.drafts import MAX_OPTION_LENGTH
 
 DEFAULT_POLL_DURATION = timedelta(days=3)
-MIN_POLL_DURATION, MAX_POLL_DURATION = timedelta(minutes=1), timedelta(days=90)
+MIN_POLL_DURATION = timedelta(minutes=1)
+MAX_POLL_DURATION = timedelta(days=90)
 MAX_POLL_OPTIONS = 20
 MAX_NAMES_PER_OPTION = 5
 """How many people a poll's message names for each option."""

@@ -56,7 +56,8 @@ def invite_person(ctx: Context) -> Reply:
     # A button gives a member's id instead of a name: “#12”.
     selected = next((member for member in members if text == f"#{member.id}"), None)
     if selected:
-        name, email = selected.name, selected.mail
+        name = selected.name
+        email = selected.mail
     else:
         name, email = read_name_and_address(ctx, text)
     if not name:

@@ -53,7 +53,8 @@ class AccountChecker:
 
     async def finish(self) -> bool:
         """Waits for the accounts that are being checked; returns whether there were any."""
-        task, self._task = self._task, None
+        task = self._task
+        self._task = None
         if task:
             await task
         return task is not None
