@@ -6,7 +6,7 @@
 
 - A unit is what has one vote. Related organisations, such as a parent and its branches, form one unit. The
   roll of a vote lists the units that may vote in it.
-- A delegate votes for an organisation, and an alternate stands in for the delegate. A representative
+- A delegate votes for an organisation, and an alternate is the delegate's backup. A representative
   represents an organisation in one group.
 - A body is a group whose votes are cast by the holders of seats, such as a board.
 - Lead, co-lead and focal point are roles in a group. Secretary and chair are roles in the whole community.

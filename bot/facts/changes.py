@@ -1,4 +1,4 @@
-"""Compares what people were told about a subject, such as a meeting, with what is true now.
+"""Compares the details that people received about a subject, such as a meeting, with the current ones.
 
 A message about a change uses this to name only the facts that are out of date for its reader.
 """

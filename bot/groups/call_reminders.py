@@ -267,7 +267,7 @@ def _has_calendar_entry(tx: Transaction, member: Member, call: Call) -> bool:
 
 
 def _list_recently_notified(tx: Transaction, call: Call) -> set[int | None]:
-    """Returns the ids of the members who are told of the call within `RECENT_NOTICE_WINDOW` before it.
+    """Returns the ids of the members who hear of the call within `RECENT_NOTICE_WINDOW` before it.
 
     The message is about its scheduling or a change, and is sent or still pending. The member who scheduled
     the call within that time is included.

@@ -109,7 +109,7 @@ def _render_awaiting_confirmation(ctx: Context, draft: UpdateDraft) -> Reply:
     """
     l10n = ctx.l10n
     reason = build_unconfirmed_refusal(ctx.tx, ctx.member.id).phrase
-    # A Teams user who seems to have another account is told how to link the two.
+    # If a Teams user seems to have another account, explain how to link the two.
     linking_advice = explain_second_account(
         ctx.tx, ctx.identity.key, ctx.member, l10n, mails=ctx.can_send_email
     )

@@ -37,7 +37,7 @@ TRAVEL_LEAD_TIME = timedelta(days=1)
 
 
 class MeetingChangeMessage(Notification):
-    """The base class of messages that compare a meeting with what their reader was told about it."""
+    """The base class of messages that compare a meeting with the details that their reader received."""
 
     timing = Timing.IN_WORKING_HOURS
     position = Position.FIRST

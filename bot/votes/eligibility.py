@@ -33,7 +33,7 @@ def read_casting_facts(ctx: Context, vote_id: int) -> CastingFacts | None:
         return None
     # Refuses a button or form of an earlier vote that had the same number before a backup was restored.
     refuse_outdated_stamp(ctx, facts.vote)
-    # Only a sender who may see votes is told that this one is a consensus call.
+    # Reveal that this is a consensus call only if the sender may see votes.
     if ctx.is_allowed(Action.SEE):
         refuse_consensus_call(facts.vote)
     # The policy allows `CAST` only to the members in `voters`. The sender is one of them if they may vote for

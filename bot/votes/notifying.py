@@ -97,7 +97,7 @@ def _list_result_readers(tx: Transaction, vote: Vote) -> set[int]:
 
     Most chat users do not: their request to vote turns into the result, and a group's results are in the
     weekly digest. That leaves those who read email, and those without a request, such as a member who voted
-    before it was sent. Members who are told that the vote was cancelled are left out.
+    before it was sent. Members who get the notice of its cancellation are left out.
     """
     group_member_ids = list_group_member_ids(tx, vote.group_id)
     email_reader_ids = _list_email_readers(tx, vote, group_member_ids)

@@ -104,7 +104,7 @@ class AnnouncedChange:
     id: int
     meeting_id: int
     heard: Mapping[str, str]
-    """What the channels were told before the change.
+    """The values that the channels showed before the change.
 
     It has the old value of each changed fact, such as the start or the location, by the fact's name.
     """

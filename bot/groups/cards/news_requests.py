@@ -210,7 +210,7 @@ def _explain_end(ctx: RenderContext) -> Text:
 
 
 def describe_how_to_answer(tx: Transaction, member: Member, l10n: Localizer) -> Spans:
-    """Says that a short update is enough. Members who read it in a chat are told that they can just reply."""
+    """Says that a short update is enough. In a chat, it adds that the reader can just reply."""
     if reads_in_chat(tx, member):
         return l10n.say("Just reply here. A couple of lines is enough.")
     return l10n.say("A couple of lines is enough.")

@@ -228,7 +228,7 @@ def render_report_deadline(tx: Transaction, meeting: Meeting, member: Member, l1
 def _describe_report_progress(
     tx: Transaction, group: Group, meeting: Meeting, sent_at: datetime, l10n: Localizer
 ) -> Text:
-    """Says what there is to build the report from: a saved draft, the group's activity, or nothing yet."""
+    """Names the material for the report: a saved draft, the group's activity, or nothing yet."""
     if tx.report_drafts.get(group.id, meeting.id):
         return l10n.text("Your draft has not been sent yet.")
     facts = reports.collect_group_activity(tx, group, meeting)

@@ -1,7 +1,7 @@
 """Renders the message that says what has changed about a meeting, for one reader or for a channel.
 
 `Facts` maps names such as "start", "site:Rome" and "session:7" to texts. `old_facts` has the values that the
-reader was told, and `changed` has those of them that are out of date. Both have the old values, and "" means
+reader received, and `changed` has those of them that are out of date. Both have the old values, and "" means
 that the thing did not exist.
 
 A meeting has a location (`place`), which is a free text such as “FAO, Rome”, and can also have venues
@@ -110,7 +110,7 @@ def render_invited_change(
 
 
 def render_channel_change(tx: Transaction, change_id: int, l10n: Localizer) -> Card | None:
-    """Renders a stored change for a channel. Its `heard` has the values that the channel was told before."""
+    """Renders a stored change for a channel. Its `heard` has the values that the channel showed before."""
     change = tx.meeting_changes.get(change_id)
     if change is None:
         return None

@@ -57,7 +57,7 @@ def offer_signing_off(ctx: Context, meeting: Meeting, organisation: Organisation
 def _build_sign_off_target(ctx: Context, organisation: Organisation) -> Target:
     """Returns the `Target` for the permission check, whose `voters` are those who may cancel the sign-up.
 
-    They are the organisation's delegate and alternate (the two values of `Rank`), and whoever votes for it.
+    They are the organisation's delegate and alternate (the two values of `Rank`), and its other voters.
     """
     own_delegate_ids = list_delegates(ctx.tx, organisation.id, *Rank)
     # Related organisations, such as a parent and its branches, share one vote. So the people who vote for
