@@ -8,6 +8,7 @@ import itertools
 from collections.abc import Iterable
 
 from adapters.slack.button_data import encode_button_value
+from adapters.slack.menus import render_single_menu
 from adapters.slack.shortening import BUTTONS_PER_BLOCK, MAX_LABEL_LENGTH
 from adapters.slack.spans import EMPTY_PLACEHOLDER, Json, RenderTarget, render_lines, render_plain_text
 from adapters.text.card_text import shorten_text
@@ -74,10 +75,9 @@ def _render_row(buttons: tuple[Button, ...], id_prefix: str) -> list[Json]:
 def _render_menu(buttons: tuple[Button, ...], placeholder: str, action_id: str) -> Json:
     """Renders all buttons as the options of one drop-down menu."""
     return {
-        "type": "static_select",
+        **render_single_menu(_render_options(buttons[:MAX_MENU_OPTIONS])),
         "action_id": action_id,
         "placeholder": render_plain_text(placeholder, MAX_OPTION_VALUE_LENGTH),
-        "options": _render_options(buttons)[:MAX_MENU_OPTIONS],
     }
 
 

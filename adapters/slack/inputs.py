@@ -23,11 +23,11 @@ from adapters.chat.pickers import build_text_box, describe_requirement
 from adapters.slack.buttons import MAX_OPTION_VALUE_LENGTH
 from adapters.slack.editable_text import render_editable_text
 from adapters.slack.folding import fold_blocks
+from adapters.slack.menus import MAX_OPTIONS_PER_GROUP, render_multiple_menu, render_single_menu
 from adapters.slack.pickers import render_pickers
 from adapters.slack.rich_text import read_rich_text
 from adapters.slack.shortening import MAX_LABEL_LENGTH, MAX_RICH_TEXT_PARTS, MAX_SECTIONS, MESSAGE_CAPACITY
-from adapters.slack.spans import EMPTY_PLACEHOLDER, Json, render_context, render_label, render_plain_text
-from adapters.text.card_text import shorten_text
+from adapters.slack.spans import Json, render_context, render_label, render_plain_text
 from bot.domain.markdown_writing import write_markdown
 from bot.phrases import Localizer
 from bot.views import NO_OPINION, Choice, Form, Input, Line, Paragraph, Ranking, Several, ranking_field
@@ -39,7 +39,6 @@ MAX_RICH_INPUT_LENGTH = MESSAGE_CAPACITY.characters
 MAX_RICH_INPUT_JSON_LENGTH = 150_000  # a whole modal may have 250 KB
 MAX_BLOCK_ID_LENGTH = 255
 MAX_VISIBLE_OPTIONS = 10  # radio buttons or checkboxes; more options become a menu
-MAX_OPTIONS_PER_GROUP = 100
 MAX_OPTION_GROUPS = 10
 MAX_PRESELECTED_OPTIONS = 100
 MAX_RANKING_MENUS = 20
@@ -199,7 +198,7 @@ def _render_single_choice(field: Choice, options: list[Json]) -> Json:
     if len(options) <= MAX_VISIBLE_OPTIONS and not field.value:
         element: Json = {"type": "radio_buttons", "options": options}
     else:
-        element = {"type": "static_select", **_group_options(options)}
+        element = render_single_menu(options)
     if selected_options := [option for option in options if option["value"] == field.value]:
         element["initial_option"] = selected_options[0]
     return element
@@ -213,23 +212,12 @@ def _render_multiple_choice(field: Several, options: list[Json]) -> Json:
     if len(options) <= MAX_VISIBLE_OPTIONS and not field.menu:
         element: Json = {"type": "checkboxes", "options": options}
     else:
-        element = {"type": "multi_static_select", **_group_options(options)}
+        element = render_multiple_menu(options)
     if field.menu:
         element["placeholder"] = render_plain_text(field.menu, MAX_LABEL_LENGTH)
     if selected_options := [option for option in options if option["value"] in field.values]:
         element["initial_options"] = selected_options
     return element
-
-
-def _group_options(options: list[Json]) -> Json:
-    """Returns a menu's `options`, or its `option_groups` if there are too many for one list."""
-    if len(options) <= MAX_OPTIONS_PER_GROUP:
-        return {"options": options}
-    groups = [
-        options[start : start + MAX_OPTIONS_PER_GROUP]
-        for start in range(0, len(options), MAX_OPTIONS_PER_GROUP)
-    ]
-    return {"option_groups": [_render_group(group) for group in groups]}
 
 
 def _render_ranking(field: Ranking, l10n: Localizer) -> list[Json]:
@@ -256,7 +244,7 @@ def _render_ranking(field: Ranking, l10n: Localizer) -> list[Json]:
 
 def _render_rank_menu(options: list[Json], rank: str) -> Json:
     selected_option = next(option for option in options if option["value"] == rank)
-    return {"type": "static_select", "options": options, "initial_option": selected_option}
+    return {**render_single_menu(options), "initial_option": selected_option}
 
 
 def _render_rank_number(field: Ranking, rank: str) -> Json:
@@ -271,14 +259,3 @@ def _render_rank_number(field: Ranking, rank: str) -> Json:
     if rank != ranking.UNRANKED_VALUE:
         element["initial_value"] = ranking.NO_OPINION_NUMBER if rank == NO_OPINION else rank
     return element
-
-
-def _render_group(options: list[Json]) -> Json:
-    """Labels a group of options with its first and last label."""
-    max_length = MAX_LABEL_LENGTH // 2 - 2  # leaves room for the dash between them
-    first = shorten_text(options[0]["text"]["text"], max_length)
-    last = shorten_text(options[-1]["text"]["text"], max_length)
-    return {
-        "label": render_plain_text(f"{first} {EMPTY_PLACEHOLDER} {last}", MAX_LABEL_LENGTH),
-        "options": options,
-    }

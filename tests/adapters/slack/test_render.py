@@ -410,6 +410,24 @@ def test_few_options_are_seen_at_once_and_more_in_a_list(count: int, kind: str) 
     )
 
 
+@pytest.mark.parametrize(("count", "has_search"), [(10, False), (11, True), (250, True)])
+def test_a_menu_of_more_than_ten_options_has_a_search_box(count: int, has_search: bool) -> None:
+    choice = Choice("one", "One", tuple((str(n), f"Option {n}") for n in range(count)), "0")
+    buttons = tuple(Button(f"Group {n}", "show", (str(n),)) for n in range(count))
+
+    modal = render_modal(Form("T", "x", (choice,), "Go", "en"), HERE, "")
+    message = render_message(Card("Groups", (Actions(buttons, "See a group"),), "en"), HERE)
+
+    menus = [modal["blocks"][-1]["element"], message["blocks"][1]["elements"][0]]
+    assert [menu.get("show_search_input", False) for menu in menus] == [has_search, has_search]
+
+
+@pytest.mark.parametrize(("candidates", "has_search"), [(9, False), (10, True)])
+def test_a_menu_of_more_than_ten_ranks_has_a_search_box(candidates: int, has_search: bool) -> None:
+    """The menu also has the entry “not ranked”."""
+    assert _ballot(candidates)["blocks"][-1]["element"].get("show_search_input", False) is has_search
+
+
 def test_a_summary_of_the_choices_appears_above_a_menu() -> None:
     groups = tuple(Button(name, "show", (name,)) for name in ("Training", "Fuel"))
     card = Card("Groups", (Actions(groups, "See a group", "Training · Fuel"),), "en")

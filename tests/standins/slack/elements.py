@@ -121,7 +121,7 @@ ELEMENTS: dict[str, Check] = {
         },
         {"text": plain(75)},
     ),
-    "static_select": _listed({"initial_option": _OPTION}),
+    "static_select": _listed({"initial_option": _OPTION, "show_search_input": boolean}),
     "multi_static_select": _listed({"initial_options": items(_OPTION, 100), **_MANY}),
     "radio_buttons": _shown(10, _RICH_OPTION, {"initial_option": _RICH_OPTION}),
     "checkboxes": _shown(10, _RICH_OPTION, {"initial_options": items(_RICH_OPTION, 10)}),
