@@ -50,7 +50,6 @@ lab: .venv/.development
 # Keeps the data, buttons and words of a released version for the tests, in some minutes: make release COMMIT=1a2b3c4
 release: .venv/.development
 	$(BIN)/python -m tests.released.add $(COMMIT)
-	$(BIN)/python -m tests.labels
 
 # Simulates half a year of random users in each run, and checks invariants (tests/crowd/README.md): make crowd SEED=1 RUNS=20
 crowd: RUNS = 20

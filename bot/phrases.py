@@ -10,15 +10,14 @@ The texts come from gettext catalogues whose message ids are the English sentenc
 A span is a piece of a sentence, such as a string, a `Moment` or a `Person`. A placeholder can be filled with
 spans, so that each translation can put them where its grammar needs them.
 
-People may type a button's label instead of pressing it, even a label from an earlier release of Plenary. So a
-`Localizer` also lists those labels.
+People may type a button's label instead of pressing it, so a `Localizer` also lists the labels.
 """
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from functools import cache, lru_cache
+from functools import lru_cache
 from typing import Protocol
 
 from bot import views
@@ -63,20 +62,10 @@ class ButtonLabel:
     """A button's label with its command, so that people can type the label instead of pressing."""
 
     text: str
-    """In English for a current button. A label from a released version can be in any language."""
+    """In English."""
     command: str
     values: Mapping[str, str]
     """The arguments that every button with this label has, by parameter name."""
-
-
-@dataclass(frozen=True, slots=True)
-class Rewording:
-    """A button's current label, paired with a label that it had in a released version."""
-
-    label: str
-    """The current label, in English."""
-    former: str
-    """The earlier label, in any language."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,11 +95,7 @@ class Localizer:
     place: Callable[[str], str] = describe_zone
     """Returns the place name of an IANA time zone: “Rome”."""
     list_labels: Callable[[], Sequence[ButtonLabel]] = tuple
-    """Returns the labels of the current buttons, which people may type."""
-    list_released_labels: Callable[[], Sequence[ButtonLabel]] = tuple
-    """Returns the labels of released versions in all languages, which people may still type."""
-    list_rewordings: Callable[[], Sequence[Rewording]] = tuple
-    """Returns the labels that have been reworded, each with its earlier text."""
+    """Returns the labels of all buttons, which people may type."""
     for_people: Localizer | None = None
     """The variant for a club, whose members are people. None of its sentences mentions organisations.
 
@@ -213,10 +198,6 @@ class Localizer:
         Translators separate them with "|". The first is the one that Plenary shows.
         """
         return _split_alternatives(self.catalogue.pgettext(context, message))
-
-    def list_wordings(self, label: str) -> tuple[str, ...]:
-        """Returns a button's translated label and its earlier labels. People may type any of them."""
-        return (label, *_index_rewordings(self.catalogue, self.list_rewordings).get(label, ()))
 
     def phrase(self, phrase: Phrase) -> views.Spans:
         """Translates a `Phrase`, which is an English message together with its placeholders' values."""
@@ -370,17 +351,6 @@ def _split_template(template: str) -> tuple[str, ...]:
 @lru_cache(_CACHE_SIZE)
 def _split_alternatives(translation: str) -> tuple[str, ...]:
     return tuple([word.strip() for word in translation.split("|")])
-
-
-@cache
-def _index_rewordings(
-    catalogue: Catalogue, list_rewordings: Callable[[], Sequence[Rewording]]
-) -> Mapping[str, Sequence[str]]:
-    """Maps each current label, translated, to its earlier labels."""
-    index: dict[str, list[str]] = {}
-    for rewording in list_rewordings():
-        index.setdefault(catalogue.gettext(rewording.label), []).append(rewording.former)
-    return index
 
 
 Localizers = Callable[[views.Language], Localizer]

@@ -1,7 +1,4 @@
-"""Finds the command behind each label, and writes `bot/locales/labels.tsv`. `make texts` runs it.
-
-As a program, it adds today's labels to `released_labels.tsv`. `make release` runs that.
-"""
+"""Finds the command behind each label, and writes `bot/locales/labels.tsv`. `make texts` runs it."""
 
 import ast
 from collections import defaultdict
@@ -23,7 +20,6 @@ from bot.service.all_commands import all_commands
 
 ROOT = Path(__file__).parent.parent
 TABLE = ROOT / "bot" / "locales" / "labels.tsv"
-RELEASED = TABLE.with_name("released_labels.tsv")
 UNKNOWN = "987"
 """Stands for an argument that depends on the message, such as the number of a vote."""
 _NO_ACT = "Continue"
@@ -55,17 +51,6 @@ def write_table() -> str:
                 rows[label][place].setdefault(command.name, _write_values(values))
     best = ((label, *row) for label, ranked in rows.items() for row in ranked[min(ranked)].items())
     return "".join("\t".join(row).rstrip() + "\n" for row in sorted(best))
-
-
-def freeze_labels() -> None:
-    """Adds the words of every label to those of earlier versions, in all languages and for clubs too."""
-    rows = set(RELEASED.read_text("utf-8").splitlines())
-    for l10n in map(load_localizers(), list_shipped_languages()):
-        for catalogue in (l10n.catalogue, (l10n.for_people or l10n).catalogue):
-            for row in TABLE.read_text("utf-8").splitlines():
-                label, effect = row.split("\t", 1)
-                rows.add(f"{catalogue.gettext(label)}\t{effect}")
-    RELEASED.write_text("".join(f"{row}\n" for row in sorted(rows)), "utf-8")
 
 
 def _write_values(values: Mapping[str, str]) -> str:
@@ -144,7 +129,3 @@ def _list_page_buttons() -> Iterator[Found]:
                     args=[nodes.Call(args=[nodes.Const(value=label)]), nodes.Const(value=command), *rest],
                 ):
                     yield label, command, [a.value if isinstance(a, nodes.Const) else UNKNOWN for a in rest]
-
-
-if __name__ == "__main__":
-    freeze_labels()

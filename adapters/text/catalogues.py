@@ -23,7 +23,7 @@ from adapters.text.po_files import Translation, read_plural_rule, read_translati
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_duration
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
-from bot.phrases import ButtonLabel, Localizer, Localizers, Rewording
+from bot.phrases import ButtonLabel, Localizer, Localizers
 from bot.views import Language
 
 SOURCE_LANGUAGE = "en"
@@ -70,9 +70,7 @@ def load_localizers() -> Localizers:
             weekday=partial(times.format_short_day, language=language),
             read_markdown=read_markdown,
             place=partial(times.format_zone_city, language=language),
-            list_labels=partial(_read_labels, "labels.tsv"),
-            list_released_labels=partial(_read_labels, "released_labels.tsv"),
-            list_rewordings=_read_rewordings,
+            list_labels=_read_labels,
         )
         localizers[language] = _add_variants(l10n, plural_rule, translations)
 
@@ -116,27 +114,17 @@ def _read_vocabulary(language: Language) -> Vocabulary:
 
 
 @cache
-def _read_labels(file_name: str) -> list[ButtonLabel]:
+def _read_labels() -> list[ButtonLabel]:
     """Reads button labels, which people may type instead of pressing the button.
 
-    `labels.tsv` has the current labels, and `released_labels.tsv` those of released versions. A row has the
-    label, its command and URL-encoded values.
+    A row of `labels.tsv` has the label, its command and URL-encoded values.
     """
+    table = (files("bot") / "locales" / "labels.tsv").read_text("utf-8")
+    rows = (row.split("\t") for row in table.splitlines())
     return [
         ButtonLabel(text, command, dict(parse_qsl("".join(values), keep_blank_values=True)))
-        for text, command, *values in _read_tsv(file_name)
+        for text, command, *values in rows
     ]
-
-
-@cache
-def _read_rewordings() -> list[Rewording]:
-    """Reads the button labels that have been reworded, each with its earlier text."""
-    return [Rewording(label, former) for label, former in _read_tsv("reworded_labels.tsv")]
-
-
-def _read_tsv(file_name: str) -> list[list[str]]:
-    table = (files("bot") / "locales" / file_name).read_text("utf-8")
-    return [row.split("\t") for row in table.splitlines()]
 
 
 def _read_people_wording(language: Language) -> list[Translation]:

@@ -9,8 +9,7 @@ from adapters.text.catalogues import list_shipped_languages
 from bot.domain.groups.groups import Role
 from bot.ports import Transaction
 from bot.views import Card, Form
-from tests import texts
-from tests.rigs.office import REGISTRY, WORDS, Office, as_form, read_untouched
+from tests.rigs.office import WORDS, Office
 from tests.typed.stage import Stage
 
 pytestmark = pytest.mark.slow
@@ -21,8 +20,6 @@ LOST = re.compile(
 )
 COMMANDS = ("Pause for 3 days", "Pause for 4 weeks")
 """Labels that are certain commands, and act at once."""
-OLD_COMMANDS = ("Pause 3 days", "Pause 4 weeks")
-"""The same labels as they were released."""
 
 
 @pytest.fixture(scope="module")
@@ -63,33 +60,8 @@ def test_every_label_leads_somewhere_and_changes_nothing(stage: Stage, language:
     assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
 
 
-def test_every_released_label_leads_somewhere_and_changes_nothing(stage: Stage) -> None:
-    """The test above covers the labels that are still in use."""
-    in_use = {
-        l10n.words(text) for l10n in map(WORDS, list_shipped_languages()) for text in list_plain_labels()
-    }
-    released = {label.text for label in WORDS("en").list_released_labels() if "{" not in label.text}
-    assert len(released) > 1500
-
-    answers = {line: stage.types("secretary", line) for line in sorted(released - in_use - {*OLD_COMMANDS})}
-
-    assert [line for line, answer in answers.items() if answer.changed] == []
-    assert [line for line, answer in answers.items() if LOST.search(answer.reply.view.title)] == []
-
-
-def test_every_reworded_label_leads_to_a_text_of_today() -> None:
-    labels = {(rewording.label,) for rewording in WORDS("en").list_rewordings()}
-
-    assert len(labels) > 300
-    assert labels - texts.found().texts.keys() == set()
-
-
 def test_the_label_that_only_continues_a_form_names_no_command() -> None:
     assert "Continue" not in list_plain_labels()
-
-
-def test_every_released_label_has_its_command() -> None:
-    assert {label.command for label in WORDS("en").list_released_labels()} <= REGISTRY.commands.keys()
 
 
 @pytest.mark.parametrize(
@@ -108,50 +80,28 @@ def test_a_label_opens_its_form_with_its_values(stage: Stage, line: str, command
     assert value in [*(getattr(field, "value", "") for field in form.inputs), *dict(form.args).values()]
 
 
-@pytest.mark.parametrize(
-    ("old", "new", "value"),
-    [
-        ("Name a lead", "Appoint lead", "lead"),
-        ("Plan a call: Training", "Schedule a call: Training", "training"),
-        ("Nommer point focal", "Nommer le point focal", "focal-point"),
-        ("Prévoir un appel : Training", "Planifier un appel : Training", "training"),
-    ],
-)
-def test_an_old_label_opens_the_same_form_with_its_values(
-    stage: Stage, old: str, new: str, value: str
-) -> None:
-    form = as_form(stage.types("secretary", old).reply.view)
-
-    assert form == stage.types("secretary", new).reply.view
-    assert value in [*read_untouched(form).values(), *dict(form.args).values()]
-
-
-@pytest.mark.parametrize(
-    ("language", "old", "new"),
-    [("en", "Show the group", "View group"), ("fr", "Afficher le groupe", "Voir le groupe")],
-)
-def test_an_old_label_presses_the_reworded_button_of_the_latest_message(
-    prepared: Office, language: str, old: str, new: str
+@pytest.mark.parametrize(("language", "label"), [("en", "View group"), ("fr", "Voir le groupe")])
+def test_a_label_presses_the_button_of_the_latest_message(
+    prepared: Office, language: str, label: str
 ) -> None:
     """Only the button names the group."""
     prepared.do(lambda tx: tx.people.set(tx.people.find_by_name("delegate")[0].id, language=language))
-    without_button = prepared.chats_form("delegate", old)
+    without_button = prepared.chats_form("delegate", label)
     card = prepared.chats("delegate", "join preparedness")
-    (button,) = (button for button in card.buttons if button.label == new)
+    (button,) = (button for button in card.buttons if button.label == label)
 
-    typed = prepared.chats_form("delegate", old)
+    typed = prepared.chats_form("delegate", label)
 
     assert typed == prepared.chats_form("delegate", button)
     assert typed != without_button
 
 
-@pytest.mark.parametrize(("old", "new"), [*zip(OLD_COMMANDS, COMMANDS, strict=True)])
-def test_a_label_that_is_a_command_acts_in_both_wordings(stage: Stage, old: str, new: str) -> None:
-    answer = stage.types("delegate", old)
+@pytest.mark.parametrize("label", COMMANDS)
+def test_a_label_that_is_a_command_acts_at_once(stage: Stage, label: str) -> None:
+    answer = stage.types("delegate", label)
 
     assert answer.changed
     assert answer.reply.view.title == "Reminders are paused"
-    assert answer == stage.types("delegate", new)
 
 
 @pytest.mark.parametrize(
@@ -173,7 +123,7 @@ def test_a_label_with_nothing_to_act_on_offers_the_first_step(
 
 
 def test_an_endorsement_begins_at_the_outputs(stage: Stage) -> None:
-    answer = stage.types("lead", "ask for endorsement")
+    answer = stage.types("lead", "request endorsement")
 
     assert list_commands(answer.reply.view) == ["output", "motion", "groups"]
 

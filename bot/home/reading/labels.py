@@ -1,8 +1,7 @@
 """Parses a line that is only the label of a button, in any language, such as “See groups”.
 
 Such a line shows something, opens a form or asks for confirmation. `make texts` finds the command behind each
-label, and writes it to `bot/locales/labels.tsv`. A label that has been reworded still works, because
-`released_labels.tsv` keeps it.
+label, and writes it to `bot/locales/labels.tsv`.
 
 A `ButtonLabel` has the text, the command, and the values that the button always carries. A *wish* is a
 request that the keyword rules in `bot/reading/wishes.py` understand.
@@ -121,7 +120,7 @@ def _is_wish(line: Line, labels: Sequence[ButtonLabel]) -> bool:
 
 @lru_cache(1)
 def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
-    """Returns the labels by their words, current ones before those of earlier releases.
+    """Returns the labels by their words.
 
     It covers every language, both for communities of organisations and for those of people.
     """
@@ -132,8 +131,6 @@ def _index_labels(registry: Registry) -> Mapping[_Words, Sequence[ButtonLabel]]:
         for label in l10n.list_labels():
             for text in {catalogue.gettext(label.text) for catalogue in catalogues}:
                 index[_split_label(text)].append(label)
-    for label in registry.localizers[0].list_released_labels():
-        index[_split_label(label.text)].append(label)
     return dict(index)
 
 
@@ -182,9 +179,7 @@ def _find_button_in_last_message(ctx: Context, labels: Sequence[ButtonLabel]) ->
     Buttons that confirm a question are left out.
     """
     names = {name for label in labels for name in (label.text, ctx.l10n.catalogue.gettext(label.text))}
-    matching_buttons = (
-        b for b in ctx.last_question.buttons if not names.isdisjoint(ctx.l10n.list_wordings(b.label))
-    )
+    matching_buttons = (b for b in ctx.last_question.buttons if b.label in names)
     confirming_args = {AGREEMENT_FIELD, "yes"}
     buttons = {b for b in matching_buttons if confirming_args.isdisjoint(b.args)}
     return buttons.pop() if len(buttons) == 1 else None

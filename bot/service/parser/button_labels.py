@@ -53,8 +53,6 @@ def read_label(line: Line) -> Intent | None:
     latest_buttons = _list_named_buttons(line, ctx.last_question)
     if latest_buttons and ctx.last_question.awaits_confirmation:
         return answer_proposal(latest_buttons[0])
-    if _is_older_command(line):
-        return None
     questions = [find_question(Reply(card)) for card in list_questions(ctx)]
     buttons_per_question = [_list_named_buttons(line, question) for question in questions]
     buttons = latest_buttons or list(chain.from_iterable(buttons_per_question))
@@ -63,22 +61,6 @@ def read_label(line: Line) -> Intent | None:
     # An open notification that lacks the typed label also counts as another question.
     has_other_question = len(questions) > 1 or not all(buttons_per_question)
     return read_as_press(buttons[0], is_certain=not has_other_question)
-
-
-def _is_older_command(line: Line) -> bool:
-    """Whether the line is a command's bare name, such as “cancel call”, and also a button's new label.
-
-    The button had another label before, so the words keep their older meaning as the command.
-    """
-    # `attempt` is the line parsed as the command that it begins with, if any.
-    if line.attempt is None or line.attempt.args.tokens:
-        return False
-    typed = split_normalised(line.text)
-    labels = (
-        button.label for button in line.ctx.last_question.buttons if split_normalised(button.label) == typed
-    )
-    # `list_wordings` returns a label together with the labels that the button had in earlier releases.
-    return any(len(line.ctx.l10n.list_wordings(label)) > 1 for label in labels)
 
 
 def read_label_in_sentence(line: Line) -> Intent | None:
@@ -167,12 +149,12 @@ def _is_no_update_button(button: Button, line: Line) -> bool:
 def _list_button_names(button: Button, ctx: Context) -> Iterable[tuple[str, ...]]:
     """Returns the names by which people can type a button, each split into words.
 
-    These are its current and former labels, and for an attendance button also “remote” or “in person”. A bare
-    “no” or “in” never names a button.
+    These are its label, and for an attendance button also “remote” or “in person”. A bare “no” or “in” never
+    names a button.
     """
     attendance_names: Iterable[str] = ()
     if button.command == "attend":  # its arguments are the meeting and the way to attend
         attendance = button.args[1] if len(button.args) > 1 else ""
         attendance_names = ctx.list_spellings("attendance", attendance)
-    names = (*ctx.l10n.list_wordings(button.label), *attendance_names)
+    names = (button.label, *attendance_names)
     return {split_normalised(name) for name in names} - {("no",), ("in",)}
