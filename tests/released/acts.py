@@ -6,7 +6,6 @@ from html import unescape
 from typing import Any
 from urllib.parse import parse_qs
 
-from tests.released.examples import said
 from tests.released.mailed import Mailed
 from tests.scenarios.people import Person, tidy
 from tests.scenarios.slack_person import SlackPerson
@@ -60,18 +59,6 @@ def again(person: Person, act: Json | str) -> str:
         case Mailed():
             return person._loaded("/chat", act["fields"]).answer.text
     raise TypeError(person)
-
-
-def name_command(act: Json | str) -> str:
-    """The command that a press, form or link sends, or the first word of a typed text."""
-    match act:
-        case str():
-            return act.split()[0]
-        case {"private_metadata": hidden}:
-            return str(json.loads(hidden)["command"])
-        case {"data": {"command": command}} | {"fields": {"form": command}}:
-            return str(command)
-    return said(act)[0]
 
 
 def _presses(person: SlackPerson, button: Json) -> str:

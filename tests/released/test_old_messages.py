@@ -9,11 +9,11 @@ from typing import Any
 import pytest
 import vobject
 
-from tests.released.acts import Json, again, carried, heading, in_dialog, name_command
+from tests.released.acts import Json, again, carried, heading, in_dialog
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
-from tests.released.redesigned import find_redesign
 from tests.released.reworded import shows
+from tests.released.versions import for_versions_with
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, sure
 from tests.scenarios.slack_person import SlackPerson
@@ -24,68 +24,19 @@ def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
     yield from map(json.loads, (version / f"{name}.jsonl").read_text("utf-8").splitlines())
 
 
+REPLAYED = for_versions_with("{}/buttons.jsonl")
+
 _POLL_CLOSED = "This poll is closed"
 
 _CONFIRMED = re.compile(r"""["'](?:vote|admit)["']""")
 """The commands of buttons whose answer is a short confirmation."""
 
-_ASKS_FIRST = frozenset(
-    {"discard", "mail", "unsay", "withdraw"}  # they discard a text or an address
-    | {
-        "cancel-election",
-        "certify",
-        "decline",
-        "lot",
-        "note",
-        "recuse",
-        "ruling",
-        "tiebreak",
-        "tools",
-        "void",
-    }  # final
-    | {"ask for news", "call", "call-election", "freeze", "open", "review"}  # they reach many people
-    | {"repoll"}  # it sends private messages
-)
-"""Commands that acted at once in a released version and now ask first."""
-_AGREES = re.compile(r"""\b(?:Yes|Oui), |["'](?:arg-)?sure["']""")
-"""A button or form with which a released version asked whether somebody was sure."""
 _HAS_DIGEST = re.compile(r"""["'](?:arg-)?shown["']""")
 """A button that carries a digest of its question's words."""
 _QUESTION_CHANGED = (
     "The details have changed since you were asked to confirm",
     "Les informations ont changé depuis la demande de confirmation",
 )
-
-_REFUSED_AT_ONCE = {
-    "Ask the room": "Lantern Meeting April 2026 is not in progress",
-    "Cancel the meeting": "Lantern Meeting April 2027 cannot be cancelled because these votes depend on it",
-    "Close a vote early": "Vote {number} is not open",
-    "Contester un résultat": "Phare du Ponant a déjà contesté ce résultat",
-    "Faire une objection": "L’appel au consensus {number} est déjà clos",
-    "Make an objection": "Consensus call {number} is no longer open",
-    "Object to a consensus call": "Consensus call {number} is no longer open",
-    "Object to a consensus c…": "Consensus call {number} is no longer open",
-    "Show a group here": "This command only works in a channel",
-    "Mon organisation": "Vous appartenez déjà à Saltmarsh Trust",
-}
-"""Forms that a released version opened although it would refuse them, with that refusal."""
-
-
-def is_refused_at_once(row: Json, answer: str) -> bool:
-    """Whether the answer is the refusal that the old button's form would have got, about the same vote."""
-    title, _ = row["says"]
-    if title not in _REFUSED_AT_ONCE:
-        return False
-    number = re.search(r"\d+", " ".join(row["carries"]))
-    return _REFUSED_AT_ONCE[title].format(number=number and number[0]) in answer
-
-
-def agree(person: Person, act: Json | str, answer: str) -> str:
-    """The answer after one press on its question, if this command may ask one and has not asked before."""
-    may_ask = name_command(act) in _ASKS_FIRST and not _AGREES.search(json.dumps(act).replace("\\", ""))
-    if not may_ask or person.find_yes() is None:
-        return answer
-    return press_yes(person, answer)
 
 
 def press_yes(person: Person, question: str) -> str:
@@ -140,6 +91,7 @@ def test_an_old_link_to_sign_in_signs_in(community: Opened, version: Path) -> No
     assert "Ines Marlow" in browser.signs_in(link.partition("=")[2])
 
 
+@REPLAYED
 def test_a_client_of_teams_that_shows_a_buttons_fallback_opens_the_same_in_a_dialog(
     community: Opened, version: Path
 ) -> None:
@@ -151,6 +103,7 @@ def test_a_client_of_teams_that_shows_a_buttons_fallback_opens_the_same_in_a_dia
             assert heading(person) in in_dialog(person, row["act"]), row
 
 
+@REPLAYED
 @pytest.mark.timeout(600)
 def test_every_old_button_is_answered_by_the_same_card_about_the_same(
     community: Opened, version: Path
@@ -160,31 +113,13 @@ def test_every_old_button_is_answered_by_the_same_card_about_the_same(
         person = community.people[row["who"]]
         reader = f"{version.name} {row['who']} {line}"
         answer = repeat(person, row)
-        if is_refused_at_once(row, answer):
-            continue
         if isinstance(person, SlackPerson) and "[More] [" in answer:
             answer = person.unfolds()
         if isinstance(person, SlackPerson) and row["says"][0] == _POLL_CLOSED:
             answer = wait_for_refusal(person)
         if not is_same_card(person, row, answer, reader):
-            answer = agree(person, row["act"], answer)
-        if not is_same_card(person, row, answer, reader):
             wrong.append(f"{reader}: {row}\n{heading(person)}\n{answer}")
-        elif isinstance(person, SlackPerson) and has_posted_poll(row["act"]):
-            post_poll(person)
     assert not wrong, "\n\n".join(wrong)
-
-
-def has_posted_poll(act: Json) -> bool:
-    """Whether it is the button that posted a poll without a preview, as it did before 0.4.0."""
-    return name_command(act) == "askgroup" and act["text"]["text"] == "Ask everybody"
-
-
-def post_poll(person: SlackPerson) -> None:
-    """Agrees to the preview of a poll. It gets no answer: Slack removes it, and shows the poll."""
-    seen = len(person.slack.shown)
-    person.client.press(person.user, person.sees("Post"), "Post")
-    until(lambda: any("Names are visible" in person.slack.text_of(one) for one in person.slack.shown[seen:]))
 
 
 def wait_for_refusal(person: SlackPerson) -> str:
@@ -196,10 +131,6 @@ def wait_for_refusal(person: SlackPerson) -> str:
 def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
     """Whether an answer has the title, the subject and the values that the released version's had."""
     title, about = row["says"]
-    redesign = find_redesign(title, about)
-    if redesign and redesign.is_in(answer):
-        values = redesign.select_kept(row["carries"])
-        return not lacks(answer, redesign.select_kept([about])) and carried(person, values) == values
     titled = shows(heading(person), title, reader) or (about and about in heading(person))
     if not titled or lacks(answer, [about]):
         return False
@@ -208,6 +139,7 @@ def is_same_card(person: Person, row: Json, answer: str, reader: str) -> bool:
     return bool(brief) or carried(person, row["carries"]) == row["carries"]
 
 
+@REPLAYED
 def test_old_ballots_objections_registrations_updates_and_other_forms_have_their_effect(
     community: Opened, version: Path
 ) -> None:
@@ -215,8 +147,6 @@ def test_old_ballots_objections_registrations_updates_and_other_forms_have_their
     for row in rows(version, "acts"):
         person = community.people[row["who"]]
         answer = repeat(person, row)
-        if lacks(answer, row["says"]):
-            answer = agree(person, row["act"], answer)
         if missing := lacks(answer, row["says"]):
             wrong.append(f"{row}\nlacks {missing}:\n{answer}")
     assert not wrong, "\n\n".join(wrong)

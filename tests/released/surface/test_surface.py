@@ -1,6 +1,5 @@
 """The current version understands everything that released versions did, with the same meaning."""
 
-import re
 from collections.abc import Iterator
 from contextlib import chdir
 from pathlib import Path
@@ -12,6 +11,7 @@ import yaml
 from bot.domain.spelling import fold_text
 from tests.released.surface import freeze, surface
 from tests.released.surface.surface import Tree
+from tests.released.versions import for_versions_with
 
 HERE = Path(__file__).parent
 SUBJECTS = (
@@ -26,10 +26,7 @@ SUBJECTS = (
     "settings",
     "times",
 )
-
-
-_DAYS = re.compile(r"\b(\d+)j\b|^(?:by|de|por) (\d+)(?:d| days| jours| días)$")
-"""Numbers of days. Each version has passed them to its commands in another spelling."""
+FROZEN = for_versions_with("surface/{}/words.json")
 
 
 def expect(version: str, before: Any, now: Any) -> None:
@@ -48,10 +45,11 @@ def lost(before: Any, now: Any, where: str = "") -> Iterator[str]:
     elif isinstance(before, list) and isinstance(now, list) and len(before) == len(now):
         for place, (held, holds) in enumerate(zip(before, now, strict=True), 1):
             yield from lost(held, holds, f"{where}{place} › ")
-    elif _DAYS.sub(r"\1\2d", str(before)) != _DAYS.sub(r"\1\2d", str(now)):
+    elif str(before) != str(now):
         yield f"{where}{before} (today {now})"
 
 
+@FROZEN
 def test_released_command_words_keep_their_meaning(version: Path, released: Tree, today: Tree) -> None:
     expect(version.name, spelt(released["words"]), spelt(today["words"]))
 
@@ -65,11 +63,13 @@ def spelt(words: Tree) -> Tree:
     }
 
 
+@FROZEN
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_nothing_that_was_released_is_lost(subject: str, version: Path, released: Tree, today: Tree) -> None:
     expect(version.name, released[subject], today[subject])
 
 
+@FROZEN
 def test_no_released_program_has_a_new_required_argument(version: Path, released: Tree, today: Tree) -> None:
     needed = [
         f"{program} {name}"

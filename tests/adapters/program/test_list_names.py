@@ -1,4 +1,4 @@
-"""Scripts load the lists that 0.2.0 read correctly without options, and nothing else becomes a name."""
+"""The command line finds a club's names without a known heading, and nothing else becomes a name."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
