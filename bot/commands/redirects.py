@@ -42,8 +42,6 @@ class Redirect:
 
     If it is empty, a form is never redirected.
     """
-    if_field: str = ""
-    """A form is redirected only if it has this field."""
     unless_field: str = ""
     """A form that has this field is not redirected."""
 
@@ -76,8 +74,7 @@ def _extract_args(redirect: Redirect, args: Args) -> Args:
     fields = args.fields
     if not fields:
         return args
-    lacks_required_field = redirect.if_field and redirect.if_field not in fields
-    if not redirect.field or lacks_required_field or redirect.unless_field in fields:
+    if not redirect.field or redirect.unless_field in fields:
         return Args()
     words = fields.get(redirect.field, "").split()
     # `from_button` makes exactly one token of each word.

@@ -158,16 +158,6 @@ def test_a_deliverable_is_chosen_by_its_name(led: Timely) -> None:
     assert "0 of 1" in lines(save_form(led, "lead", open_form(led, "lead", "deliverable training open")).view)
 
 
-def test_the_links_form_of_an_earlier_version_asks_before_it_removes_a_link(led: Timely) -> None:
-    led.says("lead", "links training Folder https://x.test/a")
-    fields = {"group": "training", "edit": "all", "links": "Plan https://x.test/b"}
-
-    question = led.asks("lead", "links", Args.from_form(fields))
-
-    assert "Folder" in lines(question.view)
-    assert "Folder" not in lines(led.agrees("lead", question).view)
-
-
 def test_a_guess_that_adds_a_link_names_the_group(led: Timely) -> None:
     proposal = guess(led, "lead", "links", group="training", links="Plan https://x.test/b")
 
@@ -274,3 +264,14 @@ def test_a_refusal_instead_of_a_form_shows_the_text_that_a_button_carried(staffe
 
     assert reply.refused
     assert text in repr(as_card(reply.view).body)
+
+
+def test_the_form_that_asks_for_the_group_replaces_no_links(led: Timely) -> None:
+    led.says("lead", "links training Folder https://x.test/a")
+    opener = Args.from_names({"links": "Plan https://x.test/b"})
+    form = as_form(led.asks("clerk", "edit links", opener).view)
+
+    answer = save_form(led, "clerk", form, group="training")
+
+    assert "Folder" in led.says("lead", "links training")
+    assert isinstance(answer.view, Form)

@@ -6,7 +6,7 @@ import pytest
 
 from bot.commands.rich_text import build_update_preview_request
 from bot.domain.groups.groups import Role
-from bot.requests import Args, Written
+from bot.requests import Written
 from bot.views import Button, Card, Choice
 from tests.rigs.office import HOME, as_card, as_form
 from tests.rigs.room import Room, words
@@ -178,19 +178,6 @@ def test_a_sentence_of_somebody_in_no_group_can_still_be_posted(room: Room) -> N
     asked = room.office.chats("ana", text)
 
     assert text in words(room.office.presses("ana", asked, "Post as update").body)
-
-
-def test_the_edit_preview_form_echoes_an_objective_that_it_cannot_use(room: Room) -> None:
-    room.office.chats("ana", preview(room, "ana", NEWS).buttons[0])
-    room.office.says("ana", "edit-preview")
-    fields = Args.from_form({"number": "1", "group": "training", "objective": "A depot in Goma"})
-
-    reply = room.office.gets(
-        replace(room.office.last, id="form", command="edit-preview", args=fields, form="1")
-    )
-
-    assert "Posted to Training" in reply
-    assert "A depot in Goma" in reply
 
 
 def test_the_objective_of_a_preview_survives_joining(room: Room) -> None:

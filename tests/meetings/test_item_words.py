@@ -36,13 +36,12 @@ def test_typed_words_mean_one_command(line: str, name: str) -> None:
     ("fields", "name"),
     [
         ({"title": "3,4 accept"}, "item-step"),
-        ({"title": "3 order 1", "change": "yes", "minutes": "20"}, "item-step"),
-        ({"title": "3", "change": "yes", "minutes": ""}, "time-item"),
+        ({"title": "3 order 1"}, "item-step"),
         ({"title": "3", "minutes": "20"}, "item"),
         ({"title": "3 drop", "group": "", "minutes": "", "kind": ""}, "item"),
     ],
 )
-def test_a_released_form_keeps_its_meaning_also_if_it_is_sent_again(
+def test_the_form_of_a_page_keeps_its_meaning_also_if_it_is_sent_again(
     fields: dict[str, str], name: str
 ) -> None:
     command, args = REGISTRY.resolve("item", Args.from_form(fields))

@@ -15,24 +15,20 @@ from bot.domain.meetings.minutes import Edition, ErasureScope, MinutesPart, Minu
 from bot.domain.votes.votes import Result, VoteState
 from bot.facts.minutes import read_minutes_state
 from bot.minutes.content import parse_content
-from bot.minutes.texts import digest_text
 from bot.minutes.versions import draft_minutes, request_minutes_step_after_vote
 from bot.ports import Transaction
 from bot.requests import Args
-from bot.views import Button, Form, Paragraph
+from bot.views import Button, Form
 from bot.votes.opening import open_vote
 from tests.meetings.noting import HeldMeeting, objected_and_moved, open_motion, read
 from tests.meetings.objecting import send_without_ticks
-from tests.rigs.office import WORDS, as_form
+from tests.rigs.office import WORDS, as_form, read_untouched
 from tests.rigs.server import ROOT
 
 
 def open_correction(held: HeldMeeting) -> dict[str, str]:
-    """The fields of the released form for all parts in English, as they would be sent without a change."""
-    form = as_form(held.office.chats_form("clerk", "correct 1"))
-    boxes = {box.name: box.value for box in form.inputs if isinstance(box, Paragraph)}
-    began = {f"{name.removeprefix('text-')}-was": digest_text(text) for name, text in boxes.items()}
-    return {"meeting": "1", "language": "en", **began, **boxes}
+    """The fields of the form for all parts in English, as they would be sent without a change."""
+    return read_untouched(as_form(held.office.chats_form("clerk", "correct 1")))
 
 
 pytestmark = pytest.mark.slow
@@ -174,10 +170,10 @@ def test_a_correction_of_minutes_from_before_the_summary_replaces_the_words_and_
 
 def test_a_form_corrects_only_the_parts_that_were_changed_in_it(minuted: HeldMeeting) -> None:
     form = open_correction(minuted)
-    assert "Nothing has changed since version 1" in minuted.office.fills("clerk", "correct", form)
+    assert "No changes were made" in minuted.office.fills("clerk", "correct-parts", form)
     minuted.says("clerk", "correct 1 updates en The module is late.")
 
-    minuted.office.fills("clerk", "correct", form | {"text-agenda": "Fuel was discussed."})
+    minuted.office.fills("clerk", "correct-parts", form | {"text-agenda": "Fuel was discussed."})
 
     texts = minuted.office.do(lambda tx: tx.minute_texts.of_meeting(1))
     assert [(one.key, one.language, one.text) for one in texts] == [
@@ -190,16 +186,16 @@ def test_an_old_form_does_not_overwrite_a_newer_correction(minuted: HeldMeeting)
     form = open_correction(minuted)
     minuted.says("clerk", "correct 1 agenda en Fuel was discussed.")
 
-    answer = minuted.office.fills("clerk", "correct", form | {"text-agenda": "Prices were discussed."})
+    answer = minuted.office.fills("clerk", "correct-parts", form | {"text-agenda": "Prices were discussed."})
 
-    assert "was changed while you were editing it" in answer
+    assert "after you opened this form" in answer
     assert "Fuel was discussed." in read(minuted.edition())
 
 
 def test_an_emptied_box_restores_the_drafted_text(minuted: HeldMeeting) -> None:
     minuted.says("clerk", "correct 1 agenda en Fuel was discussed.")
 
-    minuted.office.fills("clerk", "correct", open_correction(minuted) | {"text-agenda": ""})
+    minuted.office.fills("clerk", "correct-parts", open_correction(minuted) | {"text-agenda": ""})
 
     assert "Alba Aid asked for lower prices." in read(minuted.edition())
 

@@ -3,7 +3,6 @@
 import pytest
 
 from bot.facts.decisions import list_decisions
-from bot.minutes.texts import digest_text
 from bot.reply_json import encode_reply
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
@@ -112,12 +111,12 @@ def test_a_deleted_line_only_offers_to_withdraw_its_decision(translated: HeldMee
     assert "Kenya" in read_again(translated, "fr")
 
 
-def test_an_emptied_box_of_a_released_form_withdraws_nothing(minuted: HeldMeeting) -> None:
-    box = {"text-decisions": "", "decisions-was": digest_text(ENGLISH[0])}
+def test_an_emptied_box_withdraws_nothing(minuted: HeldMeeting) -> None:
+    box = {"text-decisions": ""}
 
     assert (
         "Decisions can only be edited in the decision form, so this text was not saved:"
-        in minuted.office.fills("clerk", "correct", {"meeting": "1", "language": "en", **box})
+        in minuted.office.fills("clerk", "correct-parts", {"meeting": "1", "language": "en", **box})
     )
     assert list_recorded(minuted) == RECORDED[:1]
 

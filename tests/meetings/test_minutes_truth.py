@@ -6,7 +6,7 @@ from bot.domain.meetings.minutes import Edition, MinutesPart
 from bot.domain.votes.history import StepKind
 from bot.facts.minutes import PublicationBlocker, find_publication_obstacle
 from bot.reply_json import decode_reply
-from bot.views import Button, Card, Paragraph, Style
+from bot.views import Button, Card, Style
 from tests.meetings.noting import HeldMeeting, read
 from tests.rigs.office import as_form, find_group, read_untouched
 
@@ -193,33 +193,6 @@ def test_a_translation_leaves_the_other_languages_alone(minuted: HeldMeeting) ->
 
     assert NOTE in read(minuted.edition())
     assert NOTE not in read(minuted.edition(language="fr"))
-
-
-def test_one_item_is_corrected_in_a_form_that_begins_with_its_text(minuted: HeldMeeting) -> None:
-    (heading,) = (line for line in read(minuted.edition()).splitlines() if ". Fuel # and" in line)
-    keys = {"meeting": "1", "number": heading.partition(".")[0], "language": "en"}
-    form = as_form(minuted.office.chats_form("clerk", Button("", "correct-passage", tuple(keys.values()))))
-    assert [box.value for box in form.inputs if isinstance(box, Paragraph)] == [NOTE]
-
-    minuted.office.fills("clerk", "correct-passage", keys | {"text": ""})
-    assert all(NOTE not in minutes and "All well." in minutes for minutes in read_editions(minuted))
-    minuted.office.fills("clerk", "correct-passage", keys | {"text": "Fuel is dear."})
-    minuted.office.fills(
-        "clerk", "correct-passage", keys | {"language": "fr", "text": "Cher.", "translation": "yes"}
-    )
-
-    assert ["Fuel is dear." in minutes for minutes in read_editions(minuted)] == [True, False, True] * 2
-    assert "Item 99 was not found" in minuted.office.fills(
-        "clerk", "correct-passage", keys | {"number": "99", "text": "A"}
-    )
-
-
-def test_an_unknown_item_is_refused_before_its_text_is_typed(minuted: HeldMeeting) -> None:
-    question = as_form(minuted.office.chats_form("clerk", Button("", "correct-passage", ("1",))))
-
-    answer = minuted.office.fills("clerk", question.command, read_untouched(question) | {"number": "99"})
-
-    assert "Item 99 was not found" in answer
 
 
 def test_voters_are_asked_to_read_the_minutes_and_may_object(held: HeldMeeting) -> None:

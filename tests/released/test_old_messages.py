@@ -1,4 +1,4 @@
-"""Buttons, forms and links in old messages still have their effect."""
+"""Buttons, forms and links in old messages still have their effect, or say that they are out of date."""
 
 import json
 import re
@@ -13,7 +13,7 @@ from tests.released.acts import Json, again, carried, heading, in_dialog
 from tests.released.mailed import Mailed
 from tests.released.opening import CALENDAR, Opened
 from tests.released.reworded import shows
-from tests.released.versions import for_versions_with
+from tests.released.versions import NEWEST, for_versions_with
 from tests.rigs.waiting import until
 from tests.scenarios.people import Person, sure
 from tests.scenarios.slack_person import SlackPerson
@@ -25,6 +25,9 @@ def rows(version: Path, name: str) -> Iterator[dict[str, Any]]:
 
 
 REPLAYED = for_versions_with("{}/buttons.jsonl")
+
+_UPDATE_FORM = re.compile(r"""((?:command|form)\\?": ?\\?")update(?=\\?")""")
+"""The command of the form for an update, as each platform sends it."""
 
 _POLL_CLOSED = "This poll is closed"
 
@@ -150,3 +153,22 @@ def test_old_ballots_objections_registrations_updates_and_other_forms_have_their
         if missing := lacks(answer, row["says"]):
             wrong.append(f"{row}\nlacks {missing}:\n{answer}")
     assert not wrong, "\n\n".join(wrong)
+
+
+@pytest.mark.parametrize("version", [NEWEST], indirect=True)
+def test_a_form_whose_command_is_gone_gives_its_text_back_on_every_platform(
+    community: Opened, version: Path
+) -> None:
+    forms = (row for row in rows(version, "acts") if _UPDATE_FORM.search(json.dumps(row["act"])))
+    by_platform = {type(community.people[row["who"]]): row for row in reversed([*forms])}
+    assert len(by_platform) == 3
+
+    for row in by_platform.values():
+        person = community.people[row["who"]]
+        (text,) = row["says"]
+
+        answer = again(person, json.loads(_UPDATE_FORM.sub(r"\1gone", json.dumps(row["act"]))))
+
+        assert f"This button is out of date Nothing was changed. You wrote: {text}" in answer
+        assert "Home" in person.offered()
+        assert text not in person.says("updates")

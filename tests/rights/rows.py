@@ -235,7 +235,6 @@ def rows(world: World) -> dict[str, dict[str, Row]]:
                 "change-site": (str(world.meeting), "Rome", "zone", "Europe/Rome"),
                 "correct-attendance": (str(world.meeting),),
                 "correct-parts": (str(world.meeting),),
-                "correct-passage": (str(world.meeting), "1"),
                 "discard-corrections": (str(world.meeting),),
                 "minute-action": (str(world.meeting), "Count", f"#{world.members['lead']}", "in 5d"),
                 "edit-minutes": (str(world.meeting),),

@@ -123,7 +123,7 @@ def test_a_huge_ballot_is_not_repeated(world: World) -> None:
     [
         ("send-report", "text", 20_000),
         ("edit-minutes", "report", 100_000),
-        ("correct", "text-agenda", 100_000),
+        ("correct-parts", "text-agenda", 100_000),
     ],
 )
 def test_a_field_that_allows_more_reaches_its_command(

@@ -14,7 +14,6 @@ from bot.commands.context import Context
 from bot.commands.forms import build_form, open_form, open_other_form
 from bot.commands.params import GROUP_PARAM
 from bot.commands.registry import Router
-from bot.commands.seen_values import SEEN_DIGESTS_FIELD
 from bot.domain.groups.groups import MAX_GROUP_LINKS, Group, GroupLink
 from bot.domain.groups.outputs import check_output_title
 from bot.domain.keys import Key
@@ -29,11 +28,7 @@ from bot.views import Form, Link
 router = Router()
 
 EDIT_KEYWORD = "edit"
-"""Typed instead of a link, this word opens the editing form.
-
-A hidden field of this name marks an editing form from an earlier release, which submits to the command
-`links` and replaces all links.
-"""
+"""Typed instead of a link, this word opens the editing form."""
 MAX_QUOTED_LINE_LENGTH = 60
 """The number of characters of an invalid line that a refusal repeats."""
 _IN_BRACKETS = re.compile(r"^\((.+)\)[.,;]?$")
@@ -69,13 +64,10 @@ def _require_right_to_add(ctx: Context) -> None:
 def show_or_add_links(ctx: Context) -> Reply:
     group = ctx.group()
     links_text = ctx.text("links").strip()
-    is_old_form = EDIT_KEYWORD in ctx.request.args.fields
-    ctx.authorise(Action.RUN_GROUP if links_text or is_old_form else Action.SEE, Target(group_id=group.id))
+    ctx.authorise(Action.RUN_GROUP if links_text else Action.SEE, Target(group_id=group.id))
     if links_text == EDIT_KEYWORD:
         return Reply(open_other_form(ctx, "edit links", {"group": group.slug}))
-    if is_old_form:
-        _replace_links(ctx, group, _read_links(ctx, links_text))
-    elif links_text:
+    if links_text:
         new_links = _read_links(ctx, links_text)
         _store_links(ctx, group, [*ctx.tx.groups.list_links(group.id), *new_links])
         ctx.propose(
@@ -124,27 +116,8 @@ def edit_links(ctx: Context) -> Reply:
     if not is_from_form:
         lines = (_format_links(ctx.tx.groups.list_links(group.id)), ctx.text("links"))
         return Reply(open_form(ctx, {"group": group.slug, "links": "\n".join(filter(None, lines))}))
-    _replace_links(ctx, group, _read_links(ctx, ctx.text("links")))
+    _store_links(ctx, group, _read_links(ctx, ctx.text("links")))
     return _show_links(ctx, group)
-
-
-def _replace_links(ctx: Context, group: Group, links: list[GroupLink]) -> None:
-    """Stores `links` in place of the group's links.
-
-    It asks before it removes a link, unless the sender has seen the stored links. A form that showed them has
-    the hidden field `SEEN_DIGESTS_FIELD`.
-    """
-    urls = {link.url for link in links}
-    removed_links = [link for link in ctx.tx.groups.list_links(group.id) if link.url not in urls]
-    _store_links(ctx, group, links)
-    has_seen_links = SEEN_DIGESTS_FIELD in ctx.request.args.fields
-    if removed_links and not has_seen_links:
-        ctx.confirm(
-            ctx.l10n.words("Remove these links?"),
-            *(ctx.l10n.paragraph(Link(link.title, link.url)) for link in removed_links),
-            yes=ctx.l10n.words("Remove links"),
-            erases=True,
-        )
 
 
 def _show_links(ctx: Context, group: Group) -> Reply:

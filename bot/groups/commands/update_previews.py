@@ -14,7 +14,7 @@ from bot.commands.context import Context
 from bot.commands.params import JOINABLE_GROUP_PARAM
 from bot.commands.registry import Router
 from bot.domain.groups.groups import Group
-from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft, read_objective
+from bot.domain.groups.updates import Update, UpdateContent, UpdateDraft
 from bot.domain.keys import Key
 from bot.domain.policy import Action
 from bot.files.attaching import list_attached_ids
@@ -22,7 +22,6 @@ from bot.groups.commands.joining import join
 from bot.groups.commands.new_update import (
     DRAFT_FIELD,
     DRAFT_PARAM,
-    OBJECTIVE_PARAM,
     OPTIONAL_GROUP_PARAM,
     build_update_form,
     find_cross_post,
@@ -42,22 +41,13 @@ def _find_posted_update(ctx: Context, draft: UpdateDraft) -> Update | None:
     return ctx.tx.updates.get(draft.update_id) if draft.update_id else None
 
 
-def _read_draft_content(ctx: Context, draft: UpdateDraft) -> UpdateContent:
-    """Returns the draft's content, with the objective from the button if that has one.
-
-    Earlier releases put the objective into the buttons, and not into the draft.
-    """
-    objective = read_objective(ctx.text("objective")) or draft.content.objective
-    return replace(draft.content, objective=objective)
-
-
 @router.command(
     "post-update",
     Action.TAKE_PART,
     hidden=True,
     summary="Post an update that you have previewed",
     example="post-update 12 {group}",
-    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM, OBJECTIVE_PARAM),
+    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM),
     title="Write an update",
     never_asks=True,
     submit="Post",
@@ -68,11 +58,8 @@ def post_draft(ctx: Context) -> Reply:
     group = ctx.optional_group()
     if update := _find_posted_update(ctx, draft):
         return _post_to_further_group(ctx, draft, update, group)
-    content = _read_draft_content(ctx, draft)
     if group and not must_join(ctx, group):
-        return post_text(ctx, group, content, draft)
-    if content != draft.content:
-        ctx.tx.update_drafts.change(draft.id, content)
+        return post_text(ctx, group, draft.content, draft)
     return show_draft(ctx, draft, group)
 
 
@@ -98,7 +85,7 @@ def _post_to_further_group(ctx: Context, draft: UpdateDraft, update: Update, gro
     hidden=True,
     summary="Join a group and post an update that you have previewed",
     example="join-and-post 12 {group}",
-    params=(DRAFT_PARAM, JOINABLE_GROUP_PARAM, OBJECTIVE_PARAM),
+    params=(DRAFT_PARAM, JOINABLE_GROUP_PARAM),
     title="Write an update",
     never_asks=True,
     submit="Join and post",
@@ -122,14 +109,14 @@ def join_and_post(ctx: Context) -> Reply:
     effect=Effect.READS,
     summary="Edit an update before posting it",
     example="edit-preview 12 {group}",
-    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM, OBJECTIVE_PARAM),
+    params=(DRAFT_PARAM, OPTIONAL_GROUP_PARAM),
     title="Write an update",
 )
 def edit_draft(ctx: Context) -> Reply:
     draft = require_own_draft(ctx, ctx.text("number"))
     if update := _find_posted_update(ctx, draft):
         return show_posted_update(ctx, update)
-    content = _read_draft_content(ctx, draft)
+    content = draft.content
     form = build_update_form(
         ctx, {**ctx.raw_values, "text": content.text, "objective": str(content.objective or "")}
     )

@@ -57,8 +57,8 @@ AT_MEETING_PARAM = replace(
 router.redirects += (
     # “item 3”
     Redirect("item", "show-item", {"item": _NUMBER_PATTERN}),
-    # “item 3 drop” or “item 3 order 1”. A submitted form is also redirected if its field “title” has these
-    # words. The form that proposes an item is not; it is recognised by its field “kind”.
+    # “item 3 drop” or “item 3 order 1”. The buttons on pages send these words in a form's field “title”. The
+    # form that proposes an item is not redirected; it is recognised by its field “kind”.
     Redirect(
         "item",
         "item-step",
@@ -74,9 +74,8 @@ router.redirects += (
         field="title",
         unless_field="kind",
     ),
-    # “item 3 lasts 20” edits the item. A submitted form is also redirected if it has a field “change”, and
-    # its field “title” has the item's number.
-    Redirect("item", "time-item", {"item": _NUMBER_PATTERN}, field="title", if_field="change"),
+    # “item 3 lasts 20” edits the item.
+    Redirect("item", "time-item", {"item": _NUMBER_PATTERN}),
 )
 
 

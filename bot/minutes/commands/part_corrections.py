@@ -1,8 +1,7 @@
 """The commands that replace the whole text of a part of the minutes, such as the agenda.
 
 `correct` is the typed command, and `correct-parts` is its form, with a field “text-PART” for each part. Cards
-and pages offer `edit-minutes` instead, which edits one item. `correct-passage` opens that editor by an item's
-number. These commands also accept the forms that earlier releases showed.
+and pages offer `edit-minutes` instead, which edits one item.
 
 `ctx.request.args.fields` has the fields of a submitted form, and is empty otherwise. `by_name` has those
 fields or else the named arguments, and `tokens` has the positional arguments. "note part" is the context in
@@ -31,14 +30,11 @@ from bot.domain.refusal import Refusal, blame_parameter, phrase
 from bot.domain.text_limits import MAX_TEXT_LENGTH
 from bot.domain.titled_links import spell_out_lines
 from bot.facts.decisions import list_decisions
-from bot.minutes import legacy_corrections
 from bot.minutes.cards import editors
 from bot.minutes.cards.parts import PART_ORDER, PART_TITLES, render_minutes_part
 from bot.minutes.commands.minutes import MINUTES_MEETING_PARAM, require_minutes
 from bot.minutes.commands.saving import MinutesEdit, open_editing, require_editable
 from bot.minutes.commands.texts import MAX_FIELD_LENGTH, PART_TEXT_PARAMS
-from bot.minutes.content import parse_content
-from bot.minutes.passages import Passage
 from bot.minutes.references import parse_decisions
 from bot.minutes.replaced_parts import get_part_original
 from bot.minutes.texts import Original, TextKind, digest_text, tidy_lines
@@ -107,15 +103,12 @@ def _require_editable_draft(ctx: Context) -> None:
     requires=_require_editable_draft,
 )
 def correct(ctx: Context) -> Reply:
-    """Replaces one part with the typed text.
-
-    It also accepts an earlier release's form, with a field for each part.
-    """
+    """Replaces one part with the typed text, or opens the form if there is none."""
     editing = _open_minutes(ctx)
     part = _read_part(ctx)
     language = _read_language(ctx)
     if not (part and ctx.text("text")):
-        return correct_parts(ctx)
+        return Reply(open_form(ctx, ctx.raw_values))
     # If the sender is asked to confirm, the question's button repeats the command with this language.
     ctx.pinned_values["language"] = language
     text = ctx.text("text")
@@ -261,27 +254,9 @@ def correct_parts(ctx: Context) -> Reply:
 
 
 def _was_edited(editing: MinutesEdit, part: MinutesPart) -> bool:
-    """Whether the sender has changed a part's text in the form.
-
-    A form of an earlier release sends the digest of its initial text in “PART-was”. If the part has changed
-    since then, this refuses, so that the newer text is not overwritten.
-    """
-    ctx = editing.ctx
-    fields = ctx.request.args.fields
-    current_digest = digest_text(_format_field_value(editing, part))
-    initial_digest = fields.get(f"{part}-was", current_digest)
-    if digest_text(fields[f"text-{part}"]) in (initial_digest, current_digest):
-        return False
-    stored = parse_content(require_minutes(ctx).latest.content).render_part(part, _read_language(ctx))
-    # Such a form may have shown the stored part as plain text, so the digest of that text also counts as
-    # unchanged.
-    if initial_digest not in (current_digest, digest_text(legacy_corrections.format_plain_part(stored))):
-        raise Refusal(
-            "“{part}” was changed while you were editing it.",
-            part=stored.title,
-            remedy="Reopen the section and make your change again.",
-        ).offer("Correct minutes", "correct", ctx.text("meeting"), part.value, _read_language(ctx))
-    return True
+    """Whether the sender has changed a part's text in the form."""
+    submitted = editing.ctx.request.args.fields[f"text-{part}"]
+    return digest_text(submitted) != digest_text(_format_field_value(editing, part))
 
 
 def _save_parts(editing: MinutesEdit, changes: Mapping[MinutesPart, str]) -> Reply:
@@ -380,99 +355,3 @@ def _open_decision_form(editing: MinutesEdit, text: str) -> Form:
         "Decisions can only be edited in the decision form, so this text was not saved:", Style.NOTICE
     )
     return replace(form, intro=(notice, ctx.l10n.prose(escape_plain_text(text or "—")), *form.intro))
-
-
-def _require_item(editing: MinutesEdit) -> Passage:
-    """Returns the texts of the agenda item that the request names."""
-    ctx = editing.ctx
-    # A passage is a group of texts that share one form. Only an item on the agenda has a number above 0.
-    items = (passage for passage in editing.list_passages() if passage.number > 0)
-    passage = next((item for item in items if item.number == ctx.number("number")), None)
-    if passage is None:
-        refusal = Refusal("Item {number} was not found in the minutes.", number=ctx.text("number"))
-        raise refusal.offer("Read the minutes", "note", ctx.text("meeting"))
-    return passage
-
-
-def _build_item_form(ctx: Context, values: Mapping[str, str]) -> Form:
-    """Refuses an unknown item before its text is typed."""
-    if "meeting" in ctx.values and "number" in ctx.values:
-        editing = _open_minutes(ctx)
-        if not editing.texts.find_part(MinutesPart.AGENDA):
-            _require_item(editing)
-    return build_form(ctx, ctx.command, values)
-
-
-@router.command(
-    "correct-passage",
-    Action.ADMINISTER,
-    hidden=True,
-    never_asks=True,  # it only changes a draft
-    summary="Correct an item in the minutes",
-    example="correct-passage 1 2",
-    params=(
-        _MEETING_PARAM,
-        Param("number", Takes.NUMBER, "Item", key=True),
-        _LANGUAGE_PARAM,
-        _TEXT_PARAM,
-        TRANSLATION_PARAM,
-    ),
-    title="Correct minutes",
-    submit="Save correction",
-    form=_build_item_form,
-    requires=_require_editable_draft,
-)
-def correct_passage(ctx: Context) -> Reply:
-    """Opens the editor of an agenda item.
-
-    The form of an earlier release has a single field. Its text becomes the item's discussion, and the item's
-    report is emptied.
-    """
-    editing = _open_minutes(ctx)
-    keys = {"meeting": str(editing.meeting.id)}
-    if editing.texts.find_part(MinutesPart.AGENDA):
-        return Reply(_open_replaced_agenda(editing, keys))
-    passage = _require_item(editing)
-    text = ctx.text("text")
-    is_from_form = "text" in ctx.request.args.fields
-    if is_from_form and text != editors.RESET_TEXT:
-        _save_single_field(editing, passage, text)
-        return editing.finish(passage.key)
-    initial_values = {**keys, "passage": passage.key}
-    if text not in ("", editors.RESET_TEXT):
-        discussion = passage.editable_texts[-1]
-        initial_values[editors.get_field_name(discussion)] = text
-    return Reply(open_other_form(ctx, "edit-minutes", initial_values))
-
-
-def _save_single_field(editing: MinutesEdit, passage: Passage, text: str) -> None:
-    """Saves the one text that the form of an earlier release has for a whole agenda item."""
-    ctx = editing.ctx
-    title, *report_texts, discussion = passage.editable_texts
-    if ctx.text(TRANSLATION_PARAM.name) == YES:
-        # The text is saved as the translation of the item's last text: the discussion, or else what is above
-        # it.
-        text_above_discussion = report_texts[-1] if report_texts else title
-        original = discussion if discussion.text else text_above_discussion
-        editing.save_translation(original, _read_language(ctx), text)
-        return
-    for report_text in report_texts:
-        editing.save_original(report_text, text="")
-    editing.save_original(discussion, text)
-
-
-def _open_replaced_agenda(editing: MinutesEdit, keys: Mapping[str, str]) -> Form:
-    """Returns the editor of an agenda that was replaced as a whole.
-
-    Any text that was meant for one item is shown above it.
-    """
-    ctx = editing.ctx
-    form = open_other_form(ctx, "edit-minutes", {**keys, "passage": TextKind.PART.of(MinutesPart.AGENDA)})
-    if not ctx.text("text"):
-        return form
-    notice = ctx.l10n.text(
-        "Your change was not saved because the agenda items in these minutes are now edited as a "
-        "single text. You wrote:",
-        Style.NOTICE,
-    )
-    return replace(form, intro=(notice, ctx.l10n.prose(ctx.text("text")), *form.intro))

@@ -37,6 +37,12 @@ COMMANDS_SHOWING_TIME_ZONES = frozenset({"call"})
 """The confirmations of these commands already repeat a time that was typed for another time zone."""
 SECRET_PARAMS = ("choice", "code")
 """The values of these parameters are never quoted in a reply."""
+OUTDATED_FORM_FIELDS = {"correct": "text-.+", "item": "change", "links": "edit"}
+"""By command, a pattern for the field that marks an outdated form.
+
+The command would misread such a form: `correct` would overwrite newer text, and `item` and `links` would add
+what was meant as an edit.
+"""
 _CHAIR_COMMANDS = frozenset({"action", "item-action", "ask-room", "open", "close", "attendance"})
 """During a meeting, the replies of these commands also offer the chair's next steps on the agenda.
 

@@ -1,0 +1,33 @@
+"""Answers buttons and forms that Plenary no longer knows.
+
+Messages stay in people's chats for years, and their buttons may name a command or send values that no longer
+exist. Plenary does not guess what such a button meant. It changes nothing, and gives the sender's texts back.
+"""
+
+import re
+
+from bot.domain.refusal import Refusal
+from bot.phrases import Localizer
+from bot.requests import Reply, Request
+from bot.service.handler.error_replies import build_refusal_reply
+from bot.service.handler.results import Invocation
+from bot.service.handler.special_cases import HOME_COMMAND, OUTDATED_FORM_FIELDS
+from bot.service.handler.unsaved_texts import list_quotable_texts, quote_texts
+
+
+def is_outdated_form(invocation: Invocation) -> bool:
+    """Whether a form has a field that its command no longer reads, so that it would do something else."""
+    pattern = OUTDATED_FORM_FIELDS.get(invocation.command.name)
+    return bool(pattern and any(re.fullmatch(pattern, name) for name in invocation.request.args.fields))
+
+
+def build_outdated_refusal() -> Refusal:
+    return Refusal("This button is out of date. Nothing was changed.").offer("Home", HOME_COMMAND)
+
+
+def build_outdated_reply(request: Request, l10n: Localizer) -> Reply:
+    """Returns the refusal, with the texts that the form or the button has sent."""
+    reply = build_refusal_reply(build_outdated_refusal(), l10n)
+    if request.is_link:  # anybody can write a link, so its texts are not the reader's
+        return reply
+    return quote_texts(reply, list_quotable_texts(None, request.args.by_name), l10n)
