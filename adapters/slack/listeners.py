@@ -45,7 +45,7 @@ class Listeners:
         app.action(OUR_ACTION_IDS)(self._on_press)
         app.event("message")(self._on_message)
         app.command(ANY_NAME)(self._on_command)  # each workspace may have its own name for it
-        app.view(ANY_NAME)(self._on_submission)  # the modals of version 0.1.0 have no callback id
+        app.view(ANY_NAME)(self._on_submission)
         app.action(UNFOLD_ACTION_ID)(self._on_unfold)
         app.message_shortcut(payloads.PUT_TO_VOTE)(self._on_put_to_vote)
         app.message_shortcut(payloads.POST_AS_UPDATE)(self._on_post_as_update)

@@ -162,15 +162,6 @@ def test_updates_are_read_page_by_page(room: Room) -> None:
     assert "is not a valid update number" in room.says("bob", "updates training before long")
 
 
-def test_an_old_button_for_all_of_a_report_shows_that_report(room: Room) -> None:
-    room.reports("lead", STORY[:2000] + "The end.")
-
-    card = room.office.chats("bob", Button("Read all", "updates", ("training", "before", "2")))
-
-    assert card.title == "Training’s report: on track"
-    assert "The end." in repr(card)
-
-
 def test_cancelling_a_withdrawal_shows_the_update_again(room: Room) -> None:
     posted = room.office.chats("ana", "update training: Tested in Dakar.")
     question = room.office.presses("ana", posted, "Withdraw")

@@ -114,14 +114,6 @@ def test_a_session_that_is_named_as_in_messages_is_changed(three_days: Office, n
     assert list_sessions(three_days)[2:] == ["22 08:00–22 11:00"]
 
 
-def test_the_released_form_changes_session_3_too(three_days: Office) -> None:
-    fields = {"meeting": "1", "session": "Session 3", "date": "2026-10-22 10:00", "sure": "yes"}
-
-    three_days.fills("clerk", "session", fields)
-
-    assert list_sessions(three_days)[2:] == ["22 08:00–22 11:00"]
-
-
 @pytest.mark.parametrize("words", ["1 7", "1 Votes titled Ballots", "1", "1 Openning"])
 def test_words_that_may_mean_a_change_add_no_session_at_once(three_days: Office, words: str) -> None:
     three_days.says("clerk", "session 1 1 titled Opening")

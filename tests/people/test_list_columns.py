@@ -11,8 +11,6 @@ from adapters.teams.render import render_view
 from adapters.teams.spans import Audience
 from adapters.text.catalogues import load_localizers
 from adapters.text_files import read_all_sheets
-from bot.domain.people.list_choices import COLUMN_CHOICE, build_choice_name
-from bot.requests import Args
 from bot.views import Choice, Form
 from tests.people.loading import list_people, load, read, send, show
 from tests.rigs.club import Club
@@ -147,17 +145,6 @@ def test_answers_do_not_apply_to_other_headings(club: Club) -> None:
 
     edited = send(club, preview, {"List": "Boat,Name,Email\nSwan,Jon Berg,j@example.org"})
     send(club, as_form(edited.view))
-
-    assert list_people(club) == {"Jon Berg": "j@example.org"}
-
-
-def test_a_released_form_with_a_menu_for_each_column_still_works(club: Club) -> None:
-    fields = {
-        "list": "Who,Email\nJon Berg,j@example.org",
-        build_choice_name(COLUMN_CHOICE, "1 Who"): "person",
-    }
-
-    send(club, as_form(club.asks("clerk", "load", Args.from_form(fields)).view))
 
     assert list_people(club) == {"Jon Berg": "j@example.org"}
 

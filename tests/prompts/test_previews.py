@@ -1,7 +1,5 @@
 """What would tell several people shows first who reads what, unless it is typed and can be undone."""
 
-import pytest
-
 from bot.requests import Args, Reply, split_command
 from bot.views import Form
 from tests.meetings.planning import now_is
@@ -69,36 +67,6 @@ def test_what_is_typed_in_full_and_can_be_undone_is_done_at_once(signed_up: Offi
     signed_up.says("clerk", "meeting 1 link https://example.org/room")
 
     assert _told(signed_up) == 2
-
-
-def test_a_form_of_an_earlier_version_is_done_after_one_press(signed_up: Office) -> None:
-    question = signed_up.asks("clerk", "meeting", Args.from_form({"meeting": "1", "date": "2026-12-01"}))
-    signed_up.agrees("clerk", question)
-
-    assert _told(signed_up) == 2
-
-
-@pytest.mark.parametrize(
-    ("command", "fields", "answer"),
-    [
-        (
-            "meeting",
-            {"meeting": "1", "date": "2026-12-01"},
-            "Rome has been rescheduled from 2026-11-02 08:00 UTC to 2026-12-01 08:00 UTC",
-        ),
-        ("meeting", {"meeting": "1", "drop": "Storm"}, "The meeting has been cancelled"),
-        ("freeze", {"meeting": "1"}, "is closed"),
-        ("signoff", {"meeting": "1", "organisation": "Harbour Aid"}, "is no longer signed up"),
-        ("brief", {"meeting": "1", "yes": "yes"}, "on its way"),
-    ],
-)
-def test_a_question_of_an_earlier_version_is_not_asked_again(
-    signed_up: Office, command: str, fields: dict[str, str], answer: str
-) -> None:
-    reply = signed_up.asks("clerk", command, Args.from_form({**fields, "sure": "yes"}))
-
-    assert not reply.is_question
-    assert answer in lines(reply.view)
 
 
 def test_a_change_that_notifies_nobody_needs_no_confirmation(signed_up: Office) -> None:

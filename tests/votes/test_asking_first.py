@@ -70,13 +70,13 @@ def test_a_result_is_made_final_after_a_question(timely: Timely) -> None:
 
 
 @pytest.mark.usefixtures("five_voters")
-def test_recusal_asks_first_except_from_the_released_confirmation_button(timely: Timely) -> None:
+def test_recusal_asks_first(timely: Timely) -> None:
     vote = start_vote(timely)
 
     assert timely.asks("ana", "recuse", Args.from_button("1")).is_question
     assert timely.asks("ana", "recuse", Args.from_form({"vote": "1"})).is_question
-    assert not timely.asks("ana", "recuse", Args.from_button(format_stamped_number(vote))).is_question
-    assert len(timely.do(lambda tx: tx.ballots.list_recused_units(1))) == 1
+    assert timely.asks("ana", "recuse", Args.from_button(format_stamped_number(vote))).is_question
+    assert not timely.do(lambda tx: tx.ballots.list_recused_units(1))
 
 
 def test_a_question_does_not_act_on_a_later_vote_with_the_same_number(booth: Office) -> None:

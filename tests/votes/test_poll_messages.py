@@ -110,24 +110,6 @@ def test_a_private_request_shows_no_counts_before_the_close(club: ChatClub) -> N
     assert "You chose 2026-09-18 10:00 UTC.\n[Remove Fri, 18 Sept, 10:00]" in read_view(answered)
 
 
-def test_the_letter_of_a_date_can_still_be_typed(club: ChatClub) -> None:
-    club.does("Jo", DATES)
-    club.settle()
-
-    club.chats("Lee", "B")
-
-    assert [*club.do(lambda tx: tx.quick_polls.answers(1)).values()] == [(2,)]
-
-
-def test_a_letter_answers_no_other_poll(club: ChatClub) -> None:
-    club.chats("Kim", "askgroup woodwork Wood? Oak, Ash")
-    club.chats("Lee", "poll show 1")
-
-    club.chats("Lee", "B")
-
-    assert club.do(lambda tx: tx.quick_polls.answers(1)) == {}
-
-
 def test_a_stale_button_for_removing_changes_no_other_choice(club: ChatClub) -> None:
     poll = club.chats("Kim", 'poll "Day?" "Mon" "Wed" anonymous', "C1")
     stale = club.presses("Lee", poll, "Mon", "C1")

@@ -427,10 +427,7 @@ def has_named_addresses(table: Table, index: int) -> bool:
 
 
 def _guess_without_headings(guesses: list[str], table: Table, context: ListContext) -> None:
-    """Guesses the columns of a list without headings: the class, and the names if only one column has text.
-
-    Files that were written for version 0.2.0 need this.
-    """
+    """Guesses the columns of a list without headings: the class, and the names if just one has text."""
     text_columns: dict[int, list[str]] = {}
     for index, guess in enumerate(guesses):
         if guess:
@@ -469,7 +466,7 @@ def _mostly_fits(meaning: str, cells: Iterable[str], context: ListContext) -> bo
 
 
 def _infer_names(guesses: list[str], columns: list[Column], table: Table, context: ListContext) -> None:
-    """Marks the unknown columns that clearly hold names. Scripts written for version 0.2.0 need this."""
+    """Marks the unknown columns that clearly hold names. The command line cannot ask where they are."""
     unknown_indexes = (index for index, column in enumerate(columns) if not guesses[index] and column.sample)
     samples = [_sample_column(index, columns[index].heading, guesses, table) for index in unknown_indexes]
     text_columns = [
@@ -484,10 +481,7 @@ def _infer_names(guesses: list[str], columns: list[Column], table: Table, contex
 
 
 def _drop_unknown_roles(guesses: list[str], table: Table, context: ListContext) -> None:
-    """Drops a column “Role” that mostly has unknown words such as “Treasurer”.
-
-    This keeps lists with inferred names compatible with version 0.2.0.
-    """
+    """Drops a column “Role” that mostly has unknown words such as “Treasurer”."""
     for index, guess in enumerate(guesses):
         if guess != "role":
             continue

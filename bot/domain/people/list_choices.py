@@ -20,7 +20,7 @@ Choices = tuple[tuple[str, str], ...]
 COLUMN_CHOICE = "column"
 """The subject of a choice that says what a column contains.
 
-Such a choice comes from the option `--column`, or from a form of version 0.2.0.
+Such a choice comes from the option `--column`.
 """
 FIELD_CHOICE = "field"
 """The subject of a choice that says which column holds a field, such as the first name."""

@@ -54,17 +54,6 @@ def fit_content(content: list[Element], budget: int, weigh: WeightFunction) -> l
     return fitted_content
 
 
-def is_shortened_in_list(tx: Transaction, update: Update, l10n: Localizer, url: str) -> bool:
-    """Whether a list shows only part of this update, even with its whole budget.
-
-    This is always true for a report, because a list never shows a whole report.
-    """
-    return (
-        update.is_report
-        or weigh_in_chat(render_list_entry(tx, update, l10n, url)) > MAX_LIST_WEIGHT - UPDATE_OVERHEAD_WEIGHT
-    )
-
-
 def render_update_list(
     tx: Transaction,
     updates: Sequence[Update],

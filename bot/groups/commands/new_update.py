@@ -187,7 +187,6 @@ def post_text(ctx: Context, group: Group, raw_content: UpdateContent, draft: Upd
     """
     content = check_update_content(ctx, group, raw_content)
     meeting_awaiting_report = reporting.find_meeting_awaiting_report(ctx, group)
-    # This also handles the button on report requests that earlier releases have sent.
     if meeting_awaiting_report and not content.text:
         empty_report = reporting.send_report(ctx, group, meeting_awaiting_report, ReportContent())
         return show_posted_update(ctx, empty_report)

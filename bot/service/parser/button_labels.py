@@ -25,7 +25,6 @@ from bot.reading.line import MAX_PARSED_LENGTH, Line
 from bot.requests import Reply
 from bot.service.parser.last_questions import find_replied_card
 from bot.views import Button, Card
-from bot.votes.reading.replies import find_lettered_dates
 
 _CLAUSE = re.compile(r"[^.,:;!\n]+[.,:;!]*")
 """The words up to the next punctuation, and that punctuation: “Yes,” and “ I accept.”."""
@@ -115,8 +114,7 @@ def _add_text(button: Button, text: str, ctx: Context) -> Intent | None:
 def _list_named_buttons(line: Line, question: Question) -> list[Button]:
     """Returns the question's buttons that the line names by their label.
 
-    If the question asks for a text, a phrase such as “no news” names the button for having no update. In a
-    poll about dates, “A” names the first date, “B” the second, and so on.
+    If the question asks for a text, a phrase such as “no news” names the button for having no update.
     """
     # The label may be typed with or without polite words and emoji, which `content_words` leaves out.
     words = tuple(line.content_words)
@@ -130,7 +128,7 @@ def _list_named_buttons(line: Line, question: Question) -> list[Button]:
         return buttons
     if question.awaits_text and line.vocabulary.is_phrase("nothing", words):
         return [button for button in question.buttons if _is_no_update_button(button, line)]
-    return find_lettered_dates(line.text, question.buttons, line.ctx)
+    return []
 
 
 def find_no_update_button(line: Line) -> Button | None:

@@ -10,7 +10,6 @@ earlier vote with the same number.
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from string import ascii_lowercase
 
 from bot.commands.context import Context
 from bot.domain.profiles import BallotForm, Kind
@@ -21,7 +20,6 @@ from bot.domain.votes.votes import Vote
 from bot.facts.votes import find_open_vote, find_silent_unit
 from bot.reading.intents import Intent, ParseResult
 from bot.requests import Args
-from bot.views import Button
 from bot.votes.cards.proposals import propose_ballots
 from bot.votes.choices import build_ballot_reader
 from bot.votes.remarks import find_discussed_vote, find_replied_to_key
@@ -164,29 +162,6 @@ def _pick_yes_or_no(text: str, numbers_by_name: Mapping[str, str], ctx: Context)
                 if name in spellings:
                     return number
     return ""
-
-
-def find_lettered_dates(typed: str, buttons: Iterable[Button], ctx: Context) -> list[Button]:
-    """Returns the buttons of the date that a typed letter means in a poll.
-
-    Messages that version 0.3.0 sent call the dates A, B and C.
-    """
-    letter = typed.strip(" .").casefold()
-    if len(letter) != 1 or letter not in ascii_lowercase:
-        return []
-    number = ascii_lowercase.index(letter) + 1
-    return [button for button in buttons if _chooses_date(button, number, ctx)]
-
-
-def _chooses_date(button: Button, option_number: int, ctx: Context) -> bool:
-    """Whether the button answers a poll with this option, and that option is a date."""
-    if button.command != "answer" or len(button.args) < 2:
-        return False
-    poll_id, chosen_number, *_ = button.args
-    if chosen_number != str(option_number):
-        return False
-    poll = ctx.tx.quick_polls.get(int(poll_id))
-    return poll is not None and option_number in poll.times_by_number
 
 
 def _pick_by_number(text: str, keys: Sequence[str]) -> str:

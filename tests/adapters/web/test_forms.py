@@ -111,15 +111,11 @@ def test_an_empty_ranking_comes_back_with_what_is_missing(site: Website) -> None
     assert page.form("form").fields["form"] == "cast"
 
 
-BUTTONS_OF_0_1_0 = ({}, {"shown": "vote5"})
-"""The extra values of “Send my vote” and “Vote in this order” on pages loaded before version 0.2.0."""
-
-
 def ballots(site: Website, vote: int) -> int:
     return site.run(lambda tx: tx.ballots.count_turnout(vote).cast)
 
 
-@pytest.mark.parametrize("button", [*BUTTONS_OF_0_1_0, {"arg-look": "1"}])
+@pytest.mark.parametrize("button", [{}, {"arg-look": "1"}])
 def test_a_ranking_without_a_rank_casts_nothing(site: Website, button: dict[str, str]) -> None:
     ana, before = site.member("Ana Reyes"), ballots(site, 5)
     form = ana.get("/votes/5").form("form")
