@@ -1,16 +1,21 @@
 """Decodes text files and tables in the formats in which editors and spreadsheet programs save them.
 
-It guesses the encoding, and converts a spreadsheet to CSV. If somebody supplies another kind of file by
-mistake, such as a PDF, the error names that format and says how to save the table instead.
+A file that is not Unicode is in a *code page* such as Windows-1252. The same bytes mean other letters in each
+code page, so it can only be guessed, and every caller must say that to the user.
+
+A spreadsheet is converted to CSV. If somebody supplies another kind of file by mistake, such as a PDF, the
+error names that format and says how to save the table instead.
 """
 
 import codecs
-import re
 from dataclasses import dataclass
+
+from charset_normalizer import from_bytes
 
 from adapters.formats import spreadsheets
 from bot.domain import tables
 from bot.domain.refusal import Phrase, phrase
+from bot.domain.spelling import quote_text
 from bot.domain.tables import ListRefused
 
 _OLD_OFFICE_SIGNATURE = b"\xd0\xcf\x11\xe0"
@@ -25,8 +30,15 @@ _WRONG_FORMATS = {
 _SAVE_AS_UTF_8 = phrase(
     "save the file as UTF-8 (in a spreadsheet app, choose File > Save As > {kind})", kind="`CSV UTF-8`"
 )
-_NON_WESTERN_BYTES = re.compile(rb"[\xc0-\xff]{3}|[\x80-\xff]{5}|\xc3[\x80-\xbf]")
-"""Byte sequences that occur in Cyrillic, Greek, Asian and damaged UTF-8 texts, but in no Western text."""
+_UNICODE = ["utf_8", "utf_16", "utf_16_le", "utf_16_be", "utf_32"]
+_CODE_PAGES = {
+    "cp1252": "Windows-1252",
+    "cp1251": "Windows-1251",
+    "cp1253": "Windows-1253",
+    "cp1256": "Windows-1256",
+    "mac_roman": "Mac-Roman",
+}
+"""The code pages that may be guessed, the likeliest first. With more, most Western lists are misread."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +50,8 @@ class DecodedFile:
     """Says how the file was read, if it could have been read in another way."""
     sheets: str = ""
     """The names of the sheets that `read_all_sheets` has read, if the file has several."""
+    code_page: str = ""
+    """The name of the code page that was guessed; empty for Unicode."""
 
 
 def read_all_sheets(source: bytes) -> DecodedFile:
@@ -68,7 +82,7 @@ def read_table_text(source: bytes) -> DecodedFile:
         raise _refuse_file(0, phrase("this is only a link to a Google spreadsheet"), remedy)
     if wrong_format := _describe_wrong_format(source):
         raise _refuse_file(0, wrong_format, spreadsheets.SAVE_AS_CSV_REMEDY)
-    decoded = _decode_or_guess(source)
+    decoded = _decode_table(source)
     before, nul, _ = decoded.text.partition("\0")
     if nul:
         raise _refuse_file(before.count("\n") + 1, phrase("this is not a text file"), _SAVE_AS_UTF_8)
@@ -93,32 +107,40 @@ def _describe_wrong_format(source: bytes) -> Phrase | None:
     )
 
 
-def _decode_or_guess(source: bytes) -> DecodedFile:
-    """Decodes UTF-8 or UTF-16, and falls back to a Western encoding if the bytes look like one."""
+def _decode_table(source: bytes) -> DecodedFile:
     try:
         return DecodedFile(decode_text(source))
     except UnicodeDecodeError as error:
-        if _NON_WESTERN_BYTES.search(source) or error.encoding != "utf-8":
-            raise _refuse_file(
-                get_error_line(error), phrase("the encoding is not UTF-8"), _SAVE_AS_UTF_8
-            ) from None
-    # Only Excel's “CSV (Macintosh)” still ends lines with a carriage return.
-    guess = "Mac-Roman" if b"\r" in source and b"\n" not in source else "Windows-1252"
-    return DecodedFile(source.decode(guess, "replace"), f"not UTF-8: read as {guess}")
+        first_wrong_line = get_error_line(error)
+    encoding = _guess_code_page(source)
+    if encoding is None:
+        raise _refuse_file(first_wrong_line, phrase("the encoding is not UTF-8"), _SAVE_AS_UTF_8)
+    text = source.decode(encoding)
+    code_page = _CODE_PAGES[encoding]
+    examples = ", ".join(map(quote_text, tables.list_accented_cells(text)))
+    note = (
+        f"not UTF-8: read as {code_page}, which gives {examples}; if that is wrong, save the file as UTF-8, "
+        "in a spreadsheet app with File > Save As > `CSV UTF-8`"
+    )
+    return DecodedFile(text, note, code_page=code_page)
+
+
+def _guess_code_page(source: bytes) -> str | None:
+    """Returns the key of the code page that fits best, or None if none fits."""
+    # The library reads only a few samples, which would miss the accents of a long list that has few.
+    accented_lines = b"\n".join(line for line in source.splitlines() if not line.isascii())
+    encodings = [*_CODE_PAGES]
+    matches = from_bytes(accented_lines, cp_isolation=encodings)
+    # Several code pages fit a short list equally well. The library would then choose by the alphabet.
+    best = min(sorted(matches, key=lambda match: encodings.index(match.encoding)), default=None)
+    return best.encoding if best else None
 
 
 def decode_text(source: bytes) -> str:
-    """Decodes UTF-8 or UTF-16, with or without a byte order mark; raises UnicodeDecodeError."""
-    if source.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return source.decode("utf-16")
-    even_zeros = source[::2].count(0)
-    odd_zeros = source[1::2].count(0)
-    fewer_zeros, more_zeros = sorted((even_zeros, odd_zeros))
-    # In UTF-16 every space, digit, comma and line end contains a zero byte. Assume UTF-16 if more than 5% of
-    # the bytes are zeros, and nearly all of those are at even offsets, or nearly all at odd ones.
-    if 20 * more_zeros > len(source) and 10 * fewer_zeros < more_zeros:
-        return source.decode("utf-16-be" if even_zeros > odd_zeros else "utf-16-le")
-    return source.decode("utf-8-sig")
+    """Decodes Unicode, with or without a byte order mark. Raises UnicodeDecodeError for anything else."""
+    # Only UTF-16 and UTF-32 have zero bytes. UTF-8 needs no guess, and a guess would misread some of it.
+    match = from_bytes(source, cp_isolation=_UNICODE).best() if b"\0" in source else None
+    return str(match) if match else source.decode("utf-8-sig")
 
 
 def get_error_line(error: UnicodeDecodeError) -> int:

@@ -89,12 +89,15 @@ class Maintenance:
         if len(content) > MAX_LIST_LENGTH:
             raise ListRefused([TOO_LARGE_PROBLEM])
         table = read_all_sheets(content) if options.joins_sheets else read_table_text(content)
-        parsed_list, plan = run_async(_import_list(settings, table.text, options))
-        lines = list(describe_plan(file.name, parsed_list, plan, is_done=not options.is_dry_run))
         # The note says how the file was read, if it could have been read in another way.
-        if table.note:
-            lines.append(f"Check the list ({table.note}).")
-        return "\n".join(lines), list_warnings(plan)
+        notes = [f"Check the list ({table.note})."] if table.note else []
+        try:
+            parsed_list, plan = run_async(_import_list(settings, table.text, options))
+        except ListRefused as refusal:
+            refusal.__notes__ = notes  # a wrong guess may be the cause
+            raise
+        lines = describe_plan(file.name, parsed_list, plan, is_done=not options.is_dry_run)
+        return "\n".join((*lines, *notes)), list_warnings(plan)
 
     def invite_secretary(self, name: str) -> str:
         """Issues a code that makes the person who enters it a secretary, and returns it with instructions."""

@@ -23,7 +23,7 @@ def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: For
 
     assert "Added 1 organisation;" in said
     assert "Ignored columns: `Tél`" in said
-    assert "read as Windows-1252" in said
+    assert "read as Windows-1252, which gives `Catégorie`, `Étoile`; if that is wrong, save the file" in said
 
     with server:
         assert server.cli("report", "--weeks", "1") is not None
@@ -32,7 +32,6 @@ def test_a_list_is_loaded_into_a_database_that_has_never_been_served(forker: For
 def test_a_script_without_options_loads_a_nearly_known_name_with_a_warning(
     forker: Forker, tmp_path: Path
 ) -> None:
-    """Scripts that were written for dc8d765 rely on this."""
     server = ForkedServer(tmp_path, f"sqlite:///{tmp_path / 'plenary.db'}", forker=forker)
     (tmp_path / "list.csv").write_text(LIST, "utf-8")
     server.cli("organisations", "load", "list.csv")

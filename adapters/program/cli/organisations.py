@@ -90,6 +90,8 @@ def add_commands(app: typer.Typer, program: Program) -> None:
         except ListRefused as refused:
             for problem in refused.problems:
                 typer.echo(str(to_file_problem(file.name, problem)), err=True)
+            for note in getattr(refused, "__notes__", ()):
+                typer.echo(note, err=True)
             # Options can give the columns or words other meanings, which may solve these problems.
             if isinstance(refused, ListUnclear):
                 typer.echo(suggest_options(refused), err=True)

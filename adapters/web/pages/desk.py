@@ -24,7 +24,7 @@ from bot.domain.people.list_samples import ORGANISATIONS_HEADER
 from bot.domain.people.list_tables import MAX_LIST_LENGTH, TOO_LARGE_PROBLEM
 from bot.domain.tables import ListRefused
 from bot.people.cards import organisation_import
-from bot.people.commands.organisation_import import FROM_PAGE_FIELD, SHEETS_FIELD
+from bot.people.commands.organisation_import import CODE_PAGE_FIELD, FROM_PAGE_FIELD, SHEETS_FIELD
 from bot.prompts.cards import desk as cards
 from bot.prompts.commands.desk import build_desk
 from bot.requests import Args, Reply
@@ -61,6 +61,7 @@ def routes(site: Site) -> list[Route]:
                 FROM_PAGE_FIELD: "yes",
                 # The names of the sheets that were read, if the file has several.
                 SHEETS_FIELD: forms.clean_text(table.sheets),
+                CODE_PAGE_FIELD: table.code_page,
             }
         )
         command_request = visit.build_request(forms.build_idempotency_key(form), "load", args)

@@ -157,5 +157,9 @@ def test_a_guessed_encoding_is_said_beside_the_result(ballots_folder: Path) -> N
 
     result = plenary("count old.csv --method plurality --seats 1 --json")
 
-    assert (result.exit_code, result.stderr) == (0, "old.csv: not UTF-8: read as Windows-1252\n")
+    assert result.exit_code == 0
+    assert result.stderr == (
+        "old.csv: not UTF-8: read as Windows-1252, which gives `Zoë`; if that is wrong, "
+        "save the file as UTF-8, in a spreadsheet app with File > Save As > `CSV UTF-8`\n"
+    )
     assert json.loads(result.stdout)["winners"] == ["Zoë"]

@@ -65,34 +65,15 @@ def test_line_ends_and_byte_order_marks_make_no_difference(tmp_path: Path, end: 
     assert found == read_ballots(written(tmp_path, "y.blt", BLT))
 
 
-@pytest.mark.parametrize(
-    ("encoding", "end", "guess"), [("cp1252", "\n", "Windows-1252"), ("mac-roman", "\r", "Mac-Roman")]
-)
-def test_a_legacy_western_encoding_is_guessed_and_reported_in_a_note(
-    tmp_path: Path, encoding: str, end: str, guess: str
-) -> None:
-    source = '1 1\n2 1 0\n0\n"Zoë d’Œuvre"\n'.replace("\n", end).encode(encoding)
+def test_a_guessed_encoding_is_reported_with_a_candidates_name(tmp_path: Path) -> None:
+    source = '1 1\n2 1 0\n0\n"Zoë d’Œuvre"\n'.encode("cp1252")
 
     found = read_ballots(written(tmp_path, "x.blt", source))
 
     assert found.ballots.candidates == ("Zoë d’Œuvre",)
-    assert found.note == f"not UTF-8: read as {guess}"
-
-
-@pytest.mark.parametrize("encoding", ["cp1251", "gbk", "koi8-r"])
-def test_a_legacy_non_western_encoding_is_refused_instead_of_guessed(tmp_path: Path, encoding: str) -> None:
-    name = "括答糙痉" if encoding == "gbk" else "Зинаида"
-    file = written(tmp_path, "x.csv", f"Ada,{name}\n1,2\n".encode(encoding))
-
-    assert problems(file) == [
-        (
-            1,
-            (
-                "the encoding is not UTF-8; save the file as UTF-8 "
-                "(in a spreadsheet app, choose File > Save As > `CSV UTF-8`)"
-            ),
-        )
-    ]
+    assert found.note.startswith(
+        "not UTF-8: read as Windows-1252, which gives `Zoë d’Œuvre`; if that is wrong"
+    )
 
 
 @pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])

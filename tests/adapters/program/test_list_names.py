@@ -162,19 +162,30 @@ def test_a_wrong_address_under_a_known_heading_stops_the_list(club: Office) -> N
         read_names(club, "Member,Email|Ada Quill,ada@|Bo Marsh,bo at example.org")
 
 
+def load(file: Path, *options: str) -> str:
+    """What the command prints for a club's list. The data is next to the file."""
+    environment = {"PLENARY_DATA": str(file.with_name("data")), "PLENARY_COMMUNITY": CLUB}
+    program = cli.build_cli(cast(Program, root.LazyProgram()))
+    return CliRunner().invoke(program, ["organisations", "load", str(file), *options], env=environment).output
+
+
 def test_the_command_loads_a_list_with_an_unknown_heading(tmp_path: Path) -> None:
     file = tmp_path / "list.csv"
     file.write_text(write_list("Member,Email|Ada Quill,ada@|Bo Marsh,bo@"), "utf-8")
-    environment = {"PLENARY_DATA": str(tmp_path / "data"), "PLENARY_COMMUNITY": CLUB}
-    program = cli.build_cli(cast(Program, root.LazyProgram()))
 
-    def load(*options: str) -> str:
-        return (
-            CliRunner()
-            .invoke(program, ["organisations", "load", str(file), *options], env=environment)
-            .output
-        )
+    assert "The names were taken from the column `Member`." in load(file, "--dry-run")
+    assert "Added 2 people" in load(file)
+    assert "Added 0 people; 2 were already known" in load(file)
 
-    assert "The names were taken from the column `Member`." in load("--dry-run")
-    assert "Added 2 people" in load()
-    assert "Added 0 people; 2 were already known" in load()
+
+@pytest.mark.parametrize(("address", "outcome"), [("l@", "1 person"), ("l at home", "list.csv:2:")])
+def test_the_command_names_a_guessed_encoding_even_if_it_refuses_the_list(
+    tmp_path: Path, address: str, outcome: str
+) -> None:
+    file = tmp_path / "list.csv"
+    file.write_text(write_list(f"Name,Email|Łucja Bąk,{address}"), "cp1250")
+
+    said = load(file, "--dry-run")
+
+    assert outcome in said
+    assert "read as Windows-1252, which gives `£ucja B¹k`; if that is wrong, save the file as UTF-8" in said

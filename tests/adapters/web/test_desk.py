@@ -64,6 +64,29 @@ def test_a_file_is_shown_then_loaded(site: Website, secretary: Browser, content:
     assert {"Étoile Relief", "Otter"} <= names(site)
 
 
+@pytest.mark.parametrize(
+    ("name", "encoding", "shown"),
+    [("Étoile Relief", "cp1252", "Étoile Relief"), ("Łąka Pomoc", "cp1250", "£¹ka Pomoc")],
+)
+@pytest.mark.parametrize("category", ["ngo", "ngoo"], ids=["preview", "problem"])
+def test_every_preview_says_that_the_encoding_was_guessed(
+    secretary: Browser, name: str, encoding: str, shown: str, category: str
+) -> None:
+    first = uploads(secretary, f"name;class\r\nOtter;ngo\r\n{name};{category}\r\n".encode(encoding))
+    form = first.form("field-list")
+    longer_list = form.fields["field-list"] + "\nHeron;ngo"
+    second = secretary.post(form.action, {**form.fields, "field-list": longer_list})
+
+    for page in (first, second):
+        assert f"it was read as Windows-1252. Check these letters: {shown}" in page.text
+        assert "If they are wrong, save the file as UTF-8" in page.text
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_a_unicode_file_gets_no_warning(secretary: Browser, encoding: str) -> None:
+    assert "UTF-8" not in uploads(secretary, LIST.encode(encoding)).text
+
+
 def test_what_is_wrong_with_a_file_is_said_and_can_be_mended_there(site: Website, secretary: Browser) -> None:
     shown = uploads(secretary, b"name,class\nHeron,ngoo\n")
 
