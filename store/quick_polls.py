@@ -182,9 +182,7 @@ class QuickPolls(Subject):
         if poll.is_open(self._sql.now):
             running_counts = self._sql.rows(_select_counts, poll=poll.id)
             if running_counts:
-                # A count can be negative, because a replica with an older release may have stored an answer
-                # without counting it.
-                people, *counts = (max(row.people, 0) for row in running_counts)
+                people, *counts = (row.people for row in running_counts)
                 return Tally(people, counts)
         answers = self.answers(poll.id)
         return Tally(len(answers), count_answers(poll, answers.values()))

@@ -86,8 +86,7 @@ class WebStage(Stage):
         """Restores the saved time and messages. Returns False if nothing was saved."""
         if state := await self.store.read(lambda tx: tx.codes.peek(_STATE_KEY, _STATE_KEY)):
             self._clock.offset += datetime.fromisoformat(state["at"]) - self.now
-            # Earlier versions saved only the time, and had played every scene before it.
-            self._played_until = datetime.fromisoformat(state.get("played", state["at"]))
+            self._played_until = datetime.fromisoformat(state["played"])
             self.chats.load(state["chats"])
         return bool(state)
 

@@ -86,8 +86,3 @@ IS_WEBHOOK_EVENT = text(f"kind IN {tuple(sorted(TOPIC_BY_EVENT))}")
 This is also the condition of the index below. So adding a kind of event requires a new partial index.
 """
 partial_index("ix_events_news_2", events.c.number, where=IS_WEBHOOK_EVENT)
-partial_index(  # the previous release still uses this index
-    "ix_events_news",
-    events.c.number,
-    where=text("kind IN ('note-published', 'vote-certified', 'vote-closed', 'vote-opened', 'webhook-tried')"),
-)

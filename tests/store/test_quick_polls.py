@@ -5,10 +5,12 @@ import random
 from collections.abc import Sequence
 
 import pytest
+from sqlalchemy import update
 
 from bot.domain.votes.quick_polls import QuickPoll, count_answers
 from bot.ports import Transaction
 from bot.requests import Hints
+from store.schema.votes import quick_counts
 from tests.store.scene import DAY, START, Database, account, delegate, on_both, private
 
 PEOPLE = 4
@@ -53,6 +55,18 @@ def test_somebody_who_is_erased_or_merged_no_longer_counts(database: Database, i
     database.run(lambda tx: tx.quick_polls.set_answer(poll.id, 4, [1]))
 
     assert count(database, poll) == (3, (2, 0, 1))
+
+
+@on_both
+def test_a_reopened_poll_is_counted_again(database: Database) -> None:
+    poll = database.run(ask_poll)
+    database.run(lambda tx: tx.quick_polls.set_answer(poll.id, 1, [2]))
+    database.run(lambda tx: tx.quick_polls.close(poll.id))
+    database.run(lambda tx: tx._sql.execute(update(quick_counts).values(people=-1)))
+
+    database.run(lambda tx: tx.quick_polls.reopen(poll))
+
+    assert count(database, poll) == (1, (0, 1, 0))
 
 
 @on_both

@@ -185,7 +185,7 @@ def test_what_is_due_is_found_by_an_index(sqlite: Database) -> None:
         ("SELECT * FROM events WHERE kind = 'entries-erased' AND number IS NOT NULL", "ix_events_erasures"),
         (
             f"SELECT * FROM events WHERE {IS_WEBHOOK_EVENT} AND number > 1 ORDER BY number LIMIT 1",
-            "ix_events_news",
+            "ix_events_news_2",
         ),
         ("UPDATE slots SET want = want + 1 WHERE key = 'vote:1'", "ix_slots_key"),
     )
