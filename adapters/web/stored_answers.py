@@ -62,7 +62,7 @@ def store_answer(tx: Transaction, answer: Answer, visit: Visit, *, goes_back: bo
 
 
 def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
-    """Returns the answer; None if it has expired or belongs to somebody else."""
+    """Returns the answer; None if it has expired, belongs to somebody else, or has an unknown format."""
     payload = tx.codes.peek(token, _CODE_KIND) if TOKEN_PATTERN.fullmatch(token) else None
     if payload is None:
         return None
@@ -72,16 +72,18 @@ def find_answer(tx: Transaction, token: str, visit: Visit) -> Answer | None:
         return None
     if content["reader"] != _identify_reader(visit):
         return None
-    # Answers stored by the previous version have fewer fields.
-    return Answer(
-        reply=replace(from_json(content["reply"]), about=content.get("about", "")),
-        form=from_json(content["form"]),
-        vote_id=content["vote"],
-        typed_line=content["typed"],
-        return_path=content.get("back", ""),
-        refused_inline_form=tuple(content.get("unsent", ("", {}))),
-        update_id=content.get("update", 0),
-    )
+    try:
+        return Answer(
+            reply=replace(from_json(content["reply"]), about=content["about"]),
+            form=from_json(content["form"]),
+            vote_id=content["vote"],
+            typed_line=content["typed"],
+            return_path=content["back"],
+            refused_inline_form=tuple(content["unsent"]),
+            update_id=content["update"],
+        )
+    except KeyError, TypeError:  # another version has stored it, with other classes or fields
+        return None
 
 
 def _identify_reader(visit: Visit) -> list[str]:

@@ -90,6 +90,19 @@ def test_a_form_sent_twice_is_done_once_and_gets_its_first_answer(site: Website)
     assert [u.text for u in site.run(lambda tx: tx.updates.list_latest(None, 20))].count("Only once.") == 1
 
 
+@pytest.mark.parametrize("stored_reply", [{"is": "Renamed"}, {"is": "Reply", "renamed": True}])
+def test_an_answer_in_an_unknown_format_leads_home(
+    site: Website, monkeypatch: pytest.MonkeyPatch, stored_reply: dict[str, object]
+) -> None:
+    ana = site.member("Ana Reyes")
+    monkeypatch.setattr("adapters.web.stored_answers.to_json", lambda _: stored_reply)
+
+    page = ana.says("help")
+
+    assert page.status == 200
+    assert "You vote on behalf of Cordillera Relief" in page.text
+
+
 def test_another_text_in_the_same_form_is_another_request(site: Website) -> None:
     ana = site.member("Ana Reyes")
     form = ana.says("update").form("field-text")
