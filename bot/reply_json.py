@@ -58,7 +58,8 @@ _OMITTED_FIELDS = frozenset(
 )
 """Fields that are never written, because they say how something is shown and have no content.
 
-Leaving them out keeps the hashes of minutes stable, and lets older versions read every stored reply.
+Leaving them out keeps the hashes of minutes stable. It also lets the previous release, which fails on a field
+that it does not know, read stored replies during an upgrade.
 """
 _FIELDS_OMITTED_IF_EMPTY = frozenset(
     {
