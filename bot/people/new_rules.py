@@ -5,8 +5,9 @@ to `Facts`, which map a name to a text that can be compared. A profile is a type
 "usual" rules are the quorum and voting period that a secretary can set for the plenary's votes.
 """
 
+import json
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import astuple, replace
 from typing import Self
 
 from bot.domain.community import Community, Setting, choose_name
@@ -50,16 +51,19 @@ def _hash_profile_rules(community: Community, profile: Profile) -> str:
     """Hashes a profile's rules, without a quorum or voting period that is the usual one.
 
     Those are a fact of their own, so a change to them does not count as a change to every profile.
+
+    A pending notice stores the hash. So only values are hashed, and no names of classes or fields.
     """
     # In each of these lists, the first profile has the usual value. A `window` is a voting period.
     plenary_profiles = community.plenary_profiles
     timed_profiles = list_open_for_profiles(community)  # those whose voting period a secretary can set
     has_usual_quorum = profile in plenary_profiles and profile.quorum == plenary_profiles[0].quorum
     has_usual_window = profile in timed_profiles and profile.window == timed_profiles[0].window
-    quorum = None if has_usual_quorum else profile.quorum
-    window = None if has_usual_window else profile.window
-    rules = (quorum, window, profile.threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
-    return hash_text(repr(rules))[:12]
+    quorum = None if has_usual_quorum else astuple(profile.quorum)
+    window = None if has_usual_window else profile.window.total_seconds()
+    threshold = astuple(profile.threshold)
+    rules = (quorum, window, threshold, profile.secrecy, profile.kind, profile.body, profile.roll)
+    return hash_text(json.dumps(rules, default=str))[:12]  # `str` writes a fraction as "2/3"
 
 
 class CommunityRulesChanged(ChangeNotice):

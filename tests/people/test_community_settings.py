@@ -1,7 +1,9 @@
 """A secretary sets the meeting day, the reminders and the quorum in chat, next to the community's file."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date, timedelta
+from fractions import Fraction
 from pathlib import Path
 
 import pytest
@@ -11,8 +13,11 @@ from adapters.formats.community import read_stored_community
 from adapters.program.community_changes import describe_loading
 from adapters.program.setup_community import NewCommunity
 from bot.domain.community import Setting
+from bot.domain.profiles import MAJORITY, Quorum, QuorumOf, Share
 from bot.domain.settings import describe_settings, format_quorum_setting
+from bot.domain.spelling import hash_text
 from bot.meetings.calendar import plan_calendar
+from bot.people import new_rules
 from bot.people.founding import load_community
 from bot.requests import Reply
 from tests.crowd.screens import read_view
@@ -26,6 +31,7 @@ FILE = (
 )
 """Its meetings are on Thursday 8 October and 12 November. It ends within its `calendar`."""
 QUARTER = "at least 1/4"
+SHORT_DECISIONS = "more_profiles: {group-decision: {window: 3d}}"
 OWN_QUORUM = "more_profiles: {plenary-motion: {quorum: {share: at least 1/3}}}\n"
 
 
@@ -127,10 +133,7 @@ def test_nobody_hears_of_a_change_that_is_undone_at_once(club: ChatClub) -> None
     [
         (FILE.replace('"18:00"', '"19:00"'), "at 19:00"),
         (FILE + "votes: {open_for: 7 days}", "open for 7 days"),
-        (
-            FILE + "more_profiles: {group-decision: {window: 3d}}",
-            "changed for these types of vote: Group decision.",
-        ),
+        (FILE + SHORT_DECISIONS, "changed for these types of vote: Group decision."),
     ],
     ids=["hour", "days", "profile"],
 )
@@ -140,6 +143,59 @@ def test_members_hear_once_what_the_file_has_changed(club: ChatClub, source: str
 
     (message,) = list_messages(club, "Kim")
     assert words in message
+
+
+def hash_like_previous_release(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Gives every profile another hash than today's, until `monkeypatch.undo` upgrades Plenary."""
+    hash_rules = new_rules._hash_profile_rules
+    monkeypatch.setattr(new_rules, "_hash_profile_rules", lambda *args: hash_text(hash_rules(*args))[:12])
+
+
+def test_an_upgrade_announces_no_rules_and_repeats_no_notice(
+    club: ChatClub, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    hash_like_previous_release(monkeypatch)
+    restart(club, FILE + SHORT_DECISIONS)
+    (notice,) = list_messages(club, "Kim")
+
+    monkeypatch.undo()
+    restart(club, FILE.replace("groups:\n", "groups:\n  pottery: {name: Pottery}\n") + SHORT_DECISIONS)
+
+    assert list_messages(club, "Kim") == [notice]
+    assert not club.platform.edited
+
+
+def test_a_notice_that_is_pending_at_an_upgrade_is_sent_once(
+    club: ChatClub, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    source = FILE + SHORT_DECISIONS
+    hash_like_previous_release(monkeypatch)
+    club.do(lambda tx: load_community(tx, read_stored_community(source), source))
+
+    monkeypatch.undo()
+    change(club, "votes", quorum=QUARTER)
+    restart(club, source)
+    restart(club, source)
+
+    (message,) = list_messages(club, "Kim")
+    assert "changed for these types of vote: Group decision." in message
+    assert "(at least 1/4)" in message
+
+
+def test_only_the_values_of_a_profile_are_hashed() -> None:
+    community = read_stored_community(FILE)
+    profile = replace(
+        community.find_profile("group-decision"),
+        quorum=Quorum(QuorumOf.CAST, Share(Fraction(2, 3), at_least=True)),
+        threshold=MAJORITY,
+        window=timedelta(hours=1),
+    )
+    values = (
+        '[["cast", ["2/3", true], 0], 3600.0, [["1/2", false], "decided", false, null, 0, false], '
+        f'"{profile.secrecy}", "{profile.kind}", "{profile.body}", "{profile.roll}"]'
+    )
+
+    assert new_rules._hash_profile_rules(community, profile) == hash_text(values)[:12]
 
 
 def test_a_meeting_keeps_its_own_place(club: ChatClub) -> None:
