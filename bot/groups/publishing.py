@@ -75,7 +75,7 @@ def add_update(ctx: Context, group: Group, content: UpdateContent, origin: str |
 def post_publication(ctx: Context, output: Output) -> None:
     """Posts an update that announces the latest version of an output, which is a group's published work.
 
-    The update also stores a text, because earlier releases of Plenary show that.
+    The update also stores a text, because the lists of news leave out an update that has none.
     """
     tx = ctx.tx
     main_l10n = ctx.localizers(tx.community.languages[0])

@@ -235,7 +235,7 @@ updates = table(
 - `origin` is the chat message in which it was typed. `is_deleted` says that it is withdrawn only because that
   message was deleted.
 - `output_id` and `output_version` are set if it announces a new version of an output. Its kind is then
-  "news", because earlier releases fail on an unknown kind.
+  "news".
 - `via` is the name of the API token that posted it.
 """
 

@@ -268,7 +268,7 @@ agenda_items = table(
 - `place` is the position on the agenda, and `minutes` is the planned duration.
 - `source` says what an automatically added item is about, such as a group or a vote. It is empty otherwise.
 - `usual` marks the two items that usually begin and end an agenda: the opening and other business. Their
-  `source` is empty, because the previous release could not read these values there.
+  `source` is empty.
 - `begun_at` is when the meeting took up the item.
 - `placed_at` is when a person last ordered the agenda, and `timed_at` is when one last set the item's
   duration.

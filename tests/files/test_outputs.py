@@ -13,7 +13,7 @@ from bot.service.handler.service import NotForUs
 from bot.views import Button, Card
 from tests.crowd.screens import read_view
 from tests.rigs.files import FileClub
-from tests.rigs.office import WORDS, read_untouched
+from tests.rigs.office import read_untouched
 from tests.rigs.sample_files import make_pdf
 
 GUIDE = {"lathe-guide.pdf": make_pdf("First text")}
@@ -329,13 +329,3 @@ def test_the_digest_has_a_version_once(club: FileClub) -> None:
     digest = club.find_sent("Woodwork this week")[0].card
     assert read_view(digest).count("Lathe guide") == 1
     assert "http://x.test/files/1" in repr(digest)
-
-
-def test_an_earlier_release_reads_a_version_as_an_update(club: FileClub) -> None:
-    """It shares the database during an upgrade, and fails on a kind that it does not know."""
-    club.chats("Jo", f"{PUBLISH} https://example.org/lathe_guide")
-
-    update = club.do(lambda tx: tx.updates.get(1))
-
-    assert update.kind == "news"
-    assert WORDS("en").prose(update.text).words.split() == f"{NEWS} https://example.org/lathe_guide".split()

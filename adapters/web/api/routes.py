@@ -185,8 +185,8 @@ def _require_token(tx: Transaction, secret: str) -> Token:
     if token is None:
         raise _build_token_error(_UNAUTHORISED_MESSAGE)
     owner = tx.people.member(token.member_id)
-    # The owner is not a secretary any more, but the token still exists. This happens if a replica with an
-    # older version of Plenary has removed the role.
+    # A token that posts is deleted when its owner stops being a secretary, but a database from an earlier
+    # release can still hold one.
     if token.can_post and not token.can_post_for(owner):
         raise _build_token_error(_UNAUTHORISED_MESSAGE)
     if not owner.is_in_community:
