@@ -10,7 +10,7 @@ import re
 from functools import partial
 from typing import IO
 
-from adapters.uploads import compound_file, file_types, office, old_office
+from adapters.uploads import file_types, office, old_office
 from adapters.uploads.file_types import FileType
 from bot.domain.files import KILOBYTE, FileProblem, split_extension
 from bot.ports.files import FileNotKept
@@ -62,7 +62,7 @@ def _recognise_head(name: str, head: bytes) -> FileType | None:
     """
     if not head:
         raise FileNotKept(FileProblem.EMPTY)
-    if head.startswith((office.SIGNATURE, compound_file.SIGNATURE)):
+    if head.startswith((office.SIGNATURE, old_office.SIGNATURE)):
         _check_container_name(name)
         return None
     for signature, problem in _REFUSED_SIGNATURES.items():

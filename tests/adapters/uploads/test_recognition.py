@@ -16,7 +16,17 @@ from adapters.uploads.file_types import correct_extension
 from adapters.uploads.recognition import HEAD_BYTES, recognise
 from bot.domain.files import MAX_FILE_NAME_LENGTH, MEGABYTE, FileProblem
 from bot.ports.files import FileNotKept
-from tests.adapters.uploads.compound_files import TABLE, make_compound_file
+from tests.adapters.uploads.compound_files import (
+    SIZE,
+    TABLE,
+    find_entry,
+    make_compound_file,
+    make_looping_table_list,
+    make_nested_folders,
+    make_overlapping_workbooks,
+    set_number,
+    unlist_second_entry,
+)
 from tests.rigs.sample_files import (
     OFFICE,
     make_docx,
@@ -138,6 +148,7 @@ REFUSED = {
         "added.docx": make_office_file(WORD, {"word/document.xml": "", "word/vbaProject.bin": ""}),
         "form.odt": make_zip({"mimetype": ODT, "Basic/Standard/Module1.xml": "<module/>"}),
         "form.doc": make_compound_file({"WordDocument": bytes(5000), "VBA": b""}),
+        "unlisted.doc": unlist_second_entry(make_compound_file({"WordDocument": bytes(5000), "VBA": b""})),
         "small.xls": make_workbook((0x0085, b"\0\0\0\0\0\1\0\0")),
         "large.xls": make_workbook((0x00FC, bytes(600)), (0x0085, b"\0\0\0\0\0\1\0\0"), padding=5000),
         "slides.ppt": make_presentation(has_macros=True),
@@ -146,6 +157,7 @@ REFUSED = {
         "half.docx": make_docx()[:200],
         "half.doc": KEPT["doc"][:2000],
         "circle.xls": KEPT["xls"][:TABLE] + struct.pack("<128I", *range(128)) + KEPT["xls"][TABLE + 512 :],
+        "byte order.doc": KEPT["doc"][:28] + b"\xff\xfe" + KEPT["doc"][30:],
         "password.docx": make_compound_file({"EncryptedPackage": bytes(100)}),
         "password.xls": make_workbook((0x002F, bytes(6))),
         "password.ppt": make_compound_file({"Current User": bytes(12) + b"\xdf\xc4\xd1\xf3"}),
@@ -185,6 +197,38 @@ def test_an_archive_takes_little_memory_however_much_it_holds() -> None:
 
     assert (problems, name) == ({FileProblem.DAMAGED}, "plan.docx")
     assert peak < 8 * MEGABYTE
+
+
+COSTLY = {
+    "a list of table sectors that loops": make_looping_table_list(),
+    "a stream of 4 GB": set_number(KEPT["xls"], find_entry(KEPT["xls"], "Workbook") + SIZE, 0xFFFFFFF0),
+    "streams that share their sectors": make_overlapping_workbooks(),
+    "deep folders": make_nested_folders(2000),
+}
+
+
+@pytest.mark.parametrize("damage", COSTLY)
+def test_a_damaged_old_document_takes_little_memory_and_logs_nothing(
+    damage: str, caplog: pytest.LogCaptureFixture
+) -> None:
+    tracemalloc.start()
+    try:
+        problem = find_problem("plan.xls", COSTLY[damage])
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert (problem, caplog.records) == (FileProblem.DAMAGED, [])
+    assert peak < 2 * MEGABYTE
+
+
+def test_an_old_document_with_too_many_entries_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
+    content = make_compound_file({"WordDocument": bytes(5000)} | dict.fromkeys("abcdefgh", b""))
+    assert name_stored("plan", content) == "plan.doc"
+
+    monkeypatch.setattr("adapters.uploads.old_office.MAX_ENTRIES", 8)
+
+    assert find_problem("plan", content) is FileProblem.DAMAGED
 
 
 @given(st.sampled_from(["xlsx", "odt", "doc", "xls", "ppt"]), st.randoms(use_true_random=False))
