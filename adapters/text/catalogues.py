@@ -19,7 +19,7 @@ from importlib.resources.abc import Traversable
 from urllib.parse import parse_qsl
 
 from adapters.text import times
-from adapters.text.po_files import Translation, read_plural_rule, read_translations
+from adapters.text.po_files import Translation, read_po_file
 from adapters.text.prose import read_markdown
 from adapters.text.times import format_day, format_duration
 from bot.domain.vocabulary import Vocabulary, join_vocabularies, read_vocabulary
@@ -52,9 +52,7 @@ def load_localizers() -> Localizers:
     vocabularies = {language: _read_vocabulary(language) for language in files}
     localizers = {}
     for language, file in files.items():
-        source = file.read_text("utf-8")
-        plural_rule = read_plural_rule(source)
-        translations = list(read_translations(source))
+        plural_rule, translations = read_po_file(file)
         l10n = Localizer(
             language,
             PoCatalogue(plural_rule, translations),
@@ -130,7 +128,7 @@ def _read_labels() -> list[ButtonLabel]:
 def _read_people_wording(language: Language) -> list[Translation]:
     """Returns the sentences that a community of people reads instead of those about organisations."""
     file = files("bot") / "locales" / "people" / f"{language}.po"
-    return list(read_translations(file.read_text("utf-8"))) if file.is_file() else []
+    return read_po_file(file).translations if file.is_file() else []
 
 
 def _select_minutes(translations: Iterable[Translation]) -> Iterator[Translation]:

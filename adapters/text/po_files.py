@@ -1,17 +1,10 @@
-"""Reads the translations of a gettext `.po` file.
+"""Selects the translations that Plenary uses from a gettext `.po` file."""
 
-Babel's reader is not used, because it also examines comments and placeholders, which would delay every start.
-"""
-
-import json
-import re
 import sys
-from collections.abc import Iterator
+from importlib.resources.abc import Traversable
 from typing import NamedTuple
 
-_FIELD = re.compile(r'^(msg\S+) (".*")', re.MULTILINE)
-_FUZZY = re.compile(r"^#,.*\bfuzzy\b", re.MULTILINE)
-_PLURAL_RULE = re.compile(r"Plural-Forms:.*?\bplural=([^;\\]+)")
+from babel.messages.pofile import read_po
 
 
 class Translation(NamedTuple):
@@ -22,25 +15,21 @@ class Translation(NamedTuple):
     has_plural: bool
 
 
-def read_translations(source: str) -> Iterator[Translation]:
-    """Yields the translations that are complete and not marked as fuzzy.
-
-    Entries must have an empty line between them, as they do after `make texts`.
-    """
-    for entry in _join_lines(source).split("\n\n"):
-        fields = {name: json.loads(quoted) for name, quoted in _FIELD.findall(entry)}
-        message = sys.intern(fields.get("msgid", ""))  # all languages have the same messages
-        forms = tuple(text for name, text in fields.items() if name.startswith("msgstr"))
-        if message and all(forms) and not _FUZZY.search(entry):
-            yield Translation(fields.get("msgctxt"), message, forms, "msgid_plural" in fields)
+class PoFile(NamedTuple):
+    plural_rule: str
+    """The C expression that chooses the plural form for a number `n`."""
+    translations: list[Translation]
 
 
-def read_plural_rule(source: str) -> str:
-    """Returns the C expression that chooses the plural form for a number `n`. The default is English's."""
-    rule = _PLURAL_RULE.search(_join_lines(source))
-    return rule[1] if rule else "(n != 1)"
-
-
-def _join_lines(source: str) -> str:
-    """Joins the parts of strings that continue over several lines."""
-    return source.replace('"\n"', "")
+def read_po_file(file: Traversable) -> PoFile:
+    """Reads a catalogue, and leaves out the translations that are incomplete or marked as fuzzy."""
+    with file.open("r", encoding="utf-8") as lines:
+        catalogue = read_po(lines, abort_invalid=True)
+    translations = []
+    for entry in catalogue:
+        # All languages have the same messages, so they share the strings.
+        message = sys.intern(entry.id if isinstance(entry.id, str) else entry.id[0])
+        forms = tuple(entry.string) if isinstance(entry.string, list | tuple) else (entry.string or "",)
+        if message and all(forms) and not entry.fuzzy:
+            translations.append(Translation(entry.context, message, forms, entry.pluralizable))
+    return PoFile(catalogue.plural_expr, translations)

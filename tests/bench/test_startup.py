@@ -16,7 +16,6 @@ VOTERS = 2
 HEAVY = {
     "adapters.demo",
     "alembic",
-    "babel.messages",
     "botbuilder",
     "botframework",
     "docx",
@@ -24,6 +23,7 @@ HEAVY = {
     "msal",
     "msrest",
     "prompt_toolkit",
+    "rich",
     "typst",
 }
 

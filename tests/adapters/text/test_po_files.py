@@ -1,21 +1,14 @@
-"""Plenary reads the same translations from a catalogue as Babel, which writes it."""
+"""Plenary uses only the translations that are complete and certain."""
 
-from io import StringIO
 from pathlib import Path
 
-import pytest
-from babel.messages.pofile import read_po
+from adapters.text.po_files import Translation, read_po_file
 
-from adapters.text.po_files import Translation, read_plural_rule, read_translations
-
-LOCALES = Path(__file__).parents[3] / "bot" / "locales"
-UNUSUAL = r"""
+CATALOGUE = r"""
 msgid ""
-msgstr ""
-"Plural-Forms: nplurals=3; plural=(n==1 ? 0 : "
-"n==2 ? 1 : 2);\n"
+msgstr "Plural-Forms: nplurals=2; plural=(n > 1);\n"
 
-#, fuzzy, python-brace-format
+#, fuzzy
 msgid "Unsure"
 msgstr "Incertain"
 
@@ -26,31 +19,26 @@ msgid "Half"
 msgid_plural "Halves"
 msgstr[0] "Moitié"
 msgstr[1] ""
-msgstr[2] ""
 
-#. Not fuzzy
+msgid "Day"
+msgid_plural "Days"
+msgstr[0] "Jour"
+msgstr[1] "Jours"
+
 msgctxt "role"
-msgid ""
-"A \"lead\""
-" \\ b\n"
-msgstr "\"a\"\tb"
-
-#~ msgid "Gone"
-#~ msgstr "Parti"
+msgid "Lead"
+msgstr "Responsable"
 """
-SOURCES = {str(file.relative_to(LOCALES)): file.read_text("utf-8") for file in LOCALES.rglob("*.po")}
-SOURCES["unusual"] = UNUSUAL
 
 
-@pytest.mark.parametrize("name", sorted(SOURCES))
-def test_a_catalogue_is_read_as_babel_reads_it(name: str) -> None:
-    catalogue = read_po(StringIO(SOURCES[name]))
-    expected = []
-    for entry in catalogue:
-        message = entry.id if isinstance(entry.id, str) else entry.id[0]
-        forms = (entry.string,) if isinstance(entry.string, str) else tuple(entry.string or ())
-        if message and all(forms) and not entry.fuzzy:
-            expected.append(Translation(entry.context, message, forms, entry.pluralizable))
+def test_fuzzy_and_incomplete_translations_are_left_out(tmp_path: Path) -> None:
+    file = tmp_path / "fr.po"
+    file.write_text(CATALOGUE, "utf-8")
 
-    assert list(read_translations(SOURCES[name])) == expected != []
-    assert read_plural_rule(SOURCES[name]) == catalogue.plural_expr
+    plural_rule, translations = read_po_file(file)
+
+    assert plural_rule == "(n > 1)"
+    assert translations == [
+        Translation(None, "Day", ("Jour", "Jours"), has_plural=True),
+        Translation("role", "Lead", ("Responsable",), has_plural=False),
+    ]
