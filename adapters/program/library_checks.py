@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
-from io import BytesIO
+from io import BytesIO, StringIO
 
 from adapters.formats.documents import Document, write_document
 from adapters.formats.spreadsheets.writer import write_xlsx
@@ -85,6 +85,13 @@ def _complete_line() -> None:
     complete_line({":help": ""}, ":h")
 
 
+def _track_progress() -> None:
+    from adapters.terminal.progress import ProgressBar
+
+    with ProgressBar(StringIO(), lambda: _SAMPLE_TIME).track("Waiting", _SAMPLE_TIME):
+        pass
+
+
 LAZY_LIBRARIES = (
     Library("linkify-it-py", "texts with links or emphasis", lambda: list(split_at_urls(_SAMPLE_URL))),
     Library("markdown-it-py", "texts with links or emphasis", partial(parse_runs, f"**Read** {_SAMPLE_URL}")),
@@ -96,6 +103,7 @@ LAZY_LIBRARIES = (
     Library("pillow", "members' pictures", _shrink_picture),
     Library("botbuilder-core", "messages from Teams", _parse_activity),
     Library("prompt_toolkit", "plenary chat", _complete_line),
+    Library("rich", "plenary chat", _track_progress),
     Library("alembic", "database upgrades", run_first_migration),
     Library("psycopg", "PostgreSQL", load_postgres_driver),
     Library("greenlet", "PostgreSQL", switch_greenlet),

@@ -5,43 +5,43 @@ from contextlib import contextmanager
 from datetime import datetime
 from typing import TextIO
 
-from adapters.text.bars import format_bar
+from rich.console import Console
+from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
 
 class ProgressBar:
     """A progress bar that follows the demo's clock, `now`.
 
-    It writes nothing unless the stream is a terminal.
+    It writes nothing unless the stream is a terminal that can redraw a line.
     """
 
     def __init__(self, stream: TextIO, now: Callable[[], datetime]) -> None:
-        self._stream = stream
         self._now = now
-        self._current_move: tuple[str, datetime, datetime] | None = None
-        """The label, the start and the end of the clock's move; None outside `track`."""
-        self._line = ""
+        self._start = now()
+        console = Console(file=stream)
+        self._progress = Progress(
+            TextColumn("{task.description}", markup=False),
+            BarColumn(),
+            TaskProgressColumn(),
+            console=console,
+            transient=True,
+            redirect_stdout=False,  # standard output may be a pipe, and must keep its lines
+            # With FORCE_COLOR, Rich takes a pipe for a terminal.
+            disable=not (stream.isatty() and console.is_interactive),
+        )
 
     @contextmanager
     def track(self, label: str, end: datetime) -> Iterator[None]:
         """Shows the bar inside the `with` block. It is full when the clock reaches `end`."""
-        self._current_move = (label, self._now(), end)
-        self.refresh()
+        self._start = self._now()
+        task_id = self._progress.add_task(label, total=(end - self._start).total_seconds())
         try:
-            yield
+            with self._progress:
+                yield
         finally:
-            self._current_move = None
-            self._write("")
+            self._progress.remove_task(task_id)
 
     def refresh(self) -> None:
         """Updates the bar to the clock's time. Outside `track` it does nothing."""
-        if self._current_move:
-            label, start, end = self._current_move
-            percent = min(int(100 * ((self._now() - start) / (end - start))), 100)
-            self._write(f"{label} {format_bar(percent, 100)} {percent} %")
-
-    def _write(self, line: str) -> None:
-        """Overwrites the previous line."""
-        if self._stream.isatty() and line != self._line:
-            self._stream.write(f"\r{' ' * len(self._line)}\r{line}")
-            self._stream.flush()
-        self._line = line
+        for task_id in self._progress.task_ids:
+            self._progress.update(task_id, completed=(self._now() - self._start).total_seconds())

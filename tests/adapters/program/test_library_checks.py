@@ -26,6 +26,7 @@ ENTRY_POINTS = {
     "markdown-it-py": "markdown_it.MarkdownIt.parseInline",
     "pillow": "PIL.Image.Image.save",
     "prompt_toolkit": "prompt_toolkit.completion.Completion.__init__",
+    "rich": "rich.progress.Progress.add_task",
     "psycopg": "psycopg.adapt.AdaptersMap.__init__",
     "python-docx": "docx.document.Document.save",
     "segno": "segno.make_qr",

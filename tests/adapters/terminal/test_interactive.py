@@ -66,7 +66,8 @@ def open_terminal(folder: Path, **variables: str) -> Iterator[Terminal]:
 
 def test_it_has_progress_completion_history_and_colour(tmp_path: Path) -> None:
     with open_terminal(tmp_path) as terminal:
-        terminal.expect("Preparing the demo ██░░░░░░░░")
+        terminal.expect("Preparing the demo")
+        terminal.expect("100%")
         terminal.expect("You are Wei Lin Tan")
         terminal.expect_prompt()
 
