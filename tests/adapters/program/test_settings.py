@@ -109,6 +109,14 @@ def test_several_connections_stand_in_the_file_and_the_environment_adds_one(tmp_
     assert [slack.team for slack in settings.slack] == ["TA", ""]
 
 
+@pytest.mark.parametrize("secret", ["", " "])
+def test_a_blank_signing_secret_in_the_file_is_refused(tmp_path: Path, secret: str) -> None:
+    file = tmp_path / "plenary.toml"
+    file.write_text(f'[[slack]]\nsigning_secret = "{secret}"\nclient_id = "1.2"\nclient_secret = "a"\n')
+    (problem,) = problems({"PLENARY_SETTINGS": str(file)})
+    assert "signing_secret" in problem.lower()
+
+
 def test_an_empty_value_in_the_file_is_no_value_as_an_empty_variable_is(tmp_path: Path) -> None:
     file = tmp_path / "plenary.toml"
     file.write_text('data = ""\nboard = ""\n')
