@@ -4,11 +4,12 @@ It runs before Bolt, Slack's framework. It answers Slack's checks of our URL and
 passes every other payload to `route`. To reject a request, it raises `RequestRejected` with an HTTP status.
 """
 
-import hmac
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
-from typing import Any
+from typing import Any, override
+
+from slack_sdk.signature import Clock, SignatureVerifier
 
 from adapters.chat.asgi import (
     EMPTY_OK_RESPONSE,
@@ -30,6 +31,7 @@ MAX_BODY_BYTES = 1024 * 1024
 MAX_FORM_FIELDS = 64
 MAX_CHALLENGE_LENGTH = 1024
 MAX_SIGNATURE_AGE_SECONDS = 300
+"""The limit of `SignatureVerifier`, which does not say why it refuses a request."""
 # Reasons for a rejection that point to a wrong setting. `platform.py` explains them to the operator.
 BAD_SIGNATURE = "bad signature"
 STALE_TIMESTAMP = "stale timestamp"
@@ -42,6 +44,17 @@ Route = Callable[[SlackConnections, Payload], Awaitable[HttpResponse]]
 """Handles a verified payload for one of these connections, and returns the HTTP response."""
 
 
+class _GateClock(Clock):
+    """The gate's time, in the form that Slack's SDK needs."""
+
+    def __init__(self, now: Callable[[], datetime]) -> None:
+        self._now = now
+
+    @override
+    def now(self) -> float:
+        return self._now().timestamp()
+
+
 class Gate:
     """The ASGI application for POST /slack/events.
 
@@ -51,10 +64,11 @@ class Gate:
     def __init__(
         self, connections: Sequence[SlackConnection], now: Callable[[], datetime], route: Route
     ) -> None:
-        self._apps: dict[bytes, dict[str, SlackConnection]] = {}
+        self._clock = _GateClock(now)
+        self._apps: dict[str, tuple[SignatureVerifier, dict[str, SlackConnection]]] = {}
+        """The verifier and the connections of each app, by signing secret."""
         for connection in connections:
             self.get_connections(connection.signing_secret)[connection.team] = connection
-        self._now = now
         self._route = route
 
     def get_connections(self, signing_secret: str) -> dict[str, SlackConnection]:
@@ -62,7 +76,9 @@ class Gate:
 
         Callers add workspaces to the returned dict at any time.
         """
-        return self._apps.setdefault(signing_secret.encode(), {})
+        verifier = SignatureVerifier(signing_secret, self._clock)
+        _, connections = self._apps.setdefault(signing_secret, (verifier, {}))
+        return connections
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         await send_response(self._answer(scope, receive), send, log)
@@ -85,15 +101,12 @@ class Gate:
         timestamp = headers.get(b"x-slack-request-timestamp", b"")
         if not timestamp.isdigit() or len(timestamp) > 12:
             raise RequestRejected(401, "no timestamp")
-        if abs(self._now().timestamp() - int(timestamp)) > MAX_SIGNATURE_AGE_SECONDS:
-            raise RequestRejected(401, STALE_TIMESTAMP)
-        signature = headers.get(b"x-slack-signature", b"")
-        signed_content = b"v0:%b:%b" % (timestamp, body)
-        for secret, connections in self._apps.items():
-            expected_signature = "v0=" + hmac.digest(secret, signed_content, "sha256").hex()
-            if hmac.compare_digest(expected_signature.encode(), signature):
+        signature = headers.get(b"x-slack-signature", b"").decode("latin-1")
+        for verifier, connections in self._apps.values():
+            if verifier.is_valid(body, timestamp.decode(), signature):
                 return connections
-        raise RequestRejected(401, BAD_SIGNATURE)
+        is_stale = abs(self._clock.now() - int(timestamp)) > MAX_SIGNATURE_AGE_SECONDS
+        raise RequestRejected(401, STALE_TIMESTAMP if is_stale else BAD_SIGNATURE)
 
 
 async def answer_challenges(scope: Scope, receive: Receive, send: Send) -> None:

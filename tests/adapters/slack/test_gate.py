@@ -3,6 +3,7 @@
 import asyncio
 import json
 import time
+from datetime import UTC, datetime
 from typing import Any
 from urllib.parse import parse_qsl, urlencode
 
@@ -13,7 +14,14 @@ from hypothesis import strategies as st
 from adapters.chat.asgi import HttpResponse, RequestRejected, is_deeper_than
 from adapters.slack import SlackConnection
 from adapters.slack.fields import MAX_PAYLOAD_DEPTH
-from adapters.slack.gate import MAX_BODY_BYTES, Gate, answer_challenges, parse_form
+from adapters.slack.gate import (
+    BAD_SIGNATURE,
+    MAX_BODY_BYTES,
+    STALE_TIMESTAMP,
+    Gate,
+    answer_challenges,
+    parse_form,
+)
 from tests.adapters.slack.rig import CANARY, CONNECTION, Routed, form_of, knock, now, signed_headers
 
 FORM = "application/x-www-form-urlencoded"
@@ -80,6 +88,20 @@ def test_a_signature_is_good_for_five_minutes(gate: Gate, age: int, status: int)
     assert knock(gate, PRESS, signed_headers(PRESS, FORM, at=time.time() - age)).status == status
 
 
+def test_the_gates_own_clock_decides_and_the_log_names_the_reason(
+    routed: Routed, caplog: pytest.LogCaptureFixture
+) -> None:
+    gate_time = datetime(2020, 1, 1, tzinfo=UTC)
+    gate = Gate([CONNECTION], lambda: gate_time, routed)
+    assert knock(gate, PRESS, signed_headers(PRESS, FORM, at=gate_time.timestamp() - 300)).status == 200
+
+    assert knock(gate, PRESS, signed_headers(PRESS, FORM, at=gate_time.timestamp() - 301)).status == 401
+    assert STALE_TIMESTAMP in caplog.messages[-1]
+
+    assert knock(gate, b"\xff", signed_headers(PRESS, FORM, at=gate_time.timestamp() - 300)).status == 401
+    assert BAD_SIGNATURE in caplog.messages[-1]
+
+
 def test_each_apps_signature_speaks_for_its_own_workspaces_only(routed: Routed) -> None:
     others = [
         SlackConnection("T2", "A2", "second secret", "xoxb-2"),
@@ -138,7 +160,7 @@ def test_the_largest_body_is_taken_and_one_byte_more_is_not(gate: Gate) -> None:
         (b'"words"', JSON, 400),
         (b'{"a":NaN}', JSON, 400),
         (b'{"a":"\\ud800"}', JSON, 400),
-        (b'{"a":"\xff"}', JSON, 400),
+        (b'{"a":"\xff"}', JSON, 401),  # Slack's SDK verifies only UTF-8
         (b'{"a":' * 5000 + b"1" + b"}" * 5000, JSON, 400),
         (b"payload=" + b"%5B" * 200_000, FORM, 400),
         (b"payload=%FF", FORM, 400),
